@@ -13,8 +13,12 @@ let settings: [SwiftSetting] =
     .enableUpcomingFeature("MemberImportVisibility"),
   ] + (isStrict ? [.treatAllWarnings(as: .error)] : [])
 
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: settings)
+func module(
+  _ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []
+) -> Target {
+  .target(
+    name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
+    swiftSettings: settings)
 }
 
 func tests(
@@ -48,7 +52,9 @@ let package = Package(
     module("Reliability"),
     module("FaultTolerance", ["Reliability", "ClusterModel", "Syntax"]),
     module("Rules", ["FaultTolerance", "ClusterModel", "Syntax"]),
-    module("Reporting", ["Rules", "FaultTolerance", "ClusterModel", "Syntax"]),
+    module(
+      "Reporting", ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
+      embedding: ["HTML/page.css", "Report/explorer.css", "Report/explorer.js"]),
     module(
       "Planning",
       [

@@ -62,7 +62,9 @@ struct TableDocument {
     case .json: TableJSON.form(report.files).render(report)
     case .page: TableHTML.render(report)
     case .report:
-      ReportHTML.render(report, Checking.report(of: reading, options: options).mergingDuplicates)
+      ReportHTML.render(
+        report, Checking.report(of: reading, options: options).mergingDuplicates,
+        arguments: text.contains("<script") ? options.whatIfArguments : nil)
     }
   }
 

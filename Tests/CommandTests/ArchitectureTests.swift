@@ -13,7 +13,7 @@ import Testing
     "Reliability": [],
     "FaultTolerance": ["Reliability", "ClusterModel", "Syntax", "Synchronization"],
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
-    "Reporting": ["Rules", "FaultTolerance", "ClusterModel", "Syntax"],
+    "Reporting": ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
     "Planning": [
       "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
       "Syntax",

@@ -4,7 +4,7 @@ import Testing
 
 /// Renders the pages of all examples in a real browser, at three widths and in light and dark mode.
 /// Nothing may be clipped, overlap or be illegible.
-@Suite(.slow) struct BrowserTests {
+@Suite(.slow, .enabled(if: Browser.isInstalled, "chromium is not installed")) struct BrowserTests {
   /// The browser's observations.
   struct Seen: Decodable {
     let views: Int
@@ -24,9 +24,6 @@ import Testing
 
   @Test(arguments: [false, true])
   func `pages fit, are legible and load no external resources`(_ isDark: Bool) throws {
-    guard try Haplan.shell("command -v chromium", ["sh"]).status == 0 else {
-      return print("SKIPPED: pages are not looked at: chromium is not installed")
-    }
     var pages = try Example.all.map { example in
       Page(name: example.path, text: try Haplan.run(["report", example.path]).stdout)
     }
@@ -38,7 +35,8 @@ import Testing
     pages.append(
       Page(name: "many", text: try Haplan.run(["report", "-"], text: many).stdout))
     for page in pages {
-      #expect(!page.text.contains("<script") && !page.text.contains("http-equiv"))
+      #expect(page.text.contains("<script") != ["table", "check"].contains(page.name))
+      #expect(page.text.contains("content=\"default-src 'none';"))
       #expect(!page.text.contains("src=") && !page.text.contains("@import"))
     }
     let seen = try look(at: pages, isDark: isDark)
@@ -58,17 +56,7 @@ import Testing
     }
     let text = script.replacing("@DARK@", with: String(isDark))
       .replacing("@PAGES@", with: list.joined(separator: ",\n"))
-    let file = try folder.write("look.html", text).path
     let scheme = "--blink-settings=preferredColorScheme=\(isDark ? 0 : 1)"
-    let result = try Haplan.shell(
-      "exec chromium --headless --no-sandbox --disable-gpu --disable-dev-shm-usage "
-        + "--user-data-dir=\"$2\" --virtual-time-budget=60000 \"$3\" --dump-dom \"file://$1\"",
-      ["sh", file, folder.file("profile").path, scheme])
-    #expect(result.status == 0, "\(result.stderr.suffix(500))")
-    let match = try #require(
-      result.stdout.firstMatch(of: /<pre id="seen">([^<]*)<\/pre>/), "\(result.stderr.suffix(300))")
-    let seen = String(match.1).replacing("&quot;", with: "\"").replacing("&lt;", with: "<")
-      .replacing("&gt;", with: ">").replacing("&amp;", with: "&")
-    return try JSONDecoder().decode(Seen.self, from: Data(seen.utf8))
+    return try Browser.run(folder.write("look.html", text), in: folder, flags: [scheme]).result
   }
 }

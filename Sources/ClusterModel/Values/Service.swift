@@ -15,7 +15,7 @@ public enum Service: String, CaseIterable, Hashable, Sendable {
     switch self {
     case .etcdQuorum: "etcd quorum"
     case .apiWrite: "API writes"
-    case .nodeHeartbeats: "nodes Ready"
+    case .nodeHeartbeats: "node heartbeats"
     case .scheduling: "scheduling"
     case .reconciliation: "controllers"
     case .controlPlane: "control plane"

@@ -245,20 +245,32 @@ final class SystemModel {
 
   /// Returns the status of a service, given the evaluated formulas.
   func status(of service: Service, in states: FormulaStates) -> ServiceStatus {
-    switch failing[service] {
-    case .when(let formula): states.holds(formula) ? .down : .works
-    case .unknown(let reason): downByPart(of: service, in: states) ?? .unknown(reason)
-    case nil: .unknown("the failure conditions of this service are unknown")
-    }
+    if case .when(let formula)? = failing[service] { return states.holds(formula) ? .down : .works }
+    return certainParts(of: service).contains(where: states.holds)
+      ? .down : .unknown(unknownReason(of: service))
   }
 
-  /// Returns `.down` if a service of unknown status is certain to be down: etcd has lost quorum, or
-  /// the service is the whole control plane and another service is down.
-  private func downByPart(of service: Service, in states: FormulaStates) -> ServiceStatus? {
-    let parts = service == .controlPlane ? Service.allCases : [.etcdQuorum]
-    for part in parts {
-      if case .when(let formula)? = failing[part], states.holds(formula) { return .down }
+  /// Returns the condition under which `status` is `.down`.
+  func downCondition(of service: Service) -> Formula {
+    if case .when(let formula)? = failing[service] { return formula }
+    return formulas.any(of: certainParts(of: service))
+  }
+
+  /// Returns the reason why a service has no known failure condition.
+  func unknownReason(of service: Service) -> String {
+    if case .unknown(let reason)? = failing[service] { return reason }
+    return "the failure conditions of this service are unknown"
+  }
+
+  /// The reason why a service is unknown while `knownBalancersLost` holds.
+  static let balancersLostReason =
+    "no known load balancer routes to an API server, but others may exist"
+
+  /// Returns the conditions under which a service of unknown status is certain to be down: etcd has
+  /// lost quorum, or the service is the whole control plane and another service is down.
+  private func certainParts(of service: Service) -> [Formula] {
+    (service == .controlPlane ? Service.allCases : [.etcdQuorum]).compactMap {
+      if case .when(let formula)? = failing[$0] { formula } else { nil }
     }
-    return nil
   }
 }

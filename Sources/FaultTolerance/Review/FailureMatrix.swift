@@ -95,6 +95,20 @@ package struct FailureMatrix {
       movesVIP: movesVIP && outcomes[Column.writes.rawValue] == .works, left: left)
   }
 
+  /// A number of elements that fail together, and the elements to choose them from.
+  package typealias Choice = (count: Int, among: [Element])
+
+  /// Returns the choices that together make up the scenarios of a row.
+  package func choices(for failure: Failure) -> [Choice] {
+    switch failure {
+    case .any(let count, let group): [(count, group.elements)]
+    case .each(let elements, _): [(1, elements)]
+    case .maintenance: [(2, all.elements)]
+    case .together(let failures):
+      failures.map { ($0.count, assessment.elements(of: $0.failureClass)) }
+    }
+  }
+
   // MARK: Machines
 
   private mutating func addMachines() {

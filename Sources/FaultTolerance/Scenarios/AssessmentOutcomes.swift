@@ -28,6 +28,16 @@ extension Assessment {
     }
   }
 
+  /// Returns a clause that says that every load balancer is down, if that is so. An outcome names
+  /// only its first cause, which may be another.
+  package func lostBalancersClause(afterFailing elements: [Element]) -> String? {
+    let state = ScenarioState(model, failed: events(of: elements))
+    guard case .balancers(let balancers) = model.clientPath, !balancers.isEmpty,
+      !balancers.contains(where: state.isUp(balancer:))
+    else { return nil }
+    return state.noBalancerExplanation(balancers)
+  }
+
   /// Returns the outcomes on each side of a network partition. Each side is evaluated as if the
   /// other sides and `elements` had failed. An element on no side is reachable from all.
   package func sides(of partition: [[Element]], afterFailing elements: [Element]) -> [[Outcome]] {
@@ -59,6 +69,9 @@ extension Assessment {
     return model.classes.flatMap(\.elements).filter { seen.insert($0.event).inserted }
       .map(\.element)
   }
+
+  /// Returns the number of an element's event in the exported formulas, if the cluster has it.
+  package func event(of element: Element) -> Int? { eventsByElement[element] }
 
   /// Whether the cluster has this element.
   package func has(_ element: Element) -> Bool { !events(of: [element]).isEmpty }

@@ -117,10 +117,7 @@ extension ScenarioState {
           "VIP \(balancerWithStrandedVIP.address) stays on \(balancerWithStrandedVIP.name), where no proxy is listening; \(servers)"
       }
       let up = balancers.filter(isUp(balancer:))
-      if up.isEmpty {
-        let down = names(balancers.map { cluster.balancers[$0].name })
-        return "no load balancer is up (\(down) down); \(servers)"
-      }
+      if up.isEmpty { return "\(noBalancerExplanation(balancers)); \(servers)" }
       let list = names(up.map { cluster.balancers[$0].name })
       if up.allSatisfy({ cluster.balancers[$0].mismatch != nil }) {
         return "connections through \(list) fail; \(servers)"
@@ -132,6 +129,10 @@ extension ScenarioState {
         ? "the health checks on \(list) mark every API server down; \(servers)"
         : "no backend of \(list) is serving; \(servers)"
     }
+  }
+
+  func noBalancerExplanation(_ balancers: [Int]) -> String {
+    "no load balancer is up (\(names(balancers.map { cluster.balancers[$0].name })) down)"
   }
 
   /// Returns the load balancer that keeps the VIP although its proxy is down.

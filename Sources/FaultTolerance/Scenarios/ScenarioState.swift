@@ -24,7 +24,7 @@ struct ScenarioState {
     guard status == .works, states.holds(model.knownBalancersLost), needsClientPath(service) else {
       return status
     }
-    return .unknown("no known load balancer routes to an API server, but others may exist")
+    return .unknown(SystemModel.balancersLostReason)
   }
 
   /// Returns whether a service depends on the clients' path to the API.

@@ -74,6 +74,7 @@ package struct WhatIfQuestion: Sendable {
       (entry.assumed, entry.unknown) = assessment.caveats(
         besides: supposed == nil ? [] : assessment.cluster.conditions)
       if isOfServices { entry.cutOff = ClientWords.cutOff(assessment, afterFailing: all) }
+      entry.lostBalancers = assessment.lostBalancersClause(afterFailing: all)
       entries.append(entry)
     }
     return WhatIfReport(clusters: entries)

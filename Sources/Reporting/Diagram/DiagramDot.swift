@@ -54,7 +54,7 @@ package enum DiagramDot {
     let shape =
       switch node.shape {
       case .clients: "ellipse"
-      case .balancer, .controlPlaneNode, .member, .learner: "box"
+      case .balancer, .controlPlaneNode, .member, .learner, .dependency: "box"
       case .note: "plaintext"
       }
     let look = node.isFatal ? ", color=\"\(Palette.light.fatal)\", penwidth=3" : ""

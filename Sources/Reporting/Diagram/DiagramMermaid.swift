@@ -53,6 +53,7 @@ package enum DiagramMermaid {
     case .clients: "\(node.name)([\(label)])"
     case .balancer: "\(node.name){{\(label)}}"
     case .controlPlaneNode, .note: "\(node.name)[\(label)]"
+    case .dependency: "\(node.name)[[\(label)]]"
     case .member, .learner: "\(node.name)[(\(label))]"
     }
   }

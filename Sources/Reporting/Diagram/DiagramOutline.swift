@@ -3,7 +3,7 @@ internal import ClusterModel
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure
 /// domain with its machines. Arrows end at boxes, which keeps them few and clear of labels.
 struct DiagramOutline {
-  enum Shape { case clients, balancer, controlPlaneNode, member, learner, note }
+  enum Shape { case clients, balancer, controlPlaneNode, member, learner, dependency, note }
 
   struct Node {
     let name: String
@@ -69,13 +69,26 @@ struct DiagramOutline {
         text: [words.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")],
         shape: .balancer, isFatal: model.singlePointMachines.contains(index))
     }
+    unboxedNodes += model.managedBalancers.enumerated().map { index, balancer in
+      Node(
+        name: "\(prefix)managed\(index + 1)", text: ["\(balancer.name), \(balancer.kind.rawValue)"],
+        shape: .balancer)
+    }
+    let guests = model.guests.enumerated().map { index, guest in
+      let node = Node(
+        name: "\(prefix)guest\(index + 1)", text: [guest.name, guest.note],
+        shape: guest.element == nil ? .clients : .dependency, isFatal: guest.isFatal)
+      return (node: node, domain: guest.domain)
+    }
+    unboxedNodes += guests.filter { $0.domain == nil }.map(\.node)
     boxes = model.bands.enumerated().compactMap { number, band in
       let machines = band.machines.filter { !loadBalancers.contains($0) }
-      guard !machines.isEmpty else { return nil }
+      let own = guests.filter { $0.domain != nil && $0.domain == band.name }.map(\.node)
+      guard !machines.isEmpty || !own.isEmpty else { return nil }
       return Box(
         name: "\(prefix)domain\(number + 1)",
         place: band.title(model.level) ?? "\(model.level) unknown", isFatal: band.isFatal,
-        nodes: machines.map { Self.node($0, model, prefix) })
+        nodes: machines.map { Self.node($0, model, prefix) } + own)
     }
     connect(model, clients, prefix)
     unboxedNodes += Self.notes(model).map {
@@ -111,8 +124,9 @@ struct DiagramOutline {
       arrows += (loadBalancers.isEmpty ? serving : loadBalancers).map { (clients, $0) }
       addArrows(loadBalancers, serving, "\(prefix)servers", "any API server")
     }
-    // Connect the domains that contain no API server.
-    addArrows(serving, boxes.filter { !$0.hasAPIServer }.map(\.name), "\(prefix)etcd", "etcd")
+    // Connect the domains that contain etcd members but no API server.
+    let stores = boxes.filter { !$0.hasAPIServer && $0.nodes.contains { $0.shape != .dependency } }
+    addArrows(serving, stores.map(\.name), "\(prefix)etcd", "etcd")
   }
 
   private mutating func addArrows(

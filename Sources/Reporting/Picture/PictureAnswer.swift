@@ -15,6 +15,8 @@ extension PictureModel.Band {
   func draw(_ canvas: inout PictureCanvas, _ x: Double, _ top: Double, _ room: Double) -> Double {
     var y = top
     if let answer {
+      canvas.openDesignResult()
+      defer { canvas.close() }
       canvas.mark(x + 6, y + 7, mark.sign, mark.style)
       canvas.text(
         x + 20, y + 12, answer.title, .answer, answer.works == false ? "hp-bad" : "hp-ink")
@@ -88,12 +90,13 @@ extension PictureModel.Band {
     let (left, right, height) = (frame.left, frame.right, bannerHeight(frame, level))
     let ink = isFatal ? "hp-onbad" : "hp-ink"
     var y = top
+    canvas.open(title(level) ?? "\(level) unknown", showing: element(level))
+    defer { canvas.close() }
     if name != nil {
-      canvas.path(
-        isFatal ? "hp-bad" : "hp-tab", .init("M", left, y + height), .init("V", y + 6),
-        .init("q", 0, -6, 6, -6), .init("H", right - 6), .init("q", 6, 0, 6, 6),
-        .init("V", y + height), .init("z"))
+      canvas.box(left, y, right - left, height, isFatal ? "hp-bad" : "hp-tab", radius: 6)
       if let answer {
+        canvas.openDesignResult()
+        defer { canvas.close() }
         canvas.text(right - 12, y + 20, answer.title, .bold, ink, isAtEnd: true)
         canvas.mark(right + 1 - resultWidth, y + 15, mark.sign, isFatal ? "hp-onmark" : mark.style)
       }
@@ -103,6 +106,8 @@ extension PictureModel.Band {
       canvas.mark(left + 18, y + 15, .question, "hp-mark", size: 6)
       y += canvas.lines(left + 32, y + 20, heading(frame, level), .answer, "hp-ink")
       if let answer {
+        canvas.openDesignResult()
+        defer { canvas.close() }
         canvas.mark(left + 18, y + 35, mark.sign, mark.style)
         let words =
           answer.works == nil || answer.isDown
@@ -111,6 +116,8 @@ extension PictureModel.Band {
         y += 20
       }
     }
+    canvas.openDesignResult()
+    defer { canvas.close() }
     var x = left + 12
     let lines = explanation(frame)
     if let count = answer?.count, lines.count == 1 {

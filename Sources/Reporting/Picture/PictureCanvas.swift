@@ -1,3 +1,4 @@
+internal import FaultTolerance
 internal import Syntax
 
 /// Collects SVG elements. Lengths are in pixels, and all text is escaped.
@@ -6,9 +7,17 @@ struct PictureCanvas {
 
   /// An icon, drawn as a path because fonts vary.
   enum Mark { case cross, tick, question }
-  mutating func open(_ title: String) {
-    elements.append("<g><title>\(XMLText.escaped(title))</title>")
+
+  /// Starts a group. If it shows an element that can fail, its first shape must be a `box`, which
+  /// the report's script uses as the outline.
+  mutating func open(_ title: String, showing element: Element? = nil) {
+    let label = element.map { " data-element=\"\(XMLText.escaped($0.label))\"" } ?? ""
+    elements.append("<g\(label)><title>\(XMLText.escaped(title))</title>")
   }
+
+  /// Starts a group for results that assume no other failure, which a report hides during a selection.
+  mutating func openDesignResult() { elements.append("<g class=\"hp-design\">") }
+
   mutating func close() { elements.append("</g>") }
 
   /// Draws text that starts, or ends, at a baseline point. `textLength` keeps the layout the same

@@ -35,16 +35,15 @@ struct PictureCard {
     let (x, middle) = (frame.columns[span.lowerBound], top + height / 2)
     let width = frame.columns[span.upperBound] + frame.cardWidth - x
     let isFatal = model.singlePointMachines.contains(index)
-    canvas.open([machine.name, machine.address].compactMap(\.self).joined(separator: ", "))
+    canvas.open(
+      [machine.name, machine.address].compactMap(\.self).joined(separator: ", "),
+      showing: machine.element)
     canvas.box(x, top, width, height, isFatal ? "hp-dead" : "hp-card", radius: 4)
     for cell in cells {
       draw(cell, &canvas, middle)
       if cell.column != span.lowerBound { drawConnection(&canvas, cell.column, middle) }
     }
-    if isFatal {
-      canvas.box(x + width - 24, middle - 9, 18, 18, "hp-bad", radius: 3)
-      canvas.mark(x + width - 15, middle, .cross, "hp-onmark", size: 4)
-    }
+    if isFatal { canvas.fatalBadge(x + width - 15, middle) }
     canvas.close()
   }
 
@@ -66,7 +65,7 @@ struct PictureCard {
     var memberMarkerStyle: String?
     switch model.tiers[column] {
     case .balancer: note = model.kinds(of: machine)
-    case .server: break
+    case .server: note = isFirst ? word : ""
     case .member:
       let member = machine.members.first.map { model.members[$0] }
       (word, note) = (member?.title ?? "etcd", machine.others.joined(separator: ", "))

@@ -23,20 +23,57 @@ struct PictureDrawing {
     let racks = model.machines.indices.compactMap(model.rack).map(TextMeasure.bold.width)
     frame = PictureFrame(
       width: width, margin: margin, columns: model.tiers.count,
-      rackLabel: model.innerLevel.map { max(TextMeasure.small.width($0), racks.max() ?? 0) })
+      rackLabel: model.innerLevel.map { max(TextMeasure.small.width($0), racks.max() ?? 0) },
+      tabLabel: PictureTab.textWidth(in: model))
     y = frame.margin
     if hasTitle { drawTitle() }
     // If only etcd members are known, there is no client endpoint to draw.
     let isReached = model.tiers.contains { $0 != .member }
     let endpointAnchor = isReached ? drawEndpoint() : nil
     drawColumnHeadings()
-    for band in model.bands { draw(band) }
+    // All cards have one height.
+    let cardHeight = model.bands.map { self.cardHeight(in: $0, self.racks(of: $0)) }.max() ?? 34
+    for band in model.bands { draw(band, cardHeight: cardHeight) }
     drawConnections(from: endpointAnchor)
-    for line in model.notes.flatMap({ TextMeasure.small.wrapped($0, frame.right - frame.left) }) {
+    drawUnplacedGuests()
+    draw(notes: model.notes)
+    bands.openDesignResult()
+    draw(notes: legend)
+    bands.close()
+    height = y + ((model.notes + legend).isEmpty ? -8 : 0) + frame.margin
+  }
+
+  private mutating func draw(notes: [String]) {
+    for line in notes.flatMap({ TextMeasure.small.wrapped($0, frame.right - frame.left) }) {
       y += 16
       bands.text(frame.left, y, line, .small, "hp-ink")
     }
-    height = y + (model.notes.isEmpty ? -8 : 0) + frame.margin
+  }
+
+  /// A sentence for each symbol that the picture uses.
+  private var legend: [String] {
+    let hasGauge = model.bands.contains { $0.answer?.count != nil }
+    let hasBadge = !model.singlePointMachines.isEmpty || model.guests.contains(where: \.isFatal)
+    return
+      (hasGauge
+      ? [
+        "A filled square stays up, and an empty one is lost. The squares before the bar must stay up."
+      ] : [])
+      + (hasBadge ? ["A box with a cross is a single point of failure."] : [])
+  }
+
+  /// Draws the clients, and the dependencies whose failure domain is unknown, below the domains.
+  private mutating func drawUnplacedGuests() {
+    let guests = model.guests(in: nil)
+    let count = frame.isWide ? 3 : 1
+    let width = (frame.right - frame.left + 8) / Double(count) - 8
+    for start in stride(from: 0, to: guests.count, by: count) {
+      let row = guests[start...].prefix(count)
+      for (index, guest) in row.enumerated() {
+        guest.draw(&cards, frame.left + Double(index) * (width + 8), y, width)
+      }
+      y += (row.map { $0.height(width) }.max() ?? 0) + 8
+    }
   }
 
   // MARK: Above the domains
@@ -124,23 +161,23 @@ struct PictureDrawing {
         ? "As configured"
         : isKnown ? "If the \(model.level) is lost" : "If any 1 machine is lost"
       let shown = TextMeasure.bold.first(of: [title, "If lost"], frame.answer - 6)
+      bands.openDesignResult()
       bands.text(frame.answerX, y + 10, shown, .bold, "hp-ink")
-      if model.bands.contains(where: { $0.answer?.count != nil }) {
-        bands.text(
-          frame.answerX, y + 26, "filled squares: still up; bar: minimum", .small, "hp-soft")
-      }
+      bands.close()
     }
     y += 38
   }
 
   // MARK: Domains
 
-  private mutating func draw(_ band: PictureModel.Band) {
+  private mutating func draw(_ band: PictureModel.Band, cardHeight: Double) {
     let racks = racks(of: band)
     let rows = racks.reduce(0) { $0 + $1.rows }
-    let cardHeight = cardHeight(in: band, racks)
+    let (guests, guestWidth) = (model.guests(in: band), frame.fullCardWidth)
     let rowHeight = cardHeight + PictureFrame.rowGap
-    let body = Double(rows) * rowHeight - PictureFrame.rowGap
+    let body = guests.reduce(Double(rows) * rowHeight - PictureFrame.rowGap) {
+      $0 + $1.height(guestWidth) + PictureFrame.rowGap
+    }
     var scratch = PictureCanvas()
     let said = frame.isWide ? band.draw(&scratch, 0, 0, frame.answer - 18) : 0
     let strip = frame.isWide ? 0 : band.bannerHeight(frame, model.level)
@@ -173,6 +210,10 @@ struct PictureDrawing {
         }
       }
       top += size
+    }
+    for guest in guests {
+      guest.draw(&cards, frame.columns.first ?? frame.left, top, guestWidth)
+      top += guest.height(guestWidth) + PictureFrame.rowGap
     }
     y += height + 8
   }
@@ -218,6 +259,9 @@ struct PictureDrawing {
     let x = frame.left + frame.tab + 5
     let isFatal = model.fatalRacks.contains(name)
     let label = rackLabel(name)
+    let level = model.innerLevel ?? ""
+    bands.open("\(level) \(name)", showing: Element(.domain(level), name))
+    defer { bands.close() }
     bands.box(x, top, frame.rack - 6, height, isFatal ? "hp-bad" : "hp-tab", radius: 4)
     let more = bands.lines(x + 6, top + 14, label.level, .small, isFatal ? "hp-onbad" : "hp-soft")
     bands.lines(x + 6, top + 29 + more, label.name, .bold, isFatal ? "hp-onbad" : "hp-ink")

@@ -24,16 +24,19 @@ struct PictureFrame {
 
   var left: Double { margin }
   var right: Double { width - margin }
+  /// The width of a card that spans all columns.
+  var fullCardWidth: Double { (columns.last ?? 0) - (columns.first ?? 0) + cardWidth }
   var answerX: Double { right - answer + 6 }
 
   /// `rackLabel` is the width of the longest label of an inner domain, or `nil` if there are none.
-  init(width: Double, margin: Double?, columns count: Int, rackLabel: Double?) {
+  /// `tabLabel` is that of the longest label of a domain.
+  init(width: Double, margin: Double?, columns count: Int, rackLabel: Double?, tabLabel: Double) {
     self.width = width
     isWide = width >= Self.minWideWidth
     self.margin = margin ?? (isWide ? 24 : 12)
     padding = isWide ? 14 : 12
     gap = isWide ? 28 : 20
-    tab = isWide ? 92 : 0
+    tab = isWide ? min(max(tabLabel.rounded(.up) + 22, 84), 164) : 0
     rack = isWide ? rackLabel.map { min(max($0.rounded(.up) + 18, 54), 78) } ?? 0 : 0
     answer = isWide ? 226 : 0
     let room = width - 2 * self.margin - tab - rack - answer - (isWide ? 16 : 10)

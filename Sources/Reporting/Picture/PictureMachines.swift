@@ -127,19 +127,19 @@ struct TierConnections {
     missingConnections = Dictionary(grouping: short.filter { !$1.isEmpty }, by: \.value)
       .map { (sources: $1.map(\.key).sorted(), targets: $0) }
       .sorted { $0.sources.lexicographicallyPrecedes($1.sources) }
-    let each = ways.count > 1 ? "each " : ""
     rule =
       if reached.isEmpty {
         [""]
       } else if isLocal {
-        ["\(each)to its local \(own)", "local \(own) only", "local only"]
+        ["connect only to the local \(own)", "local \(own) only", "local only"]
       } else if ways.values.allSatisfy(wanted.isSubset) {
         wanted.count == 1
-          ? ["to the only \(own)", "to \(own)"] : ["\(each)to \(all)", "\(each)to all"]
+          ? ["connect to the only \(own)", "use \(own)"]
+          : ["connect to \(all)", "use \(all)", "all routes"]
       } else if isUniform {
-        ["none to \(Wording.listed(missed.sorted().map(named)))", "not to all"]
+        ["no route to \(Wording.listed(missed.sorted().map(named)))", "routes missing"]
       } else {
-        ["some routes missing", "not to all"]
+        ["some routes missing", "routes missing"]
       }
   }
 }

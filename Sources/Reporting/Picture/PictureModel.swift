@@ -60,6 +60,9 @@ struct PictureModel {
   let summary: Summary
   let machines: [PictureMachines.Machine]
   let members: [Member]
+  let guests: [PictureGuest]
+  /// The managed load balancers that have no card.
+  let managedBalancers: [LoadBalancer]
   private let balancers: [LoadBalancer]
   /// The DNS suffix that all machine names share.
   private let commonDNSSuffix: String
@@ -95,6 +98,10 @@ struct PictureModel {
     self.machines = machines.all
     members = cluster.etcd.members.map { Member($0, of: cluster) }
     balancers = cluster.balancers
+    let guests = PictureGuest.all(of: assessment)
+    self.guests = Array(guests.prefix(PictureGuest.maxCount))
+    let hidden = guests.count - self.guests.count
+    managedBalancers = machines.unplacedBalancers.filter { $0.kind != .nodeLocal }
     commonDNSSuffix = Self.sharedDNSSuffix(machines.all.map(\.name))
     tiers = Tier.allCases.filter { tier in machines.all.contains { $0.tiers.contains(tier) } }
     level = cluster.mainLevel ?? "zone"
@@ -116,7 +123,14 @@ struct PictureModel {
     notes =
       (typicalTopology.map { ["Drawn \($0.words)."] } ?? [])
       + Self.notes(cluster, machines, connections)
-    bands = Self.bands(assessment, machines.all, cluster.mainLevel)
+      + (hidden > 0 ? ["\(hidden) more dependencies and clients are not drawn."] : [])
+    bands = Self.bands(assessment, machines.all, self.guests, cluster.mainLevel)
+  }
+
+  /// Returns the guests in a band, or those that are in none.
+  func guests(in band: Band?) -> [PictureGuest] {
+    guard let band else { return guests.filter { $0.domain == nil } }
+    return guests.filter { $0.domain != nil && $0.domain == band.name }
   }
 
   /// The columns that a machine spans.
@@ -153,15 +167,6 @@ struct PictureModel {
       )
     else { return "" }
     return commonDNSSuffix
-  }
-
-  /// The prefix that all domain names share, up to a hyphen or digit. It is drawn in small type.
-  var commonDomainPrefix: String {
-    let names = bands.filter { !$0.isSpread }.compactMap(\.name)
-    guard names.count > 1, var start = names.first else { return "" }
-    while !names.allSatisfy({ $0.hasPrefix(start) }) { start.removeLast() }
-    while start.last?.isLetter == true { start.removeLast() }
-    return start.count > 3 && names.allSatisfy { $0.count > start.count } ? start : ""
   }
 
   // MARK: Connections
@@ -303,13 +308,15 @@ struct PictureModel {
 
   /// Returns the bands sorted by name, followed by one for machines without a domain.
   private static func bands(
-    _ assessment: Assessment, _ machines: [PictureMachines.Machine], _ level: String?
+    _ assessment: Assessment, _ machines: [PictureMachines.Machine], _ guests: [PictureGuest],
+    _ level: String?
   ) -> [Band] {
     func place(_ machine: PictureMachines.Machine) -> FailureDomain? {
       machine.places.first { $0.level == level }
     }
     let places = Dictionary(
-      machines.compactMap(place).map { ($0.names.joined(separator: " + "), $0.names) },
+      machines.compactMap(place).map { ($0.names.joined(separator: " + "), $0.names) }
+        + guests.compactMap(\.domain).map { ($0, $0.split(separator: " + ").map(String.init)) },
       uniquingKeysWith: { first, _ in first })
     let works = assessment.status(of: .controlPlane) == .works
     var bands = places.keys.sorted { $0.precedes($1) }.map { name in

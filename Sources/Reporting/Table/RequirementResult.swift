@@ -38,7 +38,8 @@ struct RequirementResult {
       detail = Self.detail(survival)
     case .availability(let limit, let expected):
       (id, text) = (
-        "unavailability/\(limit)", "API write downtime of at most \(Self.minutes(limit))"
+        "unavailability/\(limit)",
+        "\(Self.percent(1 - limit)) availability of API writes (down at most \(Self.minutes(limit)))"
       )
       detail =
         expected.map { "expected: \(Self.minutes($0))" }
@@ -79,7 +80,12 @@ struct RequirementResult {
     }
   }
 
-  private static func minutes(_ share: Double) -> String {
+  private static func percent(_ share: Double) -> String {
+    "\(Int((share * 1e7).rounded()).decimals(per: 100_000))%"
+  }
+
+  /// Returns the downtime for a fraction of the time, as every report writes it.
+  static func minutes(_ share: Double) -> String {
     let hundredths = Int((share * Requirements.minutesPerYear * 100).rounded())
     return "\(hundredths.decimals(per: 100)) minutes a year"
   }

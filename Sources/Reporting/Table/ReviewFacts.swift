@@ -28,11 +28,15 @@ enum ReviewFacts {
     if assessment.status(of: .apiWrite) == .works,
       let share = assessment.unavailability(of: .apiWrite)
     {
-      let minutes = SignificantDigits.two(share * Requirements.minutesPerYear)
+      // A requirement shows the figure with two decimals, and a page must not have two figures.
+      let minutes =
+        cluster.stated.requirements?.unavailability == nil
+        ? "about \(SignificantDigits.two(share * Requirements.minutesPerYear)) minutes a year"
+        : RequirementResult.minutes(share)
       facts.append(
         (
           "Availability",
-          "API writes down about \(minutes) minutes a year (based on your assumptions and "
+          "API writes down \(minutes) (based on your assumptions and "
             + "independent failures\(neverFailingClause(assessment)))"
         ))
     }

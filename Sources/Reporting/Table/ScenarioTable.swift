@@ -46,6 +46,8 @@ struct ScenarioTable {
     /// The cause of the outage or the remaining redundancy, if worth showing.
     let remark: String
     let answers: [Answer]
+    /// The scenarios that the row stands for; empty if they are not failures of elements.
+    var choices: [FailureMatrix.Choice] = []
 
     var details: String { [contents, remark].filter { !$0.isEmpty }.joined(separator: "; ") }
 
@@ -67,7 +69,8 @@ struct ScenarioTable {
   private static let footnoteMarkers = ["¹", "²", "³", "⁴", "⁵", "⁶"]
 
   init(_ assessment: Assessment) {
-    let matrix = FailureMatrix(assessment).rows
+    let whole = FailureMatrix(assessment)
+    let matrix = whole.rows
     let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
       let own = matrix.filter { Self.group(of: $0) == group }
       // Failure domains come first, because design reviews focus on them.
@@ -90,7 +93,7 @@ struct ScenarioTable {
             outcome: row.outcomes[column.rawValue],
             footnoteMarker: remark.flatMap { footnoteMarkers[$0] } ?? "",
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
-        })
+        }, choices: whole.choices(for: row.failure))
     }
     groups = sorted.map {
       (
@@ -206,7 +209,7 @@ struct ScenarioTable {
     if row.outcomes.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
       let reasons = Set(elements.map { Wording.left(assessment.aftermath(of: [$0])) })
-      return reasons.count == 1 ? reasons.first ?? "" : ""
+      return reasons.count == 1 ? reasons.first { $0 != "\(title(row.failure)) is down" } ?? "" : ""
     }
     let spare = row.left.filter { $0.count > 0 }
     let isSaid =

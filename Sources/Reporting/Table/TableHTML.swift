@@ -6,21 +6,21 @@ internal import Syntax
 package enum TableHTML {
   /// The report as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
-    page(report, title: "control plane fault tolerance") { _, _ in ("", "") }
+    page(report, title: "control plane fault tolerance") { _, _, _ in ("", "") }
   }
 
   /// Returns a page with a section per cluster, and an overview if there are several. `more`
   /// supplies the markup that follows a cluster's summary and that ends its section.
   static func page(
-    _ report: TableReport, title: String, end: () -> String = { "" },
-    more: (Assessment, String) -> (picture: String, end: String)
+    _ report: TableReport, title: String, isInteractive: Bool = false, end: () -> String = { "" },
+    more: (Assessment, ReviewTable, String) -> (picture: String, end: String)
   ) -> [UInt8] {
     let isAlone = report.clusters.count == 1
     let tables = report.clusters.map { ReviewTable($0) }
     var parts = isAlone ? [] : [overview(tables)]
     for (index, (assessment, table)) in zip(report.clusters, tables).enumerated() {
       // With several clusters, headings move down one level.
-      let more = more(assessment, isAlone ? "h2" : "h3")
+      let more = more(assessment, table, isAlone ? "h2" : "h3")
       let block = section(table, assessment, isAlone: isAlone, picture: more.picture)
       let facts = [TableFacts(assessment).wrapping(block), more.end]
       parts +=
@@ -32,7 +32,7 @@ package enum TableHTML {
     return Array(
       HTMLPage.page(
         title: "\(subject): \(title)",
-        body: parts.filter { !$0.isEmpty }.joined(separator: "\n")
+        body: parts.filter { !$0.isEmpty }.joined(separator: "\n"), isInteractive: isInteractive
       ).utf8)
   }
 
@@ -48,11 +48,20 @@ package enum TableHTML {
       tables.enumerated().filter { $0.element.standing == standing }.map { index, table in
         "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))</td>"
           + "<th scope=\"row\"><a href=\"#c\(index + 1)\">\(HTMLPage.text(table.name))</a>"
-          + "<small>\(HTMLPage.text(table.summary.headline))</small></th></tr>"
+          + overviewLines(table).map { "<small>\(HTMLPage.text($0))</small>" }.joined()
+          + "</th></tr>"
       }
     }
     return "<h1>Fault tolerance of \(Wording.counted(tables.count, "control plane"))</h1>\n"
       + "<table class=\"list\"><tbody>\n\(rows.joined(separator: "\n"))\n</tbody></table>"
+  }
+
+  /// Returns a cluster's headline, and the counts of its errors and unmet requirements.
+  private static func overviewLines(_ table: ReviewTable) -> [String] {
+    let unmet = table.requirements.count { $0.status == .notMet }
+    let counts = [(unmet, "unmet requirement"), (table.summary.errors.count, "error")]
+      .filter { $0.0 > 0 }.map { Wording.counted($0, $1) }
+    return [table.summary.headline] + (counts.isEmpty ? [] : [counts.joined(separator: ", ")])
   }
 
   private static func section(
@@ -75,28 +84,30 @@ package enum TableHTML {
     if !table.requirements.isEmpty { lines += requirements(table.requirements) }
     if !table.summary.lines.isEmpty {
       let items = table.summary.columnLines.map {
-        ($0.label.isEmpty ? "" : "<dt>\($0.label)</dt>") + "<dd>\(prose($0.text))</dd>"
+        ($0.label.isEmpty ? "" : "<dt>\($0.label)</dt>") + "<dd>\(HTMLPage.prose($0.text))</dd>"
       }
       lines.append("<dl class=\"summary\">\(items.joined())</dl>")
     }
-    if let detail = table.detail { lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>") }
+    // The picture says the same.
+    if let detail = table.detail, picture.isEmpty {
+      lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>")
+    }
     if !picture.isEmpty { lines.append(picture) }
-    lines.append("<p class=\"made\">\(HTMLPage.text(table.topologyText))</p>")
     if !table.scenarios.groups.isEmpty {
       lines += [headerRow("Failure scenarios\(ground)")] + scenarios(table.scenarios)
     }
     if let tolerances = table.tolerances {
       lines += [headerRow("Failures tolerated\(ground)")] + self.tolerances(tolerances)
     }
+    let facts = table.facts.map {
+      "<dt>\(HTMLPage.text($0.label))</dt><dd>\(HTMLPage.prose($0.text))</dd>"
+    }
+    lines += [headerRow("Topology"), "<dl class=\"facts\">\(facts.joined())</dl>"]
     if !table.conditions.isEmpty {
-      let items = table.conditions.map { "<li>\(prose($0))</li>" }.joined()
+      let items = table.conditions.map { "<li>\(HTMLPage.prose($0))</li>" }.joined()
       lines += [headerRow(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
     }
     return lines.joined(separator: "\n")
-  }
-
-  private static func prose(_ text: String) -> String {
-    text.withCodeSpans(plain: HTMLPage.text) { "<code>\(XMLText.escaped($0))</code>" }
   }
 
   // MARK: Tables

@@ -133,9 +133,12 @@ extension String {
   }
 
   /// The text with a period, and a capital first letter unless it starts with a component's name.
-  var sentence: String {
+  var sentence: String { sentenceCased + (isEmpty || hasSuffix(".") ? "" : ".") }
+
+  /// The text with a capital first letter, unless it starts with a component's name.
+  var sentenceCased: String {
     let word = prefix { $0 != " " }
     let isName = ["etcd", "haproxy", "nginx", "keepalived"].contains(word) || word.contains("-")
-    return (isName ? self : capitalizedFirst) + (isEmpty || hasSuffix(".") ? "" : ".")
+    return isName ? self : capitalizedFirst
   }
 }

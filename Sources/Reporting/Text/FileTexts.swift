@@ -13,6 +13,9 @@ package final class FileTexts {
   /// Returns the file with this ID, if there is one.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 
+  /// The paths of all files.
+  var paths: [String] { files.map(\.path) }
+
   /// The position of each file when sorted by path.
   var ranks: [Int] {
     var ranks = [Int](repeating: 0, count: files.count)

@@ -18,6 +18,8 @@ package struct WhatIfReport {
     package let ground: String?
     /// The reason why the status is unknown even before any failure.
     package let gap: String?
+    /// The clause that reports the loss of every load balancer, if they are all down.
+    package var lostBalancers: String?
     /// The names to show in text for etcd members whose own names were generated.
     package let memberAliases: [String: String]
     /// The assumptions that the result depends on, besides `ground`.
@@ -80,5 +82,23 @@ extension [WhatIfReport.Side] {
   /// The number of sides that have quorum when each is evaluated on its own.
   var sidesWithQuorum: Int {
     count { side in side.services.contains { $0.service == .etcdQuorum && $0.status == .works } }
+  }
+}
+
+extension [Outcome] {
+  /// Returns each service's reason without the clauses that an earlier one has given. `extra` is a
+  /// further cause for API writes.
+  func distinctReasons(adding extra: String? = nil) -> [String] {
+    var said: Set<String> = ["all services are up", "all services are down"]
+    return map { outcome in
+      let more = outcome.service == .apiWrite ? [extra].compactMap(\.self) : []
+      let clauses = outcome.why.split(separator: "; ").map(String.init) + more
+      return clauses.filter { clause in
+        // The quorum is the same cause with and without the members' names.
+        let parts = clause.split { "()".contains($0) }
+        let key = parts.count == 3 ? parts[0].dropLast() + parts[2] : clause[...]
+        return !clause.hasPrefix("down: ") && said.insert(String(key)).inserted
+      }.joined(separator: "; ")
+    }
   }
 }

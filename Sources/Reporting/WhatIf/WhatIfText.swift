@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// Renders the result of `what-if` for a terminal. `grep ^x` finds the outages.
+/// Renders the result of `what-if` for a terminal, where `grep ^x` finds the outages, or as Markdown.
 package enum WhatIfText {
   /// The most scenarios to list. JSON output has them all.
   private static let maxScenarios = 40
@@ -12,21 +12,62 @@ package enum WhatIfText {
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  private static func lines(of entry: WhatIfReport.Entry, _ terminal: Terminal) -> [String] {
+  /// Returns the report as Markdown, with a table of the services in each scenario or side.
+  package static func markdown(_ report: WhatIfReport) -> [UInt8] {
+    // Every other line is one unwrapped sentence of the text report.
+    let (terminal, escaped) = (Terminal(width: .max / 2), TableMarkdown.escaped)
+    func sentences(_ lines: [String]) -> [String] {
+      lines.filter { !$0.isEmpty }.map { line in
+        let text = line.hasPrefix("x ") || line.hasPrefix("? ") ? line.dropFirst(2) : line[...]
+        return (line.hasPrefix("    ") ? "  - " : "- ") + escaped(String(text.drop { $0 == " " }))
+      }
+    }
+    func table(_ outcomes: [Outcome], adding cause: String? = nil) -> [String] {
+      let rows = zip(outcomes, outcomes.distinctReasons(adding: cause)).map { outcome, reason in
+        let status = outcome.status == .works ? "up" : outcome.status.name
+        let shown = outcome.status == .down ? TableMarkdown.strong(status) : status
+        return [outcome.service.spoken.sentenceCased, shown, escaped(reason)]
+      }
+      return TableMarkdown.grid(["Service", "Status", "Reason"], rows)
+    }
+    let blocks = report.clusters.flatMap { entry -> [[String]] in
+      let all = lines(of: entry, terminal, showsServices: false)
+      let tables: [[String]] =
+        switch entry.answer {
+        case .services(let outcomes, _): [table(outcomes, adding: entry.lostBalancers)]
+        case .sides(let sides, _):
+          sides.flatMap {
+            [["### Side \(escaped($0.names.joined(separator: ", ")))"], table($0.services)]
+          }
+        case .scenarios: []
+        }
+      return [["## \(escaped(all.first ?? ""))"], sentences(Array(all.dropFirst()))] + tables
+    }
+    return Array(
+      (blocks.filter { !$0.isEmpty }.joined(separator: [""]).joined(separator: "\n") + "\n").utf8)
+  }
+
+  private static func lines(
+    of entry: WhatIfReport.Entry, _ terminal: Terminal, showsServices: Bool = true
+  ) -> [String] {
     func strong(_ text: String) -> [String] {
       terminal.paragraph(text, .strong) + ground(of: entry, terminal)
     }
     switch entry.answer {
     case .services(let outcomes, let left):
       let doubt = entry.doubt.map { terminal.paragraph("\($0.sentence).", first: "? ", rest: "  ") }
-      return strong(heading(entry)) + rows(outcomes, terminal) + (doubt ?? [])
-        + (ClientWords.sentence(cutOff: entry.cutOff).map { terminal.paragraph($0) } ?? [])
+      let services = showsServices ? rows(outcomes, terminal, adding: entry.lostBalancers) : []
+      let cutOff = ClientWords.sentence(cutOff: entry.cutOff).map { terminal.paragraph($0) } ?? []
+      return strong(heading(entry)) + services + (doubt ?? []) + cutOff
         + remainingTolerance(left, terminal)
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")
       return strong(heading(entry) + ", partitioned into \(split)")
         + terminal.paragraph(quorumNote(sides, shared.map { entry.memberAliases[$0] ?? $0 }))
-        + sides.flatMap { lines(of: $0, isContested: entry.answer.isLeaderContested, terminal) }
+        + sides.flatMap { side in
+          lines(of: side, isContested: entry.answer.isLeaderContested, terminal)
+            + (showsServices ? rows(side.services, terminal) : [])
+        }
     case .scenarios(let scenarios): return sweep(entry, scenarios, terminal)
     }
   }
@@ -52,21 +93,21 @@ package enum WhatIfText {
     return ([entry.name] + parts).joined(separator: " ")
   }
 
-  private static func rows(_ outcomes: [Outcome], _ terminal: Terminal) -> [String] {
+  private static func rows(_ outcomes: [Outcome], _ terminal: Terminal, adding cause: String? = nil)
+    -> [String]
+  {
     let names = outcomes.map(\.service.spoken)
     let nameWidth = names.map(\.count).max() ?? 0
     let statuses = outcomes.map { $0.status == .works ? "up" : $0.status.name }
     let statusWidth = statuses.map(\.count).max() ?? 0
     let rest = String(repeating: " ", count: nameWidth + statusWidth + 6)
-    return zip(zip(names, statuses), outcomes).flatMap { cells, outcome in
-      let (name, status) = cells
-      let isDown = outcome.status == .down
-      let mark = isDown ? "x " : "  "
-      let padded = Terminal.padded(status, statusWidth)
-      return terminal.paragraph(
-        outcome.why,
-        first: mark + Terminal.padded(name, nameWidth) + "  "
-          + (isDown ? terminal.theme.paint(padded, .error) : padded) + "  ", rest: rest)
+    return outcomes.distinctReasons(adding: cause).enumerated().flatMap { index, reason in
+      let isDown = outcomes[index].status == .down
+      let status = reason.isEmpty ? statuses[index] : Terminal.padded(statuses[index], statusWidth)
+      let lead =
+        (isDown ? "x " : "  ") + Terminal.padded(names[index], nameWidth) + "  "
+        + terminal.theme.paint(status, isDown ? .error : nil)
+      return reason.isEmpty ? [lead] : terminal.paragraph(reason, first: lead + "  ", rest: rest)
     }
   }
 
@@ -97,7 +138,6 @@ package enum WhatIfText {
       }
     return [""]
       + terminal.paragraph("Side \(side.names.joined(separator: ", ")): \(clients)")
-      + rows(side.services, terminal)
   }
 
   /// Says how many sides can write, which readers need before the status of each side.

@@ -18,7 +18,7 @@ struct WhatIf: ParsableCommand {
       """)
 
   @Option(name: .output, help: "Output format.")
-  var output = AnswerFormat.text
+  var output = PageFormat.text
 
   @Option(
     help: "Machine, failure domain or TYPE=NAME to fail. Comma-separated or repeated.",
@@ -68,6 +68,7 @@ struct WhatIf: ParsableCommand {
     let bytes =
       switch output {
       case .text: WhatIfText.render(report, on: request.terminal)
+      case .markdown: WhatIfText.markdown(report)
       case .json: WhatIfJSON.form.render(report)
       }
     try Output.deliver(bytes, to: request.outputFile)

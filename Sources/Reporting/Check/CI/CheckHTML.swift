@@ -19,7 +19,7 @@ package enum CheckHTML {
         let lines = [summary.headline] + summary.lines.map { "\($0.label): \($0.text)" }
         return "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))"
           + "</td><th scope=\"row\">\(HTMLPage.text(cluster.name))"
-          + lines.map { "<small>\(HTMLPage.text($0))</small>" }.joined() + "</th></tr>"
+          + lines.map { "<small>\(HTMLPage.prose($0))</small>" }.joined() + "</th></tr>"
       }
       body += "<h2>Clusters</h2>\n<table class=\"list\"><tbody>\n"
       body += rows.joined(separator: "\n") + "\n</tbody></table>\n"
@@ -28,27 +28,34 @@ package enum CheckHTML {
     return Array(HTMLPage.page(title: "haplan check", body: body).utf8)
   }
 
-  /// Returns a heading, the problems, and the findings by severity; empty if there are none.
+  /// Returns a heading, the problems, and the findings by severity; empty if there are none. Help
+  /// that the page has given as `advice` is not repeated.
   static func part(
     _ heading: String, _ title: String, _ problems: [ProblemReport.Problem],
-    _ findings: [Finding], _ files: FileTexts
+    _ findings: [Finding], _ files: FileTexts, besides advice: String? = nil
   ) -> String {
     guard !problems.isEmpty || !findings.isEmpty else { return "" }
     let sections =
       problems.map { section($0, files) }
       + [Severity.error, .warning, .note].flatMap { severity in
-        findings.filter { $0.severity == severity }.map { section($0, files) }
+        findings.filter { $0.severity == severity }.map { section($0, files, besides: advice) }
       }
     return "<\(heading) class=\"part\">\(title)</\(heading)>\n\(sections.joined())"
   }
 
-  private static func section(_ finding: Finding, _ files: FileTexts) -> String {
-    let notes = finding.notes.map { "<p>\(XMLText.escaped($0))</p>\n" }.joined()
-    let help = finding.help.map { "<p><strong>Help:</strong> \(XMLText.escaped($0))</p>\n" } ?? ""
+  private static func section(_ finding: Finding, _ files: FileTexts, besides advice: String?)
+    -> String
+  {
+    let notes = finding.notes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
+    let said = finding.fixes.map(\.title) + (advice?.split(separator: "; ").map(String.init) ?? [])
+    let help =
+      finding.help.flatMap {
+        said.contains($0) ? nil : "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n"
+      } ?? ""
     let fixes = finding.fixes.map { fix in
       let lines = FixDiff.lines(fix.edits, files: files, theme: .plain, indent: "")
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-      return "<p><strong>Fix:</strong> \(XMLText.escaped(fix.title))\(safety)</p>\n"
+      return "<p><strong>Fix:</strong> \(HTMLPage.prose(fix.title))\(safety)</p>\n"
         + preformatted(lines)
     }
     return section(
@@ -75,7 +82,7 @@ package enum CheckHTML {
       ? [] : Snippet.lines(marks, files: files, theme: .plain, role: .error, width: snippetColumns)
     return """
       <section class="finding \(severity.rawValue)">
-      <h3><span class="tag">\(severity.rawValue)</span> \(HTMLPage.text(message))</h3>
+      <h3><span class="tag">\(severity.rawValue)</span> \(HTMLPage.prose(message))</h3>
       <p class="notes">\(rule)</p>
       \(preformatted(lines))\(rest)</section>
 
