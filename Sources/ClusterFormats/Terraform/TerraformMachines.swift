@@ -168,18 +168,6 @@ struct TerraformMachines {
     return (list, isCountUnknown)
   }
 
-  /// Returns the keys of the instances that `for_each` creates.
-  private static func keys(of value: HCLValue?) -> [Located<String>] {
-    if case .object(let fields, _) = value { return fields.map(\.key) }
-    return value?.items.compactMap(\.text) ?? []
-  }
-
-  /// Returns `each.value` for the instances that `for_each` creates.
-  private static func values(of value: HCLValue?) -> [HCLValue] {
-    if case .object(let fields, _) = value { return fields.map(\.value) }
-    return value?.items ?? []
-  }
-
   /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
   private static func refersToMachines(_ rest: String) -> Bool {
     [rest, rest + "s"].contains(where: listSuffixes.contains)

@@ -181,3 +181,17 @@ extension HCLBody {
     return self["for_each"].map(\.size) ?? 1
   }
 }
+
+extension TerraformMachines {
+  /// Returns the keys of the instances that `for_each` creates.
+  static func keys(of value: HCLValue?) -> [Located<String>] {
+    if case .object(let fields, _) = value { return fields.map(\.key) }
+    return value?.items.compactMap(\.text) ?? []
+  }
+
+  /// Returns `each.value` for the instances that `for_each` creates.
+  static func values(of value: HCLValue?) -> [HCLValue] {
+    if case .object(let fields, _) = value { return fields.map(\.value) }
+    return value?.items ?? []
+  }
+}

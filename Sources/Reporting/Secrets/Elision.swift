@@ -12,6 +12,8 @@ struct Elision {
     var names: Set<ArraySlice<UInt8>> = []
     /// Whether statements start with a keyword, as in the config of a load balancer.
     var hasDirectives = false
+    /// Whether lines start with a host name, as in an INI inventory.
+    var listsHosts = false
     /// The ranges that a finding is about. One that is larger than a value reveals nothing.
     var subjects: [Range<Int>] = []
     /// The other marked ranges, such as those of input problems, which reveal nothing.
@@ -20,6 +22,7 @@ struct Elision {
     init(path: String) {
       let name = PathName.base(path)
       hasDirectives = name.hasSuffix(".cfg") || name.hasSuffix(".conf")
+      listsHosts = name.hasSuffix(".ini") || name == "hosts" || name == "inventory"
     }
   }
 
@@ -206,7 +209,8 @@ struct Elision {
       startsStatement && self[offset].isBlank
       && (context.hasDirectives || self[offset + 1] == UInt8(ascii: "{"))
       && word.allSatisfy { $0.isLowercase || $0.isOne(of: "-_.") }
-    if isUnderstood && (harmlessWords > 0 || brackets.last == true) {
+    let isHost = context.listsHosts && word.startIndex == 0
+    if isUnderstood && (isHost || harmlessWords > 0 || brackets.last == true) {
       hideCredentials(in: word.indices)
     } else if !isArgument, !isDirective, !word.isPunctuation, !word.isVariable, !isKnown(word) {
       hide(word.indices)

@@ -12,9 +12,10 @@ enum Vocabulary {
       || prefixes.contains { name.hasPrefix($0) && keys.contains(name.dropFirst($0.count)) }
   }
 
-  /// Returns whether the value of a key consists of more flags or variables.
+  /// Returns whether the value of a key consists of more flags, variables or, in the `replace:`
+  /// comments that `plan` writes, names.
   static func holdsArguments(key: some Collection<UInt8>) -> Bool {
-    ["arg", "args", "opts", "options", "flags", "exec", "environment"]
+    ["arg", "args", "opts", "options", "flags", "exec", "environment", "replace"]
       .contains(where: normalized(key).hasSuffix)
   }
 
