@@ -52,13 +52,17 @@ struct YAMLInventoryReader {
   }
 
   private mutating func readHosts(_ node: DataNode, of group: Int) {
-    if node.isNonEmptyScalar { return readHost(node, nil, of: group) }
+    // A group may be defined under several parents, and list the same hosts each time.
+    let earlier = Set(inventory.groups[group].hosts.map(\.value))
+    if node.isNonEmptyScalar { return readHost(node, nil, of: group, besides: earlier) }
     for entry in entries(node, "hosts", group) where entry.key.kind == .scalar {
-      readHost(entry.key, isInventoryListOutput ? nil : entry.value, of: group)
+      readHost(entry.key, isInventoryListOutput ? nil : entry.value, of: group, besides: earlier)
     }
   }
 
-  private mutating func readHost(_ key: DataNode, _ node: DataNode?, of group: Int) {
+  private mutating func readHost(
+    _ key: DataNode, _ node: DataNode?, of group: Int, besides earlier: Set<String>
+  ) {
     guard inventory.firstHostOverLimit == nil else { return }
     let pattern: HostPattern
     do throws(HostPattern.ParseError) {
@@ -68,7 +72,9 @@ struct YAMLInventoryReader {
       return
     }
     for name in pattern.names {
-      inventory.add(host: Located(name, key.valueSpan), to: group, port: pattern.port)
+      if !earlier.contains(name) {
+        inventory.add(host: Located(name, key.valueSpan), to: group, port: pattern.port)
+      }
       guard let node, node.kind == .mapping else { continue }
       for entry in node.entries where entry.key.kind == .scalar {
         inventory.set(Self.variable(entry.key, entry.value), of: name)
