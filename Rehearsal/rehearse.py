@@ -9,6 +9,7 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
+import collecting
 import recipes
 import sandbox
 import webhooks
@@ -143,6 +144,7 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "one-backend": one_backend,
     "worker-webhook": workers.webhook_on_workers,
     "recipes": recipes.run_all,
+    "ssh": collecting.scenario,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
     "webhooks": webhooks.matching,
