@@ -8,23 +8,14 @@ internal import SystemCalls
 package struct InputGatherer {
   /// The default name of standard input.
   package static let standardInputName = "stdin"
-  /// The maximum depth of a scan.
-  static let maxDepth = 64
-  /// The most entries of one ignored directory that are searched for config.
-  private static let maxIgnoredFilesRead = 500
-  /// The directories that never contain cluster config.
-  private static let skippedDirectories: Set<String> = [
-    ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
-    ".tox",
-  ]
 
-  private var list = InputList()
+  var list = InputList()
   private var found: [Found] = []
-  private var seen: Set<String> = []
-  private var finder: ConfigurationFinder
+  var seen: Set<String> = []
+  var finder: ConfigurationFinder
   private let live: LiveOptions
   /// Whether `exclude` covers the directory that the user passed. If so, `exclude` is not applied.
-  private var overridesExclude = false
+  var overridesExclude = false
 
   private struct Found {
     let path: String
@@ -36,7 +27,7 @@ package struct InputGatherer {
     var freshness = InputList.Freshness.stored
   }
 
-  private typealias Copy = BackupMarker
+  typealias Copy = BackupMarker
 
   private init(_ configuration: ConfigurationChoice, _ live: LiveOptions) {
     finder = ConfigurationFinder(configuration)
@@ -185,7 +176,7 @@ package struct InputGatherer {
     }
   }
 
-  private mutating func addFile(
+  mutating func addFile(
     _ path: String, _ origin: InputList.Origin, _ text: InputText, copy: Copy? = nil,
     isLink: Bool = false, freshness: InputList.Freshness = .stored
   ) {
@@ -263,181 +254,5 @@ package struct InputGatherer {
     while path.count > 1, path.hasSuffix("/") { path = path.dropLast() }
     while path.hasPrefix("./"), path.count > 2 { path = path.dropFirst(2) }
     return String(path)
-  }
-
-  // MARK: Scanning directories
-
-  private struct Ignores {
-    let folder: String
-    let patterns: IgnorePatterns
-  }
-
-  /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
-  private mutating func scan(
-    _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
-  ) {
-    guard let entries = entries(of: folder, depth: depth) else { return }
-    if depth > 0, Self.isLinkedWorktree(folder, entries) { return }
-    var ignores = ignores
-    if entries.contains(where: { $0.name == ".gitignore" }),
-      let own = readIgnores(in: folder)
-    {
-      ignores.append(own)
-    }
-    let configuration = finder.configuration(inFolder: folder)
-    let prefix = folder == "." ? "" : folder == "/" ? "/" : folder + "/"
-    let kinds = entries.map { entry in
-      entry.kind ?? System.kind(of: prefix + entry.name, followingLinks: false)
-    }
-    let backups = BackupDetector(folder: folder, names: entries.map(\.name), kinds: kinds)
-    for (entry, kind) in zip(entries, kinds) {
-      let name = entry.name
-      if kind == .file, SourceCodeDetector.isName(name) { continue }
-      let path = prefix + name
-      if !overridesExclude, let configuration,
-        configuration.excludes(finder.absolute(path), isFolder: entry.kind == .folder)
-      {
-        continue
-      }
-      let copy = backups.marker(for: name, at: path, isFolder: kind == .folder, inherited: copy)
-      switch kind {
-      case .folder:
-        if Self.isAlwaysSkipped(name, in: folder) || isGitIgnored(path, isFolder: true, ignores) {
-          continue
-        }
-        // Test data describes no real machines, so it is reported but not read.
-        if PathClassifier.isTestData(name, in: folder) {
-          var budget = Int.max
-          if copy == nil, containsConfig(path, budget: &budget) { list.testData.append(path) }
-          continue
-        }
-        scan(
-          path, root: root, depth: depth + 1, ignores: ignores,
-          copy: copy
-            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil))
-      case .file: visit(path, name, root: root, ignores, copy)
-      case .link where System.kind(of: path) == .file:
-        visit(path, name, root: root, ignores, copy, isLink: true)
-      case .link
-      where System.kind(of: path) == nil && copy == nil && ConfigFileHeuristics.isName(name):
-        list.unreadableInScan.append((path, "is a broken symlink"))
-      default: continue
-      }
-    }
-  }
-
-  /// Returns the entries of a directory, or records why it cannot be scanned.
-  private mutating func entries(of folder: String, depth: Int) -> [System.Entry]? {
-    guard depth < Self.maxDepth else {
-      list.unreadableInScan.append((folder, "is more than \(Self.maxDepth) directories deep"))
-      return nil
-    }
-    do throws(System.Failure) {
-      return try System.list(folder)
-    } catch {
-      list.unreadable.append((folder, error.message))
-      return nil
-    }
-  }
-
-  /// Returns whether a directory is a linked git worktree, which holds another branch of the same
-  /// repository.
-  private static func isLinkedWorktree(_ folder: String, _ entries: [System.Entry]) -> Bool {
-    guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
-      let text = try? System.read("\(folder)/.git", limit: 4096)
-    else { return false }
-    return ByteSearch.contains("/worktrees/", in: text)
-  }
-
-  /// Returns whether a subdirectory is skipped without a notice.
-  private static func isAlwaysSkipped(_ name: String, in folder: String) -> Bool {
-    // These hold Kubernetes' vendored Go sources and Vagrant's disks.
-    ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(folder))/\(name)")
-      || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
-  }
-
-  private mutating func visit(
-    _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
-    isLink: Bool = false
-  ) {
-    guard !ConfigurationFinder.isName(name), name != ".gitignore",
-      !(isLink && SourceCodeDetector.isName(name)), !isGitIgnored(path, isFolder: false, ignores)
-    else { return }
-    guard !seen.contains(path) else { return }
-    do throws(System.Failure) {
-      let text = try InputText.read(path)
-      let bytes = text.bytes
-      let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
-      if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
-        list.unreadableInScan.append((path, reason))
-      }
-      if isBinary ? TextEncoding.utf8(bytes) == nil : SourceCodeDetector.isSourceCode(name, bytes) {
-        return
-      }
-      if ScriptLimit.isExceeded(
-        by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
-      {
-        throw System.Failure(message: ScriptLimit.reason)
-      }
-      addFile(path, .scanned(folder: root), text, copy: copy, isLink: isLink)
-    } catch {
-      if copy == nil { list.unreadableInScan.append((path, error.message)) }
-    }
-  }
-
-  /// Returns whether .gitignore excludes a path. Users often keep real config out of git, or commit
-  /// it before the pattern, so skipping config adds a notice.
-  private mutating func isGitIgnored(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
-    guard isIgnored(path, isFolder, ignores) else { return false }
-    // An ignored directory may be a huge cache.
-    var budget = Self.maxIgnoredFilesRead
-    let name = PathName.base(path)
-    let isBackup = !isFolder && name.contains(".") && PathClassifier.isCertainBackup(name)
-    if !isBackup, containsConfig(path, budget: &budget) {
-      list.notices.append(
-        "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
-    }
-    return true
-  }
-
-  /// Returns whether a file, or any file in a directory, is clearly control-plane config.
-  private func containsConfig(_ path: String, depth: Int = 0, budget: inout Int) -> Bool {
-    budget -= 1
-    if let entries = try? System.list(path) {
-      return depth < 8
-        && entries.contains { entry in
-          budget > 0
-            && (entry.kind == .folder && !Self.isAlwaysSkipped(entry.name, in: path)
-              || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
-            && containsConfig("\(path)/\(entry.name)", depth: depth + 1, budget: &budget)
-        }
-    }
-    guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
-    guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
-    return Formats.isCertain(FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
-  }
-
-  private func readIgnores(in folder: String) -> Ignores? {
-    let path = folder == "." ? ".gitignore" : "\(folder)/.gitignore"
-    guard let text = try? System.read(path, limit: 1 << 20) else { return nil }
-    let patterns = IgnorePatterns(text: text)
-    return patterns.isEmpty ? nil : Ignores(folder: folder, patterns: patterns)
-  }
-
-  /// Returns the .gitignore files of a relative path's parents, up to the current directory.
-  private func parentIgnores(_ folder: String) -> [Ignores] {
-    guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
-    return PathName.ancestorDirectories(from: folder).dropFirst().reversed().compactMap(readIgnores)
-  }
-
-  private func isIgnored(_ path: String, _ isFolder: Bool, _ ignores: [Ignores]) -> Bool {
-    for ignore in ignores.reversed() {
-      let relative =
-        ignore.folder == "." ? path : String(path.dropFirst(ignore.folder.count + 1))
-      if let verdict = ignore.patterns.verdict(path: relative, isFolder: isFolder) {
-        return verdict
-      }
-    }
-    return false
   }
 }
