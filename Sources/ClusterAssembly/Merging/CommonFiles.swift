@@ -123,6 +123,7 @@ enum CommonFiles {
       part = ClusterFragment(format: .k3s, anchor: part.anchor, isWhole: false)
       part.flagSets = document.part.flagSets.filter { $0.style != .derived }
       part.stated.marks = document.part.stated.marks
+      part.stated.declaration = document.part.stated.declaration
     }
     shared.missingFacts = []
     if isShared { shared.machine = nil }

@@ -2,6 +2,7 @@
 ///
 /// docs/collecting-evidence.md and SECURITY.md list what it reads, and `HostReport` parses its output.
 package enum HostScript {
+  /// The source of the script.
   package static let text = ##"""
     # Prints this machine's control-plane config, public certificates and etcd status
     # for haplan. It changes nothing. Run it as root, or as a user who can read them.

@@ -57,7 +57,10 @@ extension Cluster {
   private var etcdCondition: Condition? {
     let count = etcd.members.count
     if isControlPlaneComplete, hasSupposed {
-      let command = memberListCommand(orPods: true)
+      // With a complete member list, only the addresses of the nodes are missing.
+      let command =
+        etcd.basis == .stated && count > 0
+        ? "the output of `kubectl get nodes,pods -A -o yaml`" : memberListCommand(orPods: true)
       return Condition(
         unknown: "no file says where etcd runs", confirmation: command, step: "add \(command)")
     }
