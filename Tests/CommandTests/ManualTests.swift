@@ -78,7 +78,8 @@ import Testing
       let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
       for block in text.matches(of: /```sh\n(?s:(.*?))```/) {
         for line in block.1.split(separator: "\n") where line.hasPrefix("haplan ") {
-          let run = try Haplan.shell(String(line), [], env: environment, cwd: folder.url)
+          let command = line.replacing(/--wait \w+/, with: "--wait 1s")
+          let run = try Haplan.shell(String(command), [], env: environment, cwd: folder.url)
           #expect(!run.stderr.contains("Usage:"), "\(page): \(line): \(run.stderr)")
         }
       }

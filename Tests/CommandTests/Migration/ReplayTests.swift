@@ -43,7 +43,8 @@ import Testing
     try folder.write("steps.sh", try Self.script(report))
     let place = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/replay.sh").path
     let result = try Haplan.shell(
-      "exec timeout -k 5 240 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url)
+      "exec timeout -k 5 240 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url,
+      usesRealClients: true)
     #expect(result.status == 0, "\(result.stdout.suffix(3000))\(result.stderr.suffix(2000))")
     #expect(result.stdout.contains("replayed"))
     #expect(!result.stdout.contains("writes: 0\n"))
@@ -63,7 +64,8 @@ import Testing
         + "--peer-urls=\(Self.peer(2, base))\nsleep 10\n")
     let place = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/replay.sh").path
     let result = try Haplan.shell(
-      "exec timeout -k 5 120 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url)
+      "exec timeout -k 5 120 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url,
+      usesRealClients: true)
     #expect(result.status == 1)
     #expect(result.stdout.contains("FAILED: a write saw no quorum"))
   }

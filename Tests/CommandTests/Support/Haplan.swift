@@ -29,6 +29,21 @@ enum Haplan {
     return built ?? usual
   }()
 
+  /// Stand-ins that fail, so that no test can reach a real cluster or host.
+  private static let refusingClients = root.appendingPathComponent(
+    "Tests/CommandTests/Fixtures/offline")
+
+  /// Returns a PATH in which only a test's own directories come before `refusingClients`.
+  private static func withoutClients(_ path: String) -> String {
+    let inherited = ProcessInfo.processInfo.environment["PATH"] ?? ""
+    let system = Set((inherited + ":/usr/bin:/bin").split(separator: ":"))
+    var folders = path.split(separator: ":")
+    if let first = folders.firstIndex(where: system.contains) {
+      folders.insert(refusingClients.path[...], at: first)
+    }
+    return folders.joined(separator: ":")
+  }
+
   /// The CPU time limit of a run, in seconds. A debug build needs several times as long.
   private static let longest = ProcessInfo.processInfo.environment["HAPLAN"] == nil ? 30 : 5
 
@@ -55,7 +70,7 @@ enum Haplan {
   /// would block.
   static func shell(
     _ script: String, _ words: [String], stdin: Data = Data(), env: [String: String] = [:],
-    cwd: URL = root
+    cwd: URL = root, usesRealClients: Bool = false
   ) throws -> Result {
     let folder = try Folder()
     try folder.write("stdin", stdin)
@@ -66,8 +81,10 @@ enum Haplan {
     process.arguments = ["-c", script] + words
     process.currentDirectoryURL = cwd
     let kept = ["PATH", "HOME", "LANG", "LD_LIBRARY_PATH"]
-    process.environment = ProcessInfo.processInfo.environment
+    var environment = ProcessInfo.processInfo.environment
       .filter { kept.contains($0.key) }.merging(env) { $1 }
+    if !usesRealClients { environment["PATH"] = environment["PATH"].map(withoutClients) }
+    process.environment = environment
     process.standardInput = try FileHandle(forReadingFrom: folder.file("stdin"))
     process.standardOutput = try FileHandle(forWritingTo: folder.file("stdout"))
     process.standardError = try FileHandle(forWritingTo: folder.file("stderr"))
