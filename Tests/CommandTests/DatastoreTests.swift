@@ -21,7 +21,7 @@ import Testing
 
   @Test func `what-if reports the state after a failure`() throws {
     let one = try Haplan.run(["what-if", "-", "--fail", "node=master-1"], text: Self.spec)
-    #expect(one.stdout.contains("API writes     up       postgres is assumed to be up; master-2"))
+    #expect(one.stdout.contains("API writes       up       postgres is assumed to be up; master-2"))
     let both = try Haplan.run(
       ["what-if", "-", "--fail", "node=master-1,node=master-2"], text: Self.spec)
     #expect(both.stdout.contains("no API server is serving"), "\(both.stdout)")

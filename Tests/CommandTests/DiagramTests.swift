@@ -77,7 +77,8 @@ import Testing
     let patterns = [
       "flowchart LR", "direction LR", #"subgraph [a-z0-9]+\[\#(label)\]"#, "end",
       #"[a-z0-9]+(\[\#(label)\]|\(\[\#(label)\]\)|\[\(\#(label)\)\]|\{\{\#(label)\}\})"#,
-      #"[a-z0-9]+ --> [a-z0-9]+"#, #"class [a-z0-9,]+ (fatal|learner|note)"#,
+      #"[a-z0-9]+\[\[\#(label)\]\]"#, #"[a-z0-9]+ --> [a-z0-9]+"#,
+      #"class [a-z0-9,]+ (fatal|learner|note)"#,
       #"classDef [a-z]+ [a-z0-9:#, -]+"#,
     ]
     let grammar = try Regex("^ *(\(patterns.joined(separator: "|")))$")

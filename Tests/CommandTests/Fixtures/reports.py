@@ -150,9 +150,11 @@ expect(len(lines) == len(findings) + len(problems), "concise: lines")
 # Markdown and HTML name every rule as often as it fires.
 markdown = text("markdown")
 rows = [l for l in markdown.split("\n") if l.startswith("| ") and not l.startswith("| Severity")]
-expect(len(rows) == len(findings) + len(problems), "markdown: rows")
+# A finding that repeats is one row, which names the others.
+repeats = sum(len(re.split(r", | and ", names)) for names in re.findall(r"\(also ([^)]*)\)", markdown))
+expect(len(rows) + repeats == len(findings) + len(problems), "markdown: rows")
 html = text("html")
-expect(html.count("<section ") == len(findings) + len(problems), "html: sections")
+expect(html.count("<section ") == len(rows), "html: sections")
 tags = " ".join(re.findall(r"<[^>]*>", html))
 expect(not re.search(r"<script|<link|src=|href=|url\(", tags), "html: self-contained")
 

@@ -177,9 +177,11 @@ import Testing
     for line in asked where !line.contains(" config view ") {
       #expect(line.contains("--context=prod"), "\(line)")
       #expect(line.contains(" get "), "\(line)")
-      #expect(
-        ["--selector", "kubeadm-config", "webhookconfigurations"].contains(where: line.contains),
-        "\(line)")
+      let limits = [
+        "--selector", "--field-selector spec.nodeName=m", "get configmap ", "webhookconfigurations",
+        "--raw /metrics",
+      ]
+      #expect(limits.contains(where: line.contains), "\(line)")
     }
   }
 

@@ -298,7 +298,7 @@ import Testing
       "1 of 3 etcd members up (elk3), quorum 2", 0),
     Question(
       "what-if", "--fail", "node=w1", "-", of: table("Ready", "Ready", "Ready"),
-      "all services are up", 0),
+      "control plane up", 0),
   ]
 
   @Test(.slow, arguments: questions) func answer(_ question: Question) throws {

@@ -82,7 +82,9 @@ import Testing
       "sites/cilium-values.yaml", "k8sServiceHost: 10.0.0.11\nk8sServicePort: 6443\n")
     let own = folder.file("sites").path
     // Every third example, and those with dependencies, unknowns, outages or a VIP that can stick.
-    let special = ["key-service", "webhook", "stale-member", "live-dump", "keepalived", "kube-vip"]
+    let special = [
+      "key-service", "kms-plugin", "webhook", "stale-member", "live-dump", "keepalived", "kube-vip",
+    ]
     let examples = Example.all.enumerated().filter { $0 % 3 == 0 || special.contains($1.name) }
     var inputs: [(path: String, page: Page)] = []
     var seed: UInt64 = 48

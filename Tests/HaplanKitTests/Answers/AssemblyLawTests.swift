@@ -51,6 +51,8 @@ import Testing
     let changed = before.filter { after[$0.key] != $0.value }
     if changed.isEmpty { #expect(Self.models(in: alone) == Self.models(in: together)) }
     for path in changed.keys where after[path]?.hasSuffix("[included]") != true {
+      // The tables of a README are read only if no config file has any facts.
+      if path == "site/README.md", after[path] == nil { continue }
       let rule = try #require(after[path]?.split(separator: " ").last, "\(path) has no outcome")
       #expect(
         together.notices.contains { $0.contains(rule.dropFirst().dropLast()) }, "\(path) \(rule)")

@@ -78,7 +78,8 @@ import Testing
         let isStacked = cluster.hasSupposed && known.count == nodes.count
         return (isStacked ? nodes[index].name : member.name, host ?? member.name)
       }
-      let members = found.isEmpty ? nodes.map { ($0, $1 ?? $0) } : found
+      let isPartial = cluster.hasSupposed && known.count < nodes.count
+      let members = found.isEmpty || isPartial ? nodes.map { ($0, $1 ?? $0) } : found
       let rows = members.enumerated().map { index, member in
         "8e9e05c52164694\(index), started, \(member.0), https://\(member.1):2380, "
           + "https://\(member.1):2379, false\n"

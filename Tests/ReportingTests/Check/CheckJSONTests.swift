@@ -65,6 +65,7 @@ import Testing
               "how clients reach the API (no load balancer or VIP was found)",
               "zones"
             ],
+            "notChecked": null,
             "fix": null,
             "next": [
               "provide each load balancer's config, or `loadBalancers` in a haplan spec",
