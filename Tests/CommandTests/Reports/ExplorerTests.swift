@@ -190,7 +190,7 @@ import Testing
     #expect(!plain.contains("<script") && !plain.contains("`") && plain.contains("99.95%"))
     #expect(
       Set(plain.matches(of: /(?:expected:|writes down) ([\d.]+) minutes/).map(\.1)).count == 1)
-    #expect(plain.ranges(of: "run vault on 2 machines").count == 1)
+    #expect(plain.ranges(of: "run vault on 3 machines").count == 1)
   }
 
   @Test(arguments: ["svg", "mermaid", "dot"])
