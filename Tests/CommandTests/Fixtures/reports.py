@@ -154,7 +154,7 @@ rows = [l for l in markdown.split("\n") if l.startswith("| ") and not l.startswi
 repeats = sum(len(re.split(r", | and ", names)) for names in re.findall(r"\(also ([^)]*)\)", markdown))
 expect(len(rows) + repeats == len(findings) + len(problems), "markdown: rows")
 html = text("html")
-expect(html.count("<section ") == len(rows), "html: sections")
+expect(html.count("<section ") == len(findings) + len(problems), "html: sections")
 tags = " ".join(re.findall(r"<[^>]*>", html))
 expect(not re.search(r"<script|<link|src=|href=|url\(", tags), "html: self-contained")
 
