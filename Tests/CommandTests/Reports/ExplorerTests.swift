@@ -83,7 +83,8 @@ import Testing
     let own = folder.file("sites").path
     // Every third example, and those with dependencies, unknowns, outages or a VIP that can stick.
     let special = [
-      "key-service", "kms-plugin", "webhook", "stale-member", "live-dump", "keepalived", "kube-vip",
+      "key-service", "kms-plugin", "etcd-files", "webhook", "stale-member", "live-dump",
+      "keepalived", "kube-vip",
     ]
     let examples = Example.all.enumerated().filter { $0 % 3 == 0 || special.contains($1.name) }
     var inputs: [(path: String, page: Page)] = []
