@@ -69,8 +69,8 @@ package enum ServiceLogFormat: Format {
         }
         if tellsMembers { hostsWithMemberList.insert(host?.value) }
       case componentStartMarker:
-        let start =
-          line.lowerBound + offset(behind: componentStartMarker, in: text) - "kube-".utf8.count
+        guard let end = end(of: componentStartMarker, in: line, file) else { continue }
+        let start = end - "kube-".utf8.count
         let words = RunningCommand.words(start..<line.upperBound, file).map { range in
           let isLast = file.bytes[range.upperBound - 1] == UInt8(ascii: "\"")
           return Word(file, range.lowerBound..<(range.upperBound - (isLast ? 1 : 0)))
@@ -81,7 +81,7 @@ package enum ServiceLogFormat: Format {
         guard let mark = flagValuePrefixes.first(where: { text.contains($0.text) }) else {
           continue
         }
-        let start = line.lowerBound + offset(behind: mark.text, in: text)
+        guard let start = end(of: mark.text, in: line, file) else { continue }
         let value = file.text(start..<line.upperBound).prefix { $0 != " " }
           .filter { !"\"[]".contains($0) }
         if !value.isEmpty {
@@ -127,10 +127,10 @@ package enum ServiceLogFormat: Format {
     return tag.flatMap { $0 > 0 ? file.located(words[$0 - 1]) : nil }
   }
 
-  /// Returns the byte offset just past the first occurrence of `word`.
-  private static func offset(behind word: String, in text: String) -> Int {
-    text.firstRange(of: word).map { text.utf8.distance(from: text.startIndex, to: $0.upperBound) }
-      ?? 0
+  /// Returns the offset just past the first `word` in a line. It searches the bytes, because
+  /// decoding invalid UTF-8 changes the offsets.
+  private static func end(of word: String, in line: Range<Int>, _ file: SourceFile) -> Int? {
+    file.bytes[line].firstRange(of: Array(word.utf8))?.upperBound
   }
 }
 
