@@ -25,7 +25,7 @@ struct LeaseWatch {
   private static let routeProbes = 8
   /// The number of reads for each API server. It uses its etcd endpoints in turn.
   private static let readProbes = 3
-  /// kubectl measures this from the request, so that its slow start on a busy machine is no hang.
+  /// kubectl measures this from the request, so a slow start does not count as a hang.
   private static let probeTimeout = "--request-timeout=3s"
 
   /// Runs the watch. `hasKubeconfig` is false inside a pod, whose requests bypass the load balancer.

@@ -14,7 +14,7 @@ extension DrainQuery {
     }
     let verdict = confirmedVerdict(assessment)
     guard cluster.stated.outages != nil else {
-      // If the design cannot tolerate the drain, the answer is no whatever is running.
+      // If the design cannot tolerate the drain, refuse it regardless of the current state.
       if gap == nil, case .no = verdict { return (verdict, assessment) }
       let reason =
         "the input does not show what is running now; to check the design instead, run "

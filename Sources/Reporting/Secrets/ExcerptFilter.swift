@@ -18,7 +18,7 @@ final class ExcerptFilter {
 
   private lazy var faults: Set<Span> = Set(problems.flatMap(\.spans))
 
-  /// The texts that mention the names in each file. A word that a message prints is no secret.
+  /// The texts that mention the names in each file. Words in messages are safe to show.
   private lazy var texts: [FileID: [[String]]] = {
     var texts: [FileID: [[String]]] = [:]
     func add(_ new: [String], to files: [FileID]) {

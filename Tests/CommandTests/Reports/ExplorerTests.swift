@@ -4,7 +4,7 @@ import Testing
 
 /// Drives the report's script in a real browser, and compares what it shows with `what-if`.
 @Suite(.slow, .enabled(if: Browser.isInstalled, "chromium is not installed")) struct ExplorerTests {
-  /// What the page shows for one selection.
+  /// The state of the page after one selection.
   struct Shown: Decodable {
     let services: [String: String]
     let verdict, quorum, cause, clients, command, fragment: String

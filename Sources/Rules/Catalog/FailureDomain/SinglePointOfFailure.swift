@@ -30,7 +30,7 @@ struct SinglePointOfFailure: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let (cluster, assessment) = (view.cluster, view.assessment)
     guard assessment.standing == .fatal else {
-      // A cloud's zones are always in one region, and that is no mistake.
+      // A cloud's zones are always in one region, so that is not a finding.
       return assessment.enclosingDomains.filter { $0.failureClass != .domain("region") }
         .compactMap { violation([$0], view) }
     }
