@@ -25,12 +25,13 @@ struct MigrationRun {
   func report(
     surviving asked: [Requirements.Survive]
   ) throws -> MigrationReport {
-    let source = try read(from)
+    let reading = try reading(of: from)
+    let source: MigrationSource = (reading.clusters, reading.parts)
     guard let cluster = source.clusters.first, source.clusters.count == 1 else {
       throw Refusal(
         "FROM contains \(source.clusters.count) clusters, but migrate takes exactly one")
     }
-    let answer = Improving.answer(for: cluster, surviving: asked)
+    let answer = Improving.answer(for: reading.evaluate([cluster])[0], surviving: asked)
     switch answer {
     case .kept: return try report(from: source, to: source)
     case .impossible(let reason), .unknown(let reason):
@@ -69,11 +70,16 @@ struct MigrationRun {
   }
 
   private func read(_ paths: [String]) throws -> MigrationSource {
+    let reading = try reading(of: paths)
+    return (reading.clusters, reading.parts)
+  }
+
+  private func reading(of paths: [String]) throws -> Reading {
     var request = InputRequest()
     request.options.paths = paths
     request.options.merges = paths.count > 1
     let reading = try request.read()
     try Output.exitOnProblems(of: reading)
-    return (reading.clusters, reading.parts)
+    return reading
   }
 }

@@ -1,5 +1,5 @@
 package import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 package import Reporting
 internal import Syntax
 
@@ -27,9 +27,9 @@ package enum Improving {
 
   /// Returns the recommendation for one cluster.
   package static func answer(
-    for cluster: Cluster, surviving asked: [Requirements.Survive]
+    for assessment: Assessment, surviving asked: [Requirements.Survive]
   ) -> ImproveReport.Answer {
-    entry(Assessment(cluster), asked).answer
+    entry(assessment, asked).answer
   }
 
   private static func entry(

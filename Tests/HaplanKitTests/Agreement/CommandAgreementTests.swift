@@ -96,7 +96,7 @@ import Testing
     for design in Self.designs {
       let (_, assessment) = try assess(design.spec)
       let mustChange = assessment.standing == .fatal || missesRequirement(assessment)
-      switch Improving.answer(for: assessment.cluster, surviving: []) {
+      switch Improving.answer(for: Assessment(assessment.cluster), surviving: []) {
       case .kept: #expect(!mustChange, "\(design.spec)")
       case .change(let improvement, let best, _):
         let after = Assessment(best.cluster)

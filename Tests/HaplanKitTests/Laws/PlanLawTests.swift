@@ -57,7 +57,9 @@ import Testing
         #expect(failsGoal || after.contains { $0.rule == "requirement-unmet" }, comment)
         if plan.refusal == "not possible", plan.request.assumed.isEmpty {
           blocked += 1
-          if case .change(_, let best, _) = Improving.answer(for: cluster, surviving: []) {
+          if case .change(_, let best, _) = Improving.answer(
+            for: Assessment(cluster), surviving: [])
+          {
             Issue.record("improve finds \(best.changes): \(comment)")
           }
         }

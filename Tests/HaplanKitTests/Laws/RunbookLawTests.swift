@@ -20,7 +20,8 @@ import Testing
     var counts = Counts()
     for input in PlanLawTests.inputs {
       guard let cluster = input.cluster,
-        case .change(let improvement, let best, _) = Improving.answer(for: cluster, surviving: []),
+        case .change(let improvement, let best, _) = Improving.answer(
+          for: Assessment(cluster), surviving: []),
         best.changes.allSatisfy(\.requiresWork)
       else { continue }
       try follow(input, goals: improvement.goals.unmet, &counts) {
