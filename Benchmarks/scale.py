@@ -1,15 +1,8 @@
 #!/usr/bin/env python3
-"""Measures time and memory on large inputs, each at 1x and 10x, and the JSON dump against `jq length`.
-
-  HAPLAN=BINARY Benchmarks/scale [NAME...]    run all benchmarks, or the named ones
-  Benchmarks/scale --print NAME SIZE          write one input to standard output
-
-The exit status is 1 if a result is wrong or a budget is exceeded.
-"""
-import json, os, shutil, subprocess, sys, tempfile, threading
+"""scale.py NAME SIZE: writes one of the large inputs to standard output."""
+import json, sys
 
 TIME = "2026-01-05T10:00:00Z"
-CHECKED, REJECTED = "checked", "rejected"
 DIGEST = "sha256:" + "5e" * 32
 COMPONENTS = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
 SERVERS = "".join(
@@ -149,81 +142,21 @@ def generated_code(size):
                 f'    """\n    name?: str\n\n' for n in range(size))
 
 
-# name: (generator, file name, size at 1x, outcomes at 1x and 10x)
-BENCHMARKS = {
-    "dump-json": (dump_json, "dump.json", 50, (CHECKED, CHECKED)),
-    "dump-yaml": (dump_yaml, "dump.yaml", 50, (CHECKED, CHECKED)),
-    "dump-stdin": (dump_json, "-", 500, (CHECKED, CHECKED)),
-    "wide-table": (wide_table, "dump.txt", 400, (CHECKED, CHECKED)),
-    "page": (page, "guide.md", 2000, (CHECKED, CHECKED)),
-    "script": (script, "install.sh", 25000, (CHECKED, REJECTED)),
-    "node-table": (node_table, "nodes.txt", 2000, (REJECTED, REJECTED)),
-    "host-list": (host_list, "hosts.csv", 2000, (REJECTED, REJECTED)),
-    "server-page": (server_page, "guide.md", 10000, (REJECTED, REJECTED)),
-    "generated": (generated_code, "models.kcl", 12000, (CHECKED, CHECKED)),
+# name: (generator, file name, size at 1x, smallest factor that haplan rejects)
+INPUTS = {
+    "dump-json": (dump_json, "dump.json", 50, None),
+    "dump-yaml": (dump_yaml, "dump.yaml", 50, None),
+    "dump-stdin": (dump_json, "-", 500, None),
+    "wide-table": (wide_table, "dump.txt", 400, None),
+    "page": (page, "guide.md", 2000, None),
+    "script": (script, "install.sh", 25000, 10),
+    "node-table": (node_table, "nodes.txt", 2000, 1),
+    "host-list": (host_list, "hosts.csv", 2000, 1),
+    "server-page": (server_page, "guide.md", 10000, 1),
+    "generated": (generated_code, "models.kcl", 12000, None),
 }
 
-
-def measure(command, directory, stdin=subprocess.DEVNULL):
-    """Returns the outcome, CPU seconds and peak megabytes of a command."""
-    process = subprocess.Popen(command, cwd=directory, stdin=stdin, stdout=subprocess.PIPE,
-                               stderr=subprocess.STDOUT)
-    timer = threading.Timer(60, process.kill)
-    timer.start()
-    output = process.stdout.read()
-    _, status, usage = os.wait4(process.pid, 0)
-    timer.cancel()
-    unit = 1 if sys.platform == "darwin" else 1024
-    status = os.waitstatus_to_exitcode(status)
-    outcome = CHECKED if status in (0, 1) else REJECTED if b"limit" in output else f"exit status {status}"
-    return outcome, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * unit / 1e6
-
-
-def run(haplan, name, size, expected, directory):
-    """Prints one measurement, and returns whether it is within its budgets."""
-    generate, path = BENCHMARKS[name][:2]
-    command = [haplan, "check", "--isolated", "--jobs", "1"]
-    if path == "-":
-        source = subprocess.Popen([sys.executable, __file__, "--print", name, str(size)], stdout=subprocess.PIPE)
-        outcome, seconds, memory = measure(command + ["-"], directory, source.stdout)
-        source.stdout.close()
-        source.wait()
-        length = sum(map(len, generate(size)))
-    else:
-        with open(os.path.join(directory, path), "w") as file:
-            length = sum(map(file.write, generate(size)))
-        if name == "generated":
-            with open(os.path.join(directory, "install.sh"), "w") as file:
-                file.writelines(script(0))
-        outcome, seconds, memory = measure(command + ["." if name == "generated" else path], directory)
-    faults = [f"not {expected}"] * (outcome != expected) + ["over 1 s"] * (expected == REJECTED and seconds > 1)
-    note = outcome
-    if name.startswith("dump") and size <= 500 and memory > 200:
-        faults.append("over 200 MB")
-    if name == "dump-json" and shutil.which("jq"):
-        _, reference, _ = measure(["jq", "length", path], directory)
-        note += f"; jq: {reference:.2f} s"
-        faults += ["slower than jq"] * (size >= 500 and seconds > reference)
-    print(f"{name:<12}{size:>8}{length / 1e6:>10.1f}{seconds:>8.2f}{memory:>9.0f}  {note}",
-          *(f"FAILED: {fault}" for fault in faults), flush=True)
-    return not faults
-
-
-def main(arguments):
-    if arguments[:1] == ["--print"] and len(arguments) == 3:
-        return sys.stdout.writelines(BENCHMARKS[arguments[1]][0](int(arguments[2])))
-    haplan = shutil.which(os.environ.get("HAPLAN", ""))
-    if not haplan or not set(arguments) <= set(BENCHMARKS):
-        return __doc__ + "Names: " + ", ".join(BENCHMARKS)
-    print("benchmark       size  input MB   CPU s  peak MB")
-    passed = True
-    for name in arguments or BENCHMARKS:
-        size, outcomes = BENCHMARKS[name][2:]
-        for factor, expected in zip((1, 10), outcomes):
-            with tempfile.TemporaryDirectory() as directory:
-                passed &= run(os.path.abspath(haplan), name, size * factor, expected, directory)
-    return 0 if passed else 1
-
-
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    if len(sys.argv) != 3 or sys.argv[1] not in INPUTS:
+        sys.exit(f"{__doc__}\nNames: {', '.join(INPUTS)}")
+    sys.stdout.writelines(INPUTS[sys.argv[1]][0](int(sys.argv[2])))
