@@ -6,6 +6,21 @@ package enum Manual {
   /// The names of the pages other than the rule pages.
   package static let names = ["cluster-spec", "plan-request", "configuration", "output", "topics"]
 
+  /// The topics that have their own page, each with its title and the pages to read next.
+  private static let topicPages = [
+    "profiles": (
+      title: "Profiles", links: "[Rules](rules.md) lists the severities in each profile."
+    ),
+    "survive": (
+      title: "Requirements",
+      links: """
+      See also the [services](answers.md#services), the \
+      [other requirements](cluster-spec.md#specrequirements) and \
+      [requirements in CI](ci.md#decide-what-fails-the-build).
+      """
+    ),
+  ]
+
   /// Returns the page or rule page with this name, or `nil` if there is none.
   package static func markdown(of name: String) -> String? {
     let lines: [String]
@@ -16,14 +31,19 @@ package enum Manual {
     case "output": lines = output
     case "topics": lines = topics
     default:
+      if let page = topicPages[name], let text = Topics.all.first(where: { $0.name == name })?.text
+      {
+        lines = ["# \(page.title)", ""] + code("text", text) + ["", wrapped(page.links)]
+        break
+      }
       guard let about = Catalog.rule(named: name)?.about else { return nil }
       lines = rule(about)
     }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func schema(_ name: String, isReport: Bool = false) -> [String] {
-    Schemas.shape(of: name).map { Reference($0, isReport: isReport).markdown } ?? []
+  private static func schema(_ name: String) -> [String] {
+    Schemas.shape(of: name).map { Reference($0).markdown } ?? []
   }
 
   private static func code(_ language: String, _ text: String) -> [String] {
@@ -69,7 +89,7 @@ package enum Manual {
         A plan request lists the requirements and limits for which `haplan plan FILE` finds the \
         cheapest control plane. Simple requests need no file: `haplan plan --zones a,b,c --survive \
         '1 zone'`. Costs are in any unit you choose; by default, each machine costs 1. See \
-        [Planning](planning.md) for a walkthrough.
+        [Planning](planning.md).
         """), "",
     ]
       + code(
@@ -93,7 +113,9 @@ package enum Manual {
         For each input, haplan uses the nearest `.haplan.yaml` (or `.haplan.yml`) between the input's \
         directory and the repository root. Command-line options take precedence. `fail-on` and \
         `baseline` come from the first input's configuration. `haplan config show PATH` prints the \
-        settings that apply to a file.
+        settings that apply to a file. The guides show how to \
+        [set a policy](ci.md#set-a-policy-for-many-clusters) and \
+        [declare clusters](clusters.md#declare-clusters).
         """), "",
     ]
       + code(
@@ -106,11 +128,6 @@ package enum Manual {
         exclude: [vendor/]
         fail-on: warning
         baseline: haplan-baseline.json
-        requirements: {survive: [1 machine]}
-        overrides:
-          - paths: [prod/]
-            profile: prod
-            requirements: {survive: [1 zone]}
         """) + ["", "## Reference"] + schema("config") + suppressionsAndEnvironment
   }
 
@@ -155,10 +172,7 @@ package enum Manual {
   // MARK: Output
 
   private static var output: [String] {
-    let reports = [
-      ("check", "check-report"), ("table", "table-report"), ("status", "status-report"),
-    ]
-    return [
+    [
       "# Output", "",
       wrapped(
         """
@@ -166,11 +180,16 @@ package enum Manual {
         produces the same bytes, regardless of path order or CPU count. [Stability](stability.md) \
         lists the parts of the output that scripts can rely on.
         """), "", "## Exit status", "",
-      "| status | meaning |", "|---|---|",
-      "| 0 | Success, with no findings at or above `--fail-on`. |",
-      "| 1 | `check`: findings at or above `--fail-on`. `diff`: a regression. `table --check`: the "
-        + "table is out of date. `plan`, `improve`, `migrate`: not possible. `can-drain`: no. |",
-      "| 2 | The command could not run, or an input has a problem. |", "",
+      "0 means success. 2 means that the command could not run, or that an input has a problem.",
+      "", "| command | exits 1 if |", "|---|---|",
+      "| `check` | A finding is at or above `--fail-on`. |",
+      "| `check --diff`, `improve --diff` | The patch is not empty. |",
+      "| `diff` | There is a [regression](ci.md#catch-regressions). |",
+      "| `table --check` | The table is out of date. |",
+      "| `plan`, `improve`, `migrate` | The goal cannot be met. |",
+      "| `status` | A service is down, something is down and no other failure is tolerated, a "
+        + "certificate has expired, or etcd has used 95% of its quota. |",
+      "| `can-drain` | The answer is no. If haplan cannot tell, it exits 2. |", "",
       wrapped(
         """
         A file named on the command line has a problem if it is unreadable, malformed or an \
@@ -179,19 +198,28 @@ package enum Manual {
         """), "", "## JSON", "",
       wrapped(
         """
-        `-o json` output has `formatVersion` \"1\". Keys may be added, but are never renamed. Lines and \
-        columns start at 1, columns count Unicode scalars, and offsets count bytes from 0. For \
-        commands not listed here, see the [schemas](../schemas) or run `haplan schema NAME`.
-        """),
+        `-o json` output has `formatVersion` \"1\". Lines and columns start at 1, columns count \
+        Unicode scalars, and offsets count bytes from 0. A JSON Schema describes the keys of each \
+        report, and `haplan schema NAME` prints it.
+        """), "", "| command | schema |", "|---|---|",
     ]
-      + reports.flatMap { command, name in
-        ["", "## `\(command) -o json`"] + schema(name, isReport: true)
+      + Schemas.names.filter { $0.hasSuffix("-report") }.map { name in
+        let command = name.replacing("-report", with: "").replacing("migration", with: "migrate")
+          .replacing("-summary", with: " --summary")
+        return "| `\(command)` | [\(name)](../schemas/\(name).schema.json) |"
       }
   }
 
   private static var topics: [String] {
-    ["# Topics", "", "`haplan explain TOPIC` prints each of these in the terminal."]
-      + Topics.all.flatMap { topic in
+    [
+      "# Topics", "",
+      wrapped(
+        """
+        `haplan explain TOPIC` prints each of these in the terminal, as well as \
+        [profiles](profiles.md) and [survive](survive.md).
+        """),
+    ]
+      + Topics.all.filter { topicPages[$0.name] == nil }.flatMap { topic in
         ["", "## \(topic.name): \(topic.title)", ""] + code("text", topic.text)
       }
   }

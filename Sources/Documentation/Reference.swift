@@ -25,13 +25,10 @@ struct Reference {
   /// The sections in document order.
   private(set) var sections: [Section] = []
   private var documentedShapes: Set<String> = []
-  /// Whether the document is haplan's output, in which every key is always present.
-  private let isReport: Bool
   /// Whether a mapping that several keys share gets a section for each key, instead of only one.
   private let repeatsSharedMappings: Bool
 
-  init(_ shape: Shape, isReport: Bool = false, repeatsSharedMappings: Bool = false) {
-    self.isReport = isReport
+  init(_ shape: Shape, repeatsSharedMappings: Bool = false) {
     self.repeatsSharedMappings = repeatsSharedMappings
     add(shape, at: "")
   }
@@ -61,7 +58,7 @@ struct Reference {
           Entry(
             name: key.name, form: key.shape.typeName,
             about: key.about.isEmpty ? Self.about(key.shape) : key.about,
-            isRequired: key.isRequired && !isReport, example: key.example ?? key.shape.example)
+            isRequired: key.isRequired, example: key.example ?? key.shape.example)
         }))
     for key in object.keys { add(key.shape, at: path.isEmpty ? key.name : "\(path).\(key.name)") }
   }
@@ -79,13 +76,13 @@ struct Reference {
 
   /// The sections as lines of Markdown, with level 3 headings.
   var markdown: [String] {
-    let columns = ["key", "type", "description"] + (isReport ? [] : ["example"])
+    let columns = ["key", "type", "description", "example"]
     return sections.flatMap { section -> [String] in
       let title = section.path.isEmpty ? "Top level" : "`\(section.path)`"
       let rows = section.entries.map { entry -> [String] in
         let name = "`\(entry.name)`\(entry.isRequired ? " (required)" : "")"
         let example = entry.example.map { "`\($0)`" } ?? ""
-        return [name, entry.form, entry.about] + (isReport ? [] : [example])
+        return [name, entry.form, entry.about, example]
       }
       let rule = "|" + String(repeating: "---|", count: columns.count)
       return ["", "### \(title)", "", section.about, "", Self.row(columns), rule]

@@ -146,18 +146,30 @@ package struct Topics: Sendable {
         - two or more machines that share a virtual IP
         - a survive requirement
 
-      For kind clusters, auto always selects lab: all nodes share one machine.
+      A control-plane endpoint alone is not enough. For kind clusters, auto always
+      selects lab, because all nodes share one machine.
 
-      In order of precedence, the profile comes from --profile, HAPLAN_PROFILE,
-      spec.profile in the cluster's spec, and profile in .haplan.yaml.
-      `haplan explain RULE` shows a rule's severity in each profile.
+      The first of these that is set applies:
+
+        1. --profile
+        2. HAPLAN_PROFILE
+        3. spec.profile in the cluster's spec
+        4. profile in the nearest .haplan.yaml: in the cluster's entry of `clusters`,
+           in the last matching entry of `overrides`, or at the top level
+
+      To hold one directory to a higher standard, use `overrides`. A nested
+      .haplan.yaml would replace the whole policy.
+
+      `haplan explain RULE` shows a rule's severity in each profile. To override it,
+      pass --severity RULE=LEVEL or set `severity` in .haplan.yaml.
       """)
 
   private static let survive = Topics(
     name: "survive", title: "the syntax of requirements",
     text: """
       A requirement names failures that the control plane must survive. The syntax is
-      the same in a spec (requirements.survive), in a plan request and for --survive.
+      the same in a spec or .haplan.yaml (requirements.survive), in a plan request,
+      and for --survive in check, plan, improve and migrate.
 
         requirement = term { "+" term }
         term        = COUNT TYPE
@@ -170,6 +182,18 @@ package struct Topics: Sendable {
 
         survive: [1 zone, 2 nodes]     any 1 zone, or any 2 nodes
         survive: [1 zone + 1 node]     any 1 zone plus any 1 node
+
+      These spellings also work:
+
+        any zone and one node   `and` for +; any, a, an, one, two or three as COUNT
+        zone=1,node=1           on the command line
+        control-plane, master   node
+        member, voter           etcd-member
+        apiserver               api-server
+        loadbalancer            load-balancer
+
+      Any other word is a failure-domain type, and must match the key under `domains`:
+      write zone, not AZ.
 
       By default, the whole control plane must stay up. To require only one service,
       use the mapping form with `of`:
