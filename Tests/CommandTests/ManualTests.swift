@@ -2,47 +2,66 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs every command that the README and docs show with output, in order, in a directory with the
-/// examples. Set HAPLANTEST_RECORD=1 to update the output in the pages.
+/// Runs every command that the README and docs show with output, in order, in one directory for each
+/// page. Set HAPLANTEST_RECORD=1 to update the output in the pages.
 @Suite struct ManualTests {
-  static let pages =
-    ["README.md"]
-    + ((try? FileManager.default.contentsOfDirectory(
-      atPath: Haplan.root.appending(path: "docs").path)) ?? [])
-    .filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
+  static let pages = ["README.md"] + markdownFiles(in: "docs")
+
+  /// Every page whose links are checked.
+  static let linkedPages =
+    pages + ["SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md"]
+    + ["docs/rules", "Benchmarks", "examples/recipes"].flatMap(markdownFiles)
 
   private static let isRecording = ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1"
 
-  /// Sets up the examples, `haplan`, and a fake running cluster with one machine down.
-  private func place() throws -> (folder: Folder, environment: [String: String]) {
+  private static func markdownFiles(in directory: String) -> [String] {
+    let path = Haplan.root.appending(path: directory).path
+    return ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [])
+      .filter { $0.hasSuffix(".md") }.sorted().map { "\(directory)/\($0)" }
+  }
+
+  /// Sets up `haplan`, a Git identity and a fake running cluster with one machine down. Commands run
+  /// in `work`, which is empty apart from the examples.
+  private func place(hasExamples: Bool) throws -> (folder: Folder, environment: [String: String]) {
     let folder = try Folder()
-    try FileManager.default.copyItem(
-      at: Haplan.root.appending(path: "examples"), to: folder.file("examples"))
+    try FileManager.default.createDirectory(
+      at: folder.file("work"), withIntermediateDirectories: true)
+    if hasExamples {
+      try FileManager.default.copyItem(
+        at: Haplan.root.appending(path: "examples"), to: folder.file("work/examples"))
+    }
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = false
     var environment = try cluster.install(in: folder)
     try FileManager.default.createSymbolicLink(
       at: folder.file("bin/haplan"), withDestinationURL: Haplan.binary)
+    try folder.write(".gitconfig", "[user]\nname = Reader\nemail = reader@example.com\n")
     environment["HOME"] = folder.url.path
     environment["COLUMNS"] = "80"
     return (folder, environment)
   }
 
+  /// A YAML block that starts with a comment such as `# cluster.yaml` is saved as that file.
   @Test(arguments: pages) func `console blocks match the real output`(_ page: String) throws {
     let url = Haplan.root.appending(path: page)
     let lines = try String(contentsOf: url, encoding: .utf8).components(separatedBy: "\n")
-    let (folder, environment) = try place()
+    let (folder, environment) = try place(
+      hasExamples: lines.contains { $0.hasPrefix("$ ") && $0.contains("examples/") })
     var result: [String] = []
     var isConsole = false
     var isSkipping = false
-    for line in lines {
+    for (index, line) in lines.enumerated() {
       if isConsole, line.hasPrefix("$ ") {
         isSkipping = true
         result.append(line)
         let run = try Haplan.shell(
-          String(line.dropFirst(2)) + " 2>&1", [], env: environment, cwd: folder.url)
+          "exec 2>&1; \(line.dropFirst(2))", [], env: environment, cwd: folder.file("work"))
         result += run.stdout.isEmpty ? [] : run.stdout.dropLast().components(separatedBy: "\n")
         continue
+      }
+      if line == "```yaml", let name = lines[index + 1].wholeMatch(of: /# (\S+\.yaml)/)?.1 {
+        let block = lines[(index + 1)...].prefix { $0 != "```" }
+        try folder.write("work/\(name)", block.joined(separator: "\n") + "\n")
       }
       if line.hasPrefix("```") {
         isConsole = line == "```console"
@@ -60,26 +79,59 @@ import Testing
     #expect(Self.isRecording || lines.count == result.count)
   }
 
-  @Test(arguments: pages) func `links point to existing files`(_ page: String) throws {
-    let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
-    let folder = Haplan.root.appending(path: page).deletingLastPathComponent()
-    for link in text.matches(of: /\]\(([^)#:]+)\)/) {
-      let target = folder.appending(path: String(link.1)).path
-      #expect(FileManager.default.fileExists(atPath: target), "\(link.1)")
+  /// Returns the lines of a page that are outside code blocks.
+  private func prose(of page: URL) throws -> [Substring] {
+    var isCode = false
+    return try String(contentsOf: page, encoding: .utf8).split(separator: "\n").filter { line in
+      if line.hasPrefix("```") { isCode.toggle() }
+      return !isCode
     }
+  }
+
+  /// Returns the anchors that GitHub gives the headings of a page.
+  private func anchors(in page: URL) throws -> [String] {
+    try prose(of: page).filter { $0.hasPrefix("#") }.map { heading in
+      heading.drop { $0 == "#" }.dropFirst().lowercased()
+        .filter { $0.isLetter || $0.isNumber || " -_".contains($0) }.replacing(" ", with: "-")
+    }
+  }
+
+  @Test func `relative links point to existing files and headings`() throws {
+    for page in Self.linkedPages {
+      let url = Haplan.root.appending(path: page)
+      for line in try prose(of: url) where line.contains("](") {
+        for link in line.matches(of: /\]\(([^)#:]*)(?:#([^)]+))?\)/) {
+          let target =
+            link.1.isEmpty ? url : url.deletingLastPathComponent().appending(path: link.1)
+          let exists = FileManager.default.fileExists(atPath: target.path)
+          #expect(exists, "\(page): \(link.0)")
+          guard exists, let anchor = link.2 else { continue }
+          #expect(try anchors(in: target).contains(String(anchor)), "\(page): \(link.0)")
+        }
+      }
+    }
+  }
+
+  @Test func `the index lists every page`() throws {
+    let index = try String(
+      contentsOf: Haplan.root.appending(path: "docs/README.md"), encoding: .utf8)
+    let names = Self.pages.map { URL(filePath: $0).lastPathComponent }
+    #expect(names.filter { $0 != "README.md" && !index.contains("](\($0))") } == [])
   }
 
   /// Covers the `haplan …` lines in shell code blocks.
   @Test(.slow) func `every documented command line parses`() throws {
-    let (folder, environment) = try place()
+    let (folder, environment) = try place(hasExamples: true)
     try FileManager.default.copyItem(
-      at: folder.file("examples/good/three-zones/cluster.yaml"), to: folder.file("cluster.yaml"))
+      at: folder.file("work/examples/good/three-zones/cluster.yaml"),
+      to: folder.file("work/cluster.yaml"))
     for page in Self.pages {
       let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
       for block in text.matches(of: /```sh\n(?s:(.*?))```/) {
         for line in block.1.split(separator: "\n") where line.hasPrefix("haplan ") {
           let command = line.replacing(/--wait \w+/, with: "--wait 1s")
-          let run = try Haplan.shell(String(command), [], env: environment, cwd: folder.url)
+          let run = try Haplan.shell(
+            String(command), [], env: environment, cwd: folder.file("work"))
           #expect(!run.stderr.contains("Usage:"), "\(page): \(line): \(run.stderr)")
         }
       }
