@@ -1,4 +1,4 @@
-# Runs .ci/run on every change, and publishes the files of bin/release for a version tag.
+# Runs .ci/run on every change, and publishes the files of bin/release for x86-64 and Arm on a version tag.
 name: ci
 on:
   pull_request:
@@ -7,6 +7,9 @@ on:
     tags: ["v*"]
 permissions:
   contents: read
+env:
+  HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
+  RELEASES: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
 jobs:
   test:
     runs-on: ubuntu-latest
@@ -17,33 +20,69 @@ jobs:
         run: |
           git config --global --add safe.directory "$PWD"
           .ci/run
-      - name: Build the release
-        if: github.ref_type == 'tag'
+  package:
+    if: github.ref_type == 'tag'
+    strategy:
+      matrix:
+        include: [{runner: ubuntu-24.04, machine: amd64}, {runner: ubuntu-24.04-arm, machine: arm64}]
+    runs-on: ${{ matrix.runner }}
+    container: swift:6.2
+    steps:
+      - uses: actions/checkout@v4
+      - name: Download kubectl for the image
+        env:
+          URL: https://dl.k8s.io/release/v1.34.3/bin/linux/${{ matrix.machine }}/kubectl
         run: |
+          apt-get update -q
+          apt-get install -y -q curl
+          curl -fsSL -o /tmp/kubectl "$URL"
+          echo "$(curl -fsSL "$URL.sha256")  /tmp/kubectl" | sha256sum --check
+      - name: Build the packages
+        run: |
+          git config --global --add safe.directory "$PWD"
+          KUBECTL=/tmp/kubectl bin/release
           version=$(.build/bin/haplan --version)
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
             echo "The tag $GITHUB_REF_NAME does not match the version $version." >&2
             exit 1
           fi
-          export HOMEPAGE="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-          RELEASES="$HOMEPAGE/releases/download/$GITHUB_REF_NAME" bin/release
       - uses: actions/upload-artifact@v4
-        if: github.ref_type == 'tag'
         with:
-          name: dist
+          name: dist-${{ matrix.machine }}
           path: dist
+  # This job runs on another machine than the build, and outside a container, so that it can create namespaces.
+  verify:
+    needs: package
+    strategy:
+      matrix:
+        include: [{runner: ubuntu-24.04, machine: amd64}, {runner: ubuntu-24.04-arm, machine: arm64}]
+    runs-on: ${{ matrix.runner }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: dist-${{ matrix.machine }}
+          path: dist
+      - name: Install and run each package
+        run: |
+          bin/install-needs verify
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          Packaging/verify dist
   publish:
-    if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, verify]
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with:
-          name: dist
+          pattern: dist-*
+          merge-multiple: true
           path: dist
       - name: Publish
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes dist/*
+        run: |
+          Packaging/index "${GITHUB_REF_NAME#v}" dist
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes dist/*

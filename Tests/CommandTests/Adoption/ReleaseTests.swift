@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(.enabled(if: CompletionTests.has("dpkg-deb"), "dpkg-deb is not installed"))
-  func `the tarball and the package are complete and reproducible`() throws {
+  func `the packages are complete and reproducible`() throws {
     let folder = try Folder()
     let script = """
       set -e; export HAPLAN="$1/haplan"
@@ -54,6 +54,40 @@ import Testing
       """
     let package = try Haplan.shell(unpack, [], cwd: folder.url)
     #expect(package.status == 0, "\(package.stderr)")
+  }
+
+  /// Whether `HAPLAN` names an optimized binary, and this system can build and run the image.
+  private static var canVerifyPackages: Bool {
+    let script = """
+      for program in busybox dpkg etcdctl kubectl ssh umoci; do command -v $program || exit 1; done
+      bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true
+      """
+    return ProcessInfo.processInfo.environment["HAPLAN"] != nil
+      && (try? Haplan.shell(script, [], usesRealClients: true).status) == 0
+  }
+
+  /// The real clients are copied into the image, where they run without a network.
+  @Test(.slow, .enabled(if: Self.canVerifyPackages, "requires HAPLAN, kubectl, umoci and bwrap"))
+  func `every package runs outside the checkout`() throws {
+    let folder = try Folder()
+    let script = """
+      KUBECTL=$(command -v kubectl) HAPLAN="$0" bin/release "$1" && Packaging/verify "$1"
+      """
+    let result = try Haplan.shell(
+      script, [Haplan.binary.path, folder.url.path], usesRealClients: true)
+    #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
+  }
+
+  @Test func `the index lists every platform of one version`() throws {
+    let folder = try Folder()
+    let current = ["haplan-1.2.3-linux-amd64.tar.gz", "haplan-1.2.3-linux-arm64.tar.gz"]
+    for name in current + ["haplan-1.2.2-linux-amd64.tar.gz"] { try folder.write(name, name) }
+    let result = try Haplan.shell("Packaging/index 1.2.3 \"$0\"", [folder.url.path])
+    #expect(result.status == 0, "\(result.stderr)")
+    for file in ["checksums.txt", "krew.yaml", "haplan.rb"] {
+      let text = try folder.read(file)
+      #expect(current.allSatisfy { text.contains($0) } && !text.contains("1.2.2-"), "\(file)")
+    }
   }
 
   /// Mirrors krew's manifest validation (krew internal/index/validation).
