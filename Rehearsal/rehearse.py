@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import collecting
+import image
 import recipes
 import sandbox
 import webhooks
@@ -144,6 +145,8 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "one-backend": one_backend,
     "worker-webhook": workers.webhook_on_workers,
     "recipes": recipes.run_all,
+    "image": image.scenario(lists_all_members=False),
+    "image-listed-members": image.scenario(lists_all_members=True),
     "ssh": collecting.scenario,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
