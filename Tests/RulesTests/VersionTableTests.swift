@@ -46,6 +46,19 @@ import Testing
     #expect(lifetime.state(in: Release(major: 1, minor: 33)) == .gone)
   }
 
+  /// kube-apiserver 1.21 accepts `IPv6DualStack=false`, and kube-controller-manager 1.25 has the gate.
+  @Test func `a gate is not locked in the releases before its lock`() throws {
+    let lock = try #require(GateTable.lockedValues["IPv6DualStack"]).lifetime
+    #expect(lock.state(in: Release(major: 1, minor: 21)) == .notYet)
+    #expect(lock.state(in: Release(major: 1, minor: 23)) == .known)
+    #expect(GateTable.known["IPv6DualStack"]?.state(in: Release(major: 1, minor: 25)) == .known)
+  }
+
+  @Test func `--stderrthreshold accepts a severity name`() throws {
+    let entry = try #require(FlagTable.of(.apiServer).entries["stderrthreshold"])
+    #expect(FlagKind.of(entry.kind)?.accepts("INFO") != false)
+  }
+
   @Test func `every line of the tables is read`() {
     let common = FlagTable.kubernetes
     let electors = common + "\n" + FlagTable.electors

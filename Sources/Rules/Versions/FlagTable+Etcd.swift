@@ -16,7 +16,6 @@ extension FlagTable {
     string -: trusted-ca-file v vv wal-dir
     list -: advertise-client-urls cors initial-advertise-peer-urls listen-client-urls
     list -: listen-peer-urls
-    bool 3.3-: initial-election-tick-advance
     int 3.3-: auth-token-ttl max-txn-ops
     string 3.3-: auto-compaction-mode client-crl-file peer-crl-file
     list 3.3-: cipher-suites listen-metrics-urls peer-cert-allowed-cn
@@ -77,5 +76,6 @@ extension FlagTable {
     string 3.5-3.7: experimental-distributed-tracing-instance-id
     string 3.5-3.7: experimental-distributed-tracing-service-name
     duration 3.6-3.7: experimental-warning-unary-request-duration
+    bool -: initial-election-tick-advance
     """
 }

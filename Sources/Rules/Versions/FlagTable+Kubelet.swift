@@ -35,7 +35,7 @@ extension FlagTable {
     string -: tls-cert-file tls-min-version tls-private-key-file topology-manager-policy
     string -: topology-manager-scope version vmodule volume-plugin-dir windows-priorityclass
     list -: allowed-unsafe-sysctls cluster-dns disabled-metrics enforce-node-allocatable
-    list -: manifest-url-header tls-cipher-suites
+    list -: tls-cipher-suites
     map -: allow-metric-labels cpu-manager-policy-options eviction-hard eviction-minimum-reclaim
     map -: eviction-soft eviction-soft-grace-period feature-gates kube-reserved node-labels
     map -: qos-reserved system-reserved topology-manager-policy-options
@@ -70,5 +70,6 @@ extension FlagTable {
     string -1.37: event-storage-age-limit event-storage-event-limit machine-id-file
     string -1.37: storage-driver-db storage-driver-host storage-driver-password
     string -1.37: storage-driver-table storage-driver-user
+    map -: manifest-url-header
     """)
 }

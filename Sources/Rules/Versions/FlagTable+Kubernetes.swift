@@ -29,9 +29,10 @@ extension FlagTable {
     string -1.24: address
     bool 1.20-1.24: experimental-logging-sanitization
     bool -1.26: add-dir-header alsologtostderr logtostderr skip-headers skip-log-headers
-    int -1.26: log-file-max-size stderrthreshold
+    int -1.26: log-file-max-size
     string -1.26: log-backtrace-at log-dir log-file
     bool 1.20-1.26: one-output
+    string -1.26: stderrthreshold
     """
 
   /// The flags that kube-controller-manager and kube-scheduler share.
@@ -48,7 +49,7 @@ extension FlagTable {
 
   /// The flags specific to kube-apiserver.
   static let apiServer = """
-    bool -: aggregator-reject-forwarding-redirect allow-privileged anonymous-auth
+    bool -: allow-privileged anonymous-auth
     bool -: audit-log-batch-throttle-enable audit-log-truncate-enabled
     bool -: audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled
     bool -: enable-aggregator-routing enable-bootstrap-token-auth enable-garbage-collector
@@ -120,6 +121,8 @@ extension FlagTable {
     string -1.27: master-service-namespace
     list -1.31: cloud-provider-gce-l7lb-src-cidrs cloud-provider-gce-lb-src-cidrs
     string -1.33: cloud-config cloud-provider
+    bool 1.22-: aggregator-reject-forwarding-redirect
+    bool -1.18: enable-inflight-quota-handler
     """
 
   /// The flags specific to kube-controller-manager.

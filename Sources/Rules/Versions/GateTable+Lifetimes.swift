@@ -15,7 +15,7 @@ extension GateTable {
     1.25-: SELinuxMountReadWriteOncePod
     1.26-: CrossNamespaceVolumeDataSource DynamicResourceAllocation EventedPLEG
     1.26-: PodSchedulingReadiness TopologyManagerPolicyAlphaOptions TopologyManagerPolicyBetaOptions
-    1.26-: TopologyManagerPolicyOptions UnauthenticatedHTTP2DOSMitigation WindowsHostNetwork
+    1.26-: TopologyManagerPolicyOptions WindowsHostNetwork
     1.27-: CloudControllerManagerWebhook ClusterTrustBundle InPlacePodVerticalScaling
     1.27-: KubeletPodResourcesDynamicResources KubeletPodResourcesGet MultiCIDRServiceAllocator
     1.27-: NodeLogQuery WatchList
@@ -98,23 +98,17 @@ extension GateTable {
     1.37-: PodLevelResourcesFixKubeletQOSClass SchedulerPreQueueingHints
     1.37-: StaleControllerConsistencyHPA StatefulSetRecreateStrategy VolumeBindMountOptions
     1.37-: WatchListCompression WebhookRoundTripLoadBalancing
-    -1.23: AllowInsecureBackendProxy BalanceAttachedNodeVolumes BlockVolume
-    -1.23: BoundServiceAccountTokenVolume CRIContainerLogRotation CSIBlockVolume CSIDriverRegistry
-    -1.23: CSIMigrationAWSComplete CSIMigrationAzureDiskComplete CSIMigrationAzureFileComplete
-    -1.23: CSIMigrationGCEComplete CSIMigrationOpenStackComplete CSIMigrationvSphereComplete
-    -1.23: CronJobControllerV2 DefaultIngressClass DynamicAuditing EvenPodsSpread HyperVContainer
-    -1.23: LegacyNodeRoleBehavior NodeDisruptionExclusion ResourceLimitsPriorityFunction
-    -1.23: RootCAConfigMap RotateKubeletClientCertificate RunAsGroup SCTPSupport
-    -1.23: ServiceAccountIssuerDiscovery ServiceAppProtocol ServiceNodeExclusion ServiceTopology
-    -1.23: StartupProbe SupportNodePidsLimit SupportPodPidsLimit Sysctls TaintBasedEvictions
-    -1.23: TokenRequest TokenRequestProjection VolumePVCDataSource VolumeSnapshotDataSource
-    -1.23: WindowsGMSA WindowsRunAsUserName
+    -1.23: AllowInsecureBackendProxy
+    -1.23: BoundServiceAccountTokenVolume
+    -1.23: CronJobControllerV2
+    -1.23: ServiceAccountIssuerDiscovery
+    -1.23: StartupProbe SupportNodePidsLimit SupportPodPidsLimit Sysctls
     -1.24: csiMigrationRBD HugePageStorageMediumSize ImmutableEphemeralVolumes
     -1.24: NamespaceDefaultLabelName RuntimeClass SetHostnameAsFQDN StreamingProxyRedirects
     -1.24: ValidateProxyRedirects WarningHeaders
     -1.25: ConfigurableFSGroupPolicy CSIServiceAccountToken CSIVolumeFSGroupPolicy EndpointSlice
     -1.25: EndpointSliceNodeName EndpointSliceProxying GenericEphemeralVolume
-    -1.25: IngressClassNamespacedParams IPv6DualStack PodDisruptionBudget SelectorIndex
+    -1.25: IngressClassNamespacedParams PodDisruptionBudget SelectorIndex
     -1.25: StorageObjectInUseProtection TTLAfterFinished VolumeSubpath WindowsEndpointSliceProxying
     -1.26: CSIMigrationOpenStack CSRDuration DefaultPodTopologySpread DynamicKubeletConfig
     -1.26: IndexedJob NonPreemptingPriority PodAffinityNamespaceSelector PodOverhead
@@ -191,15 +185,21 @@ extension GateTable {
     1.36-1.37: WorkloadAwarePreemption
     1.24-1.31: CSIMigrationRBD
     1.31-1.32: DRAControlPlaneController
+    1.25-: UnauthenticatedHTTP2DOSMitigation
+    -1.20: DefaultIngressClass DynamicAuditing ResourceLimitsPriorityFunction TaintBasedEvictions
+    -1.21: BlockVolume CSIBlockVolume CSIDriverRegistry CSIMigrationAWSComplete
+    -1.21: CSIMigrationAzureDiskComplete CSIMigrationAzureFileComplete CSIMigrationGCEComplete
+    -1.21: CSIMigrationOpenStackComplete EvenPodsSpread HyperVContainer
+    -1.21: RotateKubeletClientCertificate TokenRequest TokenRequestProjection VolumePVCDataSource
+    -1.21: WindowsGMSA WindowsRunAsUserName
+    -1.22: BalanceAttachedNodeVolumes CRIContainerLogRotation CSIMigrationvSphereComplete
+    -1.22: LegacyNodeRoleBehavior NodeDisruptionExclusion RootCAConfigMap RunAsGroup SCTPSupport
+    -1.22: ServiceAppProtocol ServiceNodeExclusion ServiceTopology VolumeSnapshotDataSource
+    -1.27: IPv6DualStack
     """
 
   /// The gates that are locked to one value, and the releases in which they are locked.
   static let locked = """
-    true -: CSIServiceAccountToken CSIVolumeFSGroupPolicy ConfigurableFSGroupPolicy EndpointSlice
-    true -: EndpointSliceNodeName EndpointSliceProxying GenericEphemeralVolume IPv6DualStack
-    true -: IPv6DualStack IngressClassNamespacedParams PodDisruptionBudget SelectorIndex
-    true -: StorageObjectInUseProtection TTLAfterFinished VolumeSubpath WatchBookmark
-    true -: WindowsEndpointSliceProxying
     true 1.24-: CSIMigrationOpenStack CSIStorageCapacity CSRDuration
     true 1.24-: ControllerManagerLeaderMigration DefaultPodTopologySpread EfficientWatchResumption
     true 1.24-: IndexedJob NonPreemptingPriority PodAffinityNamespaceSelector PodOverhead
@@ -274,5 +274,22 @@ extension GateTable {
     true 1.36-: VolumeAttributesClass
     false 1.37-: DeclarativeValidationTakeover
     true 1.37-: DRAPrioritizedList HostnameOverride WatchCacheInitializationPostStartHook
+    true 1.17-: WatchBookmark
+    true 1.18-: BlockVolume CSIBlockVolume CSIDriverRegistry TaintBasedEvictions VolumePVCDataSource
+    true 1.18-: WindowsGMSA WindowsRunAsUserName
+    true 1.20-: EvenPodsSpread RotateKubeletClientCertificate RuntimeClass SCTPSupport SelectorIndex
+    true 1.20-: ServiceAppProtocol StartupProbe SupportNodePidsLimit SupportPodPidsLimit
+    true 1.20-: TokenRequest TokenRequestProjection VolumeSnapshotDataSource
+    false 1.21-: LegacyNodeRoleBehavior
+    true 1.21-: AllowInsecureBackendProxy CRIContainerLogRotation EndpointSlice
+    true 1.21-: EndpointSliceNodeName ImmutableEphemeralVolumes NodeDisruptionExclusion
+    true 1.21-: PodDisruptionBudget RootCAConfigMap RunAsGroup ServiceAccountIssuerDiscovery
+    true 1.21-: ServiceNodeExclusion Sysctls
+    true 1.22-: BoundServiceAccountTokenVolume CSIServiceAccountToken CronJobControllerV2
+    true 1.22-: EndpointSliceProxying HugePageStorageMediumSize NamespaceDefaultLabelName
+    true 1.22-: SetHostnameAsFQDN WarningHeaders WindowsEndpointSliceProxying
+    true 1.23-: CSIVolumeFSGroupPolicy ConfigurableFSGroupPolicy GenericEphemeralVolume
+    true 1.23-: IPv6DualStack IngressClassNamespacedParams StorageObjectInUseProtection
+    true 1.23-: TTLAfterFinished VolumeSubpath
     """
 }
