@@ -59,6 +59,18 @@ import Testing
     #expect(FlagKind.of(entry.kind)?.accepts("INFO") != false)
   }
 
+  /// Fails if the tables were generated for a new release, but `FlagTable.newest` was not raised.
+  @Test func `the tables name no release after the newest`() throws {
+    func latest(_ lifetimes: [Lifetime]) throws -> Release {
+      try #require(lifetimes.flatMap { [$0.first, $0.gone] }.compactMap(\.self).max())
+    }
+    for component in Component.allCases {
+      let lifetimes = FlagTable.of(component).entries.values.map(\.lifetime)
+      #expect(try latest(lifetimes) <= FlagTable.newest(of: component))
+    }
+    #expect(try latest(Array(GateTable.known.values)) == FlagTable.newest(of: .apiServer))
+  }
+
   @Test func `every line of the tables is read`() {
     let common = FlagTable.kubernetes
     let electors = common + "\n" + FlagTable.electors

@@ -1,11 +1,9 @@
 import ClusterModel
 import Syntax
 
-/// The flags that a control-plane component accepts, by release. Taken from the upstream sources
-/// (kubernetes cmd/*/app/options, component-base; etcd server/embed/config.go).
+/// The flags that a control-plane component accepts, by release.
 ///
-/// Each line is `kind lifetime: names`, and a lifetime is `first-gone`. For a new release, add lines
-/// for its new flags, and move the flags that it removed to lines whose lifetime ends with it.
+/// `bin/update-versions` generates the lines, which have the form `kind first-gone: names`.
 struct FlagTable {
   /// The type of a flag's value.
   enum Kind: Substring {
@@ -40,6 +38,8 @@ struct FlagTable {
   private static let controllerManagerTable = FlagTable(kubernetes, electors, controllerManager)
   private static let schedulerTable = FlagTable(kubernetes, electors, scheduler)
   private static let etcdTable = FlagTable(etcd)
+  /// The kubelet's flags. A kubelet that fails to start runs no static pods.
+  static let kubelet = FlagTable(kubeletFlags)
 
   /// The oldest Kubernetes release for which the tables are complete.
   static let oldestCompleteRelease = Release(major: 1, minor: 24)

@@ -1,10 +1,9 @@
 import Syntax
 
-/// The Kubernetes feature gates by release, taken from pkg/features and the staging libraries. A
-/// component exits at startup on an unknown gate, or on a locked gate with a different value.
+/// The Kubernetes feature gates by release. A component exits at startup on an unknown gate, or on
+/// a locked gate with a different value.
 ///
-/// Each line is `lifetime: names`, or `value lifetime: names` for locked gates. A lifetime is
-/// `first-gone`.
+/// `bin/update-versions` generates the lines, which have the form `[value] first-gone: names`.
 enum GateTable {
   /// The oldest release for which the table is complete.
   static let oldest = Release(major: 1, minor: 23)
