@@ -62,9 +62,9 @@ package struct Document: Sendable {
     changed { part in
       let version = Located(version, part.kubernetesVersion?.span ?? part.anchor)
       part.kubernetesVersion = version
-      let masters = Set(part.nodes.map(\.name))
+      let controlPlaneNames = Set(part.nodes.map(\.name))
       part.stated.versions.removeAll {
-        $0.program == .apiServer || $0.program == .kubelet && masters.contains($0.machine)
+        $0.program == .apiServer || $0.program == .kubelet && controlPlaneNames.contains($0.machine)
       }
       if part.stated.versions.contains(where: { $0.program == .kubelet }) {
         part.stated.versions.append(RunningVersion(.apiServer, of: "the upgraded cluster", version))

@@ -47,17 +47,17 @@ struct EditSet {
     var growth = 0
     var (start, end) = (range.lowerBound, range.upperBound)
     for edit in byPath[path] ?? [] {
-      let insertionIndex = edit.span.range
-      let grown = edit.replacement.utf8.count - insertionIndex.count
-      if insertionIndex.upperBound < start
-        || (insertionIndex.upperBound == start && !insertionIndex.isEmpty)
+      let replaced = edit.span.range
+      let grown = edit.replacement.utf8.count - replaced.count
+      if replaced.upperBound < start
+        || (replaced.upperBound == start && !replaced.isEmpty)
       {
         shift += grown
-      } else if insertionIndex.lowerBound < end
-        || (insertionIndex.lowerBound == end && insertionIndex.isEmpty)
+      } else if replaced.lowerBound < end
+        || (replaced.lowerBound == end && replaced.isEmpty)
       {
-        start = min(start, insertionIndex.lowerBound)
-        end = max(end, insertionIndex.upperBound)
+        start = min(start, replaced.lowerBound)
+        end = max(end, replaced.upperBound)
         growth += grown
       }
     }

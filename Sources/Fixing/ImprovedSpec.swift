@@ -87,7 +87,8 @@ package struct ImprovedSpec {
     for change in option.changes {
       switch change {
       case .completeBackends: break
-      case .start, .house, .seat, .fixBalancers, .holdVIPOnEveryNode, .listMembers,
+      case .start, .assumeDedicatedMachines, .addStackedMembers, .fixBalancers, .holdVIPOnEveryNode,
+        .listMembers,
         .useLocalAPIServers,
         .shareEndpoint, .leaseLocally, .promote:
         return nil
@@ -130,9 +131,9 @@ package struct ImprovedSpec {
     for change in option.changes {
       switch change {
       case .add(let machine, _): added[machine.kind, default: []].append(machine.name)
-      case .seat(let names):
-        let seats = cluster.etcd.members.compactMap { $0.node.map { cluster.nodes[$0].name } }
-        guard let own = text.add(names, like: seats) else { return nil }
+      case .addStackedMembers(let names):
+        let memberNodes = cluster.etcd.members.compactMap { $0.node.map { cluster.nodes[$0].name } }
+        guard let own = text.add(names, like: memberNodes) else { return nil }
         edits += own
       case .remove(let machine, _):
         guard let own = text.remove(machine.name) else { return nil }
@@ -156,7 +157,7 @@ package struct ImprovedSpec {
   /// Returns the names of the existing machines of one kind.
   private func machines(of kind: TopologyChange.Kind, _ cluster: Cluster) -> [String] {
     switch kind {
-    case .master: cluster.controlPlaneNodes.map(\.name)
+    case .controlPlaneNode: cluster.controlPlaneNodes.map(\.name)
     case .etcdMember:
       cluster.etcd.members.compactMap { member in member.node.map { cluster.nodes[$0] } }
         .filter { !$0.isControlPlane }.map(\.name)
@@ -166,7 +167,7 @@ package struct ImprovedSpec {
 
   private func list(_ kind: TopologyChange.Kind) -> SpecEditing.List {
     switch kind {
-    case .master: .nodes
+    case .controlPlaneNode: .nodes
     case .etcdMember: .members
     case .balancer: .balancers
     }
@@ -174,7 +175,7 @@ package struct ImprovedSpec {
 
   /// Returns the name of the etcd member on a control-plane node.
   private func member(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
-    guard machine.kind == .master else { return nil }
+    guard machine.kind == .controlPlaneNode else { return nil }
     return cluster.etcd.members.first { member in
       member.node.map { cluster.nodes[$0].name } == machine.name
     }?.name
@@ -186,7 +187,9 @@ package struct ImprovedSpec {
   ) -> [TextEdit] {
     let isCompleted = option.changes.contains(.completeBackends)
     let new = option.changes.compactMap { change -> String? in
-      guard case .add(let machine, _) = change, machine.kind == .master else { return nil }
+      guard case .add(let machine, _) = change, machine.kind == .controlPlaneNode else {
+        return nil
+      }
       return machine.name
     }
     return cluster.balancers.flatMap { balancer -> [TextEdit] in

@@ -74,8 +74,8 @@ struct CheckRequest {
     for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
     let failingSeverity = failingSeverity
-    let isFailing = failingSeverity.map { failingSeverity in
-      report.findings.contains { $0.severity >= failingSeverity }
+    let isFailing = failingSeverity.map { threshold in
+      report.findings.contains { $0.severity >= threshold }
     }
     if input.isQuiet {
       report.findings.removeAll { finding in failingSeverity.map { finding.severity < $0 } ?? true }

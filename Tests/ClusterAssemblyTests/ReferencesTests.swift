@@ -4,7 +4,7 @@ import Syntax
 import Testing
 
 /// Tests how references group the documents of one tool into clusters. A fragment is written as
-/// `path whole|loose identities -> references`.
+/// `path whole|partial identities -> references`.
 @Suite struct ReferencesTests {
   private static func documents(_ lines: [String]) -> [Document] {
     var files: [String: UInt32] = [:]
@@ -25,28 +25,30 @@ import Testing
   private static func sets(_ lines: String...) -> [[Int]] { References(documents(lines)).sets }
 
   @Test func `a reference resolves within its file`() {
-    #expect(Self.sets("a.yaml whole C", "a.yaml loose IG -> C") == [[0, 1]])
+    #expect(Self.sets("a.yaml whole C", "a.yaml partial IG -> C") == [[0, 1]])
     #expect(Self.sets("a.yaml whole C -> K", "a.yaml whole K", "a.yaml whole D") == [[0, 1], [2]])
   }
 
   @Test func `a reference resolves to another file in the directory`() {
-    #expect(Self.sets("d/c.yaml whole C", "d/n.yaml loose IG -> C") == [[0, 1]])
+    #expect(Self.sets("d/c.yaml whole C", "d/n.yaml partial IG -> C") == [[0, 1]])
     #expect(
-      Self.sets("d/c.yaml whole C -> K", "d/k.yaml whole K", "d/n.yaml loose -> C") == [[0, 1, 2]])
+      Self.sets("d/c.yaml whole C -> K", "d/k.yaml whole K", "d/n.yaml partial -> C") == [
+        [0, 1, 2]
+      ])
   }
 
   @Test func `the nearest definition wins`() {
-    let above = Self.sets("c.yaml whole C", "d/c.yaml whole C", "d/n/m.yaml loose IG -> C")
+    let above = Self.sets("c.yaml whole C", "d/c.yaml whole C", "d/n/m.yaml partial IG -> C")
     #expect(above == [[0], [1, 2]])
-    let beside = Self.sets("p/c/c.yaml whole C", "p/n/m.yaml loose -> C", "q/c.yaml whole C")
+    let beside = Self.sets("p/c/c.yaml whole C", "p/n/m.yaml partial -> C", "q/c.yaml whole C")
     #expect(beside == [[0, 1], [2]])
     let own = Self.sets(
-      "p/c.yaml whole C", "p/n.yaml loose -> C", "q/c.yaml whole C", "q/n.yaml loose -> C")
+      "p/c.yaml whole C", "p/n.yaml partial -> C", "q/c.yaml whole C", "q/n.yaml partial -> C")
     #expect(own == [[0, 1], [2, 3]])
   }
 
   @Test func `two equally near definitions leave a reference unresolved`() {
-    let documents = Self.documents(["a.yaml whole C", "b.yaml whole C", "n.yaml loose IG -> C"])
+    let documents = Self.documents(["a.yaml whole C", "b.yaml whole C", "n.yaml partial IG -> C"])
     let references = References(documents)
     #expect(references.sets == [[0], [1], [2]])
     let message = references.missingFacts(of: [2]).first?.message
@@ -64,18 +66,19 @@ import Testing
   }
 
   @Test func `partial documents with the same identity are joined`() {
-    #expect(Self.sets("a.yaml loose C", "b.yaml loose C", "x/d.yaml loose D") == [[0, 1], [2]])
-    #expect(Self.sets("a.yaml loose C", "b.yaml whole C", "c.yaml loose C") == [[0, 1, 2]])
+    #expect(
+      Self.sets("a.yaml partial C", "b.yaml partial C", "x/d.yaml partial D") == [[0, 1], [2]])
+    #expect(Self.sets("a.yaml partial C", "b.yaml whole C", "c.yaml partial C") == [[0, 1, 2]])
   }
 
   @Test func `documents that refer to a missing cluster are grouped by directory`() {
     #expect(
-      Self.sets("p/a.yaml loose -> C", "p/b.yaml loose -> C", "q/a.yaml loose -> C")
+      Self.sets("p/a.yaml partial -> C", "p/b.yaml partial -> C", "q/a.yaml partial -> C")
         == [[0, 1], [2]])
   }
 
   @Test func `unrelated fragments remain separate`() {
-    #expect(Self.sets("a.yaml whole", "a.yaml loose", "b.yaml whole") == [[0], [1], [2]])
+    #expect(Self.sets("a.yaml whole", "a.yaml partial", "b.yaml whole") == [[0], [1], [2]])
   }
 
   @Test func `ten thousand copies are handled`() {

@@ -4,7 +4,7 @@ struct ImprovementOracle: Hashable {
   /// The zone names. Existing zones come first, and new ones are used in order.
   static let zones = ["a", "b", "c", "d", "e", "f", "g", "h"]
 
-  enum Kind: Int, CaseIterable { case master, member, balancer }
+  enum Kind: Int, CaseIterable { case controlPlaneNode, member, balancer }
 
   /// The number of simultaneous failures of each type.
   struct Failures {
@@ -67,9 +67,11 @@ struct ImprovementOracle: Hashable {
   }
 
   private func works(_ machines: [Machine]) -> Bool {
-    let voters = machines.filter { $0.kind == (isStacked ? .master : .member) }
+    let voters = machines.filter { $0.kind == (isStacked ? .controlPlaneNode : .member) }
     guard voters.filter(\.isUp).count * 2 > voters.count else { return false }
-    guard machines.contains(where: { $0.kind == .master && $0.isUp }) else { return false }
+    guard machines.contains(where: { $0.kind == .controlPlaneNode && $0.isUp }) else {
+      return false
+    }
     return !hasBalancers || machines.contains { $0.kind == .balancer && $0.isUp }
   }
 
@@ -84,7 +86,7 @@ struct ImprovementOracle: Hashable {
   var neighbours: Set<ImprovementOracle> {
     var found: Set<ImprovementOracle> = []
     let kinds = Kind.allCases.filter { kind in
-      kind == .master || (kind == .member ? !isStacked : hasBalancers)
+      kind == .controlPlaneNode || (kind == .member ? !isStacked : hasBalancers)
     }
     let used = Self.zones.indices.last { zone in counts.contains { $0[zone] > 0 } } ?? 0
     let open = 0...min(used + 1, Self.zones.count - 1)

@@ -88,7 +88,7 @@ import Testing
     let etcd = sketch.isStacked ? "stacked" : "{topology: external, zones: \(zones(.member))}"
     let balancers =
       sketch.hasBalancers ? "\nloadBalancers: {kind: haproxy, zones: \(zones(.balancer))}" : ""
-    return "controlPlane: {zones: \(zones(.master)), etcdEndpoints: "
+    return "controlPlane: {zones: \(zones(.controlPlaneNode)), etcdEndpoints: "
       + "\(sketch.isStacked ? "local" : "all")}\netcd: \(etcd)\(balancers)"
   }
 
@@ -103,7 +103,7 @@ import Testing
     for change in changes {
       let kind =
         switch change.machine?.kind {
-        case .master, nil: 0
+        case .controlPlaneNode, nil: 0
         case .etcdMember: 1
         case .balancer: 2
         }

@@ -104,7 +104,7 @@ struct Simulator {
   }
 
   /// Whether clients can reach the API, or `nil` if it is unknown which load balancer they use.
-  var frontDoorOpen: Bool? {
+  var isEndpointUp: Bool? {
     if case .machine(let index) = sketch.endpoint { return serves(index) }
     if sketch.balancers.isEmpty { return (0..<sketch.masters).contains(where: serves) }
     var shared = sketch.balancers.filter { $0.kind != "node-local" }
@@ -117,11 +117,11 @@ struct Simulator {
   }
 
   private func elects(_ className: String, usesEndpoint: Bool) -> Bool? {
-    if usesEndpoint && frontDoorOpen == nil { return nil }
+    if usesEndpoint && isEndpointUp == nil { return nil }
     return (0..<sketch.masters).contains { index in
       guard isUp(machine: index) else { return false }
       if hasFailed(className, sketch.machines[index].name) { return false }
-      return usesEndpoint ? frontDoorOpen == true : serves(index)
+      return usesEndpoint ? isEndpointUp == true : serves(index)
     }
   }
 
@@ -129,8 +129,8 @@ struct Simulator {
   var services: [Bool?] {
     let local = sketch.balancers.filter { $0.kind == "node-local" }
     let parts = [
-      hasQuorum(sketch.members), frontDoorOpen,
-      local.isEmpty ? frontDoorOpen : local.contains(where: leads),
+      hasQuorum(sketch.members), isEndpointUp,
+      local.isEmpty ? isEndpointUp : local.contains(where: leads),
       elects("scheduler", usesEndpoint: sketch.schedulersUseEndpoint),
       elects("controller-manager", usesEndpoint: sketch.managersUseEndpoint),
     ]

@@ -154,11 +154,12 @@ struct NaivePlanner {
               return !machines[index].hasMember || request.endpoints == .all
                 || voters.contains(index)
             }
-            let doors = balancers.indices.filter {
+            let liveBalancers = balancers.indices.filter {
               !zones.contains(balancers[$0]) && !down.contains($0)
             }
             let total = machines.count { $0.hasMember }
-            guard voters.count > total / 2, !servers.isEmpty, balancers.isEmpty || !doors.isEmpty
+            guard voters.count > total / 2, !servers.isEmpty,
+              balancers.isEmpty || !liveBalancers.isEmpty
             else { return false }
           }
         }
@@ -181,7 +182,7 @@ struct NaivePlanner {
   private func unavailability(_ placement: Placement) -> Double {
     var nodes: [String] = []
     var members: [String] = []
-    var doors: [String] = []
+    var balancerEntries: [String] = []
     for (zone, load) in zip(request.zones, placement.zones) {
       let place = "domains: {zone: \(zone.name)}"
       for index in 0..<load.controlPlane {
@@ -191,7 +192,7 @@ struct NaivePlanner {
       }
       for _ in 0..<load.dedicatedMembers { members.append("{name: e\(members.count), \(place)}") }
       for _ in 0..<load.balancers {
-        doors.append("{name: l\(doors.count), kind: haproxy, \(place)}")
+        balancerEntries.append("{name: l\(balancerEntries.count), kind: haproxy, \(place)}")
       }
     }
     let policy = placement.stacked > 0 ? request.endpoints.rawValue : "all"
@@ -199,7 +200,9 @@ struct NaivePlanner {
       "controlPlane: {etcdEndpoints: \(policy), nodes: [\(nodes.joined(separator: ", "))]}",
       "etcd: {topology: external, members: [\(members.joined(separator: ", "))]}",
     ]
-    if !doors.isEmpty { lines.append("loadBalancers: [\(doors.joined(separator: ", "))]") }
+    if !balancerEntries.isEmpty {
+      lines.append("loadBalancers: [\(balancerEntries.joined(separator: ", "))]")
+    }
     for (name, failing) in (request.assumptions?.classes ?? [:]).sorted(by: { $0.key < $1.key }) {
       if lines.last?.hasPrefix("  ") != true { lines.append("assumptions:") }
       lines.append("  \(name): {unavailability: \(failing.unavailability)}")

@@ -137,7 +137,7 @@ extension PathClassifier {
 
   /// Returns a directory name without dates and markers: `old` for `_old`, and `backup` for
   /// `backup-2026-01-31`.
-  static func strippingDatesAndMarkers(_ folder: String) -> String {
+  static func removingDatesAndMarkers(_ folder: String) -> String {
     let name = (original(of: folder) ?? folder).lowercased()
     return String(name.drop(while: separators.contains))
   }
@@ -197,7 +197,7 @@ extension PathClassifier {
 
   /// Returns whether a directory is named like a collection of examples or documentation.
   static func isExampleDirectory(_ folder: String) -> Bool {
-    exampleDirectoryNames.contains(strippingDatesAndMarkers(folder))
+    exampleDirectoryNames.contains(removingDatesAndMarkers(folder))
   }
 
   /// Whether a file is in a directory of examples or docs below the scanned directory.
@@ -219,7 +219,7 @@ extension PathClassifier {
 
   /// Returns whether a directory is named like an archive, regardless of the files in use.
   static func isOutdatedDirectory(_ name: String) -> Bool {
-    outdatedDirectoryNames.contains(strippingDatesAndMarkers(name)) || isDecommissioned(name)
+    outdatedDirectoryNames.contains(removingDatesAndMarkers(name)) || isDecommissioned(name)
   }
 
   /// Returns whether a directory name marks even a separate cluster as decommissioned. A cluster in
@@ -233,7 +233,7 @@ extension PathClassifier {
   package static func isArchive(_ name: String) -> Bool {
     let isYear = name.count == 4 && name.hasPrefix("20") && Int(name) != nil
     return isYear || isDated(name) || isExampleDirectory(name)
-      || archiveDirectoryNames.contains(strippingDatesAndMarkers(name)) || isOutdatedDirectory(name)
+      || archiveDirectoryNames.contains(removingDatesAndMarkers(name)) || isOutdatedDirectory(name)
   }
 
   /// The words that mark examples, vendored code and local virtual machines.
@@ -283,10 +283,10 @@ extension PathClassifier {
       return backupSuffixes.contains(mark) || localizedCopyWords.contains(mark)
     }
     guard let place else { return nil }
-    let strippingDatesAndMarkers = name[..<place]
+    let stem = name[..<place]
     // ` - Copy`
-    return [" -", " –", " —"].contains(where: strippingDatesAndMarkers.hasSuffix)
-      ? strippingDatesAndMarkers.dropLast(2) : strippingDatesAndMarkers
+    return [" -", " –", " —"].contains(where: stem.hasSuffix)
+      ? stem.dropLast(2) : stem
   }
 
   /// Removes a suffix such as ` (1)` or ` (another copy)`.

@@ -33,13 +33,13 @@ enum SameMachinesRule: LinkRule {
   static func links(in index: CandidateIndex) -> [Link] {
     // The most detailed lists come first, and those that a script writes come last.
     let lists = index.regular.filter { isList(index[$0]) }.map { candidate in
-      let detailCount = detailCount(index[candidate][0].part)
-      let rank = index[candidate][0].isScript ? Int.max : detailCount.count(where: \.isEmpty)
-      return (rank: rank, candidate: candidate, detailCount: detailCount)
+      let details = details(index[candidate][0].part)
+      let rank = index[candidate][0].isScript ? Int.max : details.count(where: \.isEmpty)
+      return (rank: rank, candidate: candidate, details: details)
     }.sorted { ($0.rank, $0.candidate) < ($1.rank, $1.candidate) }
-    var originals: [[String]: [(candidate: Int, detailCount: [[String]])]] = [:]
+    var originals: [[String]: [(candidate: Int, details: [[String]])]] = [:]
     var links: [Link] = []
-    for (_, candidate, detailCount) in lists {
+    for (_, candidate, details) in lists {
       let document = index[candidate][0]
       // Lists in different directories may apply different settings to the same machines.
       let endpoint = document.part.endpoint?.value ?? ""
@@ -47,14 +47,14 @@ enum SameMachinesRule: LinkRule {
       let context = document.isScript ? "" : "\(folder) \(endpoint)"
       let nodes = document.part.nodes.map { "\($0.name) \($0.address?.value ?? "")" }.sorted()
       let original = originals[[context] + nodes]?.first {
-        zip(detailCount, $0.detailCount).allSatisfy { $0.isEmpty || $0 == $1 }
+        zip(details, $0.details).allSatisfy { $0.isEmpty || $0 == $1 }
       }
       if let original {
         links.append(Link(source: candidate, targets: [original.candidate]))
         continue
       }
       for context in Set([context, " \(endpoint)", ""]) {
-        originals[[context] + nodes, default: []].append((candidate, detailCount))
+        originals[[context] + nodes, default: []].append((candidate, details))
       }
     }
     return links
@@ -68,7 +68,7 @@ enum SameMachinesRule: LinkRule {
   }
 
   /// Returns the etcd members, the load balancers and the etcd topology.
-  private static func detailCount(_ part: ClusterFragment) -> [[String]] {
+  private static func details(_ part: ClusterFragment) -> [[String]] {
     [
       part.members.map { $0.node?.value ?? $0.name?.value ?? "" }.sorted(),
       part.balancers.filter { $0.kind != .nodeLocal }.map(\.name).sorted(),

@@ -81,12 +81,12 @@ struct MemberLists {
     if part.isLive, part.format == .nodeDump, !part.nodes.isEmpty, isList {
       kinds.insert(Kind(isOfEtcd: false, network: .nodes))
     }
-    let doors =
+    let otherAddresses =
       part.balancers.flatMap { [$0.address, $0.vip] } + [part.endpoint, part.machineHint]
     let held = part.balancers.flatMap(\.vrrp).flatMap(\.addresses)
     hosts = voters.union(backends).union(servers)
       .union(Self.hosts(held.map { String($0.value.prefix { $0 != "/" }) }))
-      .union(Self.hosts(doors.compactMap { $0?.value }))
+      .union(Self.hosts(otherAddresses.compactMap { $0?.value }))
       .union(Self.hosts(part.nodes.map(\.name) + part.nodes.flatMap(\.otherAddresses).map(\.value)))
     // The directory of a documentation page does not name a machine.
     if !document.isPage, let machine = document.machine { hosts.insert(machine) }

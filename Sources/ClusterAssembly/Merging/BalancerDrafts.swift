@@ -138,9 +138,11 @@ struct BalancerDrafts {
   /// Returns whether all backends are other load balancers that have backends.
   func routesToOtherBalancers(_ draft: Draft) -> Bool {
     guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
-    let doors = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
-      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
-    return backends.allSatisfy { doors.contains(HostName.key($0.host)) }
+    let balancerHosts = all.filter {
+      $0.name != draft.name && $0.fact.backends?.value.isEmpty == false
+    }
+    .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
+    return backends.allSatisfy { balancerHosts.contains(HostName.key($0.host)) }
   }
 
   /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
@@ -156,7 +158,7 @@ struct BalancerDrafts {
   /// node-local, unless the VIP is the cluster's endpoint.
   private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
     guard all.contains(where: Self.onlyHoldsAddresses) else { return }
-    let door = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
+    let endpointHost = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
     var proxies: [String: [Int]] = [:]
     for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {
       if let host = draft.host { proxies[host, default: []].append(index) }
@@ -167,10 +169,10 @@ struct BalancerDrafts {
       for target in targets where all[target].fact.vrrp.isEmpty {
         all[target].fact.vrrp = draft.fact.vrrp
         let isAlone = targets.allSatisfy { all[$0].fact.kind == .nodeLocal }
-        let isDoor = draft.fact.vrrp.contains { instance in
-          instance.addresses.contains { HostName.key($0.value) == door }
+        let holdsEndpoint = draft.fact.vrrp.contains { instance in
+          instance.addresses.contains { HostName.key($0.value) == endpointHost }
         }
-        if isAlone, isDoor {
+        if isAlone, holdsEndpoint {
           all[target].fact.kind = all[target].format == .nginx ? .nginx : .haproxy
         }
       }

@@ -50,9 +50,9 @@ extension ClusterBuilder {
       var fact = draft.fact
       let node = draft.host.flatMap { matcher.hosts[$0] }
       // On a control-plane node, the API server itself listens on the endpoint's port.
-      let isMaster = node.map { nodes[$0].isControlPlane } ?? false
+      let isOnControlPlane = node.map { nodes[$0].isControlPlane } ?? false
       let mismatch = drafts.mismatch(of: draft, for: endpoint)
-      fact.mismatch = isMaster && mismatch?.value == .listensElsewhere ? nil : mismatch
+      fact.mismatch = isOnControlPlane && mismatch?.value == .listensElsewhere ? nil : mismatch
       let backends =
         drafts.routesToOtherBalancers(draft)
         ? nil
@@ -129,16 +129,16 @@ extension ClusterBuilder {
       return nil
     }
     let holders = balancers.filter { key($0.vip) == (isAssumed ? vips[0] : stated) }
-    let masters = Set(nodes.indices.filter { nodes[$0].isControlPlane })
-    guard masters.count > 1, !holders.isEmpty else { return nil }
-    let others = masters.subtracting(holders.compactMap(\.node))
+    let controlPlane = Set(nodes.indices.filter { nodes[$0].isControlPlane })
+    guard controlPlane.count > 1, !holders.isEmpty else { return nil }
+    let others = controlPlane.subtracting(holders.compactMap(\.node))
     if others.isEmpty { return holders.first?.span }
     guard !isAssumed, !holders.contains(where: \.isGuessed) else { return nil }
-    let areMasters = holders.allSatisfy { $0.node.map(masters.contains) ?? false }
+    let areOnControlPlane = holders.allSatisfy { $0.node.map(controlPlane.contains) ?? false }
     let isKnown =
       holders.allSatisfy { $0.placement != nil }
       || others.allSatisfy { hasKnownComponents(nodes[$0].name) }
-    return areMasters && isKnown ? holders.first?.span : nil
+    return areOnControlPlane && isKnown ? holders.first?.span : nil
   }
 
   /// Returns whether a node's own files, or a complete Talos config, show what it runs.

@@ -159,8 +159,8 @@ struct NodeGatherer {
       if let index {
         merge(fact, into: index, precedence: document.part.precedence)
       } else {
-        let canMatch = document.part.nodesStatedAt != nil && fact.addresses.isEmpty
-        if fact.hasGeneratedName || canMatch { unmatchedPlaceholders.append(nodes.count) }
+        let lacksAddress = document.part.nodesStatedAt != nil && fact.addresses.isEmpty
+        if fact.hasGeneratedName || lacksAddress { unmatchedPlaceholders.append(nodes.count) }
         nodes.append(
           Node(
             name: fact.name, address: fact.address, otherAddresses: fact.otherAddresses,

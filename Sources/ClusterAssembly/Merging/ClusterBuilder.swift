@@ -47,7 +47,7 @@ extension Cluster {
     builder.resolvePresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = builder.leader(stated, etcd)
     builder.resolveDependencies(&stated, balancers: balancers)
-    stated.upkeep = builder.buildUpkeep(etcd: etcd)
+    stated.maintenance = builder.buildMaintenance(etcd: etcd)
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
     if stated.balancersStatedAt == nil {

@@ -47,20 +47,20 @@ enum CommonFiles {
   }
 
   private static func applyingToMachines(_ documents: [Document]) -> [Document] {
-    let loose = documents.filter { !$0.part.isWhole && !$0.isPage && $0.machine != nil }
-    guard Set(loose.map(\.machine)).count > 1 || loose.contains(where: isCommand) else {
+    let partials = documents.filter { !$0.part.isWhole && !$0.isPage && $0.machine != nil }
+    guard Set(partials.map(\.machine)).count > 1 || partials.contains(where: isCommand) else {
       return documents
     }
-    let common = machineWithoutAPIServer(loose).union(
-      loose.compactMap(\.machine).filter(PathClassifier.isCommonDirectory))
-    let others = loose.filter { !common.contains($0.machine ?? "") }
+    let common = machineWithoutAPIServer(partials).union(
+      partials.compactMap(\.machine).filter(PathClassifier.isCommonDirectory))
+    let others = partials.filter { !common.contains($0.machine ?? "") }
     let machines = Set(others.compactMap(\.machine)).sorted()
     let haveServers = others.contains { components($0).contains(.apiServer) }
     return documents.flatMap { document in
       guard let machine = document.machine, common.contains(machine), !machines.isEmpty,
         document.part.machineHint == nil, document.part.balancers.isEmpty
       else {
-        let isShared = isShared(document, among: loose)
+        let isShared = isShared(document, among: partials)
         return [isShared.map { settings(of: document, isShared: $0) } ?? document]
       }
       let shared = settings(of: document, isShared: true)
@@ -75,9 +75,9 @@ enum CommonFiles {
 
   /// Returns the pseudo-machine that has only a controller manager or scheduler, if the machines
   /// with API servers lack those components and follow another naming pattern.
-  private static func machineWithoutAPIServer(_ loose: [Document]) -> Set<String> {
+  private static func machineWithoutAPIServer(_ partials: [Document]) -> Set<String> {
     var components: [String: Set<Component>] = [:]
-    for document in loose where document.part.balancers.isEmpty {
+    for document in partials where document.part.balancers.isEmpty {
       components[document.machine ?? "", default: []].formUnion(self.components(document))
     }
     let servers = components.filter { $1.contains(.apiServer) }
@@ -89,18 +89,18 @@ enum CommonFiles {
         $1.isDisjoint(with: other.value)
           && $0.filter(\.isLetter) != other.key.filter(\.isLetter)
       }),
-      !loose.contains(where: { $0.machine == other.key && $0.part.machineHint != nil })
+      !partials.contains(where: { $0.machine == other.key && $0.part.machineHint != nil })
     else { return [] }
     return [other.key]
   }
 
   /// Returns whether a command that names no machine runs with the settings of every machine, or
   /// `nil` if no such settings apply to it.
-  static func isShared(_ command: Document, among loose: [Document]) -> Bool? {
+  static func isShared(_ command: Document, among partials: [Document]) -> Bool? {
     guard isCommand(command), command.part.machineHint == nil, command.part.explicitMachine == nil
     else { return nil }
     let own = components(command)
-    let alike = loose.filter { other in
+    let alike = partials.filter { other in
       other.part.format == .k3s
         ? command.part.format == .k3s
         : command.part.format != .k3s && !own.isDisjoint(with: components(other))

@@ -20,10 +20,10 @@ struct DiscoveredMachine {
 
   /// Returns the machines of the per-machine documents, in order.
   static func all(in documents: [Document]) -> [DiscoveredMachine] {
-    let loose = documents.filter { !$0.part.isWhole }
-    if loose.isEmpty { return [] }
-    let parts = Dictionary(grouping: loose, by: \.machine)
-    var machines = loose.compactMap(\.machine).uniqued.map { name in
+    let partials = documents.filter { !$0.part.isWhole }
+    if partials.isEmpty { return [] }
+    let parts = Dictionary(grouping: partials, by: \.machine)
+    var machines = partials.compactMap(\.machine).uniqued.map { name in
       var machine = DiscoveredMachine(name: name)
       for document in parts[name] ?? [] { machine.mergeFacts(document) }
       return machine

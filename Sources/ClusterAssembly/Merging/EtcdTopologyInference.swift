@@ -24,7 +24,7 @@ extension ClusterBuilder {
     guard nodesStatedAt != nil, documents.allSatisfy({ $0.part.memberList == .partial }) else {
       return false
     }
-    let masters = Set(nodes.filter(\.isControlPlane).map(\.name))
+    let controlPlaneNames = Set(nodes.filter(\.isControlPlane).map(\.name))
     var named: Set<String> = []
     for part in documents.map(\.part) where !part.members.isEmpty {
       // This is the output of `crictl ps` on one machine.
@@ -36,7 +36,8 @@ extension ClusterBuilder {
       else { return false }
       named.formUnion(part.members.map { $0.name?.value ?? $0.node?.value ?? "" })
     }
-    return !named.isEmpty && named.isSubset(of: masters) && named.count < masters.count
+    return !named.isEmpty && named.isSubset(of: controlPlaneNames)
+      && named.count < controlPlaneNames.count
   }
 
   /// Whether a file declares stacked etcd, or some machine runs both etcd and the control plane.
@@ -45,10 +46,12 @@ extension ClusterBuilder {
       return told.value == .stacked
     }
     if isImplicitlyStacked { return true }
-    lazy var masters = Set(nodes.filter(\.isControlPlane).map(\.name))
+    lazy var controlPlaneNames = Set(nodes.filter(\.isControlPlane).map(\.name))
     return documents.contains { document in
       document.part.isWhole
-        && document.part.members.contains { $0.node.map { masters.contains($0.value) } ?? false }
+        && document.part.members.contains {
+          $0.node.map { controlPlaneNames.contains($0.value) } ?? false
+        }
     } || DiscoveredMachine.all(in: documents).contains { $0.controlPlane != nil && $0.etcd != nil }
   }
 

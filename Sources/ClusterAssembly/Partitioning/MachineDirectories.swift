@@ -13,14 +13,14 @@ struct MachineDirectories {
   /// the name of the current directory.
   init(_ documents: [Document], clusterFolders: Set<String>, _ currentFolder: String) {
     var machines: [String: [Document]] = [:]
-    let ownedDirectories = documents.map(Self.machineDirectory)
+    let machineDirectories = documents.map(Self.machineDirectory)
     // Command output in a machine's tree belongs with that machine's files.
     let trees = Set(
-      ownedDirectories.filter(\.isTree).map(\.path)
+      machineDirectories.filter(\.isTree).map(\.path)
         + documents.compactMap(Self.directoryNamedAfterListedNode))
     var taken = clusterFolders
     var clusters: [String: [Document]] = [:]
-    for (document, home) in zip(documents, ownedDirectories) {
+    for (document, home) in zip(documents, machineDirectories) {
       if let bundle = Self.bundle(of: document) {
         taken.insert(bundle)
         clusters[bundle, default: []].append(document)

@@ -10,11 +10,11 @@ struct MemberListPartition {
   private(set) var rest: [Document] = []
 
   /// `wholes` are the documents of the directory's only whole cluster.
-  init(_ loose: [Document], beside wholes: [Document]) {
-    let documents = wholes + loose
+  init(_ partials: [Document], beside wholes: [Document]) {
+    let documents = wholes + partials
     let lists = documents.map(MemberLists.init)
     guard lists.lazy.filter({ !$0.kinds.isEmpty }).prefix(2).count > 1 else {
-      clusters = [loose]
+      clusters = [partials]
       return
     }
     var sets = DisjointSets(count: documents.count)
@@ -41,7 +41,7 @@ struct MemberListPartition {
       let clusterRepresentatives = Self.clusterRepresentatives(
         lists, leaders, hasWhole: !wholes.isEmpty)
     else {
-      clusters = [loose]
+      clusters = [partials]
       return
     }
     place(documents, leaders, clusterRepresentatives, from: wholes.count)

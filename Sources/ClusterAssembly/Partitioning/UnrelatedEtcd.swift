@@ -4,17 +4,17 @@ internal import Syntax
 /// Detects an etcd that serves another application, such as Patroni. It runs alone on its machine,
 /// no other file refers to it, and the control plane has its own etcd.
 enum UnrelatedEtcd {
-  /// Returns the indices of such documents in `loose`. `wholes` are the whole-cluster documents in
+  /// Returns the indices of such documents in `partials`. `wholes` are the whole-cluster documents in
   /// the same directory.
-  static func places(in loose: [Document], beside wholes: [Document]) -> Set<Int> {
-    let servers = Set(loose.filter { $0.part.roles != [Component.etcd.program] }.map(\.machine))
+  static func places(in partials: [Document], beside wholes: [Document]) -> Set<Int> {
+    let servers = Set(partials.filter { $0.part.roles != [Component.etcd.program] }.map(\.machine))
     let own = Set(
-      loose.indices.filter { index in
-        !servers.contains(loose[index].machine) && MemberLists.startsNewCluster(loose[index])
-          && !loose[index].part.flagSets.contains(where: \.usesKubeadmEtcdCA)
+      partials.indices.filter { index in
+        !servers.contains(partials[index].machine) && MemberLists.startsNewCluster(partials[index])
+          && !partials[index].part.flagSets.contains(where: \.usesKubeadmEtcdCA)
       })
     guard !own.isEmpty else { return [] }
-    let others = wholes + loose.indices.filter { !own.contains($0) }.map { loose[$0] }
+    let others = wholes + partials.indices.filter { !own.contains($0) }.map { partials[$0] }
     let hasEtcd = others.contains { other in
       other.part.memberList != .partial || !other.part.members.isEmpty
     }
@@ -26,9 +26,9 @@ enum UnrelatedEtcd {
       other.part.format == .k3s && other.part.flagSets.contains { $0.component == .etcd }
     }
     return own.filter { index in
-      let hosts = MemberLists(loose[index]).voters
+      let hosts = MemberLists(partials[index]).voters
       if hosts.isEmpty {
-        return isForItself(loose[index].part) && !known.contains(loose[index].machine ?? "")
+        return isForItself(partials[index].part) && !known.contains(partials[index].machine ?? "")
       }
       // An address is evidence only if the cluster's known hosts are on the same kind of network.
       let areComparable = hosts.allSatisfy { host in

@@ -150,14 +150,14 @@ struct ComponentPod {
     let controlPlaneNodes = Set(result.nodes.map(\.name))
     // `crictl ps` shows only one of the control-plane nodes.
     let showsOneNode = controlPlaneNodes.count > 1 && Set(pods.map(\.machine.value)).count == 1
-    let areOnMasters = members.allSatisfy { controlPlaneNodes.contains($0.machine.value) }
+    let areStacked = members.allSatisfy { controlPlaneNodes.contains($0.machine.value) }
     // With `-o wide`, the pods alone identify all nodes, even one that has lost its API server.
     let areAll = controlPlaneNodes.isEmpty || part == nil && pods.contains { $0.address != nil }
     if result.members.isEmpty, !showsOneNode, let place = members.first?.machine.span,
-      areAll || areOnMasters
+      areAll || areStacked
     {
       result.etcdAnchor = place
-      if !controlPlaneNodes.isEmpty, areOnMasters { result.topology = Located(.stacked, place) }
+      if !controlPlaneNodes.isEmpty, areStacked { result.topology = Located(.stacked, place) }
       result.members = members.map { pod in
         let url =
           controlPlaneNodes.isEmpty

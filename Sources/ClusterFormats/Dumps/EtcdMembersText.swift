@@ -270,10 +270,10 @@ struct EtcdMembersText {
   /// Returns the malformed member ID in an otherwise valid row.
   private static func malformedID(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
-    let isStatusRow =
+    let matches =
       fields.count >= 6 && fields[0].value.contains("://")
       && fields[3...].contains(where: isBoolean)
-    return isStatusRow ? fields[1] : nil
+    return matches ? fields[1] : nil
   }
 
   private static func isBoolean(_ field: Located<String>) -> Bool {

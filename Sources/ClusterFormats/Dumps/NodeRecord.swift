@@ -113,9 +113,9 @@ struct NodeRecord {
   /// The node's distribution, if it disables anonymous auth (k3s pkg/daemons/control/server.go,
   /// Talos control_plane_static_pod.go, k0s pkg/component/controller/apiserver.go).
   fileprivate var anonymousAuthDisabledBy: Located<String>? {
-    let managedServiceMarkers = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
+    let distributionsByMarker = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
     let build = kubelet.flatMap { kubelet in
-      managedServiceMarkers.first { kubelet.value.contains($0.key) }.map {
+      distributionsByMarker.first { kubelet.value.contains($0.key) }.map {
         Located($0.value, kubelet.span)
       }
     }
@@ -175,7 +175,7 @@ extension ClusterFragment {
       part.stated.nodeLabels[record.name.value] = record.labels
     }
     part.addVersions(of: records)
-    part.stated.upkeep.pressures =
+    part.stated.maintenance.pressures =
       records.filter { $0.isControlPlane || $0.etcdRole != nil }.flatMap(\.pressures)
     part.addEtcd(records, isComplete: isList)
     let isOfOpenShift = controlPlaneNodes.count > 2 && controlPlaneNodes.allSatisfy(\.isOfOpenShift)

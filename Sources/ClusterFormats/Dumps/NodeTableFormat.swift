@@ -64,7 +64,7 @@ package enum NodeTableFormat: Format {
 
   /// Groups the tables into snapshots. A table that repeats nodes or components starts a new one.
   private static func groupedIntoSnapshots(_ tables: [TextTable]) -> [[TextTable]] {
-    var groupedIntoSnapshots: [[TextTable]] = []
+    var snapshots: [[TextTable]] = []
     var told: Set<String> = []
     for table in tables {
       let areNodes = !Set(["ROLES", "TAINTS"]).isDisjoint(with: table.headings)
@@ -72,14 +72,14 @@ package enum NodeTableFormat: Format {
       if table.headings.contains("RESTARTS") {
         tells.formUnion(table.rows.compactMap { ComponentPod($0)?.component.program })
       }
-      if groupedIntoSnapshots.isEmpty || !told.isDisjoint(with: tells) {
-        groupedIntoSnapshots.append([])
+      if snapshots.isEmpty || !told.isDisjoint(with: tells) {
+        snapshots.append([])
         told = []
       }
       told.formUnion(tells)
-      groupedIntoSnapshots[groupedIntoSnapshots.count - 1].append(table)
+      snapshots[snapshots.count - 1].append(table)
     }
-    return groupedIntoSnapshots
+    return snapshots
   }
 
   private static func parts(of tables: [TextTable], in input: FormatInput) -> [ClusterFragment] {

@@ -99,7 +99,7 @@ enum HAProxyKeywords {
       }
   }
 
-  /// Returns the lines to check. Several `serverProblem` lines in a frontend count as one mistake.
+  /// Returns the lines to check. Several `server` lines in a frontend count as one mistake.
   private static func linesToCheck(of section: HAProxyConfig.Section) -> [HAProxyConfig.Line] {
     guard section.keyword == "frontend",
       let first = section.lines.firstIndex(where: { $0.keyword == "server" })
@@ -237,7 +237,7 @@ enum HAProxyKeywords {
     return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
   }
 
-  /// The valueless `bindProblem` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a
+  /// The valueless `bind` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a
   /// value are in `valuedOfBinds`.
   private static let bindKeywords = Keywords(
     "HAProxy",

@@ -45,20 +45,20 @@ struct HAProxyPool {
     var frontendListeners: [String: [Listener]] = [:]
     var isSending = false
     for (section, base) in layers.sections where section.keyword != "backend" {
-      var door = Listener(section: section, settings: base.reading(section))
+      var listener = Listener(section: section, settings: base.reading(section))
       // A frontend without a `mode` may get one from defaults in another file.
-      if door.settings.mode.map({ $0.text == "tcp" }) ?? !layers.lacksDefaultsAndGlobal,
-        door.tls == nil
+      if listener.settings.mode.map({ $0.text == "tcp" }) ?? !layers.lacksDefaultsAndGlobal,
+        listener.tls == nil
       {
-        door.faults =
+        listener.faults =
           HAProxyRouting(section, defaultsHaveTCPRequestRules: layers.defaultsHaveTCPRequestRules)
           .faults
-        if let name = door.settings.defaultBackend { door.faults[name] = nil }
+        if let name = listener.settings.defaultBackend { listener.faults[name] = nil }
       }
-      let targets = Set(Self.targets(of: section, door.settings))
+      let targets = Set(Self.targets(of: section, listener.settings))
       isSending = isSending || !targets.isEmpty
-      if door.settings.isDisabled, !evenOff { continue }
-      for target in targets { frontendListeners[target, default: []].append(door) }
+      if listener.settings.isDisabled, !evenOff { continue }
+      for target in targets { frontendListeners[target, default: []].append(listener) }
     }
     // An undefined target may be a typo or computed at run time, so it could mean any backend.
     let names = Set(layers.sections.map(\.section.name))

@@ -114,8 +114,8 @@ struct HAProxySettings {
     // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
     check.timeout = timeout("check") ?? check.interval
     // A connect timeout of a few milliseconds expires first.
-    if let connectStep = timeout("connect"), connectStep.value.map({ 1..<50 ~= $0 }) == true {
-      check.timeout = connectStep
+    if let connectTimeout = timeout("connect"), connectTimeout.value.map({ 1..<50 ~= $0 }) == true {
+      check.timeout = connectTimeout
     }
     check.fastestDetectionSettings = "inter 1s fall 3"
     if case .stated(let kind, _) = check.kind,
@@ -220,7 +220,7 @@ struct HAProxySettings {
   /// Whether health checks use TLS regardless of the server options.
   var checksByTLS: Bool { connectStep?.arguments.contains { $0.text == "ssl" } ?? false }
 
-  /// The problem if the steps are out of order: `connectStep` must come first, and `send` cannot
+  /// The problem if the steps are out of order: `connect` must come first, and `send` cannot
   /// directly follow `expect` (src/tcpcheck.c, `tcpcheck_add_http_rule`).
   var stepOrderProblem: InputProblem? {
     let steps = request.rules.map { ($0.arguments.first?.text ?? "", $0.span) }
@@ -238,7 +238,7 @@ struct HAProxySettings {
     return request.rules.first?.span
   }
 
-  /// Returns whether the health check uses TLS. A `connectStep` step overrides the server options.
+  /// Returns whether the health check uses TLS. A `connect` step overrides the server options.
   private func isTLS(_ options: HAProxyServerOptions) -> Bool {
     guard let words = connectStep?.words.dropFirst(2).map(\.text) else {
       return isServerTLS(options)

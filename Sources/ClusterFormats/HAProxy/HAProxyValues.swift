@@ -104,8 +104,8 @@ enum HAProxyValues {
   /// Reports an extra argument, as in `retries 3 times`.
   static func extraArgumentProblem(_ line: HAProxyConfig.Line) -> InputProblem? {
     let name = line.keyword == "option" ? line.arguments.first?.text : line.keyword
-    guard let maxArgumentCounts = maxArgumentCounts[name ?? ""],
-      let word = line.arguments.dropFirst(maxArgumentCounts).first,
+    guard let maxCount = maxArgumentCounts[name ?? ""],
+      let word = line.arguments.dropFirst(maxCount).first,
       !line.arguments.contains(where: { ValueConstraint.containsPlaceholder($0.text) })
     else { return nil }
     return InputProblem("HAProxy rejects an extra argument of `\(line.keyword)`", word.span)

@@ -95,7 +95,7 @@ struct ClusterSpecReader {
     }
     part.stated.otherDatastore = spec.located("datastore")
     if let etcd = spec.entry("etcd") { readEtcd(etcd.value, key: etcd.key) }
-    readUpkeep(spec)
+    readMaintenance(spec)
     if let balancers = spec["loadBalancers"] { readBalancers(balancers) }
     if let workers = spec["workers"] {
       let count = workers.kind == .mapping ? workers["count"] : workers

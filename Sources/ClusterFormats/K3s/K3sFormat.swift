@@ -158,7 +158,7 @@ struct K3sReader {
     }
     removeDisabled(from: &part, node)
     addAPIAddresses(to: &part)
-    part.stated.upkeep.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
+    part.stated.maintenance.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
     for layer in layers.layers { readers[layer.file.id]?.moveMarksAndMissingFacts(to: &part) }
     return part
   }

@@ -184,8 +184,8 @@ struct KeepalivedReader {
     }
     instance.comparesIntervals = isOfVersion2(children, instance)
     if !usesPassword(children, instance) { instance.authentication = nil }
-    if let hmacAuthentication = children.last(where: { $0.name == "auth_hmac" }) {
-      instance.authentication = Self.hmacAuthentication(hmacAuthentication)
+    if let hmac = children.last(where: { $0.name == "auth_hmac" }) {
+      instance.authentication = Self.hmacAuthentication(hmac)
     }
     return instance
   }

@@ -89,7 +89,7 @@ struct KopsClusterReader {
       let seconds = (try? GoDuration.parse(text.value).get()).map { Int($0 / 1_000_000_000) }
       backup.interval = seconds.flatMap { $0 > 0 ? $0 : nil }
       (backup.schedule, backup.storage) = (text.value, .elsewhere)
-      part.stated.upkeep.serverBackups = [backup]
+      part.stated.maintenance.serverBackups = [backup]
     }
     guard let (members, isComplete) = members(entry, path) else { return }
     part.members = members

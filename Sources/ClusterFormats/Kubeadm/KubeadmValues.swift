@@ -154,13 +154,13 @@ struct KubeadmValues {
     node.children.compactMap { item in
       guard let text = item.located?.value, !Placeholder.isUnknown(text) else { return nil }
       guard let scheme = text.firstRange(of: "://") else {
-        let isDoor = HostPort.parse(text).map { IPAddress.parse($0.host) != nil } ?? false
-        return isDoor ? (item, .noScheme) : nil
+        let isAddress = HostPort.parse(text).map { IPAddress.parse($0.host) != nil } ?? false
+        return isAddress ? (item, .noScheme) : nil
       }
       if text.contains(" ") { return (item, .form(.oneURL)) }
       let rest = String(text[scheme.upperBound...])
-      let door = HostPort.parse(rest.slice(to: rest.offset(ofFirst: "/")))
-      return door != nil && door?.port == nil ? (item, .noPort) : nil
+      let authority = HostPort.parse(rest.slice(to: rest.offset(ofFirst: "/")))
+      return authority != nil && authority?.port == nil ? (item, .noPort) : nil
     }
   }
 

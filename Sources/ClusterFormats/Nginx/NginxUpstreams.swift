@@ -228,8 +228,8 @@ struct NginxPools {
       passes.allSatisfy({ $0.isTLS == first.isTLS && $0.server.last("ssl") == nil }),
       let mismatch = ConnectionFault(reads: isHTTP, accepts: !tls.isEmpty, sends: first.isTLS)
     else {
-      let waiting = listeners.compactMap { door in
-        door.arguments.first { $0.text == "proxy_protocol" }
+      let waiting = listeners.compactMap { listener in
+        listener.arguments.first { $0.text == "proxy_protocol" }
       }
       return waiting.count == listeners.count
         ? waiting.first.map { Located(.awaitsHeader, $0.span) } : nil

@@ -192,7 +192,7 @@ enum NginxValues {
     }.first
   }
 
-  /// Reports a stream server without `listenProblem` or `proxy_pass`, unless a typo or include may hide it.
+  /// Reports a stream server without `listen` or `proxy_pass`, unless a typo or include may hide it.
   private static func incompleteServerProblem(
     _ server: BlockConfig.Directive, isWhole: Bool
   ) -> InputProblem? {

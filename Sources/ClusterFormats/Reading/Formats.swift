@@ -56,7 +56,7 @@ package enum Formats {
     var result = readText(input)
     if !input.isPage { addCodeBlocks(to: &result, of: input) }
     MachineHeadings.note(in: &result.parts, of: input)
-    UpkeepFacts.add(to: &result, of: input)
+    MaintenanceReader.add(to: &result, of: input)
     PastedCommand.note(in: &result.parts, of: input.file)
     return result
   }

@@ -22,7 +22,7 @@ enum PastedText {
       PathName.isPage(file.name)
       ? [:] : MachineHeadings(in: file, areWritten: true).all.filter { !$1.kind.isEmpty }
     guard !machines.isEmpty || !beginsWithKey(file) else { return [] }
-    var texts: [(range: Range<Int>, parseSeparator: Separator?)] = []
+    var texts: [(range: Range<Int>, separator: Separator?)] = []
     var start = file.byteOrderMarkLength
     var last: Separator?
     var isFirst = true
@@ -39,15 +39,15 @@ enum PastedText {
         texts.append((start..<fence, last))
         start = min(end + 1, file.bytes.count)
         last = Separator()
-      } else if let parseSeparator = machines[place].map({ _ in Separator() })
+      } else if let separator = machines[place].map({ _ in Separator() })
         ?? (continues || mayBeSeparator(line, isFirst: isFirst)
           ? parseSeparator(
             String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
           : nil)
       {
         texts.append((start..<place, last))
-        start = parseSeparator.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
-        if continues { last?.continues = parseSeparator.continues } else { last = parseSeparator }
+        start = separator.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
+        if continues { last?.continues = separator.continues } else { last = separator }
         isFirst = true
       } else {
         isFirst = isFirst && line.allSatisfy(isBlank)
@@ -57,12 +57,12 @@ enum PastedText {
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
     return texts.filter { RelevanceKeywords.appear(in: file, $0.range) }.map {
-      range, parseSeparator in
+      range, separator in
       // Drop the page's extension so that its code blocks are not treated as pages.
       let name =
-        parseSeparator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
+        separator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.folder(of: file.path) ?? ".") + "/" + PathName.base($0) }
-      return (file.excerpt(range, path: path), parseSeparator?.command)
+      return (file.excerpt(range, path: path), separator?.command)
     }
   }
 

@@ -299,7 +299,7 @@ package enum ClusterSchema {
       .init("availability", availability, "Minimum availability of API writes."),
       .init(
         "controllerTakeover", .text(example: "30s"), "Maximum time for a leader failover."),
-    ] + upkeepRequirements)
+    ] + certificateAndBackupKeys)
 
   private static let failureRateKeys: [ObjectShape.Key] = [
     .init("unavailability", .fraction, "Fraction of the time spent down."),

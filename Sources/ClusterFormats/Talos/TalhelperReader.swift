@@ -113,8 +113,8 @@ struct TalhelperReader {
     let isShared = entries.allSatisfy(\.inherits)
     return (isShared ? group.flagSets : []) + global.flagSets
       + entries.flatMap { entry -> [FlagSet] in
-        let nodeOrGroupValue = entry.inherits && !isShared ? group.flagSets : []
-        let sets = (nodeOrGroupValue + entry.own.flagSets).compactMap(surviving)
+        let inherited = entry.inherits && !isShared ? group.flagSets : []
+        let sets = (inherited + entry.own.flagSets).compactMap(surviving)
         return entry.names.flatMap { name in sets.map { $0.on(machine: name) } }
       }
   }

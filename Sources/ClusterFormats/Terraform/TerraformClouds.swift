@@ -38,8 +38,8 @@ extension TerraformReader {
       let references = (service.body["health_checks"]?.items ?? []).compactMap(\.reference)
       let check = references.lazy.compactMap(TerraformResources.address)
         .compactMap { resources[$0] }.first
-      let ports = (forwardingRules[service.address] ?? []).flatMap { door in
-        ["port_range", "ports"].compactMap { door.body[$0] }.flatMap(\.items)
+      let ports = (forwardingRules[service.address] ?? []).flatMap { rule in
+        ["port_range", "ports"].compactMap { rule.body[$0] }.flatMap(\.items)
       }
       let binds = ports.compactMap { value in
         value.text.flatMap { text in
@@ -59,8 +59,8 @@ extension TerraformReader {
   }
 
   /// Returns the backend service of a forwarding rule, following at most one proxy.
-  private func backendService(_ door: TerraformResource) -> String {
-    let target = door.target("backend_service") ?? door.target("target") ?? ""
+  private func backendService(_ rule: TerraformResource) -> String {
+    let target = rule.target("backend_service") ?? rule.target("target") ?? ""
     return resources[target]?.target("backend_service") ?? target
   }
 

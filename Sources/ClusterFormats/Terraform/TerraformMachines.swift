@@ -386,10 +386,10 @@ struct TerraformMachines {
     case .object(let fields, _) where fields.contains(where: Self.isPoolSizeField):
       return [(nil, value)]
     case .object(let entries, _):
-      let refersToMachines = entries.allSatisfy {
+      let areMachines = entries.allSatisfy {
         if case .object = $0.value { true } else { false }
       }
-      return refersToMachines ? entries.map { ($0.key, $0.value) } : []
+      return areMachines ? entries.map { ($0.key, $0.value) } : []
     default: return (value.int?.value ?? 0) > 0 ? [(nil, value)] : []
     }
   }

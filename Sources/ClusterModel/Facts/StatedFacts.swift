@@ -77,7 +77,7 @@ public struct StatedFacts: Sendable {
   /// The webhooks, certificates and other things that the control plane needs.
   public var dependencies: [Dependency] = []
   /// The certificates, etcd database sizes and backups.
-  public var upkeep = Upkeep()
+  public var maintenance = MaintenanceFacts()
   /// The admission webhooks that intercept requests of the control plane.
   public var webhooks: [Webhook] = []
   /// The Kubernetes objects from which webhooks and key services are derived.

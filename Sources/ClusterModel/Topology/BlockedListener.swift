@@ -63,8 +63,8 @@ extension Cluster {
   /// Returns the reason why a backend's address does not reach its API server, if there is one.
   public func blockedListener(of backend: Backend) -> BlockedListener? {
     guard let server = backend.apiServer, !backend.isInferred, hasKnownListener(server),
-      let door = HostPort.parse(backend.text.value), let port = door.port
+      let target = HostPort.parse(backend.text.value), let port = target.port
     else { return nil }
-    return blockedListener(of: server, at: door.host, port)
+    return blockedListener(of: server, at: target.host, port)
   }
 }

@@ -40,12 +40,12 @@ struct LiveCluster {
     cluster.readNamedNodes(asked: options.machines)
     cluster.readDistribution()
     // A drain decision must not depend on requests whose failure is not recorded.
-    let upkeepNotices = cluster.readEvidence(includesUpkeep: options.machines.isEmpty)
+    let maintenanceNotices = cluster.readEvidence(includesMaintenance: options.machines.isEmpty)
     cluster.readEtcdNodes()
     cluster.readWebhooks()
     let notices = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
     let name = PathName.live(context: title.isEmpty ? "in-cluster" : title)
-    return (name, cluster.text(watch: watch?.result), (notices + upkeepNotices).uniqued)
+    return (name, cluster.text(watch: watch?.result), (notices + maintenanceNotices).uniqued)
   }
 
   private init(kubectl: Kubectl) { self.kubectl = kubectl }
@@ -93,15 +93,15 @@ struct LiveCluster {
     add(zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) })
   }
 
-  /// Reads the other pods on control-plane nodes, etcd's size and the certificates. Returns notices about failed upkeep
+  /// Reads the other pods on control-plane nodes, etcd's size and the certificates. Returns notices about failed maintenance
   /// requests. A role may leave those out, and the summary then says what was not checked.
-  private mutating func readEvidence(includesUpkeep: Bool) -> [String] {
+  private mutating func readEvidence(includesMaintenance: Bool) -> [String] {
     let requests = LiveRequest.evidence(besides: entries.map(\.object)).filter {
-      includesUpkeep || !$0.isUpkeep
+      includesMaintenance || !$0.isMaintenance
     }
     var notices: [String] = []
     for (request, response) in zip(requests, kubectl.get(requests)) {
-      if request.isUpkeep, case .failure(let failure) = response {
+      if request.isMaintenance, case .failure(let failure) = response {
         let isExpected = ["forbidden", "(notfound)"].contains(
           where: failure.message.lowercased().contains)
         if !isExpected { notices.append("could not read \(request.subject): \(failure.message)") }

@@ -19,19 +19,19 @@ extension LiveRequest {
     }
     let metrics = LiveRequest(
       subject: "etcd's size", resource: "--raw", arguments: [metricsPath], role: .optional,
-      isUpkeep: true)
-    let authorities = UpkeepObjects.authorityConfigMaps.map { name, _ in
+      isMaintenance: true)
+    let authorities = MaintenanceObjects.authorityConfigMaps.map { name, _ in
       LiveRequest(
         subject: "the CA certificates", resource: "configmap", namespace: "kube-system",
-        arguments: [name, "--ignore-not-found"], role: .optional, isUpkeep: true)
+        arguments: [name, "--ignore-not-found"], role: .optional, isMaintenance: true)
     }
     let reportsExpiry = nodes.contains {
       ByteSearch.contains("+k3s", in: $0.bytes) || ByteSearch.contains("+rke2", in: $0.bytes)
     }
-    let events = UpkeepObjects.eventReasons.map { reason in
+    let events = MaintenanceObjects.eventReasons.map { reason in
       LiveRequest(
         subject: "the certificate events", resource: "events", namespace: "default",
-        arguments: ["--field-selector", "reason=\(reason)"], role: .optional, isUpkeep: true)
+        arguments: ["--field-selector", "reason=\(reason)"], role: .optional, isMaintenance: true)
     }
     return pods + [metrics] + authorities + (reportsExpiry ? events : [])
   }
@@ -39,6 +39,7 @@ extension LiveRequest {
   /// Returns the objects in kubectl's output, or `nil` if it is truncated. Of the metrics, only etcd's size is kept.
   func objects(in output: [UInt8]) -> [LiveObject]? {
     guard arguments == [Self.metricsPath] else { return LiveObject.split(output) }
-    return UpkeepObjects.storageSizeObject(inMetrics: output).map { [LiveObject(bytes: $0)] } ?? []
+    return MaintenanceObjects.storageSizeObject(inMetrics: output).map { [LiveObject(bytes: $0)] }
+      ?? []
   }
 }

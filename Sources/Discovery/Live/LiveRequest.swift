@@ -30,7 +30,7 @@ struct LiveRequest: Sendable {
   var role: Role
   var condition = Condition.always
   /// Whether the request is about certificates or etcd's size. If it fails, the summary lists them as not checked.
-  var isUpkeep = false
+  var isMaintenance = false
 
   /// The arguments for kubectl.
   var kubectlArguments: [String] {

@@ -70,7 +70,7 @@ struct ChangeList {
     let taken = layout.cluster.stated.workerNames.union(names.values.joined())
     let made =
       switch type.kind {
-      case .master: "master"
+      case .controlPlaneNode: "master"
       case .etcdMember: "etcd"
       case .balancer: "lb"
       }

@@ -38,7 +38,7 @@ struct ImprovementSearch: Sendable {
     let refused = cluster.startupFailurePhrase
     if !refused.isEmpty { settings.append(.start(refused)) }
     let unplacedMembers = cluster.etcd.members.filter(\.hasUnknownMachine).map(\.name)
-    if !unplacedMembers.isEmpty { settings.append(.house(unplacedMembers)) }
+    if !unplacedMembers.isEmpty { settings.append(.assumeDedicatedMachines(unplacedMembers)) }
     let servers = cluster.apiServers
     let isListShort = cluster.balancers.contains { balancer in
       if case .stated(let backends, _) = balancer.backends {
@@ -90,8 +90,8 @@ struct ImprovementSearch: Sendable {
     let members = layout.cluster.etcd.members
     let gone = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
     for count in idle.indices where other == nil {
-      let seat = TopologyChange.seat(Array(idle.prefix(count + 1)))
-      if let option = option([seat]) ?? option(gone + [seat]) { return option }
+      let addition = TopologyChange.addStackedMembers(Array(idle.prefix(count + 1)))
+      if let option = option([addition]) ?? option(gone + [addition]) { return option }
     }
     let mayAddDomains = !(other?.addsDomains ?? false)
     if !mayAddDomains, hasTooFewDomains { return nil }

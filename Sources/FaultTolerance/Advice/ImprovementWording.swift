@@ -96,14 +96,15 @@ package struct ImprovementWording {
         let count = kinds.count { $0 == kind }
         guard count == 1 else { return Words.counted(count, Self.noun(kind)) }
         guard !isPlaced else { return Self.withIndefiniteArticle(kind) }
-        let ordinal = kind == .master ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
+        let ordinal =
+          kind == .controlPlaneNode ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
         return "\(ordinal.map { "a \($0)" } ?? "another") \(Self.noun(kind))"
       })
   }
 
   private static func noun(_ kind: TopologyChange.Kind) -> String {
     switch kind {
-    case .master: "control-plane node"
+    case .controlPlaneNode: "control-plane node"
     case .etcdMember: "etcd member"
     case .balancer: "load balancer"
     }
@@ -134,7 +135,7 @@ package struct ImprovementWording {
     guard improvement.domains == 0 else { return [] }
     // Control-plane nodes and etcd machines form one quorum, so they are counted together.
     var (placed, spreads): ([String], [String]) = ([], [])
-    for kinds in [[TopologyChange.Kind.master, .etcdMember], [.balancer]] {
+    for kinds in [[TopologyChange.Kind.controlPlaneNode, .etcdMember], [.balancer]] {
       var counts: [String: Int] = [:]
       var totals: [TopologyChange.Kind: Int] = [:]
       for case .place(let machine, let target) in option.changes where kinds.contains(machine.kind)
@@ -173,10 +174,10 @@ package struct ImprovementWording {
     }
     return switch change {
     case .start(let programs): "fix the settings that keep \(programs) from starting"
-    case .house(let members):
+    case .assumeDedicatedMachines(let members):
       "run \(Words.listed(members)) on \(members.count == 1 ? "its own machine" : "separate machines")"
-    case .seat(let masters):
-      "run an etcd member on \(masters.count == 1 ? "" : "each of ")\(Words.listed(masters))"
+    case .addStackedMembers(let nodes):
+      "run an etcd member on \(nodes.count == 1 ? "" : "each of ")\(Words.listed(nodes))"
     case .completeBackends: "list every API server as a backend of every load balancer"
     case .fixBalancers(let names, true):
       "fix \(Words.listed(names)), which \(names.count == 1 ? "passes" : "pass") no traffic"

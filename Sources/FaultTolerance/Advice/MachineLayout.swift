@@ -54,14 +54,14 @@ struct MachineLayout {
   /// The standard machine type for each kind that the cluster has.
   private var standardTypes: Set<MachineType> {
     var types: Set<MachineType> = []
-    let masters = machines.filter { $0.type.kind == .master && $0.type.runsAPIServer }
-    if !masters.isEmpty {
+    let servers = machines.filter { $0.type.kind == .controlPlaneNode && $0.type.runsAPIServer }
+    if !servers.isEmpty {
       // A new control-plane node runs whatever all existing ones run.
       types.insert(
         MachineType(
-          kind: .master, runsVotingMember: masters.contains { $0.type.runsVotingMember },
+          kind: .controlPlaneNode, runsVotingMember: servers.contains { $0.type.runsVotingMember },
           runsAPIServer: true,
-          runsLoadBalancer: masters.allSatisfy { $0.type.runsLoadBalancer }))
+          runsLoadBalancer: servers.allSatisfy { $0.type.runsLoadBalancer }))
     }
     if machines.contains(where: { $0.type.kind == .etcdMember }) {
       types.insert(MachineType(kind: .etcdMember, runsVotingMember: true))
@@ -75,12 +75,12 @@ struct MachineLayout {
   /// The control-plane nodes without an etcd member in a stacked cluster, starting with those whose
   /// failure domain has the fewest members.
   var nodesWithoutEtcdMember: [String] {
-    let masters = machines.filter { $0.type.kind == .master && $0.type.runsAPIServer }
-    guard masters.contains(where: \.type.runsVotingMember) else { return [] }
+    let servers = machines.filter { $0.type.kind == .controlPlaneNode && $0.type.runsAPIServer }
+    guard servers.contains(where: \.type.runsVotingMember) else { return [] }
     func members(beside machine: Machine) -> Int {
       machines.count { $0.type.runsVotingMember && $0.place == machine.place }
     }
-    let idle = masters.filter(\.members.isEmpty).map { (count: members(beside: $0), name: $0.name) }
+    let idle = servers.filter(\.members.isEmpty).map { (count: members(beside: $0), name: $0.name) }
     return idle.sorted {
       $0.count == $1.count ? Element.precedes($0.name, $1.name) : $0.count < $1.count
     }.map(\.name)
@@ -179,7 +179,7 @@ struct MachineLayout {
     machines.append(
       Machine(
         type: MachineType(
-          kind: node.isControlPlane ? .master : members.isEmpty ? .balancer : .etcdMember,
+          kind: node.isControlPlane ? .controlPlaneNode : members.isEmpty ? .balancer : .etcdMember,
           runsVotingMember: members.contains { !cluster.etcd.members[$0].isLearner },
           runsAPIServer: !servers.isEmpty, runsLoadBalancer: !balancers.isEmpty,
           wiring: hasStandardWiring ? 0 : index + 1),

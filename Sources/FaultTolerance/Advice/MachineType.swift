@@ -20,7 +20,7 @@ struct MachineType: Hashable {
     switch kind {
     case .balancer: 1
     case .etcdMember: 2
-    case .master: 3
+    case .controlPlaneNode: 3
     }
   }
 }

@@ -60,7 +60,7 @@ package enum Remedy: Sendable {
     case .backUp(let seconds):
       var backup = Backup(at: cluster.anchor)
       (backup.interval, backup.storage) = (seconds, cluster.backup?.storage)
-      stated.upkeep.declaredBackup = backup
+      stated.maintenance.declaredBackup = backup
     }
     return cluster.with(stated: stated)
   }
@@ -107,7 +107,7 @@ extension Assessment {
       switch outcome.kind {
       case .takeover(let limit, _):
         Self.timings(within: limit).map { .retime(outcome.slowComponents, $0) }
-      case .upkeep:
+      case .certificateOrBackup:
         cluster.stated.requirements?.dataLoss.flatMap {
           $0.span == outcome.span ? .backUp(every: $0.value) : nil
         }

@@ -42,12 +42,12 @@ struct SpreadTest {
   }
 
   private static func needs(of service: Service, _ layout: MachineLayout) -> Set<Need> {
-    let door: Set<Need> = layout.needsBalancer ? [.runsLoadBalancer] : []
+    let balancer: Set<Need> = layout.needsBalancer ? [.runsLoadBalancer] : []
     return switch service {
     case .etcdQuorum: [.runsVotingMember]
     // Kubelets and controllers may bypass the load balancer.
     case .nodeHeartbeats, .scheduling, .reconciliation: [.runsVotingMember, .runsAPIServer]
-    case .apiWrite, .controlPlane: door.union([.runsVotingMember, .runsAPIServer])
+    case .apiWrite, .controlPlane: balancer.union([.runsVotingMember, .runsAPIServer])
     }
   }
 

@@ -5,7 +5,7 @@ package enum TopologyChange: Sendable, Hashable {
   /// The role of a machine.
   package enum Kind: String, Sendable, CaseIterable {
     /// A control-plane node, with everything that runs on it.
-    case master
+    case controlPlaneNode = "master"
     /// A machine with an etcd member and no control plane.
     case etcdMember = "etcd-member"
     /// A dedicated load balancer machine.
@@ -34,9 +34,9 @@ package enum TopologyChange: Sendable, Hashable {
   /// Fixes the flags that keep components from starting. The string names the components.
   case start(String)
   /// Assumes a separate machine for each named etcd member whose machine is unknown.
-  case house([String])
+  case assumeDedicatedMachines([String])
   /// Adds an etcd member to each named control-plane node that lacks one.
-  case seat([String])
+  case addStackedMembers([String])
   /// Adds every API server to every load balancer that lists backends.
   case completeBackends
   /// Fixes load balancers that pass no traffic (`isShut`), or none to some of their backends.
@@ -66,8 +66,8 @@ package enum TopologyChange: Sendable, Hashable {
   package var action: String {
     switch self {
     case .start: "start-programs"
-    case .house: "house-members"
-    case .seat: "add-members"
+    case .assumeDedicatedMachines: "house-members"
+    case .addStackedMembers: "add-members"
     case .completeBackends: "complete-backends"
     case .fixBalancers: "mend-balancers"
     case .holdVIPOnEveryNode: "hold-on-each-master"
@@ -106,7 +106,7 @@ package enum TopologyChange: Sendable, Hashable {
   /// Whether the change requires work. Declaring where a machine runs does not.
   package var requiresWork: Bool {
     switch self {
-    case .place, .house: false
+    case .place, .assumeDedicatedMachines: false
     default: true
     }
   }

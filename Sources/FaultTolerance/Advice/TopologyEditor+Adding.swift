@@ -11,7 +11,7 @@ extension TopologyEditor {
       guard let first = model.balancers.first else { return false }
       addBalancer(named: new.name, like: first, on: nil, target)
     case .etcdMember: addMember(named: new.name, like: model, on: nil, target)
-    case .master: return addControlPlaneNode(named: new.name, like: model, target)
+    case .controlPlaneNode: return addControlPlaneNode(named: new.name, like: model, target)
     }
     return true
   }
@@ -26,13 +26,13 @@ extension TopologyEditor {
   }
 
   private mutating func addMember(
-    named name: String, like model: MachineLayout.Machine, on master: Int?,
+    named name: String, like model: MachineLayout.Machine, on controlPlaneNode: Int?,
     _ target: TopologyChange.Target?
   ) {
     let span = cluster.etcd.anchor
     let old =
       (model.node.map { nodes[$0].domains } ?? []) + model.members.flatMap { members[$0].domains }
-    var node = master
+    var node = controlPlaneNode
     if node == nil {
       nodes.append(
         Node(name: name, address: nil, domains: [], isControlPlane: false, span: span))
@@ -44,12 +44,13 @@ extension TopologyEditor {
       Member(
         name: name, isNameStated: model.members.first.map { members[$0].isNameStated } ?? false,
         clientURLs: [], peerURLs: [], node: node, isLearner: false,
-        domains: master == nil ? places(target, like: old, named: name, span) : [], span: span))
+        domains: controlPlaneNode == nil ? places(target, like: old, named: name, span) : [],
+        span: span))
     // Servers that list all members get the new one, and so does its own node's if that listed
     // none.
     apiServers = zip(apiServers, own).map { server, isLocal in
       let listed = server.servers.members
-      let isNewcomer = listed.isEmpty && master != nil && server.node == master
+      let isNewcomer = listed.isEmpty && controlPlaneNode != nil && server.node == controlPlaneNode
       return isNewcomer || listed.count == isAll && !isLocal ? listing(server, also: isAll) : server
     }
   }
@@ -66,7 +67,7 @@ extension TopologyEditor {
   }
 
   /// Adds an etcd member to an existing control-plane node.
-  mutating func addMember(onMaster name: String) {
+  mutating func addMember(onNode name: String) {
     guard let index = nodes.firstIndex(where: { $0.isControlPlane && $0.name == name }),
       let model = layout.machines.first(where: { !$0.members.isEmpty })
     else { return }

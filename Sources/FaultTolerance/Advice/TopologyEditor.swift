@@ -53,8 +53,8 @@ struct TopologyEditor {
       fixesStartupFailures = true
       apiServers = apiServers.map(cluster.afterEtcdStarts)
       balancers = balancers.map { $0.withoutStartupFaults() }
-    case .house: assignDedicatedMachines()
-    case .seat(let masters): for master in masters { addMember(onMaster: master) }
+    case .assumeDedicatedMachines: assignDedicatedMachines()
+    case .addStackedMembers(let names): for name in names { addMember(onNode: name) }
     case .completeBackends: completeBackends()
     case .fixBalancers(let names, _):
       balancers = balancers.map { names.contains($0.name) ? $0.onceStarted() : $0 }

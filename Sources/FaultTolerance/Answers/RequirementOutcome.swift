@@ -20,7 +20,7 @@ package struct RequirementOutcome: Sendable {
     case availability(limit: Double, expected: Double?)
     /// The limit in nanoseconds, and the worst case in seconds of each component that has one.
     case takeover(limit: Int64, latest: [Component: Double])
-    case upkeep(UpkeepRequirement)
+    case certificateOrBackup(CertificateOrBackupResult)
   }
 
   package let kind: Kind
@@ -32,7 +32,7 @@ package struct RequirementOutcome: Sendable {
   package var concernsTopology: Bool {
     switch kind {
     case .survive, .maintenance, .availability: true
-    case .takeover, .upkeep: false
+    case .takeover, .certificateOrBackup: false
     }
   }
 
@@ -73,8 +73,8 @@ extension Assessment {
     outcomes += [stated.unavailability.map(outcome), stated.controllerTakeover.map(outcome)]
       .compactMap(\.self)
     return outcomes
-      + cluster.upkeepRequirements.map {
-        .init(kind: .upkeep($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
+      + cluster.certificateAndBackupResults.map {
+        .init(kind: .certificateOrBackup($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
       }
   }
 

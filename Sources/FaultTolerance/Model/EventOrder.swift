@@ -31,13 +31,13 @@ extension Inventory {
   private func blocks(of cluster: Cluster) -> [Block] {
     var places = cluster.nodes.map(\.domains)
     var events = nodes.map { [$0] }
-    var loose: [Block] = []
+    var offNode: [Block] = []
     func put(_ event: Int, on node: Int?, _ own: [FailureDomain] = []) {
       if let node {
         events[node].append(event)
         places[node] += own
       } else {
-        loose.append((own, [event]))
+        offNode.append((own, [event]))
       }
     }
     for (etcd, numbers) in zip(cluster.etcdClusters, members) {
@@ -58,6 +58,6 @@ extension Inventory {
     for host in cluster.dependencyHosts {
       if let event = workers[host.name] { put(event, on: nil, host.domains) }
     }
-    return Array(zip(places, events)) + loose
+    return Array(zip(places, events)) + offNode
   }
 }

@@ -13,9 +13,9 @@ extension SystemModel {
     var others: [Formula] = []
     switch clientPath {
     case .server, .unknown: return .never
-    case .balancers(let door):
-      holders = door.filter(looped.contains).map { balancersDown[$0] }
-      others = door.filter { !looped.contains($0) }.map { balancersDown[$0] }
+    case .balancers(let balancers):
+      holders = balancers.filter(looped.contains).map { balancersDown[$0] }
+      others = balancers.filter { !looped.contains($0) }.map { balancersDown[$0] }
     case .open:
       // The manifests that were not found are assumed to match the known ones.
       guard looped.count == shared.count else { return .never }

@@ -180,14 +180,14 @@ final class SystemModel {
   }
 
   /// Returns the condition that no instance is both up and able to reach an API server.
-  func allStoppedCondition(_ electors: [ControllerInstance], _ events: [Int], door: Formula)
+  func allStoppedCondition(_ electors: [ControllerInstance], _ events: [Int], endpointDown: Formula)
     -> Formula
   {
     formulas.all(
       of: zip(electors, events).map { elector, event in
         let path =
           elector.remoteAPIServer == nil && elector.path == .endpoint
-          ? door : cluster.server(of: elector).map { serversDown[$0] } ?? .always
+          ? endpointDown : cluster.server(of: elector).map { serversDown[$0] } ?? .always
         guard cluster.starts(elector.invocation) else { return .always }
         let component: Component =
           self.events[event].failureClass == .scheduler ? .scheduler : .controllerManager

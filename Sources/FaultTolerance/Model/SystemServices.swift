@@ -12,26 +12,27 @@ extension SystemModel {
     }
     set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, quorum)
     leaseUnreachable = unreachableLease()
-    let door = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
+    let endpointDown = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
     set(
       .apiWrite, unknown: missingServingFact ?? missingFact(of: clientPath),
-      formulas.any(of: [store, door]))
+      formulas.any(of: [store, endpointDown]))
     if case .balancers(let known)? = clientPath.knownWorkingBalancers(of: cluster) {
       knownBalancersLost = unreachableCondition(.balancers(known))
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
-    let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? door
+    let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
     set(
       .nodeHeartbeats, unknown: missingServingFact ?? missingFact(of: kubeletClientPath),
       formulas.any(of: [leaseStore, path]))
-    let schedulers = allStoppedCondition(cluster.schedulers, inventory.schedulers, door: door)
+    let schedulers = allStoppedCondition(
+      cluster.schedulers, inventory.schedulers, endpointDown: endpointDown)
     set(
       .scheduling, unknown: missingServingFact ?? missingFact(of: cluster.schedulers),
       formulas.any(of: [leaseStore, schedulers]))
     let managers = allStoppedCondition(
-      cluster.controllerManagers, inventory.controllerManagers, door: door)
+      cluster.controllerManagers, inventory.controllerManagers, endpointDown: endpointDown)
     set(
       .reconciliation, unknown: missingServingFact ?? missingFact(of: cluster.controllerManagers),
       formulas.any(of: [leaseStore, managers]))
@@ -54,8 +55,8 @@ extension SystemModel {
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
   /// quorum.
-  func unreachableCondition(_ door: ClientPath) -> Formula {
-    switch door {
+  func unreachableCondition(_ path: ClientPath) -> Formula {
+    switch path {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
     case .server(let server): return serversDown[server]
     case .balancers(let balancers):
@@ -134,8 +135,8 @@ extension SystemModel {
     return nil
   }
 
-  private func missingFact(of door: ClientPath) -> String? {
-    if case .unknown(let reason) = door { reason } else { nil }
+  private func missingFact(of path: ClientPath) -> String? {
+    if case .unknown(let reason) = path { reason } else { nil }
   }
 
   private func missingFact(of electors: [ControllerInstance]) -> String? {

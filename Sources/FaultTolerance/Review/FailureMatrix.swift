@@ -120,7 +120,7 @@ package struct FailureMatrix {
     let survived = assessment.figures(of: .controlPlane, among: all.elements)?.guaranteed ?? 0
     if survived > 0 { addCount(survived, of: all, movesLeader: true) }
     for group in groups {
-      addCounts(of: group, movesLeader: group.kind == .master, beyond: survived)
+      addCounts(of: group, movesLeader: group.kind == .controlPlaneNode, beyond: survived)
     }
   }
 

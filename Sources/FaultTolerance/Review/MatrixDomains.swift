@@ -7,7 +7,7 @@ extension FailureMatrix {
     func holds(_ places: [FailureDomain]) -> Bool {
       places.contains { $0.level == level && $0.names == [name] }
     }
-    let masters = cluster.nodes.indices.count {
+    let nodeCount = cluster.nodes.indices.count {
       cluster.isControlPlaneNode($0) && holds(cluster.nodes[$0].domains)
     }
     let members = cluster.etcdClusters.flatMap(\.members).filter { member in
@@ -18,7 +18,7 @@ extension FailureMatrix {
     let learners = members.count(where: \.isLearner)
     let balancers = cluster.balancers.count { holds(cluster.places($0.domains, on: $0.node)) }
     let counts: [(ReviewGroup.Kind, Int)] = [
-      (.master, masters), (.etcdMember, members.count - learners), (.learner, learners),
+      (.controlPlaneNode, nodeCount), (.etcdMember, members.count - learners), (.learner, learners),
       (.balancer, balancers),
     ]
     return counts.filter { $0.1 > 0 }.map { .init(kind: $0, count: $1) }

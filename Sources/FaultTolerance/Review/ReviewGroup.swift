@@ -4,7 +4,7 @@ package import ClusterModel
 package struct ReviewGroup: Sendable {
   /// The kind of element.
   package enum Kind: Hashable, Sendable {
-    case master, etcdMachine, etcdMember, learner, balancer
+    case controlPlaneNode, etcdMachine, etcdMember, learner, balancer
     /// Control-plane nodes, etcd machines and dedicated load balancer machines together.
     case machine
     /// The failure domains of a level.
@@ -27,7 +27,7 @@ package struct ReviewGroup: Sendable {
       return ReviewGroup(kind: kind, elements: nodes.map { Element(.node, cluster.nodes[$0].name) })
     }
     return [
-      nodes(.etcdMachine, isControlPlane: false), nodes(.master, isControlPlane: true),
+      nodes(.etcdMachine, isControlPlane: false), nodes(.controlPlaneNode, isControlPlane: true),
     ].filter { !$0.elements.isEmpty }
   }
 }

@@ -64,8 +64,8 @@ extension ScenarioState {
     if serving.isEmpty {
       return .init(tier: .apiServer, left: 0, total: cluster.apiServers.count, needed: 1)
     }
-    for door in [model.clientPath, model.kubeletClientPath] {
-      guard case .balancers(let balancers) = door, firstWorkingRoute(through: door) == nil else {
+    for path in [model.clientPath, model.kubeletClientPath] {
+      guard case .balancers(let balancers) = path, firstWorkingRoute(through: path) == nil else {
         continue
       }
       return .init(tier: .balancer, left: 0, total: balancers.count, needed: 1)

@@ -115,9 +115,11 @@ extension SystemModel {
     case .etcdQuorum: .never
     case .apiWrite, .controlPlane: .always
     case .nodeHeartbeats: ClientPath.ofKubelets(in: cluster) == nil ? .always : .never
-    case .scheduling: allStoppedCondition(cluster.schedulers, inventory.schedulers, door: .always)
+    case .scheduling:
+      allStoppedCondition(cluster.schedulers, inventory.schedulers, endpointDown: .always)
     case .reconciliation:
-      allStoppedCondition(cluster.controllerManagers, inventory.controllerManagers, door: .always)
+      allStoppedCondition(
+        cluster.controllerManagers, inventory.controllerManagers, endpointDown: .always)
     }
   }
 

@@ -38,14 +38,14 @@ extension ClientPath {
 extension ScenarioState {
   /// Returns the backends that still get a share of the service's requests although they are not serving.
   func misrouting(of service: Service) -> [Misrouting] {
-    var door = model.clientPath
+    var path = model.clientPath
     if service == .nodeHeartbeats, let own = ClientPath.ofKubelets(in: cluster) {
       guard case .balancers = own else { return [] }
-      door = own
+      path = own
     } else if service != .apiWrite, service != .nodeHeartbeats {
       return []
     }
-    return door.knownBalancers(in: cluster).filter(isUp(balancer:)).flatMap { index in
+    return path.knownBalancers(in: cluster).filter(isUp(balancer:)).flatMap { index in
       let balancer = cluster.balancers[index]
       return balancer.listedBackends.compactMap { backend -> Misrouting? in
         guard let server = backend.apiServer, !backend.fact.isBackup, !backend.fact.isDisabled,

@@ -39,8 +39,8 @@ extension ScenarioState {
     }
   }
 
-  private func servingExplanation(through door: ClientPath) -> String {
-    guard let firstWorkingRoute = firstWorkingRoute(through: door) else { return "" }
+  private func servingExplanation(through path: ClientPath) -> String {
+    guard let firstWorkingRoute = firstWorkingRoute(through: path) else { return "" }
     let name = cluster.apiServers[firstWorkingRoute.server].name
     return "; \(name) is serving"
       + (firstWorkingRoute.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
@@ -92,14 +92,14 @@ extension ScenarioState {
     return "\(list); \(downExplanation(first))"
   }
 
-  private func unreachableExplanation(_ door: ClientPath) -> String {
+  private func unreachableExplanation(_ path: ClientPath) -> String {
     guard !serving.isEmpty else { return noServerExplanation }
     let healthy = serving.map { cluster.apiServers[$0].name }
     let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
-    if states.holds(model.leaseUnreachable), firstWorkingRoute(through: door) != nil {
+    if states.holds(model.leaseUnreachable), firstWorkingRoute(through: path) != nil {
       return "if the failed node held the VIP, no other kube-vip can reach the lease; \(servers)"
     }
-    switch door {
+    switch path {
     case .unknown: return noServerExplanation
     case .open(let known):
       let list = names(known.map { cluster.apiServers[$0].name })
@@ -110,7 +110,7 @@ extension ScenarioState {
       return
         "\(subject) only to \(name), which \(notServingReason(ofServer: server) ?? "is up"); \(servers)"
     case .balancers(let balancers):
-      if firstWorkingRoute(through: door) != nil,
+      if firstWorkingRoute(through: path) != nil,
         let balancerWithStrandedVIP = balancerWithStrandedVIP(balancers)
       {
         return

@@ -66,8 +66,8 @@ struct ScenarioState {
   func isUp(balancer: Int) -> Bool { !states.holds(model.balancersDown[balancer]) }
 
   /// Returns the first serving API server that a path reaches, and the load balancer on the way.
-  func firstWorkingRoute(through door: ClientPath) -> (server: Int, balancer: Int?)? {
-    switch door {
+  func firstWorkingRoute(through path: ClientPath) -> (server: Int, balancer: Int?)? {
+    switch path {
     case .open(let known): return serving.first(where: known.contains).map { ($0, nil) }
     case .server(let server): return serving.contains(server) ? (server, nil) : nil
     case .unknown: return nil

@@ -32,7 +32,7 @@ struct FragmentFactList {
       add("all load balancers", "\(part.balancers.count)", span)
     }
     add("kubelet connects to", part.stated.kubeletServer)
-    for certificate in part.stated.upkeep.certificates where certificate.role != .loopback {
+    for certificate in part.stated.maintenance.certificates where certificate.role != .loopback {
       add("expiry of \(certificate.role.rawValue)", certificate.date, certificate.span)
     }
     add("workers", part.stated.workers.map { $0.map(String.init) })

@@ -55,12 +55,12 @@ package enum InputReporter {
     )
   }
 
-  private static func missingFactEntry(_ missingFactEntry: MissingFact, _ cluster: Cluster?)
+  private static func missingFactEntry(_ missing: MissingFact, _ cluster: Cluster?)
     -> InputsReport.MissingFact
   {
     InputsReport.MissingFact(
-      about: missingFactEntry.about, fact: missingFactEntry.fact, message: missingFactEntry.message,
-      hint: MissingFactHints.hint(for: missingFactEntry, of: cluster), span: missingFactEntry.span)
+      about: missing.about, fact: missing.fact, message: missing.message,
+      hint: MissingFactHints.hint(for: missing, of: cluster), span: missing.span)
   }
 
   private static func input(
@@ -110,8 +110,8 @@ package enum InputReporter {
     }
     (input.facts, input.missing) = (input.facts.uniqued, input.missing.uniqued)
     var places: Set<Span> = []
-    input.notUnderstood = input.notUnderstood.filter { missingFactEntry in
-      missingFactEntry.span.map { places.insert($0).inserted } ?? true
+    input.notUnderstood = input.notUnderstood.filter { entry in
+      entry.span.map { places.insert($0).inserted } ?? true
     }
   }
 

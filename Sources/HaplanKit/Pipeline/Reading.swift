@@ -132,7 +132,7 @@ extension Reading {
     reading.markStarterSpecs()
     reading.applyPolicy(options)
     reading.fragments += reading.unplacedWebhooks
-    reading.checkUpkeep(options)
+    reading.checkMaintenance(options)
     reading.recordStartupFailures(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.notices.append("\(open.file.path): \(open.notes[0])")

@@ -24,11 +24,11 @@ struct LiveMembers {
     let live = source.parts.filter { $0.isLive && !$0.members.isEmpty }
     let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap(\.members)
     guard let list = live.first(where: { $0.memberList.statedAt != nil }) else { return }
-    let respondingEndpoints = Set(statuses.compactMap(\.id))
+    let respondingIDs = Set(statuses.compactMap(\.id))
     let endpoints = Set(statuses.flatMap(\.clientURLs).map { Self.key($0.value) })
     entries = list.members.map { fact in
       let isAnswering =
-        fact.id.map(respondingEndpoints.contains) == true
+        fact.id.map(respondingIDs.contains) == true
         || fact.clientURLs.contains { endpoints.contains(Self.key($0.value)) }
       return Entry(
         fact: fact, didRespond: !fact.isStarted ? false : statuses.isEmpty ? nil : isAnswering)
@@ -36,7 +36,7 @@ struct LiveMembers {
   }
 
   /// The names of the members that responded.
-  var respondingEndpoints: [String] { entries.filter { $0.didRespond == true }.map(\.title) }
+  var respondingNames: [String] { entries.filter { $0.didRespond == true }.map(\.title) }
 
   /// The names of the started members that did not respond although others did.
   var unresponsiveNames: [String] {

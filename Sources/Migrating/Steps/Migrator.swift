@@ -54,7 +54,7 @@ package struct Migrator {
   private func configChanges(from: Cluster, to: Cluster) -> [String] {
     let advised = (advice ?? []).filter { step in
       switch step.change {
-      case .house, .seat, .listMembers, .promote, .forget: false
+      case .assumeDedicatedMachines, .addStackedMembers, .listMembers, .promote, .forget: false
       default: step.change.machine == nil
       }
     }
@@ -123,7 +123,7 @@ package struct Migrator {
         "--dead \(name): no such member in FROM (available: \(known.joined(separator: ", ")))")
     }
     let live = LiveMembers(source)
-    if let name = dead.first(where: live.respondingEndpoints.contains) {
+    if let name = dead.first(where: live.respondingNames.contains) {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }

@@ -12,9 +12,9 @@ extension EmittedCluster {
   /// or is shutting down.
   var haproxy: [Artifact] {
     let api = StandardPort.apiServer
-    let servers = controlPlaneNodes.map { master in
-      "    server \(master.name) \(master.address.host):\(api)"
-        + EmittedAddress.mark(master.address)
+    let servers = controlPlaneNodes.map { node in
+      "    server \(node.name) \(node.address.host):\(api)"
+        + EmittedAddress.mark(node.address)
     }
     let check =
       "inter \(RecommendedTimings.checkSeconds)s fall \(RecommendedTimings.checkFailures) "
@@ -42,10 +42,10 @@ extension EmittedCluster {
   /// The nginx configs. nginx has no active health checks, so it counts failed connections.
   var nginx: [Artifact] {
     let api = StandardPort.apiServer
-    let servers = controlPlaneNodes.map { master in
-      "        server \(master.address.host):\(api) "
+    let servers = controlPlaneNodes.map { node in
+      "        server \(node.address.host):\(api) "
         + "max_fails=\(RecommendedTimings.checkFailures) fail_timeout=10s;"
-        + EmittedAddress.mark(master.address)
+        + EmittedAddress.mark(node.address)
     }
     return balancers.map { balancer in
       artifact(

@@ -164,8 +164,8 @@ struct EmittedCluster {
   func member(on machine: Machine) -> Member? { members.first { $0.machine == machine } }
 
   /// Returns a control-plane node's `--etcd-servers` URLs and the addresses in them.
-  func etcdServers(of master: Machine) -> (urls: [String], addresses: [EmittedAddress]) {
-    if policy == .local, member(on: master) != nil { return (["https://127.0.0.1:2379"], []) }
+  func etcdServers(of node: Machine) -> (urls: [String], addresses: [EmittedAddress]) {
+    if policy == .local, member(on: node) != nil { return (["https://127.0.0.1:2379"], []) }
     return (members.map(\.clientURL), members.map(\.machine.address))
   }
 

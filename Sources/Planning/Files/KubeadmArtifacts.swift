@@ -36,26 +36,26 @@ struct KubeadmArtifacts {
     ["apiVersion: \(version)", "kind: \(kind)"]
   }
 
-  private func localEndpoint(_ master: EmittedCluster.Machine, indent: String) -> [String] {
+  private func localEndpoint(_ node: EmittedCluster.Machine, indent: String) -> [String] {
     [
       "localAPIEndpoint:",
-      "  advertiseAddress: \(YAMLText.scalar(master.address.text))"
-        + EmittedAddress.mark(master.address),
+      "  advertiseAddress: \(YAMLText.scalar(node.address.text))"
+        + EmittedAddress.mark(node.address),
       "  bindPort: \(StandardPort.apiServer)",
     ].map { indent + $0 }
   }
 
   // MARK: The first node
 
-  private func initConfig(_ master: EmittedCluster.Machine) -> Artifact {
-    let title = "# \(master.name), \(cluster.place(of: master))"
+  private func initConfig(_ node: EmittedCluster.Machine) -> Artifact {
+    let title = "# \(node.name), \(cluster.place(of: node))"
     return Artifact(
-      on: master, "kubeadm.yaml",
+      on: node, "kubeadm.yaml",
       ["\(title): kubeadm init --config kubeadm.yaml --upload-certs"]
         + documentHeader("InitConfiguration") + [
-          "nodeRegistration:", "  name: \(YAMLText.scalar(master.name))",
+          "nodeRegistration:", "  name: \(YAMLText.scalar(node.name))",
         ]
-        + localEndpoint(master, indent: "") + ["---"] + documentHeader("ClusterConfiguration")
+        + localEndpoint(node, indent: "") + ["---"] + documentHeader("ClusterConfiguration")
         + body)
   }
 
@@ -119,13 +119,13 @@ struct KubeadmArtifacts {
 
   // MARK: Joining nodes
 
-  private func joinConfig(_ master: EmittedCluster.Machine) -> Artifact {
+  private func joinConfig(_ node: EmittedCluster.Machine) -> Artifact {
     let endpoint = cluster.endpoint
     return Artifact(
-      on: master, "kubeadm.yaml",
-      ["# \(master.name), \(cluster.place(of: master)): kubeadm join --config kubeadm.yaml"]
+      on: node, "kubeadm.yaml",
+      ["# \(node.name), \(cluster.place(of: node)): kubeadm join --config kubeadm.yaml"]
         + documentHeader("JoinConfiguration") + [
-          "nodeRegistration:", "  name: \(YAMLText.scalar(master.name))",
+          "nodeRegistration:", "  name: \(YAMLText.scalar(node.name))",
         ]
         + [
           "discovery:", "  bootstrapToken:",
@@ -137,6 +137,6 @@ struct KubeadmArtifacts {
           "controlPlane:",
           "  # replace: key printed by `kubeadm init phase upload-certs --upload-certs`",
           "  certificateKey: \"\(String(repeating: "0", count: 64))\"",
-        ] + localEndpoint(master, indent: "  "))
+        ] + localEndpoint(node, indent: "  "))
   }
 }

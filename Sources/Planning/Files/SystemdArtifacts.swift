@@ -4,9 +4,9 @@ internal import Syntax
 /// Generates systemd units for etcd and the three control-plane components.
 extension EmittedCluster {
   var systemd: [Artifact] {
-    controlPlaneNodes.flatMap { master in
-      [apiServer(master), controllerManager(master), scheduler(master)]
-        + (member(on: master).map { [etcd($0)] } ?? [])
+    controlPlaneNodes.flatMap { node in
+      [apiServer(node), controllerManager(node), scheduler(node)]
+        + (member(on: node).map { [etcd($0)] } ?? [])
     } + members.filter(\.isDedicated).map(etcd)
   }
 
@@ -52,10 +52,10 @@ extension EmittedCluster {
 
   // MARK: Control plane
 
-  private func apiServer(_ master: Machine) -> Artifact {
-    let servers = etcdServers(of: master)
+  private func apiServer(_ node: Machine) -> Artifact {
+    let servers = etcdServers(of: node)
     var flags: [Flag] = [
-      ("advertise-address", master.address.text, [master.address]),
+      ("advertise-address", node.address.text, [node.address]),
       ("bind-address", "0.0.0.0", []), ("secure-port", "\(StandardPort.apiServer)", []),
       ("etcd-servers", servers.urls.joined(separator: ","), servers.addresses),
     ]
@@ -63,9 +63,9 @@ extension EmittedCluster {
       flags += request.timings(of: .apiServer).map { ($0, $1, []) }
     }
     flags += Self.apiServerFiles.map { ($0, $1, []) }
-    let own = member(on: master) == nil ? [] : ["After=etcd.service"]
+    let own = member(on: node) == nil ? [] : ["After=etcd.service"]
     return unit(
-      "kube-apiserver", on: master, flags, about: "Kubernetes API server", order: own,
+      "kube-apiserver", on: node, flags, about: "Kubernetes API server", order: own,
       service: ["Type=notify"])
   }
 
@@ -102,7 +102,7 @@ extension EmittedCluster {
     ]
   }
 
-  private func controllerManager(_ master: Machine) -> Artifact {
+  private func controllerManager(_ node: Machine) -> Artifact {
     let file = "/etc/kubernetes/controller-manager.conf"
     let flags =
       Self.leaderFlags(file) + request.timings(of: .controllerManager)
@@ -116,16 +116,16 @@ extension EmittedCluster {
         ("service-account-private-key-file", "\(Self.pki)/sa.key"),
       ]
     return unit(
-      "kube-controller-manager", on: master, flags.map { ($0, $1, []) },
+      "kube-controller-manager", on: node, flags.map { ($0, $1, []) },
       about: "Kubernetes controller manager",
       notes: ["\(file) must point to the API server on this machine."])
   }
 
-  private func scheduler(_ master: Machine) -> Artifact {
+  private func scheduler(_ node: Machine) -> Artifact {
     let file = "/etc/kubernetes/scheduler.conf"
     let flags = Self.leaderFlags(file) + request.timings(of: .scheduler)
     return unit(
-      "kube-scheduler", on: master, flags.map { ($0, $1, []) }, about: "Kubernetes scheduler",
+      "kube-scheduler", on: node, flags.map { ($0, $1, []) }, about: "Kubernetes scheduler",
       notes: ["\(file) must point to the API server on this machine."])
   }
 

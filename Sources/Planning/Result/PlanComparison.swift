@@ -86,20 +86,20 @@ struct PlanComparison {
 
   /// Describes the first requirement that cannot be met even on its own.
   private func shortfall(_ request: PlanRequest) -> String {
-    var nodesWithoutEtcd = request
-    nodesWithoutEtcd.survive = []
-    nodesWithoutEtcd.unavailability = nil
-    var questions = [(nodesWithoutEtcd, "does not fit within the limits")]
+    var unconstrained = request
+    unconstrained.survive = []
+    unconstrained.unavailability = nil
+    var questions = [(unconstrained, "does not fit within the limits")]
     for entry in request.survive {
-      var dedicatedMembers = nodesWithoutEtcd
-      dedicatedMembers.survive = [entry]
+      var single = unconstrained
+      single.survive = [entry]
       questions.append(
-        (dedicatedMembers, "cannot meet the requirement \"\(entry.failures.described)\""))
+        (single, "cannot meet the requirement \"\(entry.failures.described)\""))
     }
     if request.unavailability != nil {
-      var dedicatedMembers = request
-      dedicatedMembers.survive = []
-      questions.append((dedicatedMembers, "cannot reach the required availability"))
+      var single = request
+      single.survive = []
+      questions.append((single, "cannot reach the required availability"))
     }
     for (question, answer) in questions {
       let search = search(question)

@@ -90,7 +90,7 @@ struct UnavailabilityTable {
 
   private mutating func outcomes(_ index: Int, _ load: ZoneLoad) -> Outcomes {
     let key = Key(group: groups[index], load: load)
-    if let cache = cache[key] { return cache }
+    if let cached = cache[key] { return cached }
     var result = Outcomes.nothing
     for _ in 0..<load.stacked { result = convolve(result, stackedNode) }
     for _ in 0..<load.dedicatedMembers { result = convolve(result, dedicatedMember) }

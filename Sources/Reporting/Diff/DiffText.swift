@@ -32,16 +32,16 @@ package enum DiffText {
       let change = "\(fact.before) → \(fact.after)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
-    for findingLine in entry.newFindings { add("new", .error, self.findingLine(findingLine)) }
-    for findingLine in entry.suppressed {
-      add("new", .note, "\(self.findingLine(findingLine)) (suppressed)")
+    for finding in entry.newFindings { add("new", .error, findingLine(finding)) }
+    for finding in entry.suppressed {
+      add("new", .note, "\(findingLine(finding)) (suppressed)")
     }
     for reason in entry.reasons { add("reason", .note, reason) }
-    for findingLine in entry.gone { add("gone", .fix, self.findingLine(findingLine)) }
+    for finding in entry.gone { add("gone", .fix, findingLine(finding)) }
     return lines
   }
 
-  private static func findingLine(_ findingLine: DiffReport.LocatedFinding) -> String {
-    "\(findingLine.severity.rawValue)[\(findingLine.rule)] \(findingLine.place): \(findingLine.message)"
+  private static func findingLine(_ finding: DiffReport.LocatedFinding) -> String {
+    "\(finding.severity.rawValue)[\(finding.rule)] \(finding.place): \(finding.message)"
   }
 }

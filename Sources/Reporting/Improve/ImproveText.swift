@@ -29,9 +29,9 @@ package enum ImproveText {
     _ entry: ImproveReport.Entry, _ files: FileTexts, _ terminal: Terminal
   ) -> [String] {
     switch entry.answer {
-    case .kept(let placementAdvice):
+    case .kept(let improvement):
       return terminal.paragraph(unchanged(entry))
-        + (placementAdvice.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
+        + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):

@@ -21,13 +21,13 @@ struct PictureMachines {
     /// The names of other etcd clusters with a member on this machine.
     var others: [String] = []
     /// Whether this is a control-plane node, even if none of its components was found.
-    var isMaster = false
+    var isControlPlane = false
 
     var tiers: [Tier] {
       Tier.allCases.filter { tier in
         switch tier {
         case .balancer: !balancers.isEmpty
-        case .server: server != nil || isMaster
+        case .server: server != nil || isControlPlane
         case .member: !members.isEmpty || !others.isEmpty
         }
       }
@@ -46,7 +46,7 @@ struct PictureMachines {
     all = cluster.nodes.enumerated().map { index, node in
       Machine(
         name: node.name, address: node.address?.value, places: node.domains,
-        element: Element(.node, node.name), isMaster: cluster.isControlPlaneNode(index))
+        element: Element(.node, node.name), isControlPlane: cluster.isControlPlaneNode(index))
     }
     for (index, server) in cluster.apiServers.enumerated() {
       let machine = server.node ?? add(server.name, [], .apiServer)
@@ -57,7 +57,7 @@ struct PictureMachines {
       for (index, member) in etcd.members.enumerated() {
         let machine = member.node ?? add(member.name, [], .etcdMember)
         // An external member's machine inherits the member's failure domains.
-        if !all[machine].isMaster { all[machine].places += member.domains }
+        if !all[machine].isControlPlane { all[machine].places += member.domains }
         if let name = etcd.name {
           all[machine].others.append(name)
         } else {

@@ -332,11 +332,11 @@ struct PictureModel {
     }
     // Multi-domain components, such as a cloud load balancer, come first.
     bands = bands.filter(\.isSpread) + bands.filter { !$0.isSpread }
-    let loose = machines.indices.filter {
+    let unplaced = machines.indices.filter {
       place(machines[$0]) == nil && !machines[$0].tiers.isEmpty
     }
-    if !loose.isEmpty {
-      var band = Band(name: nil, machines: loose)
+    if !unplaced.isEmpty {
+      var band = Band(name: nil, machines: unplaced)
       if !bands.isEmpty {
         band.gap = "These machines may share a \(level ?? "zone") with any other."
       } else if works {

@@ -69,9 +69,9 @@ package struct DrainReport {
 
   private var notes: [String] {
     guard let cluster = decision?.assessment.cluster, status != .unknown else { return [] }
-    let upkeep = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
+    let maintenance = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
     let cutOff = decision.flatMap { ClientWords.note($0.assessment, draining: $0.query.machines) }
-    return upkeep + [cutOff, cluster.savedOutputNote].compactMap(\.self)
+    return maintenance + [cutOff, cluster.savedOutputNote].compactMap(\.self)
   }
 
   /// The lines that qualify the answer, each with its label.

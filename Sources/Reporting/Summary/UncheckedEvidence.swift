@@ -6,12 +6,15 @@ extension Cluster {
   /// The checks that a running cluster's inputs had no evidence for, with the arguments that would collect it; `nil` if
   /// there are none. Without this line, a passed check would read as if it had covered them.
   var uncheckedEvidence: String? {
-    guard formats.contains(.nodeDump) || !stated.upkeep.collectedHosts.isEmpty else { return nil }
-    let gaps = upkeepGaps
+    guard formats.contains(.nodeDump) || !stated.maintenance.collectedHosts.isEmpty else {
+      return nil
+    }
+    let gaps = maintenanceGaps
     let hosted = missingFacts.filter { $0.fact == MissingFact.hostedControlPlane }
-    let showsWebhooks = stated.upkeep.showsWebhooks || stated.presence.query?.showsWebhooks == true
+    let showsWebhooks =
+      stated.maintenance.showsWebhooks || stated.presence.query?.showsWebhooks == true
     let clauses =
-      (gaps.isEmpty ? [] : ["\(gaps.joined(separator: ", ")) (\(upkeepRemedy))"])
+      (gaps.isEmpty ? [] : ["\(gaps.joined(separator: ", ")) (\(maintenanceRemedy))"])
       + (showsWebhooks ? [] : ["webhooks" + (stated.presence.query == nil ? " (pass live:)" : "")])
       + hosted.map { String($0.message.trimmingPrefix("not checked: ")) }
     return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
@@ -22,7 +25,7 @@ extension Cluster {
     stated.presence.learnerPromoter ?? stated.anonymousAuthDisabledBy?.value
   }
 
-  private var upkeepGaps: [String] {
+  private var maintenanceGaps: [String] {
     let servers = nodes.filter(\.isControlPlane)
     guard stated.managedProvider == nil, !servers.isEmpty else { return [] }
     var gaps: [String] = []
@@ -33,15 +36,17 @@ extension Cluster {
       let isPartial = missing.count < servers.count
       gaps.append(isPartial ? "certificates on \(Words.listed(missing))" : "certificates")
     }
-    if stated.otherDatastore == nil, !stated.upkeep.databases.contains(where: { $0.quota != nil }) {
+    if stated.otherDatastore == nil,
+      !stated.maintenance.databases.contains(where: { $0.quota != nil })
+    {
       gaps.append("etcd space")
     }
     return gaps
   }
 
-  private var upkeepRemedy: String {
+  private var maintenanceRemedy: String {
     if distribution == "Talos" { return "pass --from-command 'talosctl etcd status'" }
-    if stated.upkeep.collectedHosts.isSuperset(of: nodes.map(\.name))
+    if stated.maintenance.collectedHosts.isSuperset(of: nodes.map(\.name))
       || ["OpenShift", "k0s"].contains(distribution)
     {
       return "see `haplan explain ssh`"

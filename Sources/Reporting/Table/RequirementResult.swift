@@ -54,7 +54,7 @@ struct RequirementResult {
         status == .notProven
         ? "no standby with known leader election settings"
         : "worst case: \(tenths.decimals(per: 10)) s"
-    case .upkeep(let result):
+    case .certificateOrBackup(let result):
       let subject = result.key == "dataLoss" ? "data loss of at most" : "certificates valid for"
       (id, text) = ("\(result.key)/\(result.limit.value)", "\(subject) \(result.limit.value)")
       detail = result.detail

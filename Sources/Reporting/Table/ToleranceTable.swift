@@ -75,9 +75,10 @@ struct ToleranceTable {
       add(.machine)
     }
     if groups.count > 1 { add(.etcdMember) }
-    kinds += groups.filter { $0.kind == .master }.map {
+    kinds += groups.filter { $0.kind == .controlPlaneNode }.map {
       Kind(
-        title: Wording.counted($0.elements.count, Wording.noun(of: .master)), failureClass: .node,
+        title: Wording.counted($0.elements.count, Wording.noun(of: .controlPlaneNode)),
+        failureClass: .node,
         elements: $0.elements)
     }
     for failureClass in [.loadBalancer] + assessment.cluster.levels.map(FailureClass.domain) {

@@ -52,9 +52,9 @@ package struct UnifiedDiff {
   private static func linesWithSecrets(in bytes: [UInt8]) -> Set<Int> {
     var lines: Set<Int> = []
     var (line, offset) = (0, 0)
-    for secretLineIndices in SecretScanner.ranges(in: bytes) {
-      line += bytes[offset..<secretLineIndices.lowerBound].count { $0 == UInt8(ascii: "\n") }
-      offset = secretLineIndices.lowerBound
+    for secret in SecretScanner.ranges(in: bytes) {
+      line += bytes[offset..<secret.lowerBound].count { $0 == UInt8(ascii: "\n") }
+      offset = secret.lowerBound
       lines.insert(line)
     }
     return lines

@@ -55,7 +55,7 @@ package enum Wording {
   /// Returns the singular noun for a kind of machine, member or domain.
   static func noun(of kind: ReviewGroup.Kind) -> String {
     switch kind {
-    case .master: "control-plane node"
+    case .controlPlaneNode: "control-plane node"
     case .etcdMachine: "etcd host"
     case .etcdMember: "etcd member"
     case .learner: "learner"

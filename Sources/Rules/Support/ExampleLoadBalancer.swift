@@ -1,7 +1,7 @@
 /// HAProxy and nginx configs for rule examples.
 enum ExampleLoadBalancer {
   /// A spec of three stacked nodes to accompany a load balancer config.
-  static let masters = ExampleCluster.spec(
+  static let cluster = ExampleCluster.spec(
     "controlPlane:", "  nodes:", "    - {name: m1, address: 10.0.0.1}",
     "    - {name: m2, address: 10.0.0.2}", "    - {name: m3, address: 10.0.0.3}", "etcd: stacked")
 

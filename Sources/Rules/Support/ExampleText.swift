@@ -93,7 +93,7 @@ enum ExampleText {
   }
 
   /// Returns a spec with one stacked node per flag, each setting its flag on `component`.
-  static func masters(_ component: String, _ flags: String...) -> String {
+  static func nodes(_ component: String, _ flags: String...) -> String {
     let nodes = flags.enumerated().map { index, flag in
       "    - {name: master-\(index + 1), \(component): {flags: {\(flag)}}}"
     }

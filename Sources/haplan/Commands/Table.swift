@@ -87,10 +87,10 @@ struct Table: ParsableCommand {
       advises: check == nil && (format == .json || !summary && format != .csv && format != .openpsa)
     )
     if let path = check ?? update {
-      let checkOrUpdate = try checkOrUpdate(
+      let isCurrent = try checkOrUpdate(
         TableDocument(at: path, report, reading, request.options), report)
       try Output.exitOnProblems(of: reading)
-      if !checkOrUpdate { throw ExitStatus.found }
+      if !isCurrent { throw ExitStatus.found }
       return
     }
     let fleet = summary ? TableReporter.summary(of: report, reading, options: request.options) : nil

@@ -97,6 +97,6 @@ import Testing
     let text =
       "#!/bin/sh\nkube-apiserver --etcd-servers=http://10.2.0.1:2379\n"
       + String(repeating: heredoc, count: 4_000)
-    #expect(Rendering(text).lines.contains("part command-line loose"))
+    #expect(Rendering(text).lines.contains("part command-line partial"))
   }
 }

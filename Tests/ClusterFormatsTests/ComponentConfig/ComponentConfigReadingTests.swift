@@ -24,7 +24,7 @@ import Testing
           resourceLock: leases
         """,
       expected: [
-        "part component-config loose",
+        "part component-config partial",
         #"set kube-scheduler configurationFields 3:1 "leaderElection""#,
         #"flag kube-scheduler leader-elect=true 4:16 "yes""#,
         #"flag kube-scheduler leader-elect-lease-duration=20s 5:19 "20s""#,

@@ -80,7 +80,7 @@ import Testing
         http://10.2.0.3:2379, false
         """,
       expected: [
-        "part etcdctl loose",
+        "part etcdctl partial",
         #"state learner, never started, number 4ed6af12381808c4 2:1 "4ed6af12381808c4""#,
         "member m3 http://10.2.0.3:2379 | http://10.2.0.3:2380 http://10.3.0.3:2380 3:28 \"m3\"",
         #"client http://10.2.0.3:2379 3:75 "http://10.2.0.3:2379""#,

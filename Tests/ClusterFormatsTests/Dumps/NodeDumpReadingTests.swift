@@ -47,7 +47,7 @@ import Testing
           metadata: {name: x}
         """,
       expected: [
-        "part node-dump loose", #"node cp-1 10.2.0.1 7:11 "cp-1""#, #"node cp-2 - 21:11 "cp-2""#,
+        "part node-dump partial", #"node cp-1 10.2.0.1 7:11 "cp-1""#, #"node cp-2 - 21:11 "cp-2""#,
         #"nodes stated 7:11 "cp-1""#, "place cp-1 zone=eu-1a 10:36 \"eu-1a\"",
         "place cp-2 zone=eu-1b 22:54 \"eu-1b\"",
         #"workers 1 7:11 "cp-1""#,

@@ -26,7 +26,7 @@ import Testing
         ETCDCTL_API=3
         """,
       expected: [
-        "part environment-file loose", #"machine 10.2.0.1 6:36 "10.2.0.1""#,
+        "part environment-file partial", #"machine 10.2.0.1 6:36 "10.2.0.1""#,
         #"set etcd environment 2:1 "ETCD_NAME""#, #"flag etcd name=e1 2:11 "e1""#,
         #"flag etcd listen-client-urls=http://10.2.0.1:2379 5:26 "http://10.2.0.1:2379""#,
         #"member e2 | http://10.2.0.2:2380 7:47 "e2=http://10.2.0.2:2380""#,

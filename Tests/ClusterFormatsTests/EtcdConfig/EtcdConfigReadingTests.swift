@@ -30,7 +30,7 @@ import Testing
         log-outputs: [stderr]
         """,
       expected: [
-        "part etcd-config loose", #"machine 10.2.0.1 5:32 "10.2.0.1""#,
+        "part etcd-config partial", #"machine 10.2.0.1 5:32 "10.2.0.1""#,
         "set etcd mapping(stringsOnly: false) 2:1 \"name\"",
         #"flag etcd name=e1 2:8 "e1""#,
         #"flag etcd heartbeat-interval=0xFA 8:21 "0xFA""#,

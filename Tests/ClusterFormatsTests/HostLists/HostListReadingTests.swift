@@ -177,7 +177,7 @@ import Testing
         #"problem 5:26 "b": `b` is in group etcd but is not listed in `hosts`"#,
         #"node a 10.0.0.1 4:18 "a""#, #"node x 10.1.0.7 15:11 "x""#,
         #"nodes stated 17:5 "kube_control_plane""#, #"topology stacked 18:5 "etcd""#,
-      ], forbidden: ["part kubekey loose"]),
+      ], forbidden: ["part kubekey partial"]),
     ReadingCase(
       title: "KubeOne: private addresses, an endpoint, flags",
       input: """

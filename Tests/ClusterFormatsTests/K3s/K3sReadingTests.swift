@@ -23,7 +23,7 @@ import Testing
         etcd-arg: election-timeout=2000
         """,
       expected: [
-        "part k3s loose", #"machine s1 2:12 "s1""#, #"topology stacked 1:1 "cluster-init""#,
+        "part k3s partial", #"machine s1 2:12 "s1""#, #"topology stacked 1:1 "cluster-init""#,
         "member on each node",
         #"set kube-controller-manager assignmentList 4:1 "kube-controller-manager-arg""#,
         #"flag kube-controller-manager leader-elect-lease-duration=30s 5:32 "30s""#,
@@ -56,7 +56,7 @@ import Testing
         write-kubeconfig-mode: "0644"
         """,
       expected: [
-        "part k3s loose",
+        "part k3s partial",
         #"gap etcd 1:22 "mysql://user:pass@tcp(10.0.0.9:3306)/k3s""#,
       ], forbidden: ["problem", "topology", "member", "set etcd"]),
     ReadingCase(

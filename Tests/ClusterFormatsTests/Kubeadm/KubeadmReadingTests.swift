@@ -121,7 +121,7 @@ import Testing
       expected: [
         "part kubeadm whole", #"node cp-1 10.1.0.1 4:26 "cp-1""#,
         #"flag etcd heartbeat-interval=250 12:49 "250""#, #"topology stacked 12:8 "local""#,
-      ], forbidden: ["problem", "part kubeadm loose"]),
+      ], forbidden: ["problem", "part kubeadm partial"]),
     ReadingCase(
       title: "a worker is not a control-plane node",
       input: """
@@ -140,7 +140,7 @@ import Testing
         discovery: {bootstrapToken: {apiServerEndpoint: "api.lan:6443"}}
         """,
       expected: [
-        "part kubeadm loose", #"node cp-2 - 3:26 "cp-2""#,
+        "part kubeadm partial", #"node cp-2 - 3:26 "cp-2""#,
         #"endpoint api.lan:6443 5:50 "api.lan:6443""#,
       ], forbidden: ["problem"]),
     ReadingCase(

@@ -28,7 +28,7 @@ import Testing
             - --allow_privileged
         """,
       expected: [
-        "part static-pod loose", #"machine 10.2.0.1 9:27 "10.2.0.1""#,
+        "part static-pod partial", #"machine 10.2.0.1 9:27 "10.2.0.1""#,
         #"set kube-apiserver argumentList 8:7 "kube-apiserver""#,
         #"flag kube-apiserver etcd-servers=https://127.0.0.1:2379 11:23 "https://127.0.0.1:2379""#,
         #"flag kube-apiserver allow-privileged=true 12:7 "--allow_privileged""#,

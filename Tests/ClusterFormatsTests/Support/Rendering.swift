@@ -37,7 +37,7 @@ struct Rendering {
   }
 
   private mutating func render(_ part: ClusterFragment) {
-    lines.append("part \(part.format.rawValue) \(part.isWhole ? "whole" : "loose")")
+    lines.append("part \(part.format.rawValue) \(part.isWhole ? "whole" : "partial")")
     add("name", part.name)
     add("machine", part.machineHint)
     add("runs on", part.explicitMachine)

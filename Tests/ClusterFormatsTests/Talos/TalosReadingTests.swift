@@ -42,7 +42,7 @@ import Testing
           etcd: {extraArgs: {election-timeout: "2000"}}
         """,
       expected: [
-        "part talos loose", #"name east 12:16 "east""#, #"machine cp-1 6:15 "cp-1""#,
+        "part talos partial", #"name east 12:16 "east""#, #"machine cp-1 6:15 "cp-1""#,
         #"version v1.33.4 4:21 "ghcr.io/siderolabs/kubelet:v1.33.4""#,
         #"endpoint 10.5.0.10:6443 13:29 "https://10.5.0.10:6443""#,
         #"topology stacked 15:3 "etcd""#, "member on each node",

@@ -98,8 +98,8 @@ import Testing
       let outcomes = assessment.outcomes(afterFailing: failed)
       let isOpen = after.hasLostAllKnownLoadBalancers(since: simulator)
       for (index, outcome) in outcomes.enumerated() {
-        let needsDoor = [.apiWrite, .nodeHeartbeats, .controlPlane].contains(outcome.service)
-        let status = !after.services[index] ? "down" : isOpen && needsDoor ? "unknown" : "works"
+        let needsEndpoint = [.apiWrite, .nodeHeartbeats, .controlPlane].contains(outcome.service)
+        let status = !after.services[index] ? "down" : isOpen && needsEndpoint ? "unknown" : "works"
         #expect(
           outcome.status.name == status,
           "\(place), \(outcome.service) without \(after.failed.sorted()): \(outcome.why)")

@@ -78,7 +78,9 @@ import Testing
       }
       #expect(Set(outages) == Set(points.map(\.name)), "\(design.spec)")
       #expect(outages.isEmpty == (assessment.standing != .fatal), "\(design.spec)")
-      let rows = ReviewGroup.machines(of: assessment.cluster).filter { $0.kind == .master }
+      let rows = ReviewGroup.machines(of: assessment.cluster).filter {
+        $0.kind == .controlPlaneNode
+      }
       #expect(rows.map(\.elements.count) == [design.nodes.count], "\(design.spec)")
       let diagram = String(
         decoding: DiagramMermaid.render(TableReporter.report(of: reading)), as: UTF8.self)

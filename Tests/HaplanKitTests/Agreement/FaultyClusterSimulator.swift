@@ -13,8 +13,8 @@ struct FaultyClusterSimulator {
     // An etcd-only machine is named after its member.
     let stores = plant.stores.isEmpty ? [] : plant.voters.map(\.name) + ghost
     let balancers = plant.balancers.map(\.machine.name)
-    let doors = plant.knowsBalancers ? plant.balancers.map(\.machine) : []
-    let zones = plant.masters + plant.stores + doors
+    let balancerMachines = plant.knowsBalancers ? plant.balancers.map(\.machine) : []
+    let zones = plant.masters + plant.stores + balancerMachines
     var classes = [
       "node": masters + stores, "api-server": masters, "scheduler": masters,
       "controller-manager": masters, "machine": masters + stores + balancers,
@@ -107,7 +107,7 @@ struct FaultyClusterSimulator {
     return racing.first { $0.1 == top }?.0
   }
 
-  private var isDoorOpen: Bool {
+  private var isEndpointUp: Bool {
     if let endpoint = plant.endpoint { return serves(endpoint) }
     let isShut =
       !plant.balancers.isEmpty
@@ -153,7 +153,7 @@ struct FaultyClusterSimulator {
   /// and the whole control plane.
   var services: [Bool] {
     let parts = [
-      hasQuorum, isDoorOpen, isDoorOpen, works("scheduler", "scheduler"),
+      hasQuorum, isEndpointUp, isEndpointUp, works("scheduler", "scheduler"),
       works("controllerManager", "controller-manager"),
     ]
     return parts + [parts.allSatisfy { $0 }]

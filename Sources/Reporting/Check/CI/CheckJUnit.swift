@@ -12,7 +12,7 @@ package enum CheckJUnit {
   }
 
   /// Returns the report as UTF-8. Findings at or above `failOn` are failures; the others are
-  /// passing cases with output. The `inputsSuite` suite has input problems (as errors) and file-level
+  /// passing cases with output. The `inputs` suite has input problems (as errors) and file-level
   /// findings.
   package static func render(_ report: CheckReport, failOn: Severity? = .note) -> [UInt8] {
     var suites = report.clusters.map { cluster in suite(of: cluster.name, report, failOn) }

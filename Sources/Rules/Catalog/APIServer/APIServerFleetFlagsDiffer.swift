@@ -15,11 +15,11 @@ struct APIServerFleetFlagsDiffer: Rule {
     sources: ["kube-apiserver: every replica serves the same API from the same etcd"],
     examples: [
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "service-cluster-ip-range: 10.96.0.0/12",
           "service-cluster-ip-range: ⟦10.43.0.0/16⟧"), becomes: "10.96.0.0/12"),
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "enable-admission-plugins: \"NodeRestriction\"",
           "enable-admission-plugins: \"⟦NodeRestriction,PodSecurity⟧\"")),
       .bad(
@@ -32,7 +32,7 @@ struct APIServerFleetFlagsDiffer: Rule {
             "--etcd-servers=http://10.0.0.9:2379", "--encryption-provider-config=⟦/etc/enc.yaml⟧",
           ]), file: "masters.yaml"),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "enable-admission-plugins: \"NodeRestriction,PodSecurity\"",
           "enable-admission-plugins: \"PodSecurity,NodeRestriction\"",
           "enable-admission-plugins: \"NodeRestriction,PodSecurity\"")),
@@ -48,17 +48,17 @@ struct APIServerFleetFlagsDiffer: Rule {
             "--service-account-key-file=⟦/b⟧",
           ]), file: "masters.yaml"),
       .good(
-        ExampleText.masters("apiServer", "etcd-prefix: /registry", "etcd-prefix: registry/")),
+        ExampleText.nodes("apiServer", "etcd-prefix: /registry", "etcd-prefix: registry/")),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "authorization-mode: \"Node,RBAC\"",
           "authorization-mode: \"RBAC,Node\"")),
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "authorization-mode: \"Webhook,RBAC\"",
           "authorization-mode: \"⟦RBAC,Webhook⟧\""), becomes: "Webhook,RBAC"),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "advertise-address: 10.0.0.1", "advertise-address: 10.0.0.2")),
     ])
 

@@ -35,10 +35,10 @@ struct APIServerPortClosed: Rule {
     for elector in cluster.schedulers + cluster.controllerManagers {
       guard let (flag, _) = elector.invocation.flag("master"), let text = flag.text,
         let url = EndpointURL.parse(text), let server = server(at: url, of: elector, cluster),
-        let door = cluster.blockedListener(of: server, at: url.host, url.port)
+        let listener = cluster.blockedListener(of: server, at: url.host, url.port)
       else { continue }
       let program = elector.invocation.component.program
-      let cause = [program, door.address == nil ? String(door.port) : nil]
+      let cause = [program, listener.address == nil ? String(listener.port) : nil]
       if let index = causes.firstIndex(of: cause) {
         found[index].related.append(.init("also here", at: flag.valueSpan))
         found[index].failingInvocations.append(elector.invocation)
@@ -46,11 +46,11 @@ struct APIServerPortClosed: Rule {
       }
       var violation = Violation(
         "\(program) on \(elector.name) cannot connect to \(text): kube-apiserver listens "
-          + (door.address.map { "only on \($0)" } ?? "on port \(door.port)"),
+          + (listener.address.map { "only on \($0)" } ?? "on port \(listener.port)"),
         at: flag.valueSpan)
-      violation.related = door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
+      violation.related = listener.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       violation.help =
-        "point the kubeconfig's `server` or --master at \(door.address ?? "port \(door.port)")"
+        "point the kubeconfig's `server` or --master at \(listener.address ?? "port \(listener.port)")"
       violation.failingInvocations = [elector.invocation]
       found.append(violation)
       causes.append(cause)

@@ -14,15 +14,15 @@ struct EndpointReconcilerMixed: Rule {
     supersedes: ["apiserver-count-deprecated"],
     examples: [
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "endpoint-reconciler-type: lease", "endpoint-reconciler-type: ⟦master-count⟧"
         ), becomes: "lease"),
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "profiling: false", "endpoint-reconciler-type: ⟦master-count⟧"),
         becomes: "lease"),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "apiServer", "endpoint-reconciler-type: lease", "profiling: false", "profiling: false")),
     ])
 

@@ -32,7 +32,7 @@ struct ControlPlaneNodePressure: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let all = view.cluster.stated.upkeep.pressures
+    let all = view.cluster.stated.maintenance.pressures
     return all.map(\.resource).uniqued.compactMap { resource in
       let own = all.filter { $0.resource == resource }
       guard let first = own.first else { return nil }

@@ -29,9 +29,9 @@ struct EtcdSnapshotsFailing: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    if view.cluster.stated.upkeep.snapshots.isEmpty { return [] }
+    if view.cluster.stated.maintenance.snapshots.isEmpty { return [] }
     return [false, true].compactMap { isRemote in
-      let all = view.cluster.stated.upkeep.snapshots.filter { $0.isRemote == isRemote }
+      let all = view.cluster.stated.maintenance.snapshots.filter { $0.isRemote == isRemote }
       let latest = all.sorted { $0.time > $1.time }.uniqued(by: \.node)
       // Uploads that succeed are listed under the node name `s3`, and removed servers keep their entries.
       let oldestFailure = latest.filter { $0.error != nil }.map(\.time).min() ?? 0

@@ -25,7 +25,7 @@ struct EtcdSnapshotsOff: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard view.cluster.stated.upkeep.declaredBackup == nil, let backup = view.cluster.backup,
+    guard view.cluster.stated.maintenance.declaredBackup == nil, let backup = view.cluster.backup,
       backup.isOff
     else { return [] }
     var violation = Violation(

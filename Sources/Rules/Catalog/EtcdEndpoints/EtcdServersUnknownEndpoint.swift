@@ -59,8 +59,10 @@ struct EtcdServersUnknownEndpoint: Rule {
     if told.contains(where: { $0.value.host == url.host && $0.value.port == url.port }) {
       return false
     }
-    let doors = cluster.balancers.flatMap { [$0.vip, $0.address] }.compactMap { $0?.value }
-    return !doors.contains(url.host)
+    let balancerAddresses = cluster.balancers.flatMap { [$0.vip, $0.address] }.compactMap {
+      $0?.value
+    }
+    return !balancerAddresses.contains(url.host)
   }
 
   private func violation(

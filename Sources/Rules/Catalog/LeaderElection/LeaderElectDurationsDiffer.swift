@@ -19,11 +19,11 @@ struct LeaderElectDurationsDiffer: Rule {
           "    - {name: master-2, scheduler: {flags: {leader-elect-lease-duration: ⟦30s⟧}}}",
           "etcd: stacked")),
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "scheduler", "leader-elect-lease-duration: 60s", "leader-elect-lease-duration: ⟦30s⟧"),
         becomes: "60s"),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "scheduler", "leader-elect-lease-duration: 30s", "leader-elect-lease-duration: 30000ms",
           "leader-elect-lease-duration: 30s")),
     ])

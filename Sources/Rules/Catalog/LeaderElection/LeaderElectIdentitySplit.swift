@@ -19,15 +19,15 @@ struct LeaderElectIdentitySplit: Rule {
     ],
     examples: [
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "controllerManager", "leader-elect-resource-name: kube-controller-manager",
           "leader-elect-resource-name: ⟦kcm⟧"), becomes: "kube-controller-manager"),
       .bad(
-        ExampleText.masters(
+        ExampleText.nodes(
           "scheduler", "profiling: false", "leader-elect-resource-namespace: ⟦default⟧"),
         becomes: "kube-system"),
       .good(
-        ExampleText.masters(
+        ExampleText.nodes(
           "scheduler", "profiling: false", "leader-elect-resource-namespace: kube-system",
           "profiling: false")),
     ])

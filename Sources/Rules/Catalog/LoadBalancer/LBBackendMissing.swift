@@ -27,7 +27,7 @@ struct LBBackendMissing: Rule {
         ExampleLoadBalancer.haproxy(
           "⟦server cp1 10.0.0.1:6443 check inter 2s  # first",
           "server cp2 10.0.0.2:6443 check inter 2s⟧  # second"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters],
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster],
         fixed: ExampleLoadBalancer.haproxy(
           "server cp1 10.0.0.1:6443 check inter 2s  # first",
           "server cp2 10.0.0.2:6443 check inter 2s  # second",
@@ -37,19 +37,19 @@ struct LBBackendMissing: Rule {
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 10.0.0.3:6443 check")
           + "\nlisten staging\n  bind *:7443\n  server s1 10.9.0.1:6443 check\n",
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster]),
       .bad(
         ExampleLoadBalancer.haproxy("⟦server s1 10.9.0.1:6443 check⟧"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster]),
       .good(
         ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 m3:6443 check backup"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster]),
       .good(
         ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server-template m 2 _api._tcp.k8s.internal:6443 check"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster]),
     ])
 
   private static func balancer(_ backends: String, marked: Bool = false) -> String {

@@ -23,7 +23,7 @@ struct LBBackendStale: Rule {
         ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server old ⟦10.0.0.9:6443⟧ check", "server m3 10.0.0.3:6443 check"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters],
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.cluster],
         fixed: ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 10.0.0.3:6443 check")),

@@ -101,17 +101,17 @@ struct LBDetectionTime: Rule {
 
   private func slowCheckViolations(_ view: ClusterView, _ limit: DetectionLimit) -> [Violation] {
     view.loadBalancerChecks { limit.exceeded(by: $0.check) }.compactMap {
-      excess, slowCheckViolations in
-      guard let first = slowCheckViolations.first else { return nil }
+      excess, checks in
+      guard let first = checks.first else { return nil }
       let check = first.check
       let seconds = DetectionLimit.text(excess.detection)
       var violation = Violation(
-        "\(slowCheckViolations.names) \(slowCheckViolations.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
+        "\(checks.names) \(checks.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
           + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
       violation.label = "marked down after up to \(seconds)"
       violation.notes = [Self.detectionTimeBreakdown(check), excess.comparison]
-      violation.related = slowCheckViolations.dropFirst().map {
+      violation.related = checks.dropFirst().map {
         .init("also here", at: $0.check.interval.span ?? $0.check.span)
       }
       violation.help =
@@ -128,7 +128,7 @@ struct LBDetectionTime: Rule {
       }
       let model = (quick.first { $0.balancer == first.balancer } ?? quick.first)?.check
       if model != nil { violation.help = "use the same timings as the faster health checks" }
-      let changes = fasterTimings(slowCheckViolations, like: model, view.cluster)
+      let changes = fasterTimings(checks, like: model, view.cluster)
       let usual = check.kind.value == .passive ? "lower the timeout to 2s" : "probe every second"
       if !changes.isEmpty {
         violation.setFix(

@@ -129,41 +129,44 @@ struct LBOutOfReach: Rule {
       balancer.listedBackends.filter { !$0.fact.isDisabled && $0.apiServer != nil }
         .map { (balancer, $0, cluster.blockedListener(of: $0)) }
     }
-    let shut = all.compactMap { balancer, backend, door in door.map { (balancer, backend, $0) } }
+    let shut = all.compactMap { balancer, backend, listener in
+      listener.map { (balancer, backend, $0) }
+    }
     let causes = shut.map {
       [$1.text.value.split(separator: ":").last.map(String.init), $2.address]
     }
     return causes.uniqued.compactMap { cause in
       let same = zip(causes, shut).filter { $0.0 == cause }.map(\.1)
-      guard let (balancer, backend, door) = same.first, let server = backend.apiServer else {
+      guard let (balancer, backend, listener) = same.first, let server = backend.apiServer else {
         return nil
       }
       var violation = Violation(
         "\(balancer.name) routes to \(backend.text.value), but kube-apiserver on "
           + "\(cluster.apiServers[server].name) listens "
-          + (door.address.map { "only on \($0)" } ?? "on port \(door.port)"),
+          + (listener.address.map { "only on \($0)" } ?? "on port \(listener.port)"),
         at: backend.text.span)
       violation.label = "connection refused"
       violation.related = same.dropFirst().map { .init("also here", at: $0.1.text.span) }
-      violation.related += door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
+      violation.related +=
+        listener.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       let isSome = shut.count < all.count
       if isSome { violation.grade = Self.closed }
       // If all backends use the same port, the API server is the one to change.
       let isOdd = isSome && Set(all.map { HostPort.parse($0.1.text.value)?.port }).count == 1
       violation.help =
-        door.address != nil
+        listener.address != nil
         ? "set --bind-address=0.0.0.0 on kube-apiserver"
         : isOdd
           ? "set --secure-port to the port that the other API servers use"
-          : "change the backend port to \(door.port)"
+          : "change the backend port to \(listener.port)"
       let places = same.compactMap { _, backend, _ in
         HostPort.parse(backend.text.value)?.port
           .flatMap { view.place(ofPort: $0, at: backend.text.span) }
       }
-      if isSome, !isOdd, door.address == nil, places.count == same.count {
+      if isSome, !isOdd, listener.address == nil, places.count == same.count {
         violation.setFix(
-          "change the backend port to \(door.port)", safety: .safe,
-          places.uniqued.map { .replaceText($0, String(door.port)) })
+          "change the backend port to \(listener.port)", safety: .safe,
+          places.uniqued.map { .replaceText($0, String(listener.port)) })
       }
       return violation
     }

@@ -46,9 +46,10 @@ struct LBSingleInstance: Rule {
     guard cluster.stated.balancersStatedAt != nil, cluster.endpointNode == nil,
       cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete
     else { return [] }
-    let door = clientFacingBalancers(cluster)
-    guard let balancer = door.first, balancer.kind.isSelfHosted,
-      door.dropFirst().allSatisfy({ balancer.program != nil && $0.program == balancer.program })
+    let balancers = clientFacingBalancers(cluster)
+    guard let balancer = balancers.first, balancer.kind.isSelfHosted,
+      balancers.dropFirst().allSatisfy({ balancer.program != nil && $0.program == balancer.program }
+      )
     else { return [] }
     if balancer.kind == .kubeVIP, balancer.node == nil, cluster.apiServers.count >= 2 { return [] }
     var violation = Violation(

@@ -26,8 +26,8 @@ struct EtcdDuplicatePeerURL: Rule {
           "    - {name: e3, peerURL: \"https://10.0.0.3:2380\"}")),
       .bad(
         ExampleText.etcdPods(
-          ["--name=e1", copiedConfig, "--initial-advertise-peer-urls=http://10.0.0.1:2380"],
-          ["--name=e1", copiedConfig, "--initial-advertise-peer-urls=⟦http://10.0.0.1:2380⟧"]),
+          ["--name=e1", initialCluster, "--initial-advertise-peer-urls=http://10.0.0.1:2380"],
+          ["--name=e1", initialCluster, "--initial-advertise-peer-urls=⟦http://10.0.0.1:2380⟧"]),
         file: "etcd.yaml"),
       .bad(
         ExampleText.etcdPods(
@@ -38,13 +38,13 @@ struct EtcdDuplicatePeerURL: Rule {
           ]), file: "etcd.yaml"),
     ])
 
-  private static let copiedConfig =
+  private static let initialCluster =
     "--initial-cluster=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380"
 
   func violations(in view: ClusterView) -> [Violation] {
-    let copiedConfig = copiedConfig(in: view)
-    let stopped = copiedConfig.flatMap(\.failingInvocations)
-    return memberListViolations(in: view) + copiedConfig
+    let copied = copiedConfigViolations(in: view)
+    let stopped = copied.flatMap(\.failingInvocations)
+    return memberListViolations(in: view) + copied
       + foreignAddressViolations(in: view).filter { violation in
         !violation.failingInvocations.contains { new in stopped.contains { $0 === new } }
       }
@@ -126,7 +126,7 @@ struct EtcdDuplicatePeerURL: Rule {
   }
 
   /// Finds machines that run etcd with a copy of another machine's name and peer URL.
-  private func copiedConfig(in view: ClusterView) -> [Violation] {
+  private func copiedConfigViolations(in view: ClusterView) -> [Violation] {
     struct Copy {
       let invocation: Invocation
       let machine: String

@@ -66,7 +66,7 @@ struct RequirementUnmet: Rule {
       return "takeover requirement of \(GoDuration.format(limit)) is not met: "
         + "\(Words.listed(slow.map(\.program))) can take "
         + "\(seconds(slow.compactMap { latest[$0] }.max() ?? 0)) to fail over"
-    case .upkeep(let result):
+    case .certificateOrBackup(let result):
       return "requirement \"\(result.key) \(result.limit.value)\" is not met: \(result.detail)"
     }
   }
@@ -81,7 +81,7 @@ struct RequirementUnmet: Rule {
     violation.causes = leases
     if view.offersAdvice, let remedy = view.assessment.remedy(for: outcome) {
       violation.help = remedy.text
-    } else if case .upkeep(let result) = outcome.kind {
+    } else if case .certificateOrBackup(let result) = outcome.kind {
       violation.help = result.help
     } else {
       violation.help = "raise `controllerTakeover`; no safe leader election timings are this short"

@@ -42,7 +42,7 @@ struct RequirementUnproven: Rule {
         return requirements.allFailuresToSurvive.last.map { survive($0, reason, view) }
       case .takeover(let limit, let latest):
         return takeover(Located(limit, outcome.span), known: latest, view)
-      case .upkeep(let result):
+      case .certificateOrBackup(let result):
         var violation = view.violation(
           "requirement \"\(result.key) \(result.limit.value)\" cannot be proven: \(result.detail)",
           ofRequirementAt: outcome.span)

@@ -111,9 +111,9 @@ struct VersionSkew: Rule {
     let found = [etcd, differing, Self.unsupportedProbes(in: view)].compactMap(\.self)
     let isInferred = servers.isEmpty
     // If the API server version is unknown, the control-plane kubelets give a lower bound.
-    let masters = Set(view.cluster.controlPlaneNodes.map(\.name))
+    let controlPlaneNames = Set(view.cluster.controlPlaneNodes.map(\.name))
     let known =
-      isInferred ? kubelets.filter { $0.machine.map(masters.contains) ?? false } : servers
+      isInferred ? kubelets.filter { $0.machine.map(controlPlaneNames.contains) ?? false } : servers
     guard let oldest = known.min(by: { $0.release < $1.release }),
       let newest = known.max(by: { $0.release < $1.release })
     else { return found }

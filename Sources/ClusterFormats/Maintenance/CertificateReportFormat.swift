@@ -25,7 +25,7 @@ package enum CertificateReportFormat: Format {
         ? k3sEntries(in: input, &result.problems) : rows(in: input.file, &result.problems)
     if let first = certificates.first {
       var part = ClusterFragment(format: .certificateReport, anchor: first.span, isWhole: false)
-      part.stated.upkeep.certificates = certificates
+      part.stated.maintenance.certificates = certificates
       result.parts = [part]
     }
     result.isRecognized = !result.parts.isEmpty || !result.problems.isEmpty

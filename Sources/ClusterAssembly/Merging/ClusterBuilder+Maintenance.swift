@@ -2,14 +2,14 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// Returns the upkeep facts of all documents, under the cluster's own machine and member names.
-  mutating func buildUpkeep(etcd: EtcdCluster) -> Upkeep {
-    var merged = Upkeep()
+  /// Returns the maintenance facts of all documents, under the cluster's own machine and member names.
+  mutating func buildMaintenance(etcd: EtcdCluster) -> MaintenanceFacts {
+    var merged = MaintenanceFacts()
     var places: [[String?]: Int] = [:]
     var anonymous: [EtcdDatabase] = []
     // A report or a PEM file takes precedence over a date in a spec.
     for document in documents.filter(\.part.isWhole) + documents.filter({ !$0.part.isWhole }) {
-      let upkeep = document.part.stated.upkeep
+      let maintenance = document.part.stated.maintenance
       for certificate in certificates(of: document) {
         let key = [Self.slot(of: certificate, in: document.path), certificate.authority]
         guard let index = places[key] else {
@@ -25,18 +25,19 @@ extension ClusterBuilder {
         }
         merged.certificates[index].names = certificate.names ?? known.names
       }
-      anonymous += upkeep.databases.filter(\.member.isEmpty).filter { $0.id == nil }
-      for var database in upkeep.databases where !database.member.isEmpty || database.id != nil {
+      anonymous += maintenance.databases.filter(\.member.isEmpty).filter { $0.id == nil }
+      for var database in maintenance.databases where !database.member.isEmpty || database.id != nil
+      {
         let byID = etcd.members.first { $0.id != nil && $0.id == database.id }
         guard let member = byID ?? member(database.member, of: etcd) else { continue }
         database.member = member.name
         merged.databases.removeAll { $0.member == member.name }
         merged.databases.append(database)
       }
-      merged.serverBackups += upkeep.serverBackups
-      merged.declaredBackup = merged.declaredBackup ?? upkeep.declaredBackup
-      merged.snapshots += upkeep.snapshots
-      merged.pressures += upkeep.pressures
+      merged.serverBackups += maintenance.serverBackups
+      merged.declaredBackup = merged.declaredBackup ?? maintenance.declaredBackup
+      merged.snapshots += maintenance.snapshots
+      merged.pressures += maintenance.pressures
       merged.showsWebhooks = merged.showsWebhooks || !document.part.stated.objects.webhooks.isEmpty
       if let host = document.host { merged.collectedHosts.insert(machineNames[host] ?? host) }
     }
@@ -64,7 +65,7 @@ extension ClusterBuilder {
   }
 
   private mutating func certificates(of document: Document) -> [Certificate] {
-    let certificates = document.part.stated.upkeep.certificates.flatMap { certificate in
+    let certificates = document.part.stated.maintenance.certificates.flatMap { certificate in
       guard certificate.isOnEveryNode else { return [certificate] }
       return nodes.filter(\.isControlPlane).map { node in
         var copy = certificate

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// etcd's space, alarms and backups.
-@Suite struct EtcdUpkeepTests {
+@Suite struct EtcdMaintenanceTests {
   private func run(_ command: String, _ files: [String: String]) throws -> Haplan.Result {
     let folder = try Folder()
     for (name, text) in files { try folder.write(name, text) }

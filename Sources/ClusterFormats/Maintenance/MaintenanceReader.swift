@@ -2,18 +2,18 @@ internal import ClusterModel
 internal import Syntax
 
 /// Adds certificates and database sizes to the parts that other formats have read from a file.
-enum UpkeepFacts {
+enum MaintenanceReader {
   static func add(to result: inout ReadResult, of input: FormatInput) {
     guard !result.parts.isEmpty, !input.isPage else { return }
     for index in result.parts.indices where input.isFile && result.parts[index].isPerMachine {
       let part = result.parts[index]
       guard !part.isLive, part.explicitMachine == nil else { continue }
       let files = CertificateFiles(of: part, input)
-      result.parts[index].stated.upkeep.certificates += files.certificates
+      result.parts[index].stated.maintenance.certificates += files.certificates
       result.problems += files.problems
     }
     if let index = result.parts.lastIndex(where: { $0.format == .etcdctl }) {
-      result.parts[index].stated.upkeep.databases = DatabaseSizes.read(input)
+      result.parts[index].stated.maintenance.databases = DatabaseSizes.read(input)
     }
     if input.hasObjects { addObjects(of: input, to: &result.parts[result.parts.count - 1]) }
   }
@@ -21,12 +21,13 @@ enum UpkeepFacts {
   private static func addObjects(of input: FormatInput, to part: inout ClusterFragment) {
     lazy var objects = input.documents.documents.flatMap(\.root.objects)
     if input.contains("startedAt") {
-      part.stated.upkeep.certificates += loopbackCertificates(in: objects)
+      part.stated.maintenance.certificates += loopbackCertificates(in: objects)
     }
-    if UpkeepObjects.appear(in: input) {
-      part.stated.upkeep.certificates +=
-        UpkeepObjects.authorities(in: objects) + UpkeepObjects.certificates(inEvents: objects)
-      part.stated.upkeep.databases += UpkeepObjects.databases(in: objects)
+    if MaintenanceObjects.appear(in: input) {
+      part.stated.maintenance.certificates +=
+        MaintenanceObjects.authorities(in: objects)
+        + MaintenanceObjects.certificates(inEvents: objects)
+      part.stated.maintenance.databases += MaintenanceObjects.databases(in: objects)
     }
     if input.contains("ownerReferences"), let hosted = HostedControlPlane.missingFact(in: objects) {
       part.missingFacts.append(hosted)

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 /// Reads the evidence about certificates and etcd's size that the Kubernetes API offers.
-package enum UpkeepObjects {
+package enum MaintenanceObjects {
   /// The ConfigMaps in kube-system that publish a CA, each with its key.
   package static let authorityConfigMaps: KeyValuePairs<String, String> = [
     "kube-root-ca.crt": "ca.crt", "extension-apiserver-authentication": "client-ca-file",

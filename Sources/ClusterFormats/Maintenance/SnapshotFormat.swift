@@ -13,7 +13,7 @@ package enum SnapshotFormat: Format {
       guard let anchor = files.first?["kind"]?.valueSpan else { return nil }
       var part = ClusterFragment(format: .nodeDump, anchor: anchor, isWhole: false)
       part.isLive = true
-      part.stated.upkeep.snapshots = files.compactMap(attempt)
+      part.stated.maintenance.snapshots = files.compactMap(attempt)
       return part
     }
   }

@@ -1,7 +1,7 @@
 public import Syntax
 
 /// The facts that change while the topology stays the same: certificates, database sizes and backups.
-public struct Upkeep: Sendable {
+public struct MaintenanceFacts: Sendable {
   public var certificates: [Certificate] = []
   public var databases: [EtcdDatabase] = []
   /// The snapshot settings of each k3s or RKE2 server, or those of kOps.

@@ -2,11 +2,11 @@ public import Syntax
 
 extension Cluster {
   /// The certificates that the control plane needs.
-  public var certificates: [Certificate] { stated.upkeep.certificates }
+  public var certificates: [Certificate] { stated.maintenance.certificates }
 
   /// The etcd members whose database has reached 80% of the quota, the fullest first.
   public var nearlyFullDatabases: [EtcdDatabase] {
-    stated.upkeep.databases.filter { $0.percent >= 80 }.sorted { $0.percent > $1.percent }
+    stated.maintenance.databases.filter { $0.percent >= 80 }.sorted { $0.percent > $1.percent }
   }
 
   /// The serving certificates that are not valid for the endpoint.
@@ -34,15 +34,15 @@ extension Cluster {
 
   /// The backups of etcd as a whole; `nil` if the input shows none.
   public var backup: Backup? {
-    if let declared = stated.upkeep.declaredBackup { return declared }
+    if let declared = stated.maintenance.declaredBackup { return declared }
     guard stated.otherDatastore == nil, !etcd.members.isEmpty else { return nil }
     if formats.contains(.kops) {
-      if let stated = stated.upkeep.serverBackups.first { return stated }
+      if let stated = stated.maintenance.serverBackups.first { return stated }
       var backup = Backup(at: anchor)
       (backup.interval, backup.storage, backup.isDefault) = (15 * 60, .elsewhere, true)
       return backup
     }
-    let servers = stated.upkeep.serverBackups
+    let servers = stated.maintenance.serverBackups
     let active = servers.filter { !$0.isOff }
     // A server whose config is missing may still take snapshots.
     guard var backup = active.min(by: { $0.interval ?? .max < $1.interval ?? .max }) else {
@@ -56,16 +56,16 @@ extension Cluster {
 
   /// Returns the cluster with its certificates and etcd space as dependencies. Certificates are checked
   /// at `time`; unless `isRequested`, those that exist only in a dump are checked at the time of the dump.
-  public func checkingUpkeep(at time: Int, isRequested: Bool) -> Cluster {
-    guard !certificates.isEmpty || !stated.upkeep.databases.isEmpty else { return self }
+  public func checkingMaintenance(at time: Int, isRequested: Bool) -> Cluster {
+    guard !certificates.isEmpty || !stated.maintenance.databases.isEmpty else { return self }
     var stated = stated
-    stated.upkeep.certificates = certificates.compactMap { certificate in
+    stated.maintenance.certificates = certificates.compactMap { certificate in
       var certificate = certificate
       certificate.checkedAt = isRequested ? time : certificate.checkedAt ?? time
       // Every restart replaces the loopback certificate, so a distant date says nothing.
       return certificate.role == .loopback && !certificate.expiresSoon ? nil : certificate
     }
-    stated.upkeep.databases = stated.upkeep.databases.map { database in
+    stated.maintenance.databases = stated.maintenance.databases.map { database in
       var database = database
       // A size from any one member is compared with the largest quota.
       let members = database.member.isEmpty ? etcd.members.map(\.name) : [database.member]
@@ -73,12 +73,12 @@ extension Cluster {
       database.quota = database.quota ?? (quotas.count == members.count ? quotas.max() : nil)
       return database
     }
-    stated.dependencies += with(stated: stated).upkeepDependencies
+    stated.dependencies += with(stated: stated).maintenanceDependencies
     return with(
-      supposed: { $0.checkingUpkeep(at: time, isRequested: isRequested) }, stated: stated)
+      supposed: { $0.checkingMaintenance(at: time, isRequested: isRequested) }, stated: stated)
   }
 
-  private var upkeepDependencies: [Dependency] {
+  private var maintenanceDependencies: [Dependency] {
     var all = certificates.compactMap(\.dependency)
     if isEndpointUncertified, let host = endpointHost, let first = certificatesLackingEndpoint.first
     {
@@ -127,7 +127,7 @@ extension Cluster {
 }
 
 /// The result of `certificatesValidFor` or `dataLoss`.
-public struct UpkeepRequirement: Sendable {
+public struct CertificateOrBackupResult: Sendable {
   /// The key under `requirements`.
   public let key: String
   /// The required time, as in `60d`.
@@ -142,16 +142,16 @@ public struct UpkeepRequirement: Sendable {
 
 extension Cluster {
   /// The results of the requirements on certificates and backups.
-  public var upkeepRequirements: [UpkeepRequirement] {
+  public var certificateAndBackupResults: [CertificateOrBackupResult] {
     [
       stated.requirements?.certificatesValidFor.map(certificateValidityResult),
       stated.requirements?.dataLoss.map(dataLoss),
     ].compactMap(\.self)
   }
 
-  private func certificateValidityResult(_ limit: Located<Int>) -> UpkeepRequirement {
-    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> UpkeepRequirement {
-      UpkeepRequirement(
+  private func certificateValidityResult(_ limit: Located<Int>) -> CertificateOrBackupResult {
+    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> CertificateOrBackupResult {
+      CertificateOrBackupResult(
         key: "certificatesValidFor", limit: limit.map(Timestamp.duration), isMet: isMet,
         detail: detail, help: help)
     }
@@ -168,9 +168,9 @@ extension Cluster {
     return result(true, "the first expires on \(Timestamp.date(first))", "")
   }
 
-  private func dataLoss(_ limit: Located<Int>) -> UpkeepRequirement {
-    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> UpkeepRequirement {
-      UpkeepRequirement(
+  private func dataLoss(_ limit: Located<Int>) -> CertificateOrBackupResult {
+    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> CertificateOrBackupResult {
+      CertificateOrBackupResult(
         key: "dataLoss", limit: limit.map(Timestamp.duration), isMet: isMet, detail: detail,
         help: help)
     }

@@ -24,7 +24,7 @@ extension ClusterSchema {
         ]),
     ]), "The backup schedule, or `none`.", example: "{every: 12h, keptOn: elsewhere}")
 
-  static let upkeepRequirements: [ObjectShape.Key] = [
+  static let certificateAndBackupKeys: [ObjectShape.Key] = [
     .init(
       "certificatesValidFor", .text(example: "60d"), "Minimum remaining validity of certificates."),
     .init("dataLoss", .text(example: "12h"), "Maximum time between etcd backups."),
@@ -47,7 +47,7 @@ extension RequirementsReader {
 
 extension ClusterSpecReader {
   /// Reads the `certificates` of each node, and `etcd.backup`.
-  mutating func readUpkeep(_ spec: DataNode) {
+  mutating func readMaintenance(_ spec: DataNode) {
     for node in spec["controlPlane"]?["nodes"]?.children ?? [] {
       for role in Certificate.Role.allCases {
         guard let date = node["certificates"]?.located(role.rawValue) else { continue }
@@ -56,7 +56,7 @@ extension ClusterSpecReader {
           facts.report("\(role.rawValue) must be a date such as 2027-03-04", date.span)
           continue
         }
-        part.stated.upkeep.certificates.append(
+        part.stated.maintenance.certificates.append(
           Certificate(role, expires: expires, at: date.span, machine: node["name"]?.text))
       }
     }
@@ -67,7 +67,7 @@ extension ClusterSpecReader {
     backup.interval = RequirementsReader.seconds("every", in: node, &problems)?.value
     backup.schedule = node["every"]?.text ?? ""
     backup.storage = node["keptOn"].flatMap { Backup.Storage(rawValue: $0.text) }
-    part.stated.upkeep.declaredBackup = backup
+    part.stated.maintenance.declaredBackup = backup
     facts.add(problems)
   }
 }

@@ -31,7 +31,7 @@ extension Cluster {
     return [
       certificates.filter(\.hasExpired).expiryClause, nearlyFullDatabases.first?.clause,
       expiring.expiryClause,
-    ].compactMap(\.self) + stated.upkeep.pressures.map(\.clause)
+    ].compactMap(\.self) + stated.maintenance.pressures.map(\.clause)
   }
 
   /// Whether a certificate has expired, or etcd is about to reject writes.
