@@ -8,7 +8,7 @@ import Testing
     "check", "table", "what-if", "diagram", "report", "explain", "rules", "schema", "completions",
   ]
 
-  @Test func version() throws {
+  @Test func `--version prints only the version`() throws {
     let result = try Haplan.run(["--version"])
     #expect(result.status == 0)
     #expect(result.stderr.isEmpty)

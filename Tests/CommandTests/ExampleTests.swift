@@ -53,7 +53,7 @@ import Testing
 
   static let isRecording = ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1"
 
-  @Test func thereAreEnough() {
+  @Test func `there are at least 8 faulty and 4 stock examples`() {
     #expect(Example.all.filter { $0.kind != .stock }.count >= 8)
     #expect(Example.all.filter { $0.kind == .stock }.count >= 4)
   }

@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: haproxy + keepalived + clouds + others)
-  func found(_ item: Case) throws {
+  func `each load balancer rule fires only where expected`(_ item: Case) throws {
     let findings = try PipelineVerdictTests.findings(item.files)
     #expect(
       findings.contains { $0.rule == item.rule } == item.isReported, "\(findings.map(\.message))")

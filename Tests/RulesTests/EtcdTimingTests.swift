@@ -28,7 +28,7 @@ struct EtcdTimingTests {
     }
   }
 
-  @Test func fixesAreAccepted() {
+  @Test func `etcd accepts the timings that fixes write`() {
     for heartbeat in Self.heartbeats {
       for election in Self.elections {
         for fix in Self.verdicts("\(heartbeat)", "\(election)").fixes {

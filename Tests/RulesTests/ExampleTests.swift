@@ -22,7 +22,9 @@ struct ExampleTests {
   }
 
   @Test(arguments: cases)
-  func example(_ item: Case) throws {
+  func `each rule reports the marked ranges of its examples, and its fix applies`(_ item: Case)
+    throws
+  {
     let marked = MarkedText(item.example.text)
     let report = try Self.check(marked.text, of: item.example)
     #expect(report.problems.problems.map(\.problem.message) == [], "the example is not valid input")

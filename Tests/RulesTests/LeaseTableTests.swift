@@ -58,7 +58,9 @@ struct LeaseTableTests {
   ]
 
   @Test(arguments: boundaries)
-  func boundary(triple: Triple, isAccepted: Bool) {
+  func `lease timings at the boundaries are errors only if they fail`(
+    triple: Triple, isAccepted: Bool
+  ) {
     #expect(triple.isAccepted == isAccepted, "the formula of this test")
     let errors = Self.findings(triple).errors
     #expect(errors.isEmpty == (isAccepted && triple.isStored), "\(triple): \(errors)")

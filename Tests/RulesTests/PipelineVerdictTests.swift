@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: cases)
-  func found(_ item: Case) throws {
+  func `each case gets exactly the expected findings`(_ item: Case) throws {
     let findings = try Self.findings(item.files)
     #expect(findings.map(\.rule).sorted() == item.rules, "\(findings.map(\.message))")
   }

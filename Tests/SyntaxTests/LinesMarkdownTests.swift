@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Fenced code blocks")
 struct LinesMarkdownTests {
-  @Test("languages, contents and locations")
+  @Test("a fence has its language, content and location")
   func fences() {
     let file = SourceFile(
       id: FileID(0), path: "README.md",

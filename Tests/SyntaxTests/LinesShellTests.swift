@@ -40,7 +40,7 @@ struct LinesShellTests {
     "if then",
   ]
 
-  @Test("words", arguments: wordCases)
+  @Test("words are split as bash splits them", arguments: wordCases)
   func words(text: String) throws {
     let script = "args() { printf '%s\\0' \"$@\"; }\nargs " + text
     let output = try bash(script)
@@ -69,7 +69,7 @@ struct LinesShellTests {
     "A=-x\nargs \"$A\"=$A", "readonly A=b; args $A",
   ]
 
-  @Test("variables that the script sets", arguments: variableCases)
+  @Test("variables that the script sets expand as in bash", arguments: variableCases)
   func variables(text: String) throws {
     let script = "args() { printf '%s\\0' \"$@\"; }\n" + text
     let expected = try bash(script).split(separator: 0, omittingEmptySubsequences: false).dropLast()
@@ -99,7 +99,7 @@ struct LinesShellTests {
     "cat <<EOF\n100% {a,b} *.c ~\nEOF\n", "cat <<EOF\na", "A=x; cat <<EOF\n\\\\$A \\\\\\$A\nEOF\n",
   ]
 
-  @Test("heredocs", arguments: heredocCases)
+  @Test("heredoc bodies match those of bash", arguments: heredocCases)
   func heredocs(text: String) throws {
     let script = ShellScript(shellSource(text))
     #expect(!script.heredocs.isEmpty)

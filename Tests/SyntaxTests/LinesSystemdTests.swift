@@ -103,7 +103,7 @@ struct LinesSystemdTests {
   }
 
   @Test(
-    "Environment= lines",
+    "Environment= lines are read as systemd reads them",
     .enabled(if: Systemd.has(Systemd.analyze), "systemd-analyze is not on this machine"))
   func environmentLines() throws {
     let text = """
@@ -154,7 +154,7 @@ struct LinesSystemdTests {
     """
 
   @Test(
-    "environment files",
+    "environment files are read as systemd reads them",
     .enabled(
       if: Systemd.has(Systemd.environmentGenerator),
       "systemd's environment generator is not on this machine"))

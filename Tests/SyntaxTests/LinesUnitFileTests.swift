@@ -50,7 +50,7 @@ struct LinesUnitFileTests {
   }
 
   @Test(
-    "continuations and what they make of the words",
+    "continuation lines are joined into words",
     arguments: [
       ("/bin/x a\\\nb", ["/bin/x", "a", "b"], 0),
       ("/bin/x \"a\\\nb\"", ["/bin/x", "a b"], 0),

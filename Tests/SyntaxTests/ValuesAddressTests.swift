@@ -5,7 +5,7 @@ import Testing
 @Suite("Hosts, addresses and URLs")
 struct ValuesAddressTests {
   @Test(
-    "host and port",
+    "a host and port are split",
     arguments: [
       ("[::1]:6443", "::1", 6443), ("host", "host", nil), ("host:6443", "host", 6443),
       ("fd00::1", "fd00::1", nil), ("[fd00::1]", "fd00::1", nil),
@@ -16,7 +16,7 @@ struct ValuesAddressTests {
   }
 
   @Test(
-    "no host and port",
+    "invalid hosts and ports are rejected",
     arguments: [
       "", "h:", "h:x", "h:65536", "[::1", "::1]:1", "[::1]6443", "[]:1", "h:-1", "h:0", ":6443",
       "a:b:c", "h:+1",
@@ -24,7 +24,7 @@ struct ValuesAddressTests {
   func noHostPort(text: String) { #expect(HostPort.parse(text) == nil) }
 
   @Test(
-    "URLs",
+    "a URL is split into scheme, host and port",
     arguments: [
       ("https://10.0.0.1:2379/", "https", "10.0.0.1", 2379),
       ("HTTP://Host.Example", "http", "host.example", 80),
@@ -48,7 +48,7 @@ struct ValuesAddressTests {
 
   /// The canonical forms are those that RFC 5952 gives.
   @Test(
-    "addresses by value",
+    "addresses get their canonical form",
     arguments: [
       ("10.0.0.1", "10.0.0.1"), ("::", "::"), ("::1", "::1"), ("2001:DB8::0001", "2001:db8::1"),
       ("2001:db8:0:0:1:0:0:1", "2001:db8::1:0:0:1"),
@@ -62,7 +62,7 @@ struct ValuesAddressTests {
   }
 
   @Test(
-    "no addresses",
+    "invalid addresses are rejected",
     arguments: [
       "", "192.168.100.04", "1.2.3", "1.2.3.4.5", "256.1.1.1", "1.2.3.4 ", "a.b.c.d", ":::",
       "1::2::3",
@@ -71,7 +71,7 @@ struct ValuesAddressTests {
     ])
   func noAddress(text: String) { #expect(IPAddress.parse(text) == nil) }
 
-  @Test("address categories")
+  @Test("loopback and unspecified addresses are recognized")
   func kinds() {
     let address = { IPAddress.parse($0) }
     #expect(["127.0.0.1", "127.9.9.9", "::1"].allSatisfy { address($0)?.isLoopback == true })
@@ -84,7 +84,7 @@ struct ValuesAddressTests {
     #expect(["192.0.3.9", "2001:db9::"].allSatisfy { address($0)?.isDocumentation == false })
   }
 
-  @Test("booleans, numbers and versions")
+  @Test("Go booleans, numbers and versions are parsed")
   func scalars() {
     #expect(["1", "t", "T", "TRUE", "true", "True"].allSatisfy { GoBool.parse($0) == true })
     #expect(["0", "f", "F", "FALSE", "false", "False"].allSatisfy { GoBool.parse($0) == false })

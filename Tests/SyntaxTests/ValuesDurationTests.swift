@@ -6,7 +6,7 @@ import Testing
 struct ValuesDurationTests {
   /// The cases of Go's own `TestParseDuration`, in nanoseconds.
   @Test(
-    "what Go accepts",
+    "durations that Go accepts are parsed",
     arguments: [
       ("0", 0), ("5s", 5_000_000_000), ("30s", 30_000_000_000), ("1478s", 1_478_000_000_000),
       ("-5s", -5_000_000_000), ("+5s", 5_000_000_000), ("-0", 0), ("+0", 0),
@@ -30,7 +30,7 @@ struct ValuesDurationTests {
   }
 
   @Test(
-    "what Go refuses",
+    "durations that Go rejects are rejected",
     arguments: [
       "", "3", "-", "s", ".", "-.", ".s", "+.s", "1d", "3000000h", "9223372036854775808ns",
       "9223372036854775.808us", "9223372036854ms775us808ns", "1 s", "15x", "\u{85}\u{85}", "5S",
@@ -41,7 +41,7 @@ struct ValuesDurationTests {
   }
 
   @Test(
-    "the text people write",
+    "durations are formatted in their usual short form",
     arguments: [
       (2_000_000_000, "2s"), (90_000_000_000, "1m30s"), (400_000_000, "400ms"), (0, "0s"),
       (3_600_000_000_000, "1h"), (5_400_000_000_000, "1h30m"), (1_500_000_000, "1.5s"),

@@ -41,7 +41,8 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: has("bash"), "bash is not installed")) func bash() throws {
+  @Test(.enabled(if: has("bash"), "bash is not installed"))
+  func `bash completes commands and options`() throws {
     expectAnswers(
       try answers(
         "bash",
@@ -59,7 +60,8 @@ import Testing
         """))
   }
 
-  @Test(.slow, .enabled(if: has("fish"), "fish is not installed")) func fish() throws {
+  @Test(.slow, .enabled(if: has("fish"), "fish is not installed"))
+  func `fish completes commands and options`() throws {
     expectAnswers(
       try answers(
         "fish",
@@ -73,7 +75,8 @@ import Testing
   }
 
   /// zsh completes only in a terminal, so this checks only that the functions load.
-  @Test(.enabled(if: has("zsh"), "zsh is not installed")) func zsh() throws {
+  @Test(.enabled(if: has("zsh"), "zsh is not installed"))
+  func `zsh loads the completion functions`() throws {
     let folder = try Folder()
     try folder.write("f/_haplan", Haplan.run(["completions", "zsh"]).stdout)
     let script = """

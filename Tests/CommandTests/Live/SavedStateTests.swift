@@ -301,7 +301,10 @@ import Testing
       "control plane up", 0),
   ]
 
-  @Test(.slow, arguments: questions) func answer(_ question: Question) throws {
+  @Test(.slow, arguments: questions)
+  func `each question about saved output gets its answer and exit status`(_ question: Question)
+    throws
+  {
     let result = try Haplan.run(question.words, text: question.table)
     let text = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(text.contains(question.answer), "\(result)")

@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(.enabled(if: ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1"))
-  func record() throws {
+  func `HAPLANTEST_RECORD rewrites the recorded cases`() throws {
     for file in Self.files {
       let blocks = try Self.blocks(of: file).map { block in
         let input = block.components(separatedBy: "\n====\n")[0]

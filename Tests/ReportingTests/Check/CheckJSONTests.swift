@@ -11,7 +11,7 @@ import Testing
     String(decoding: CheckJSON.form(report.files).render(report), as: UTF8.self)
   }
 
-  @Test func shape() {
+  @Test func `a report has the documented keys and layout`() {
     let input = file("é: 10s\n", path: "cluster.yaml")
     let value = place("10s", in: input)
     let report = report(
@@ -172,7 +172,7 @@ import Testing
   }
 
   /// Findings sort by path, offset and rule, regardless of file IDs.
-  @Test func order() throws {
+  @Test func `findings are sorted by path, offset and rule`() throws {
     let files = [file("abc", path: "b.yaml"), file("abc", path: "a.yaml", id: 1)]
     let findings = [
       finding("z", at: Span(FileID(0), 1, 2)), finding("y", at: Span(FileID(1), 2, 3)),

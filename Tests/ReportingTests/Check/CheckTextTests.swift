@@ -6,7 +6,7 @@ import Testing
 @testable import Reporting
 
 @Suite struct CheckTextTests {
-  @Test func finding() {
+  @Test func `a finding has a message and a labeled snippet`() {
     let input = file("lease: 10s\nrenew: 10s\n", path: "prod/cluster.yaml")
     let lease = place("10s", in: input)
     let found = ReportingTests.finding(
@@ -47,7 +47,7 @@ import Testing
         """)
   }
 
-  @Test func problems() {
+  @Test func `input problems are shown like findings`() {
     let input = file("a: 1\na: 2\n")
     let first = InputProblem.Note("the first", place("a", in: input))
     let report = report(
@@ -82,14 +82,15 @@ import Testing
     ([.warning], "passed: 1 warning in 1 file (--fail-on warning would fail)"),
     ([.note], "passed: 1 note in 1 file"),
   ])
-  func summary(_ severities: [Severity], _ expected: String) {
+  func `the last line counts the findings by severity`(_ severities: [Severity], _ expected: String)
+  {
     let input = file("a: 1\n")
     let found = severities.map { ReportingTests.finding("r", $0, at: input.span) }
     #expect(text(report([input], findings: found)).hasSuffix(expected + "\n"))
   }
 
   /// The worst cluster comes first, and healthy clusters with the same summary share a line.
-  @Test func manyClusters() {
+  @Test func `the worst cluster comes first, and equal healthy clusters share a line`() {
     func cluster(_ name: String, _ zones: [String?]) -> Cluster {
       SampleCluster.stacked(name: name, zones: zones, balancers: [zones[0], zones[2]])
     }
@@ -157,7 +158,7 @@ import Testing
     }
   }
 
-  @Test func concise() {
+  @Test func `the concise format has one line per finding or problem`() {
     let input = file("é: 10s\n")
     let report = report(
       [input],

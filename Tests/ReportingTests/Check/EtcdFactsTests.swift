@@ -10,7 +10,9 @@ import Testing
     (1, 1, 0), (2, 2, 0), (3, 2, 1), (4, 3, 1), (5, 3, 2), (6, 4, 2), (7, 4, 3), (8, 5, 3),
     (9, 5, 4),
   ])
-  func majorities(_ members: Int, _ quorum: Int, _ tolerates: Int) {
+  func `quorum and tolerance match the table in etcd's manual`(
+    _ members: Int, _ quorum: Int, _ tolerates: Int
+  ) {
     let zones = [String?](repeating: nil, count: members)
     for cluster in [
       SampleCluster.stacked(zones: zones), SampleCluster.external(members: zones, masters: [nil]),
@@ -30,7 +32,7 @@ import Testing
     #expect(facts.members == 4 && facts.voters == 3 && facts.quorum == 2 && facts.tolerates == 1)
   }
 
-  @Test func topologies() {
+  @Test func `the topology follows from where the members run`() {
     let span = SampleCluster.span
     #expect(EtcdFacts(SampleCluster.stacked(zones: [nil])).topology == "stacked")
     #expect(
@@ -44,7 +46,7 @@ import Testing
     #expect(EtcdFacts(unsaid).topology == "stacked")
   }
 
-  @Test func lowerBound() {
+  @Test func `an incomplete member list gives only a lower bound`() {
     let facts = EtcdFacts(SampleCluster.lone())
     #expect(facts.atLeast == 1)
     #expect([facts.members, facts.voters, facts.quorum, facts.tolerates].allSatisfy { $0 == nil })

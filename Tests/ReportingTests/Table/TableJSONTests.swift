@@ -34,7 +34,7 @@ import Testing
       }
   }
 
-  @Test func keysInOrder() {
+  @Test func `keys have a fixed order`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", "c"]))
     #expect(keys(text, indent: 2) == ["formatVersion", "layout", "clusters"])
     #expect(
@@ -53,7 +53,7 @@ import Testing
         == ["class", "total", "guaranteed", "bestCase", "weakestCut", "cuts"])
   }
 
-  @Test func servicesInOrder() throws {
+  @Test func `services have a fixed order`() throws {
     let object = try object(SampleCluster.stacked(zones: ["a", "b", "c"]))
     let services = try #require(object["services"] as? [[String: Any]])
     #expect(
@@ -64,7 +64,7 @@ import Testing
   }
 
   /// Figures known by hand: 5 members 2-2-1, any two may fail; zones a and b together hold 4.
-  @Test func figures() throws {
+  @Test func `tolerances of five members in three zones match known values`() throws {
     let cluster = SampleCluster.external(
       members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"])
     let quorum = try service("etcd-quorum", cluster)
@@ -83,7 +83,7 @@ import Testing
     #expect(quorum["availability"] is NSNull)
   }
 
-  @Test func together() throws {
+  @Test func `simultaneous failures get a row`() throws {
     let both = [
       Requirements.Failures(className: "zone", count: 1), .init(className: "node", count: 1),
     ]
@@ -107,7 +107,7 @@ import Testing
   }
 
   /// Only the load balancer can fail, so the service has the same unavailability, 0.003.
-  @Test func availability() throws {
+  @Test func `a single load balancer determines the unavailability`() throws {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]) { part in
       part.stated.assumptions = Assumptions(
         classes: ["load-balancer": .init(unavailability: 0.003, repairHours: 1)], elements: [:])

@@ -21,7 +21,7 @@ import Testing
   }
 
   /// Two nodes and both load balancers are in zone a, and one node is in b. Computed by hand.
-  @Test func twoZones() {
+  @Test func `a cluster in two zones does not survive the larger one`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
@@ -62,7 +62,7 @@ import Testing
   }
 
   /// Five members are spread 2-2-1 and three nodes 1-1-1. Computed by hand.
-  @Test func threeZones() {
+  @Test func `external etcd in three zones is described`() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
     #expect(text.contains("etcd: 5 members, external, quorum 3, can lose 2."))
@@ -100,7 +100,7 @@ import Testing
       row("**lb-1, the only load balancer**", text)?[1...] == ["**down**", "up", "**down¹**"])
   }
 
-  @Test func quorumTable() {
+  @Test func `each member count shows its quorum and tolerance`() {
     let expected = [
       "1 member, external, quorum 1, can lose 0", "2 members, external, quorum 2, can lose 0",
       "3 members, external, quorum 2, can lose 1", "4 members, external, quorum 3, can lose 1",

@@ -21,7 +21,9 @@ import Testing
     name: "two", zones: ["a", "a", "日本"], balancers: ["a", "a"])
 
   /// Every width shows the same words, and none is split.
-  @Test(arguments: [56, 64, 80, 100, 120, 200]) func fits(_ width: Int) {
+  @Test(arguments: [56, 64, 80, 100, 120, 200]) func `every width shows the same words`(
+    _ width: Int
+  ) {
     func words(_ text: String) -> [Substring] {
       text.split { $0 == "\n" || $0 == " " || $0 == "(" || $0 == ")" || $0 == ";" }
         .filter { !$0.hasPrefix("--") }
@@ -34,7 +36,7 @@ import Testing
   }
 
   /// On a narrow terminal, the statuses go below the failure.
-  @Test func tight() {
+  @Test func `a narrow terminal puts the statuses below the failure`() {
     let lines = rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n")
     for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
     let place = lines.firstIndex(of: "x zone a")
@@ -67,7 +69,7 @@ import Testing
     #expect(wide.flatMap { column("up", $0) } == head)
   }
 
-  @Test func severalClusters() {
+  @Test func `several clusters begin with their verdicts`() {
     let text = rendered(
       SampleCluster.stacked(name: "one", zones: [nil, nil, nil]),
       SampleCluster.stacked(name: "alone", zones: [nil]))
@@ -130,7 +132,7 @@ import Testing
       lines[1] == #"prod,etcd-quorum,works,node,3,1,1,"node:master-1 node:master-2",3,false"#)
   }
 
-  @Test func fieldsAreQuoted() {
+  @Test func `CSV fields are quoted`() {
     #expect(
       csv(SampleCluster.stacked(name: "a,\"b\"", zones: [nil]))[1].hasPrefix(#""a,""b""",etcd"#))
     #expect(csv(SampleCluster.stacked(name: "=1+1", zones: [nil]))[1].hasPrefix(#""'=1+1","#))

@@ -8,21 +8,21 @@ import Testing
     FixDiff.lines(edits, files: FileTexts([input]), theme: .plain, indent: "")
   }
 
-  @Test func insideALine() {
+  @Test func `an edit inside a line shows the old and the new line`() {
     let input = file("a: 1\nlease: 10s # why\nb: 2\n")
     #expect(
       diff(input, TextEdit(place("10s", in: input), "15s"))
         == ["- lease: 10s # why", "+ lease: 15s # why"])
   }
 
-  @Test func twoEditsOfOneLine() {
+  @Test func `two edits of one line are shown together`() {
     let input = file("x: [a, b, c]\n")
     #expect(
       diff(input, TextEdit(place("c", in: input), "z"), TextEdit(place("a, ", in: input), ""))
         == ["- x: [a, b, c]", "+ x: [b, z]"])
   }
 
-  @Test func `an inserted line`() {
+  @Test func `an inserted line is shown alone`() {
     let input = file("a: 1\nb: 2\n")
     let start = Int(place("b", in: input).start)
     #expect(diff(input, TextEdit(Span(input.id, start, start), "new: 3\n")) == ["+ new: 3"])
@@ -31,12 +31,12 @@ import Testing
     #expect(diff(input, TextEdit(Span(input.id, end, end), "new: 3\n")) == ["+ new: 3"])
   }
 
-  @Test func `a deleted line`() {
+  @Test func `a deleted line is shown alone`() {
     let input = file("a: 1\r\nb: 2\r\nc: 3\r\n")
     #expect(diff(input, TextEdit(place("b: 2\r\n", in: input), "")) == ["- b: 2"])
   }
 
-  @Test func severalLinesApart() {
+  @Test func `unchanged lines between edits are omitted`() {
     let input = file("a \\\\\nb\nc \\\\\n")
     #expect(
       diff(
@@ -60,7 +60,7 @@ import Testing
     #expect(lines.allSatisfy { $0.count <= 124 })
   }
 
-  @Test func nothingToShow() {
+  @Test func `edits without an effect show no diff`() {
     let input = file("a: 1\n")
     #expect(diff(input).isEmpty)
     #expect(diff(input, TextEdit(Span(FileID(9), 0, 1), "x")).isEmpty)

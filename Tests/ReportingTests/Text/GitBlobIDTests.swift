@@ -18,5 +18,5 @@ import Testing
   }
 
   /// The expected value is the output of `git hash-object` for an empty file.
-  @Test func names() { #expect(GitBlobID.short(of: []) == "e69de29bb2") }
+  @Test func `blob IDs match those of git`() { #expect(GitBlobID.short(of: []) == "e69de29bb2") }
 }

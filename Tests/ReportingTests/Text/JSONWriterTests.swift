@@ -15,7 +15,7 @@ import Testing
     return try #require(json as? [String: Any])["x"]
   }
 
-  @Test func layout() {
+  @Test func `output is indented by two spaces`() {
     let value: JSONValue = [
       "z": 1, "empty": [:], "left out": nil, "list": ["a", ["b": true], ["c", "d"], []],
       "none": .texts([]), "a": .null, "decimal": .number("1.5"),

@@ -5,7 +5,7 @@ import Testing
 
 /// Labels that share a line.
 @Suite struct SnippetLabelTests {
-  @Test func twoOnOneLine() {
+  @Test func `two labels on one line are both shown`() {
     let input = file("{lease: 10s, renew: 12s}\n")
     #expect(
       drawing(
@@ -20,7 +20,7 @@ import Testing
           """)
   }
 
-  @Test func threeOnOneLine() {
+  @Test func `three labels on one line are all shown`() {
     let input = file("a bb ccc\n")
     #expect(
       drawing(
@@ -37,7 +37,7 @@ import Testing
           """)
   }
 
-  @Test func overlapping() {
+  @Test func `overlapping ranges keep their labels`() {
     let input = file("abcdefgh\n")
     #expect(
       drawing(

@@ -100,7 +100,7 @@ import Testing
     #expect(drawn.split(separator: "\n").count == 2 + 2 * 6 + 1)
   }
 
-  @Test func severalLines() {
+  @Test func `a range over several lines is underlined at both ends`() {
     let input = file("nodes:\n  - a\n  - b\n  - c\nend: 1\n")
     let list = place("- a\n  - b\n  - c", in: input)
     #expect(

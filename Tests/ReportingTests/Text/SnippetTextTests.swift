@@ -34,7 +34,9 @@ import Testing
     ("a\u{200B}b\n", "b", "1 | a\\u{200b}b", "  |          ^"),
     ("\u{FEFF}a: 1\n", "1", "1 | a: 1", "  |    ^"),
   ])
-  func columns(_ text: String, _ marked: String, _ source: String, _ under: String) {
+  func `the underline is aligned with the displayed text`(
+    _ text: String, _ marked: String, _ source: String, _ under: String
+  ) {
     #expect(two(text, marked) == [source, under])
   }
 
@@ -43,12 +45,12 @@ import Testing
     #expect(two(input, Span(FileID(0), 3, 4)) == ["1 | a\\xFF\\xC3(\\xE2\\x82", "  |          ^"])
   }
 
-  @Test func emptyFile() {
+  @Test func `an empty file gets one caret`() {
     let input = file("")
     #expect(two(input, input.span) == ["1 |", "  | ^"])
   }
 
-  @Test func endOfFile() {
+  @Test func `the end of a file gets a caret`() {
     let broken = file("a: 1")
     #expect(two(broken, Span(FileID(0), 4, 4)) == ["1 | a: 1", "  |     ^"])
     let ended = file("a: 1\n")

@@ -68,7 +68,7 @@ import Testing
         + "{name: m3, domains: {zone: c}}]}\netcd: stacked",
       "etcd and the API servers survive the loss of any 1 machine"
     ),
-  ]) func headline(spec: String, verdict: String) {
+  ]) func `each spec gets its headline`(spec: String, verdict: String) {
     #expect(Assessment(cluster(spec)).verdict == verdict)
   }
 

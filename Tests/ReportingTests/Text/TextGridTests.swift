@@ -11,7 +11,7 @@ import Testing
     return grid
   }
 
-  @Test func wideEnough() {
+  @Test func `no cell wraps if the terminal is wide enough`() {
     #expect(
       grid(80).lines == [
         "  step  what it does to the cluster           then",
@@ -21,7 +21,7 @@ import Testing
   }
 
   /// As few cells as possible wrap, and the columns stay aligned.
-  @Test func narrower() {
+  @Test func `as few cells as possible wrap`() {
     #expect(
       grid(48).lines == [
         "  step  what it does to the cluster     then",
@@ -30,7 +30,7 @@ import Testing
       ])
   }
 
-  @Test func tooNarrow() {
+  @Test func `a grid with an overlong word does not fit`() {
     var grid = TextGrid(on: Terminal(width: 40))
     grid.add(["one", String(repeating: "x", count: 60)])
     #expect(!grid.fits && grid.lines.count == 1)

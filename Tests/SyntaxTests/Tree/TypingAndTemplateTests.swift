@@ -7,27 +7,29 @@ import Testing
   }
 
   @Test(arguments: ["", "~", "null", "Null", "NULL"])
-  func nulls(_ text: String) throws {
+  func `unquoted null spellings are null`(_ text: String) throws {
     #expect(try value(text).isNull)
     #expect(try !value(text).isString)
     #expect(try !value("'\(text)'").isNull)
   }
 
   @Test(arguments: ["true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y", "Y"])
-  func truths(_ text: String) throws {
+  func `unquoted YAML true spellings are true`(_ text: String) throws {
     #expect(try value(text).bool() == true)
     #expect(try value("\"\(text)\"").bool() == nil)
     #expect(try value("!!str \(text)").isString)
   }
 
   @Test(arguments: ["false", "no", "Off", "OFF", "n", "N"])
-  func falsehoods(_ text: String) throws { #expect(try value(text).bool() == false) }
+  func `YAML false spellings are false`(_ text: String) throws {
+    #expect(try value(text).bool() == false)
+  }
 
   @Test(arguments: [
     ("0", 0), ("-7", -7), ("+7", 7), ("0x1F", 31), ("0o17", 15), ("017", 15), ("0b11", 3),
     ("1_000", 1000),
   ])
-  func integers(_ text: String, _ number: Int) throws {
+  func `unquoted integers are read in every base`(_ text: String, _ number: Int) throws {
     #expect(try value(text).int() == number)
     #expect(try value("'\(text)'").int() == nil)
   }
@@ -42,7 +44,7 @@ import Testing
     "tRue", "yEs", "nul", "1.2.3", "10.0.0.1", "2020-01-02", "_1", "0x", "1e", "-x", ".", "'5'",
     "|\n  5", "0xg", "6443/tcp", "1h",
   ])
-  func strings(_ text: String) throws {
+  func `lookalikes of other types are strings`(_ text: String) throws {
     #expect(try value(text).isString)
     #expect(try value(text).bool() == nil)
     #expect(try value(text).int() == nil)
