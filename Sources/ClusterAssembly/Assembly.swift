@@ -15,7 +15,7 @@ package struct Assembly {
     /// The control-plane nodes of any cluster whose files do not give their number.
     package var controlPlanes: AssumedMachines?
     /// The name of the current directory.
-    package var currentFolder = "."
+    package var currentDirectory = "."
     /// The scanned files that no format recognized.
     package var otherFiles: [SourceFile] = []
     /// Calls a function for each index below a count, and may do so in parallel.
@@ -107,9 +107,9 @@ package struct Assembly {
   }
 
   private mutating func resolve(_ documents: [Document], _ options: Options) -> [Candidate] {
-    let folder = options.currentFolder
+    let directory = options.currentDirectory
     if options.merges {
-      return Partition.merged(documents, by: .merge, currentFolder: folder).map { [$0] } ?? []
+      return Partition.merged(documents, by: .merge, currentDirectory: directory).map { [$0] } ?? []
     }
     let paths = DeclaredPaths(options.declared)
     var declared = options.declared.map { _ in [Document]() }
@@ -124,8 +124,8 @@ package struct Assembly {
       }
       return owners.isEmpty
     }
-    let partition = Partition(undeclared, currentFolder: folder)
-    let resolver = Resolver(partition.candidates, rules: LinkRules.all, currentFolder: folder)
+    let partition = Partition(undeclared, currentDirectory: directory)
+    let resolver = Resolver(partition.candidates, rules: LinkRules.all, currentDirectory: directory)
     exclusions += partition.exclusions + resolver.exclusions
     notices += resolver.ties.map {
       "\($0.path) could belong to any of \($0.clusterCount) clusters, so it was added to none "
@@ -142,7 +142,7 @@ package struct Assembly {
     }
     return resolved.flatMap(Partition.placingMachines)
       + zip(options.declared, declared).map { cluster, documents in
-        let merged = Partition.merged(documents, by: .declared, currentFolder: folder)
+        let merged = Partition.merged(documents, by: .declared, currentDirectory: directory)
         let own = merged?.documents ?? []
         return Candidate(
           cluster.declaration?.applied(to: own) ?? own, name: cluster.name,
@@ -216,7 +216,7 @@ package struct Assembly {
     let used = Neighborhood(all.filter { dispositions[$0.file] != nil })
     exclusions += remaining.map { document in
       guard document.part.isPerMachine, document.part.format != .clusterAPI,
-        let other = used.related(to: [document], in: document.folder)
+        let other = used.related(to: [document], in: document.directory)
           .first(where: { !$0.part.roles.isDisjoint(with: document.part.roles) })
       else { return Exclusion(document, .unused) }
       return Exclusion(document, .inactive, replacement: other.path)

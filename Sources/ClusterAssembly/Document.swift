@@ -103,5 +103,5 @@ package struct Document: Sendable {
     part.machineHint.flatMap { $0.value.contains { "$`{<".contains($0) } ? nil : $0.value }
   }
   /// The directory of its file.
-  var folder: String { PathName.folder(of: path) ?? "." }
+  var directory: String { PathName.directory(of: path) ?? "." }
 }

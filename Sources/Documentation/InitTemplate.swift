@@ -61,9 +61,9 @@ package enum InitTemplate: String, CaseIterable, Sendable {
 
   /// Returns a valid starter spec. If the directory contains one cluster, its files become the
   /// spec's `sources`. Returns `nil` if it contains several, which need no spec.
-  package static func spec(in folder: String) -> String? {
+  package static func spec(in directory: String) -> String? {
     var options = Options()
-    options.paths = [folder]
+    options.paths = [directory]
     let reading = Reading.read(options)
     if reading.describedClusters.count > 1 { return nil }
     guard let cluster = reading.describedClusters.first,
@@ -80,7 +80,7 @@ package enum InitTemplate: String, CaseIterable, Sendable {
       guard let path = reading.file(id)?.path else { return nil }
       let machines = reading.machines[id] ?? []
       let node = machines.count == 1 ? ", node: \(YAMLText.scalar(machines[0]))" : ""
-      return "    - {path: \(YAMLText.scalar(relative(path, to: folder)))\(node)}\n"
+      return "    - {path: \(YAMLText.scalar(relative(path, to: directory)))\(node)}\n"
     }
     return StarterSpec.header(cluster.name)
       + "  # Config files found in this directory. They take precedence over this spec.\n"
@@ -94,7 +94,7 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     return text.hasPrefix("#") ? "\(line)\n" : "  # \(line.dropFirst(2))\n"
   }
 
-  private static func relative(_ path: String, to folder: String) -> String {
-    path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.utf8.count + 1)) : path
+  private static func relative(_ path: String, to directory: String) -> String {
+    path.hasPrefix("\(directory)/") ? String(path.dropFirst(directory.utf8.count + 1)) : path
   }
 }

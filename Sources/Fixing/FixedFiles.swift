@@ -7,7 +7,7 @@ internal import SystemCalls
 package enum FixedFiles {
   /// The static pod directories. The kubelet immediately runs whatever it finds there.
   private static let staticPodDirectory = "/etc/kubernetes/manifests/"
-  private static let liveFolderName = "pod-manifests"
+  private static let liveDirectoryName = "pod-manifests"
 
   /// Returns the reason why a file must not be changed, or `nil` if it may be.
   package static func refusal(of path: String) -> String? {
@@ -26,7 +26,7 @@ package enum FixedFiles {
   /// resolved.
   package static func isStaticPodPath(_ path: String) -> Bool {
     path.hasPrefix(staticPodDirectory)
-      || path.split(separator: "/").dropLast().contains { $0 == liveFolderName }
+      || path.split(separator: "/").dropLast().contains { $0 == liveDirectoryName }
   }
 
   /// Writes the changed files other than standard input, and removes leftover temporary files next
@@ -34,8 +34,8 @@ package enum FixedFiles {
   package static func write(
     _ result: FixResult, of list: InputList, except standardInputName: String?
   ) -> [(path: String, reason: String)] {
-    for folder in Set(list.files.map { PathName.folder(of: $0.path) ?? "." }) {
-      System.Temporary.removeLeftovers(in: folder)
+    for directory in Set(list.files.map { PathName.directory(of: $0.path) ?? "." }) {
+      System.Temporary.removeLeftovers(in: directory)
     }
     var failures: [(path: String, reason: String)] = []
     for change in result.changes where change.path != standardInputName {

@@ -70,8 +70,8 @@ package struct LanguageServer {
   private mutating func handleRequest(_ method: String, _ id: DataNode, _ parameters: DataNode?) {
     if method == "initialize" {
       isInitialized = true
-      let folders = parameters?["workspaceFolders"].map { Array($0.items) } ?? []
-      let root = folders.first?["uri"]?.text ?? parameters?["rootUri"]?.text
+      let directories = parameters?["workspaceFolders"].map { Array($0.items) } ?? []
+      let root = directories.first?["uri"]?.text ?? parameters?["rootUri"]?.text
       workspace = root.flatMap(FileURI.path).map(Workspace.init)
       return reply(id, Self.capabilities)
     }

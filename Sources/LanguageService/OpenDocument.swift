@@ -125,7 +125,7 @@ struct OpenDocument {
 
   private var configurationProblems: [InputProblem] {
     ConfigurationFinder.isName(PathName.base(path))
-      ? ConfigurationReader.read(file, folder: PathName.folder(of: path) ?? "/").problems : []
+      ? ConfigurationReader.read(file, directory: PathName.directory(of: path) ?? "/").problems : []
   }
 
   private func value(of finding: Finding, in file: SourceFile) -> JSONValue {
@@ -274,7 +274,8 @@ struct OpenDocument {
 
   private static func uri(of path: String) -> String {
     // The path of a config is relative to the current directory.
-    "file://" + CheckSARIF.encoded(path.hasPrefix("/") ? path : "\(System.currentFolder)/\(path)")
+    "file://"
+      + CheckSARIF.encoded(path.hasPrefix("/") ? path : "\(System.currentDirectory)/\(path)")
   }
 }
 

@@ -38,13 +38,13 @@ struct Workspace {
     if !ConfigurationFinder.isName(PathName.base(document)),
       !inputs.contains(where: { $0.file.path == document })
     {
-      let folder = PathName.folder(of: document) ?? "/"
+      let directory = PathName.directory(of: document) ?? "/"
       var finder = ConfigurationFinder(.nearest)
       let file = SourceFile(id: FileID(0), path: document, bytes: [])
       inputs.append(
         .init(
-          file: file, origin: .scanned(folder: workspace?.root(above: document) ?? folder),
-          configuration: finder.configuration(inFolder: folder)))
+          file: file, origin: .scanned(directory: workspace?.root(above: document) ?? directory),
+          configuration: finder.configuration(inDirectory: directory)))
     }
     var list = InputList()
     list.inputs = inputs.enumerated().map { index, input in

@@ -110,6 +110,6 @@ package struct ClusterEntry: Sendable {
 extension Configuration {
   /// Returns a path of an entry of `clusters` as it is reached from the root directory.
   package func path(of listed: String) -> String {
-    listed.hasPrefix("/") ? listed : "\(folder)/\(listed)"
+    listed.hasPrefix("/") ? listed : "\(directory)/\(listed)"
   }
 }

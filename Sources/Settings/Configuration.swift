@@ -14,7 +14,7 @@ package struct Configuration: Sendable {
   /// The path of the file, as shown in messages.
   package let path: String
   /// The absolute directory that patterns are relative to, without a trailing slash.
-  package let folder: String
+  package let directory: String
   /// The rules or categories to run; empty means all.
   package var selected: Set<String> = []
   package var ignored: Set<String> = []
@@ -39,10 +39,10 @@ package struct Configuration: Sendable {
   /// The path of the baseline file, as reached from the current directory.
   package var baseline: String?
 
-  init(_ file: SourceFile, folder: String) {
+  init(_ file: SourceFile, directory: String) {
     path = file.path
     bytes = file.bytes
-    self.folder = folder
+    self.directory = directory
   }
 
   /// Whether the config sets requirements, or treats some clusters differently from others.
@@ -65,15 +65,15 @@ package struct Configuration: Sendable {
   }
 
   /// Returns whether `exclude` matches an absolute path.
-  package func excludes(_ path: String, isFolder: Bool) -> Bool {
+  package func excludes(_ path: String, isDirectory: Bool) -> Bool {
     guard !excluded.isEmpty, let below = below(path) else { return false }
-    return exclusions.verdict(path: below, isFolder: isFolder) ?? false
+    return exclusions.verdict(path: below, isDirectory: isDirectory) ?? false
   }
 
   /// Returns whether `exclude` matches an absolute directory path or any of its parents.
-  package func excludes(allOf folder: String) -> Bool {
-    guard !excluded.isEmpty, let below = below(folder) else { return false }
-    return exclusions.verdict(path: below, isFolder: true) == true
+  package func excludes(allOf directory: String) -> Bool {
+    guard !excluded.isEmpty, let below = below(directory) else { return false }
+    return exclusions.verdict(path: below, isDirectory: true) == true
       || Self.matches(exclusions, below)
   }
 
@@ -87,13 +87,13 @@ package struct Configuration: Sendable {
   }
 
   private static func matches(_ patterns: IgnorePatterns, _ path: String) -> Bool {
-    let folders = PathName.folder(of: path).map(PathName.ancestorDirectories) ?? []
-    return patterns.verdict(path: path, isFolder: false) == true
-      || folders.contains { $0 != "." && patterns.verdict(path: $0, isFolder: true) == true }
+    let directories = PathName.directory(of: path).map(PathName.ancestorDirectories) ?? []
+    return patterns.verdict(path: path, isDirectory: false) == true
+      || directories.contains { $0 != "." && patterns.verdict(path: $0, isDirectory: true) == true }
   }
 
   /// Returns an absolute path relative to the config's directory; `nil` if it is outside.
   package func below(_ path: String) -> String? {
-    path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.count + 1)) : nil
+    path.hasPrefix("\(directory)/") ? String(path.dropFirst(directory.count + 1)) : nil
   }
 }

@@ -24,8 +24,8 @@ package struct ConfigurationFinder {
   package static let maxBytes = 1 << 20
 
   private let choice: ConfigurationChoice
-  private lazy var currentDirectory = System.currentFolder
-  private var byFolder: [String: Configuration?] = [:]
+  private lazy var currentDirectory = System.currentDirectory
+  private var byDirectory: [String: Configuration?] = [:]
   private var explicitConfiguration: Configuration??
   package private(set) var faults: [Fault] = []
 
@@ -46,18 +46,18 @@ package struct ConfigurationFinder {
   }
 
   /// Returns the config that applies to the inputs in a directory, or `nil` if there is none.
-  package mutating func configuration(inFolder folder: String) -> Configuration? {
+  package mutating func configuration(inDirectory directory: String) -> Configuration? {
     switch choice {
     case .none: return nil
     case .file(let path):
       if let explicitConfiguration { return explicitConfiguration }
-      let configuration = load(path, displayPath: path, folder: currentDirectory)
+      let configuration = load(path, displayPath: path, directory: currentDirectory)
       explicitConfiguration = .some(configuration)
       return configuration
     case .nearest:
-      if let known = byFolder[folder] { return known }
-      let found = search(from: absolute(folder))
-      byFolder[folder] = .some(found)
+      if let known = byDirectory[directory] { return known }
+      let found = search(from: absolute(directory))
+      byDirectory[directory] = .some(found)
       return found
     }
   }
@@ -82,30 +82,30 @@ package struct ConfigurationFinder {
   /// Searches upward as far as the repository root. World-writable parents are skipped, because any
   /// user could have put a config in /tmp.
   private mutating func search(from start: String) -> Configuration? {
-    var folder = start
+    var directory = start
     var passed: [String] = []
     var found: Configuration?
     while true {
-      if folder != start, let known = byFolder[folder] {
+      if directory != start, let known = byDirectory[directory] {
         found = known
         break
       }
-      passed.append(folder)
-      let base = folder == "/" ? "" : folder
+      passed.append(directory)
+      let base = directory == "/" ? "" : directory
       let path = Self.fileNames.map { "\(base)/\($0)" }.first { path in
         revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
       }
-      if let path, revision != nil || folder == start || !System.isWorldWritable(folder) {
-        found = load(path, displayPath: displayPath(path), folder: base)
+      if let path, revision != nil || directory == start || !System.isWorldWritable(directory) {
+        found = load(path, displayPath: displayPath(path), directory: base)
         break
       }
-      guard folder != "/", System.kind(of: "\(base)/.git") == nil,
-        let above = PathName.folder(of: folder)
+      guard directory != "/", System.kind(of: "\(base)/.git") == nil,
+        let above = PathName.directory(of: directory)
       else { break }
-      folder = above
+      directory = above
     }
-    for folder in passed where folder == start || !System.isWorldWritable(folder) {
-      byFolder[folder] = .some(found)
+    for directory in passed where directory == start || !System.isWorldWritable(directory) {
+      byDirectory[directory] = .some(found)
     }
     return found
   }
@@ -115,14 +115,15 @@ package struct ConfigurationFinder {
       ? String(path.dropFirst(currentDirectory.count + 1)) : path
   }
 
-  private mutating func load(_ path: String, displayPath: String, folder: String) -> Configuration?
+  private mutating func load(_ path: String, displayPath: String, directory: String)
+    -> Configuration?
   {
     do throws(System.Failure) {
       let bytes =
         if let text = revision?[path] { text } else { try System.read(path, limit: Self.maxBytes) }
       let file = SourceFile(
         id: FileID(0), path: displayPath, bytes: TextEncoding.utf8(bytes) ?? bytes)
-      let (configuration, problems) = ConfigurationReader.read(file, folder: folder)
+      let (configuration, problems) = ConfigurationReader.read(file, directory: directory)
       if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }
       return configuration
     } catch {

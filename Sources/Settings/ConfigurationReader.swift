@@ -6,14 +6,14 @@ package import Syntax
 /// Parses a `.haplan.yaml`, and reports its problems with their locations.
 package struct ConfigurationReader {
   private let file: SourceFile
-  private let folder: String
+  private let directory: String
   private(set) var problems: [InputProblem] = []
 
-  /// Returns the config, or its problems. Its patterns are relative to `folder`.
+  /// Returns the config, or its problems. Its patterns are relative to `directory`.
   package static func read(
-    _ file: SourceFile, folder: String
+    _ file: SourceFile, directory: String
   ) -> (configuration: Configuration?, problems: [InputProblem]) {
-    var reader = ConfigurationReader(file: file, folder: folder)
+    var reader = ConfigurationReader(file: file, directory: directory)
     let configuration = reader.read()
     return (reader.problems.isEmpty ? configuration : nil, reader.problems)
   }
@@ -21,7 +21,7 @@ package struct ConfigurationReader {
   private mutating func read() -> Configuration {
     let parsed = YAMLParser.parse(file)
     problems = parsed.problems
-    var configuration = Configuration(file, folder: folder)
+    var configuration = Configuration(file, directory: directory)
     guard let root = parsed.documents.first?.root, !root.isNull, problems.isEmpty else {
       return configuration
     }
@@ -70,8 +70,8 @@ package struct ConfigurationReader {
 
   /// Resolves a path that is written in `file` against that file's directory.
   private func resolving(_ file: String, _ path: String) -> String {
-    guard !path.hasPrefix("/"), let folder = PathName.folder(of: file) else { return path }
-    return "\(folder == "/" ? "" : folder)/\(path)"
+    guard !path.hasPrefix("/"), let directory = PathName.directory(of: file) else { return path }
+    return "\(directory == "/" ? "" : directory)/\(path)"
   }
 
   private mutating func names(_ list: DataNode?) -> Set<String> {

@@ -10,15 +10,15 @@ package enum ConfigurationText {
     for path: String, _ choice: ConfigurationChoice
   ) -> (text: String, faults: [ConfigurationFinder.Fault]) {
     var finder = ConfigurationFinder(choice)
-    let isFolder = System.kind(of: path) == .folder
-    let folder = isFolder ? path : PathName.folder(of: path) ?? "."
-    let configuration = finder.configuration(inFolder: folder)
+    let isDirectory = System.kind(of: path) == .directory
+    let directory = isDirectory ? path : PathName.directory(of: path) ?? "."
+    let configuration = finder.configuration(inDirectory: directory)
     guard finder.faults.isEmpty else { return ("", finder.faults) }
     guard let configuration else {
       return ("# no configuration file found; all rules use their defaults\n", [])
     }
     let ignored =
-      isFolder ? configuration.ignored : configuration.ignored(for: finder.absolute(path))
+      isDirectory ? configuration.ignored : configuration.ignored(for: finder.absolute(path))
     var lines = ["# from \(Visible.text(configuration.path))"]
     lines += list("select", configuration.selected.sorted())
     lines += list("ignore", ignored.sorted())
@@ -27,7 +27,7 @@ package enum ConfigurationText {
       lines += configuration.severities.sorted { $0.key < $1.key }
         .map { "  \($0.key): \($0.value.rawValue)" }
     }
-    if isFolder, !configuration.fileIgnores.isEmpty {
+    if isDirectory, !configuration.fileIgnores.isEmpty {
       lines.append("per-file-ignores:")
       lines += configuration.fileIgnores.map { entry in
         "  \(YAMLText.singleQuoted(entry.pattern)): [\(entry.names.sorted().joined(separator: ", "))]"
@@ -40,7 +40,7 @@ package enum ConfigurationText {
       lines.append("baseline: \(YAMLText.singleQuoted(baseline))")
     }
     let below = configuration.below(finder.absolute(path))
-    let overrides = configuration.overrides.filter { isFolder || below.map($0.matches) == true }
+    let overrides = configuration.overrides.filter { isDirectory || below.map($0.matches) == true }
     if !overrides.isEmpty { lines.append("overrides:") }
     for entry in overrides {
       lines += list("  - paths", entry.paths.map(YAMLText.singleQuoted))

@@ -23,11 +23,11 @@ package struct IgnorePatterns: Sendable {
 
   /// Returns `true` if a path is ignored, `false` if a negated pattern includes it again, or `nil`
   /// if no pattern matches. The path is relative to the directory of the patterns.
-  package func verdict(path: String, isFolder: Bool) -> Bool? {
+  package func verdict(path: String, isDirectory: Bool) -> Bool? {
     let path = Array(path.utf8)
     let slash = UInt8(ascii: "/")
     let name = path[(path.lastIndex(of: slash).map { $0 + 1 } ?? 0)...]
-    for pattern in patterns.reversed() where isFolder || !pattern.isDirectoryOnly {
+    for pattern in patterns.reversed() where isDirectory || !pattern.isDirectoryOnly {
       let isMatch =
         pattern.isAnchored
         ? Self.matches(pattern.segments[...], path.split(separator: slash)[...])

@@ -72,10 +72,12 @@ package struct PolicyOverride: Sendable {
   /// Returns whether the patterns select a file, given its path below the config's directory. The
   /// verdict closest to the file wins, so `!prod/lab/` carves an exception out of `prod/`.
   package func matches(_ path: String) -> Bool {
-    let folders = (PathName.folder(of: path).map(PathName.ancestorDirectories) ?? []).filter {
+    let directories = (PathName.directory(of: path).map(PathName.ancestorDirectories) ?? []).filter
+    {
       $0 != "."
     }
-    return patterns.verdict(path: path, isFolder: false)
-      ?? folders.lazy.compactMap { patterns.verdict(path: $0, isFolder: true) }.first ?? false
+    return patterns.verdict(path: path, isDirectory: false)
+      ?? directories.lazy.compactMap { patterns.verdict(path: $0, isDirectory: true) }.first
+      ?? false
   }
 }

@@ -19,7 +19,7 @@ extension System {
   package static func writeFile(
     _ path: String, _ bytes: [UInt8], from old: [UInt8]? = nil
   ) throws(Failure) {
-    Temporary.removeLeftovers(in: folder(of: path))
+    Temporary.removeLeftovers(in: directory(of: path))
     var status = stat()
     guard stat(path, &status) == 0 else { return try replace(path, bytes, from: old, like: nil) }
     guard status.st_mode & S_IFMT == S_IFREG else { return try overwrite(path, bytes) }
@@ -55,7 +55,7 @@ extension System {
     guard status.st_mode & S_IFMT == S_IFREG else { return "is not a regular file" }
     // access(2) always succeeds for root, so the write bits are checked as well.
     guard status.st_mode & 0o222 != 0, access(path, W_OK) == 0 else { return "is read-only" }
-    guard access(folder(of: path), W_OK) == 0 else { return "is in a read-only directory" }
+    guard access(directory(of: path), W_OK) == 0 else { return "is in a read-only directory" }
     guard status.st_nlink == 1 else {
       return "has \(status.st_nlink) hard links, which replacing it would break; use a copy"
     }
@@ -119,7 +119,7 @@ extension System {
         unlink(new.path)
         throw error
       }
-      syncFolder(of: path)
+      syncDirectory(of: path)
     }
   }
 
@@ -178,15 +178,15 @@ extension System {
     try body()
   }
 
-  private static func syncFolder(of path: String) {
-    let descriptor = open(folder(of: path), O_RDONLY | O_CLOEXEC)
+  private static func syncDirectory(of path: String) {
+    let descriptor = open(directory(of: path), O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return }
     fsync(descriptor)
     close(descriptor)
   }
 
   /// Returns the directory of a path, which is `.` for a bare name.
-  static func folder(of path: String) -> String { PathName.folder(of: path) ?? "." }
+  static func directory(of path: String) -> String { PathName.directory(of: path) ?? "." }
 
   /// Copies the owner, mode and extended attributes of a file to its replacement.
   static func copyMetadata(

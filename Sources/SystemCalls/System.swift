@@ -25,7 +25,7 @@ package enum System {
 
   /// The type of a file system entry.
   package enum EntryKind: Sendable {
-    case file, folder, link, other
+    case file, directory, link, other
   }
 
   /// Returns the type of the entry at a path, or `nil` if it is missing or inaccessible.
@@ -35,7 +35,7 @@ package enum System {
     guard result == 0 else { return nil }
     switch status.st_mode & S_IFMT {
     case S_IFREG: return .file
-    case S_IFDIR: return .folder
+    case S_IFDIR: return .directory
     case S_IFLNK: return .link
     default: return .other
     }
@@ -113,12 +113,12 @@ package enum System {
 
   /// Returns the entries of a directory, without `.` and `..`.
   static func entries(_ path: String) throws(Failure) -> [Entry] {
-    guard let folder = opendir(path) else {
+    guard let directory = opendir(path) else {
       throw Failure(message: "cannot be opened: \(errorText())")
     }
-    defer { closedir(folder) }
+    defer { closedir(directory) }
     var entries: [Entry] = []
-    while let entry = readdir(folder) {
+    while let entry = readdir(directory) {
       let name = withUnsafePointer(to: &entry.pointee.d_name) { pointer in
         pointer.withMemoryRebound(to: UInt8.self, capacity: 256) { String(cString: $0) }
       }
@@ -132,7 +132,7 @@ package enum System {
   private static func kind(ofType type: Int) -> EntryKind? {
     switch type {
     case Int(DT_REG): .file
-    case Int(DT_DIR): .folder
+    case Int(DT_DIR): .directory
     case Int(DT_LNK): .link
     case Int(DT_UNKNOWN): nil
     default: .other
@@ -186,21 +186,21 @@ package enum System {
 
   /// The name of the current directory, or `cluster` if it has none.
   package static var currentDirectoryName: String {
-    let name = PathName.base(currentFolder)
+    let name = PathName.base(currentDirectory)
     return name.isEmpty ? "cluster" : name
   }
 
   /// The absolute path of the current directory, or `/` if it was deleted.
-  package static var currentFolder: String {
+  package static var currentDirectory: String {
     guard let path = getcwd(nil, 0) else { return "/" }
     defer { free(path) }
     return String(cString: path)
   }
 
   /// Returns whether a directory is world-writable, like `/tmp`.
-  package static func isWorldWritable(_ folder: String) -> Bool {
+  package static func isWorldWritable(_ directory: String) -> Bool {
     var status = stat()
-    return stat(folder, &status) == 0 && status.st_mode & S_IWOTH != 0
+    return stat(directory, &status) == 0 && status.st_mode & S_IWOTH != 0
   }
 
   /// The time of the monotonic clock, in milliseconds.
@@ -232,8 +232,8 @@ package enum System {
 
   /// Creates a directory and any missing parents, like `mkdir -p`.
   package static func makeDirectory(_ path: String) throws(Failure) {
-    guard kind(of: path) != .folder else { return }
-    if let above = PathName.folder(of: path), above != path { try makeDirectory(above) }
+    guard kind(of: path) != .directory else { return }
+    if let above = PathName.directory(of: path), above != path { try makeDirectory(above) }
     guard mkdir(path, 0o777) == 0 || errno == EEXIST else {
       throw Failure(message: "cannot be created: \(String(cString: strerror(errno)))")
     }
@@ -244,7 +244,7 @@ package enum System {
   package static func makeDirectory(
     _ path: String, fill: (String) throws(Failure) -> Void
   ) throws(Failure) {
-    let above = folder(of: path)
+    let above = directory(of: path)
     try makeDirectory(above)
     Temporary.removeLeftovers(in: above)
     try withSignalsBlocked { () throws(Failure) in
@@ -262,7 +262,7 @@ package enum System {
 
   /// Removes a file or a directory tree, and ignores errors.
   static func remove(_ path: String) {
-    guard kind(of: path, followingLinks: false) == .folder else {
+    guard kind(of: path, followingLinks: false) == .directory else {
       unlink(path)
       return
     }

@@ -20,7 +20,8 @@ extension System {
     /// Creates a file with this mode next to `path`, or a directory if `mode` is `nil`.
     init(beside path: String, mode: mode_t?) throws(Failure) {
       while true {
-        let name = System.folder(of: path) + "/\(Self.nameMarker)\(UInt64.random(in: 0 ... .max))"
+        let name =
+          System.directory(of: path) + "/\(Self.nameMarker)\(UInt64.random(in: 0 ... .max))"
         var descriptor: Int32 = -1
         if let mode {
           descriptor = open(name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode)
@@ -48,9 +49,9 @@ extension System {
     }
 
     /// Removes the temporary files that killed runs left in a directory.
-    package static func removeLeftovers(in folder: String) {
-      for entry in (try? System.entries(folder)) ?? [] where isName(entry.name) {
-        let path = folder == "/" ? "/\(entry.name)" : "\(folder)/\(entry.name)"
+    package static func removeLeftovers(in directory: String) {
+      for entry in (try? System.entries(directory)) ?? [] where isName(entry.name) {
+        let path = directory == "/" ? "/\(entry.name)" : "\(directory)/\(entry.name)"
         let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
         guard descriptor >= 0 else { continue }
         if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { System.remove(path) }

@@ -57,8 +57,8 @@ struct InputRequest {
       if options.paths.isEmpty, options.collectors.isEmpty, System.isPipe(0) {
         Output.notice("to read standard input, pass `-` as the path: … | haplan check -")
       }
-      let folders = options.paths.isEmpty ? ["."] : options.paths
-      if folders.contains(where: { System.kind(of: "\($0)/flake.nix") == .file }) {
+      let directories = options.paths.isEmpty ? ["."] : options.paths
+      if directories.contains(where: { System.kind(of: "\($0)/flake.nix") == .file }) {
         Output.notice("NixOS configuration (.nix files) is not supported")
       }
       Output.notice(

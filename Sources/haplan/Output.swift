@@ -48,11 +48,11 @@ enum Output {
   /// Writes to `path`, or to standard output if it is `nil`. If `old` is given, the file must still
   /// have that content.
   static func deliver(
-    _ bytes: [UInt8], to path: String?, from old: [UInt8]? = nil, makingFolder: Bool = false
+    _ bytes: [UInt8], to path: String?, from old: [UInt8]? = nil, makingDirectory: Bool = false
   ) throws(ExitStatus) {
     // An update of the user's own file must keep that file's bytes.
     let bytes = old == nil ? redactor.document(bytes) : bytes
-    try write(bytes, to: path, from: old, makingFolder: makingFolder)
+    try write(bytes, to: path, from: old, makingDirectory: makingDirectory)
   }
 
   /// Writes changes as a patch, and warns if secrets affect how it must be handled.
@@ -61,7 +61,7 @@ enum Output {
     let diffs = changes.map {
       UnifiedDiff(name: root.nameInDiff($0.path), from: $0.before, to: $0.after)
     }
-    try write(diffs.flatMap(\.bytes), to: path, from: nil, makingFolder: false)
+    try write(diffs.flatMap(\.bytes), to: path, from: nil, makingDirectory: false)
     for (change, diff) in zip(changes, diffs) where diff.exposesSecret {
       notice(
         "the patch contains a secret, because it changes a line of \(change.path) that has one")
@@ -74,11 +74,13 @@ enum Output {
   }
 
   private static func write(
-    _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingFolder: Bool
+    _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingDirectory: Bool
   ) throws(ExitStatus) {
     guard let path else { return try printVerbatim(bytes) }
     do throws(System.Failure) {
-      if makingFolder, let folder = PathName.folder(of: path) { try System.makeDirectory(folder) }
+      if makingDirectory, let directory = PathName.directory(of: path) {
+        try System.makeDirectory(directory)
+      }
       try System.writeFile(path, bytes, from: old)
     } catch {
       notice("\(path) \(error.message)")

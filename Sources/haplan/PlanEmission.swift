@@ -19,25 +19,25 @@ struct PlanEmission: ParsableArguments {
   var overwrite = false
 
   /// Writes the output directory and lists the files.
-  func write(_ folder: DirectoryWriter, list stream: Output.Stream) throws {
-    var folder = folder
-    try folder.write(overwriting: overwrite)
-    for path in folder.paths {
+  func write(_ writer: DirectoryWriter, list stream: Output.Stream) throws {
+    var writer = writer
+    try writer.write(overwriting: overwrite)
+    for path in writer.paths {
       if stream == .results {
         try Output.print("\(Visible.text(path))\n")
       } else {
         Output.notice("wrote \(path)")
       }
     }
-    if !folder.others.isEmpty {
+    if !writer.others.isEmpty {
       Output.notice(
-        "\(folder.path) also contains files that were not generated or changed: "
-          + DirectoryWriter.named(folder.others))
+        "\(writer.path) also contains files that were not generated or changed: "
+          + DirectoryWriter.named(writer.others))
     }
   }
 
   /// Returns the files to write, or `nil` if `--emit` was not passed or the plan is infeasible.
-  func folder(for plan: Plan) throws(Refusal) -> DirectoryWriter? {
+  func writer(for plan: Plan) throws(Refusal) -> DirectoryWriter? {
     guard let tools = try tools() else {
       if outputFolder != nil || overwrite {
         throw Refusal("--output-folder and --overwrite require --emit")

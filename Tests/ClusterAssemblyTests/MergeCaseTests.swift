@@ -18,7 +18,7 @@ import Testing
     }
   }
 
-  private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+  private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .appendingPathComponent("testdata")
 
   /// Splits the file into blocks of consecutive lines.
@@ -29,7 +29,7 @@ import Testing
   }
 
   private static let files: [URL] =
-    (try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
+    (try? FileManager.default.contentsOfDirectory(at: directory, includingPropertiesForKeys: nil)
       .sorted { $0.path < $1.path }) ?? []
 
   private static func makeCase(_ block: [String], _ name: String) -> Case? {

@@ -11,13 +11,13 @@ import Testing
   }.filter { !$0.path.hasSuffix(".tf") && !$0.path.hasSuffix(".haplan.yaml") }
 
   @Test(.slow) func `a template is reported at its first delimiter`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     #expect(Self.files.count > 100)
     for (example, path) in Self.files {
       let text = try String(contentsOf: example.url.appendingPathComponent(path), encoding: .utf8)
       let name = (path as NSString).lastPathComponent
-      try folder.write(name, "{% if ha %}\n\(text)\n{% endif %}\n")
-      let result = try Haplan.run(["check", "-o", "json", name], cwd: folder.url)
+      try directory.write(name, "{% if ha %}\n\(text)\n{% endif %}\n")
+      let result = try Haplan.run(["check", "-o", "json", name], cwd: directory.url)
       #expect(result.status == 2, "\(example)/\(path)")
       let problems = try result.problems()
       #expect(
@@ -27,14 +27,14 @@ import Testing
   }
 
   @Test(.slow) func `a truncated file is read or gets a located error`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (example, path) in Self.files {
       let bytes = try Data(contentsOf: example.url.appendingPathComponent(path))
       let name = (path as NSString).lastPathComponent
       for part in [3, 5] {
         let cut = bytes.prefix(bytes.count * part / 7)
-        try cut.write(to: folder.url.appendingPathComponent(name))
-        let result = try Haplan.run(["check", "-o", "json", name], cwd: folder.url)
+        try cut.write(to: directory.url.appendingPathComponent(name))
+        let result = try Haplan.run(["check", "-o", "json", name], cwd: directory.url)
         #expect((0...2).contains(result.status), "\(example)/\(path) \(part)/7: \(result.stderr)")
         #expect(try result.problems().allSatisfy(Self.isLocated), "\(example)/\(path) \(part)/7")
       }

@@ -133,20 +133,21 @@ import Testing
   /// matches both.
   @Test(arguments: hostile.filter(\.isForeign))
   func `an unrelated file next to a valid one is not an error`(_ foreign: Case) throws {
-    let folder = try Folder()
-    try folder.write(foreign.name, foreign.bytes)
-    try folder.write("pair.yaml", Specs.twoMembers)
-    let result = try Haplan.run(["check", foreign.name, "pair.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(foreign.name, foreign.bytes)
+    try directory.write("pair.yaml", Specs.twoMembers)
+    let result = try Haplan.run(["check", foreign.name, "pair.yaml"], cwd: directory.url)
     #expect(result.status == 1)
     #expect(result.stderr.contains("ignored \(foreign.name)"))
   }
 
   @Test(arguments: (bytes + schema + hostile + templates).filter { !$0.isForeign })
   func `a broken file does not prevent checking a valid one`(_ broken: Case) throws {
-    let folder = try Folder()
-    try folder.write(broken.name, broken.bytes)
-    try folder.write("pair.yaml", Specs.twoMembers)
-    let result = try Haplan.run(["check", "-o", "json", broken.name, "pair.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(broken.name, broken.bytes)
+    try directory.write("pair.yaml", Specs.twoMembers)
+    let result = try Haplan.run(
+      ["check", "-o", "json", broken.name, "pair.yaml"], cwd: directory.url)
     #expect(result.status == 2, "\(result.stderr)")
     let problems = try result.problems()
     #expect(problems.allSatisfy { $0["path"] as? String == broken.name })
@@ -155,7 +156,7 @@ import Testing
       "\(problems)")
     let findings = try result.findings()
     #expect(findings.contains { $0["rule"] as? String == "etcd-two-members" })
-    let line = try Haplan.run(["check", "-o", "concise", broken.name], cwd: folder.url).stdout
+    let line = try Haplan.run(["check", "-o", "concise", broken.name], cwd: directory.url).stdout
     let place = broken.place.map { "\(broken.name):\($0)" } ?? "\(broken.name):"
     #expect(line.contains("error[input-problem]"))
     #expect(
@@ -165,12 +166,12 @@ import Testing
   }
 
   @Test func `a valid spec of 10 MiB is read`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let line = "    - {name: a-name-of-some-length, value: \"0123456789012345678901234567890\"}\n"
     let text =
       Specs.sound + "  x-more:\n" + String(repeating: line, count: (10 << 20) / line.utf8.count)
-    try folder.write("big.yaml", text)
-    let result = try Haplan.run(["check", "big.yaml"], cwd: folder.url)
+    try directory.write("big.yaml", text)
+    let result = try Haplan.run(["check", "big.yaml"], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 
@@ -179,16 +180,16 @@ import Testing
   func `a flag cannot list more entries than the cluster size limit`(
     _ count: Int, _ isTooMany: Bool
   ) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     func list(_ item: (Int) -> String) -> String {
       (0..<count).map(item).joined(separator: ",")
     }
     let members = list { "m\($0)=http://10.0.\($0 / 250).\($0 % 250):2380" }
     let servers = list { "http://10.0.\($0 / 250).\($0 % 250):2379" }
-    try folder.write(
+    try directory.write(
       "etcd.service", "[Service]\nExecStart=/usr/bin/etcd --initial-cluster=\(members)\n")
-    try folder.write("api.sh", "kube-apiserver --etcd-servers=\(servers)\n")
-    try folder.write(
+    try directory.write("api.sh", "kube-apiserver --etcd-servers=\(servers)\n")
+    try directory.write(
       "spec.yaml",
       Self.spec(
         "  controlPlane: {count: 1, apiServer: {flags: {etcd-servers: \"\(servers)\"}}}\n"
@@ -197,7 +198,7 @@ import Testing
       ("etcd.service", "initial-cluster"), ("api.sh", "etcd-servers"),
       ("spec.yaml", "etcd-servers"),
     ] {
-      let result = try Haplan.run(["check", "-o", "json", name], cwd: folder.url)
+      let result = try Haplan.run(["check", "-o", "json", name], cwd: directory.url)
       let messages = try result.problems().compactMap { $0["message"] as? String }
       let expected =
         flag == "initial-cluster"
@@ -208,12 +209,12 @@ import Testing
   }
 
   @Test(.slow) func `an inventory with too many hosts is rejected`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let head = "[kube_control_plane]\nm-1\n[etcd]\nm-1\n[others]\n"
     // With the two entries above, this exceeds the limit by one.
     let others = (1...99_999).map { "n\($0)\n" }.joined()
-    try folder.write("hosts.ini", head + others)
-    let result = try Haplan.run(["check", "-o", "concise", "hosts.ini"], cwd: folder.url)
+    try directory.write("hosts.ini", head + others)
+    let result = try Haplan.run(["check", "-o", "concise", "hosts.ini"], cwd: directory.url)
     #expect(result.status == 2)
     #expect(
       result.stdout.contains(
@@ -222,8 +223,8 @@ import Testing
   }
 
   @Test func `a source must belong to a node in the spec`() throws {
-    let folder = try Folder()
-    try folder.write("own.sh", "kube-scheduler --leader-elect=true\n")
+    let directory = try TemporaryDirectory()
+    try directory.write("own.sh", "kube-scheduler --leader-elect=true\n")
     for (node, problem) in [
       ("m-2", nil), ("lb", nil), ("events-3", nil),
       (
@@ -231,25 +232,25 @@ import Testing
         "source own.sh is assigned to node `m-4`, which is not in the spec; did you mean `m-1`?"
       ),
     ] {
-      try folder.write(
+      try directory.write(
         "c.yaml",
         Self.spec(
           "  controlPlane: {nodes: [m-1, m-2, m-3]}\n  etcd:\n    topology: stacked\n"
             + "    overrides: [{name: events, topology: external, count: 3}]\n"
             + "  loadBalancers: [lb]\n  sources: [{path: own.sh, node: \(node)}]\n"))
-      let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: folder.url)
+      let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: directory.url)
       let messages = try result.problems().compactMap { $0["message"] as? String }
       #expect(messages == [problem].compactMap { $0 }, "\(node)")
     }
   }
 
   @Test func `a source that is not a file is a problem`() throws {
-    let folder = try Folder()
-    #expect(try Haplan.shell("mkfifo pipe", [], cwd: folder.url).status == 0)
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    #expect(try Haplan.shell("mkfifo pipe", [], cwd: directory.url).status == 0)
+    try directory.write(
       "c.yaml", Self.spec("  controlPlane: {count: 1}\n  sources: [{path: pipe}]\n"))
     let script = "timeout 20 \"$0\" check -o json c.yaml"
-    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
+    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
     #expect(result.status == 2)
     #expect(
       try result.problems().compactMap { $0["message"] as? String }
@@ -257,63 +258,65 @@ import Testing
   }
 
   @Test func `missing files and unreadable directories are reported`() throws {
-    let folder = try Folder()
-    try folder.write("pair.yaml", Specs.twoMembers)
-    let result = try Haplan.run(["check", "-o", "json", "gone.yaml", "pair.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("pair.yaml", Specs.twoMembers)
+    let result = try Haplan.run(
+      ["check", "-o", "json", "gone.yaml", "pair.yaml"], cwd: directory.url)
     #expect(result.status == 2)
     #expect(try result.problems().map { $0["path"] as? String } == ["gone.yaml"])
     #expect(try result.findings().count == 1)
-    #expect(try Haplan.run(["table", "gone.yaml"], cwd: folder.url).status == 2)
+    #expect(try Haplan.run(["table", "gone.yaml"], cwd: directory.url).status == 2)
   }
 
   @Test(arguments: templates)
   func `a scan skips templates`(_ template: Case) throws {
-    let folder = try Folder()
-    try folder.write(template.name, template.bytes)
-    try folder.write("sound.yaml", Specs.sound)
-    let result = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(template.name, template.bytes)
+    try directory.write("sound.yaml", Specs.sound)
+    let result = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)")
     let skipped = try #require(try result.json()["skipped"] as? [[String: String]])
     #expect(skipped == [["path": template.name, "reason": "templated"]])
     #expect(result.stderr.contains("skipped \(template.name): templates must be rendered first"))
-    #expect(try Haplan.run(["check", "--strict", "."], cwd: folder.url).status == 2)
+    #expect(try Haplan.run(["check", "--strict", "."], cwd: directory.url).status == 2)
   }
 
   @Test func `a directory with only templates is not checked`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "hosts.ini.j2", "[kube_control_plane]\n{% for m in masters %}\n{{ m }}\n{% endfor %}\n")
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.status == 0)
     #expect(result.stderr.contains("linted hosts.ini.j2 as a fragment"))
     #expect(result.stdout.hasSuffix("nothing checked: only templates were recognized\n"))
   }
 
   @Test func `a scan handles unrelated files, broken files and empty directories`() throws {
-    let folder = try Folder()
-    #expect(try Haplan.run(["check"], cwd: folder.url).status == 2)
-    #expect(try Haplan.run(["check", "--allow-empty"], cwd: folder.url).status == 0)
-    #expect(try Haplan.run(["table", "--allow-empty", "."], cwd: folder.url).status == 0)
-    try folder.write("service.yaml", "apiVersion: v1\nkind: Service\n")
-    try folder.write("notes.yaml", "a: {b: [\n")
-    try folder.write("picture", Data([0, 1, 2]))
-    try folder.write("empty.yaml", "")
-    let none = try Haplan.run(["check", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    #expect(try Haplan.run(["check"], cwd: directory.url).status == 2)
+    #expect(try Haplan.run(["check", "--allow-empty"], cwd: directory.url).status == 0)
+    #expect(try Haplan.run(["table", "--allow-empty", "."], cwd: directory.url).status == 0)
+    try directory.write("service.yaml", "apiVersion: v1\nkind: Service\n")
+    try directory.write("notes.yaml", "a: {b: [\n")
+    try directory.write("picture", Data([0, 1, 2]))
+    try directory.write("empty.yaml", "")
+    let none = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(none.status == 2)
     #expect(none.stderr.contains("no control-plane config found"))
-    #expect(try Haplan.run(["check", "--allow-empty", "."], cwd: folder.url).status == 0)
-    try folder.write("inventory/gcp.yml", "plugin: google.cloud.gcp_compute\n")
-    try folder.write("inventory/aws_ec2.yml", "plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n")
-    let asked = try Haplan.run(["check", "."], cwd: folder.url).stderr
+    #expect(try Haplan.run(["check", "--allow-empty", "."], cwd: directory.url).status == 0)
+    try directory.write("inventory/gcp.yml", "plugin: google.cloud.gcp_compute\n")
+    try directory.write(
+      "inventory/aws_ec2.yml", "plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n")
+    let asked = try Haplan.run(["check", "."], cwd: directory.url).stderr
     #expect(asked.contains("`ansible-inventory -i inventory/aws_ec2.yml --list`"))
-    try folder.write("sound.yaml", Specs.sound)
-    #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 0)
-    let strict = try Haplan.run(["check", "--strict", "-o", "json", "."], cwd: folder.url)
+    try directory.write("sound.yaml", Specs.sound)
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 0)
+    let strict = try Haplan.run(["check", "--strict", "-o", "json", "."], cwd: directory.url)
     #expect(strict.status == 2)
     #expect(
       Set(try strict.problems().compactMap { $0["path"] as? String })
         .isSuperset(of: ["service.yaml", "notes.yaml"]))
-    try folder.write("broken.yaml", Self.spec("  controlPlane: {count: 0}\n"))
-    #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 2)
+    try directory.write("broken.yaml", Self.spec("  controlPlane: {count: 0}\n"))
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 2)
   }
 }

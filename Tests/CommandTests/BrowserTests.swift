@@ -46,7 +46,7 @@ import Testing
 
   /// Renders the pages in frames, because a frame can be narrower than a window.
   private func look(at pages: [Page], isDark: Bool) throws -> Seen {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = try String(
       contentsOf: Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/look.html"),
       encoding: .utf8)
@@ -57,6 +57,7 @@ import Testing
     let text = script.replacing("@DARK@", with: String(isDark))
       .replacing("@PAGES@", with: list.joined(separator: ",\n"))
     let scheme = "--blink-settings=preferredColorScheme=\(isDark ? 0 : 1)"
-    return try Browser.run(folder.write("look.html", text), in: folder, flags: [scheme]).result
+    return try Browser.run(directory.write("look.html", text), in: directory, flags: [scheme])
+      .result
   }
 }

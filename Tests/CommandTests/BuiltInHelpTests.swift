@@ -87,9 +87,9 @@ import Testing
     #expect(script.status == 0)
     for command in Self.commands { #expect(script.stdout.contains(command)) }
     let check = "command -v \(shell) >/dev/null || exit 0; exec \(shell) -n \"$1\""
-    let folder = try Folder()
-    try folder.write("script", script.stdout)
-    let read = try Haplan.shell(check, ["sh", folder.file("script").path])
+    let directory = try TemporaryDirectory()
+    try directory.write("script", script.stdout)
+    let read = try Haplan.shell(check, ["sh", directory.file("script").path])
     #expect(read.status == 0, "\(read.stderr)")
   }
 
@@ -101,8 +101,8 @@ import Testing
   }
 
   @Test func `the staleness check covers every generated file`() throws {
-    let folder = Haplan.root.appendingPathComponent("schemas").path
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
+    let directory = Haplan.root.appendingPathComponent("schemas").path
+    let names = try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
     let known = try Haplan.run(["schema"]).stdout.split(separator: "\n")
     #expect(names == known.map { "\($0).schema.json" }.sorted() && names.count >= 5)
     for name in known {

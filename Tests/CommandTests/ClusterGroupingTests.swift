@@ -6,8 +6,8 @@ import Testing
   static let three = "https://10.0.0.1:2379,https://10.0.0.2:2379,https://10.0.0.3:2379"
 
   /// Returns each cluster as `name: sources: nodes`, taking node names from the table's cut sets.
-  private func clusters(_ words: [String], in folder: Folder) throws -> [String] {
-    let report = try Haplan.run(["check", "-o", "json"] + words, cwd: folder.url).json()
+  private func clusters(_ words: [String], in directory: TemporaryDirectory) throws -> [String] {
+    let report = try Haplan.run(["check", "-o", "json"] + words, cwd: directory.url).json()
     let clusters = try #require(report["clusters"] as? [[String: Any]])
     return try clusters.map { cluster in
       let name = try #require(cluster["name"] as? String)
@@ -19,23 +19,23 @@ import Testing
     }
   }
 
-  private func machines(_ folder: Folder, below prefix: String = "") throws {
+  private func machines(_ directory: TemporaryDirectory, below prefix: String = "") throws {
     for number in 1...3 {
       let machine = "\(prefix)m\(number)"
-      try folder.write(
+      try directory.write(
         "\(machine)/kube-apiserver.service",
         MachineFiles.apiServer("10.0.0.\(number)", etcd: Self.three))
-      try folder.write(
+      try directory.write(
         "\(machine)/systemd/etcd.service", MachineFiles.etcd("e\(number)", "10.0.0.\(number)"))
     }
   }
 
   @Test func `machine directories belong to their parent directory`() throws {
-    let folder = try Folder()
-    try machines(folder, below: "prod/")
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try machines(directory, below: "prod/")
+    try directory.write(
       "lab/x/kube-apiserver.service", MachineFiles.apiServer(etcd: "https://10.9.0.1:2379"))
-    let found = try clusters(["."], in: folder)
+    let found = try clusters(["."], in: directory)
     #expect(found.count == 2)
     #expect(
       found.first?.hasPrefix(
@@ -50,88 +50,90 @@ import Testing
   }
 
   @Test func `a copy of a machine's file system is its machine directory`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "prod/m1/etc/systemd/system/kube-apiserver.service", MachineFiles.apiServer(etcd: Self.three))
-    try folder.write(
+    try directory.write(
       "prod/m1/usr/lib/systemd/system/kube-scheduler.service",
       MachineFiles.unit("kube-scheduler", "--v=2"))
-    try folder.write(
+    try directory.write(
       "prod/m2/kube-apiserver.service.d/kube-apiserver.service",
       MachineFiles.apiServer(etcd: Self.three))
-    let found = try clusters(["."], in: folder)
+    let found = try clusters(["."], in: directory)
     #expect(found.map { $0.prefix(5) } == ["prod:"])
     #expect(found.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
   @Test func `a directory's only spec is merged with its machines by name`() throws {
-    let folder = try Folder()
-    try machines(folder)
+    let directory = try TemporaryDirectory()
+    try machines(directory)
     let nodes = (1...3).map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
-    try folder.write(
+    try directory.write(
       "cluster.yaml",
       Specs.spec(named: "prod", "controlPlane: {nodes: [\(nodes)]}", "etcd: stacked"))
-    let found = try clusters(["."], in: folder)
+    let found = try clusters(["."], in: directory)
     #expect(found.count == 1)
     #expect(found.first?.contains("the loss of any 1 machine") == true)
   }
 
   @Test func `machines replace nodes that the spec only counts`() throws {
-    let folder = try Folder()
-    try machines(folder)
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try machines(directory)
+    try directory.write(
       "cluster.yaml", Specs.spec(named: "prod", "controlPlane: {count: 3}", "etcd: stacked"))
-    let table = try Haplan.run(["table", "-o", "json", "."], cwd: folder.url).stdout
+    let table = try Haplan.run(["table", "-o", "json", "."], cwd: directory.url).stdout
     #expect(table.contains(#""node:m1""#))
     #expect(!table.contains("master-1"))
-    #expect(try clusters(["."], in: folder).first?.contains("the loss of any 1 machine") == true)
+    #expect(try clusters(["."], in: directory).first?.contains("the loss of any 1 machine") == true)
   }
 
   @Test func `a spec is also merged with machines in its own directory`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for name in ["a", "b"] {
-      try folder.write(
+      try directory.write(
         "\(name)/cluster.yaml", Specs.spec(named: name, "controlPlane: {count: 1}", "etcd: stacked")
       )
-      try folder.write(
+      try directory.write(
         "\(name)/kube-apiserver.service", MachineFiles.apiServer(etcd: "https://127.0.0.1:2379"))
     }
     #expect(
-      try clusters(["."], in: folder).map { $0.split(separator: ":").prefix(2).joined() }
+      try clusters(["."], in: directory).map { $0.split(separator: ":").prefix(2).joined() }
         == [
           "a a/cluster.yaml a/kube-apiserver.service", "b b/cluster.yaml b/kube-apiserver.service",
         ])
   }
 
   @Test func `with several specs, machines stay separate and a hint is shown`() throws {
-    let folder = try Folder()
-    try machines(folder)
-    try folder.write("a.yaml", Specs.spec(named: "a", "controlPlane: {count: 3}", "etcd: stacked"))
-    try folder.write("b.yaml", Specs.spec(named: "b", "controlPlane: {count: 3}", "etcd: stacked"))
-    #expect(try clusters(["."], in: folder).count == 3)
-    let table = try Haplan.run(["table", "-o", "json", "."], cwd: folder.url).stdout
+    let directory = try TemporaryDirectory()
+    try machines(directory)
+    try directory.write(
+      "a.yaml", Specs.spec(named: "a", "controlPlane: {count: 3}", "etcd: stacked"))
+    try directory.write(
+      "b.yaml", Specs.spec(named: "b", "controlPlane: {count: 3}", "etcd: stacked"))
+    #expect(try clusters(["."], in: directory).count == 3)
+    let table = try Haplan.run(["table", "-o", "json", "."], cwd: directory.url).stdout
     #expect(
       table.contains(
         "contains 2 clusters: list these files under spec.sources of the one they belong to"))
   }
 
   @Test func `machine files passed by name are checked separately, with a notice`() throws {
-    let folder = try Folder()
-    try machines(folder)
+    let directory = try TemporaryDirectory()
+    try machines(directory)
     let words = ["m1/kube-apiserver.service", "m2/kube-apiserver.service"]
-    #expect(try clusters(words, in: folder).count == 2)
-    let said = try Haplan.run(["check"] + words, cwd: folder.url).stderr
+    #expect(try clusters(words, in: directory).count == 2)
+    let said = try Haplan.run(["check"] + words, cwd: directory.url).stderr
     #expect(
       said == "haplan: checking 2 per-node files separately; pass their directory or "
         + "--merge to check them as one cluster\n")
-    let merged = try clusters(["--merge"] + words, in: folder)
+    let merged = try clusters(["--merge"] + words, in: directory)
     #expect(merged.count == 1)
     #expect(merged.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
   @Test func `the outputs of several commands on one cluster are merged`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "nodes.txt",
       """
       NAME   STATUS   ROLES           AGE   VERSION   INTERNAL-IP
@@ -140,7 +142,7 @@ import Testing
       m3     Ready    control-plane   9d    v1.34.3   10.0.0.3
 
       """)
-    try folder.write(
+    try directory.write(
       "etcd.txt",
       """
       https://10.0.0.1:2379, 1a, 3.6.8, 20 kB, false, false, 2, 9, 9,
@@ -149,7 +151,7 @@ import Testing
 
       """)
     for words in [["nodes.txt", "etcd.txt"], ["etcd.txt", "nodes.txt"]] {
-      let result = try Haplan.run(["can-drain", "m2"] + words, cwd: folder.url)
+      let result = try Haplan.run(["can-drain", "m2"] + words, cwd: directory.url)
       #expect(
         result.stdout.hasPrefix(
           "yes: without m2, 2 of 3 etcd members up, quorum 2; m1 is serving; "
@@ -157,7 +159,8 @@ import Testing
       #expect(result.stderr.isEmpty)
     }
     // The members of another cluster are not merged.
-    try folder.write("etcd.txt", folder.read("etcd.txt").replacing("10.0.0.", with: "10.7.0."))
-    #expect(try clusters(["nodes.txt", "etcd.txt"], in: folder).count == 2)
+    try directory.write(
+      "etcd.txt", directory.read("etcd.txt").replacing("10.0.0.", with: "10.7.0."))
+    #expect(try clusters(["nodes.txt", "etcd.txt"], in: directory).count == 2)
   }
 }

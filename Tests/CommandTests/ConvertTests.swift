@@ -42,17 +42,17 @@ import Testing
   /// A spec cannot express weights or TLS termination, so it omits unreachable backends.
   @Test(arguments: ["weight 0", "check", "ssl verify none"])
   func `backends that receive no traffic are omitted`(_ setting: String) throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "haproxy.cfg",
       "defaults\n  mode tcp\nlisten api\n  bind *:6443\n  server a 10.0.0.1:6443\n"
         + "  server b 10.0.0.2:6443 \(setting)\n  server c 10.0.0.3:6443 \(setting)\n")
-    try folder.write(
+    try directory.write(
       "nodes.txt",
       "NAME STATUS ROLES AGE VERSION INTERNAL-IP\n"
         + (1...3).map { "m\($0) Ready control-plane 9d v1.33.4 10.0.0.\($0)\n" }.joined())
-    let converted = try Haplan.run(["convert", "."], cwd: folder.url).stdout
-    #expect(try table(["."], cwd: folder.url) == table(["-"], text: converted), "\(converted)")
+    let converted = try Haplan.run(["convert", "."], cwd: directory.url).stdout
+    #expect(try table(["."], cwd: directory.url) == table(["-"], text: converted), "\(converted)")
   }
 
   /// The conversion must finish within the CPU limit of a run.
@@ -128,18 +128,18 @@ import Testing
   }
 
   @Test func `several clusters become several YAML documents and cannot be JSON`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for name in ["a", "b"] {
-      try folder.write("\(name).yaml", Specs.spec(named: name, "controlPlane: {count: 3}"))
+      try directory.write("\(name).yaml", Specs.spec(named: name, "controlPlane: {count: 3}"))
     }
-    let yaml = try Haplan.run(["convert"], cwd: folder.url)
+    let yaml = try Haplan.run(["convert"], cwd: directory.url)
     #expect(yaml.stdout.split(separator: "\n").filter { $0 == "---" }.count == 1)
-    let json = try Haplan.run(["convert", "-o", "json"], cwd: folder.url)
+    let json = try Haplan.run(["convert", "-o", "json"], cwd: directory.url)
     #expect(json.status == 2)
     #expect(json.stdout.isEmpty)
     #expect(json.stderr.contains("2 clusters (a, b) do not fit into one JSON document"))
     #expect(json.stderr.contains("--merge"))
-    let one = try Haplan.run(["convert", "-o", "json", "a.yaml"], cwd: folder.url)
+    let one = try Haplan.run(["convert", "-o", "json", "a.yaml"], cwd: directory.url)
     let metadata = try #require(try one.json()["metadata"] as? [String: Any])
     #expect(metadata["name"] as? String == "a")
   }
@@ -175,13 +175,13 @@ import Testing
   }
 
   @Test func `the output file is written in full`() throws {
-    let folder = try Folder()
-    try folder.write("in.yaml", Specs.sound)
+    let directory = try TemporaryDirectory()
+    try directory.write("in.yaml", Specs.sound)
     let words = ["convert", "in.yaml", "--output-file", "out/../spec.yaml"]
     try FileManager.default.createDirectory(
-      at: folder.file("out"), withIntermediateDirectories: true)
-    #expect(try Haplan.run(words, cwd: folder.url).status == 0)
-    let text = try folder.read("spec.yaml")
-    #expect(text == (try Haplan.run(["convert", "in.yaml"], cwd: folder.url).stdout))
+      at: directory.file("out"), withIntermediateDirectories: true)
+    #expect(try Haplan.run(words, cwd: directory.url).status == 0)
+    let text = try directory.read("spec.yaml")
+    #expect(text == (try Haplan.run(["convert", "in.yaml"], cwd: directory.url).stdout))
   }
 }

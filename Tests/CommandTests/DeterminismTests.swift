@@ -31,27 +31,27 @@ import Testing
   /// Uses enough files for several threads: valid ones, broken ones, and units that reference other
   /// files, which are numbered in the order in which they are loaded.
   @Test(.slow) func `the number of jobs does not matter with many files`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for index in 0..<200 {
-      try folder.write("spec-\(index).yaml", index % 7 == 0 ? Specs.twoMembers : Specs.sound)
+      try directory.write("spec-\(index).yaml", index % 7 == 0 ? Specs.twoMembers : Specs.sound)
       if index % 10 == 0 {
-        try folder.write("broken-\(index).yaml", Specs.sound + "x: [\n")
+        try directory.write("broken-\(index).yaml", Specs.sound + "x: [\n")
         let unit = "m\(index)/kube-scheduler.service"
-        try folder.write(
+        try directory.write(
           unit,
           "[Service]\nEnvironmentFile=/etc/flags-\(index)\n"
             + "ExecStart=/usr/bin/kube-scheduler --leader-elect=true $FLAGS\n")
-        try folder.write(
+        try directory.write(
           "\(unit).d/10.conf", "[Service]\nEnvironment=\"MORE=--leader-elect-retry-period=9s\"\n")
-        try folder.write(
+        try directory.write(
           "m\(index)/flags-\(index)", "FLAGS=--leader-elect-lease-duration=\(index % 3 + 9)s\n")
       }
     }
-    let first = try Haplan.run(["check", "-o", "json", "-j", "1"], cwd: folder.url)
+    let first = try Haplan.run(["check", "-o", "json", "-j", "1"], cwd: directory.url)
     #expect(first.status == 2)
     #expect(try first.findings().count > 30)
     for jobs in [["-j", "2"], ["-j", "13"], []] {
-      let again = try Haplan.run(["check", "-o", "json"] + jobs, cwd: folder.url)
+      let again = try Haplan.run(["check", "-o", "json"] + jobs, cwd: directory.url)
       #expect(again.stdout == first.stdout)
       #expect(again.stderr == first.stderr)
       #expect(again.status == 2)

@@ -94,25 +94,25 @@ import Testing
     guard try Haplan.shell("command -v dot", ["sh"]).status == 0 else {
       return print("SKIPPED: DOT is not checked: graphviz is not installed")
     }
-    let folder = try Folder()
-    try folder.write("mixed.yaml", Self.mixed)
+    let directory = try TemporaryDirectory()
+    try directory.write("mixed.yaml", Self.mixed)
     let inputs =
       Example.all.map { Haplan.root.appendingPathComponent($0.path).path } + ["mixed.yaml"]
     for input in inputs {
-      let dot = try Haplan.run(["diagram", "-o", "dot", input], cwd: folder.url).stdout
-      let file = try folder.write("graph.dot", dot).path
+      let dot = try Haplan.run(["diagram", "-o", "dot", input], cwd: directory.url).stdout
+      let file = try directory.write("graph.dot", dot).path
       let drawn = try Haplan.shell("exec dot -Tplain \"$1\"", ["sh", file])
       #expect(drawn.status == 0 && drawn.stderr.isEmpty, "\(input): \(drawn.stderr)")
       let edges = drawn.stdout.split(separator: "\n").count { $0.hasPrefix("edge ") }
       #expect(edges == dot.components(separatedBy: " -> ").count - 1, "\(input)")
     }
-    let all = try Haplan.run(["diagram", "-o", "dot"] + inputs, cwd: folder.url)
-    let file = try folder.write("all.dot", all.stdout).path
+    let all = try Haplan.run(["diagram", "-o", "dot"] + inputs, cwd: directory.url)
+    let file = try directory.write("all.dot", all.stdout).path
     #expect(try Haplan.shell("exec dot -Tplain \"$1\"", ["sh", file]).status == 0)
   }
 
   @Test func `the SVG is valid, self-contained and describes faults in text`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for format in [["svg"], ["svg", "--narrow"]] {
       let text = try Haplan.run(["diagram", "-o"] + format + ["-"], text: Self.mixed).stdout
       for word in [
@@ -125,7 +125,7 @@ import Testing
       }
       #expect(text.contains("<title>mixed &lt;&amp;&gt; &quot;one&quot;: "))
       #expect(!text.contains("href") && !text.contains("<script") && !text.contains("url("))
-      let file = try folder.write("picture.svg", text).path
+      let file = try directory.write("picture.svg", text).path
       let parsed = try Haplan.shell(
         "command -v python3 >/dev/null || exit 77; "
           + "exec python3 -c 'import sys, xml.dom.minidom; xml.dom.minidom.parse(sys.argv[1])' \"$1\"",

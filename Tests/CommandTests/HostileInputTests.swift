@@ -15,28 +15,28 @@ import Testing
   }
 
   @Test func `a scan does not fix the target of a symlink outside the directory`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let unit = MachineFiles.unit("etcd", "--heartbeat_interval=200")
-    try folder.write("repo-other/etcd.service", unit)
-    try folder.write("repo/README", "")
+    try directory.write("repo-other/etcd.service", unit)
+    try directory.write("repo/README", "")
     try FileManager.default.createSymbolicLink(
-      atPath: folder.file("repo/etcd.service").path,
+      atPath: directory.file("repo/etcd.service").path,
       withDestinationPath: "../repo-other/etcd.service")
     for flags in [["--fix"], ["--add-ignore"]] {
-      let result = try Haplan.run(["check", "repo"] + flags, cwd: folder.url)
+      let result = try Haplan.run(["check", "repo"] + flags, cwd: directory.url)
       #expect(result.stderr.contains("outside the scanned directory"), "\(result.stderr)")
-      #expect(try folder.read("repo-other/etcd.service") == unit)
+      #expect(try directory.read("repo-other/etcd.service") == unit)
     }
-    _ = try Haplan.run(["check", "--fix", "repo/etcd.service"], cwd: folder.url)
-    #expect(try folder.read("repo-other/etcd.service").contains("--heartbeat-interval"))
+    _ = try Haplan.run(["check", "--fix", "repo/etcd.service"], cwd: directory.url)
+    #expect(try directory.read("repo-other/etcd.service").contains("--heartbeat-interval"))
   }
 
   @Test func `a UTF-16 config file applies`() throws {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Specs.twoMembers)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Specs.twoMembers)
     let config = try #require("ignore: [etcd-two-members]\r\n".data(using: .utf16))
-    try folder.write(".haplan.yaml", config)
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    try directory.write(".haplan.yaml", config)
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.status < 2 && !result.stdout.contains("[etcd-two-members]"), "\(result)")
   }
 }

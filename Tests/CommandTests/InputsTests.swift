@@ -21,8 +21,8 @@ import Testing
   }
 
   @Test func `a unit is listed with its component and its missing file`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "m1/kube-apiserver.service",
       """
       [Service]
@@ -30,7 +30,7 @@ import Testing
       ExecStart=/usr/bin/kube-apiserver --advertise-address=10.0.0.1 $KUBE_ETCD_SERVERS
 
       """)
-    let result = try Haplan.run(["inputs", "-o", "json"], cwd: folder.url)
+    let result = try Haplan.run(["inputs", "-o", "json"], cwd: directory.url)
     #expect(result.status == 0)
     let unit = try input("m1/kube-apiserver.service", result.json())
     #expect(unit["status"] as? String == "read")
@@ -49,7 +49,7 @@ import Testing
     #expect(
       missing.first?["message"] as? String
         == "kube-apiserver flags are set in /etc/kubernetes/apiserver; add that file to the input")
-    let text = try Haplan.run(["inputs"], cwd: folder.url).stdout
+    let text = try Haplan.run(["inputs"], cwd: directory.url).stdout
     #expect(
       text.hasPrefix(
         "m1/kube-apiserver.service: systemd-unit (runs kube-apiserver), machine m1, cluster "))
@@ -77,32 +77,32 @@ import Testing
   }
 
   @Test func `broken, templated and unrelated files are listed`() throws {
-    let folder = try Folder()
-    try folder.write("broken.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nspec: [")
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("broken.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nspec: [")
+    try directory.write(
       "templated.yaml",
       "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nspec:\n{{- if .Values.ha }}\n  etcd: stacked\n{{- end }}\n"
     )
-    try folder.write("deployment.yaml", "apiVersion: apps/v1\nkind: Deployment\n")
-    let result = try Haplan.run(["inputs", "-o", "json"], cwd: folder.url)
+    try directory.write("deployment.yaml", "apiVersion: apps/v1\nkind: Deployment\n")
+    let result = try Haplan.run(["inputs", "-o", "json"], cwd: directory.url)
     #expect(result.status == 2)
     let report = try result.json()
     #expect(report["foreign"] as? Int == 1)
     #expect(try input("broken.yaml", report)["status"] as? String == "problem")
     #expect(try input("templated.yaml", report)["reason"] as? String == "templated")
-    let named = try Haplan.run(["inputs", "deployment.yaml"], cwd: folder.url)
+    let named = try Haplan.run(["inputs", "deployment.yaml"], cwd: directory.url)
     #expect(named.status == 2)
     #expect(named.stdout.hasPrefix("deployment.yaml: not read\n"))
     #expect(named.stdout.contains("not a supported control-plane config format"))
   }
 
   @Test func `files that a unit references are marked as read with it`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "m1/etcd.service",
       "[Service]\nEnvironmentFile=/etc/etcd/etcd.env\nExecStart=/usr/bin/etcd --name=${NAME}\n")
-    try folder.write("m1/etcd.env", "NAME=e1\n")
-    let report = try Haplan.run(["inputs", "-o", "json"], cwd: folder.url).json()
+    try directory.write("m1/etcd.env", "NAME=e1\n")
+    let report = try Haplan.run(["inputs", "-o", "json"], cwd: directory.url).json()
     #expect(
       try facts(input("m1/etcd.service", report)).contains { $0.hasPrefix("etcd --name=e1@") })
   }

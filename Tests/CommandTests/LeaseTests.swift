@@ -23,9 +23,9 @@ import Testing
   func `timings are an error exactly when client-go rejects them`(_ component: String) throws {
     let rows = try Self.rows()
     #expect(rows.count >= 100)
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (index, row) in rows.enumerated() {
-      try folder.write(
+      try directory.write(
         "row-\(index).yaml",
         Specs.spec(
           named: "row-\(index)", "etcd: stacked", "controlPlane:", "  count: 3",
@@ -34,7 +34,7 @@ import Testing
           "      leader-elect-renew-deadline: \(row.renew)",
           "      leader-elect-retry-period: \(row.retry)"))
     }
-    let result = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
+    let result = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
     #expect(result.status == 1)
     #expect(try result.problems().isEmpty)
     let errors = try result.findings().filter { $0["severity"] as? String == "error" }

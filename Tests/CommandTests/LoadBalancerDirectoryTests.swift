@@ -61,8 +61,9 @@ import Testing
     """
   }
 
-  private func findings(_ folder: Folder, of rule: String) throws -> [[String: Any]] {
-    let report = try Haplan.run(["check", "-o", "json"], cwd: folder.url)
+  private func findings(_ directory: TemporaryDirectory, of rule: String) throws -> [[String: Any]]
+  {
+    let report = try Haplan.run(["check", "-o", "json"], cwd: directory.url)
     return try report.findings().filter { $0["rule"] as? String == rule }
   }
 
@@ -72,9 +73,9 @@ import Testing
 
   /// nginx includes refer to directories that a flat copy of a machine's files lacks.
   @Test func `an nginx include does not match another program's config`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for include in ["modules-enabled", "conf.d"] {
-      try folder.write(
+      try directory.write(
         "lb/nginx.conf",
         """
         include /etc/nginx/\(include)/*.conf;
@@ -85,22 +86,22 @@ import Testing
         }
 
         """)
-      try folder.write("lb/keepalived.conf", Self.keepalived(100))
-      try folder.write("cluster.yaml", Self.spec)
-      let inputs = try Haplan.run(["inputs", "-o", "json", "."], cwd: folder.url)
+      try directory.write("lb/keepalived.conf", Self.keepalived(100))
+      try directory.write("cluster.yaml", Self.spec)
+      let inputs = try Haplan.run(["inputs", "-o", "json", "."], cwd: directory.url)
       #expect(!inputs.stdout.contains("read with"), "\(inputs.stdout)")
-      let convert = try Haplan.run(["convert", "."], cwd: folder.url)
+      let convert = try Haplan.run(["convert", "."], cwd: directory.url)
       #expect(convert.stdout.contains("vip: 10.0.0.4"), "\(include): \(convert.stdout)")
     }
   }
 
   @Test func `a known control-plane node that is not a backend is reported`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for number in 1...3 {
-      try folder.write("m\(number)/kube-apiserver.yaml", Self.apiServer("10.0.0.\(number)"))
+      try directory.write("m\(number)/kube-apiserver.yaml", Self.apiServer("10.0.0.\(number)"))
     }
-    try folder.write("lb-1/haproxy.cfg", Self.haproxy)
-    let found = try findings(folder, of: "lb-backend-missing")
+    try directory.write("lb-1/haproxy.cfg", Self.haproxy)
+    let found = try findings(directory, of: "lb-backend-missing")
     #expect(found.count == 1)
     #expect(found.compactMap { Self.path($0) } == ["lb-1/haproxy.cfg"])
     let related = found.first?["related"] as? [Any]
@@ -110,41 +111,41 @@ import Testing
   @Test func `a spec and a config that disagree about a load balancer conflict`()
     throws
   {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let list = """
         loadBalancers:
           - {name: lb-1, kind: haproxy, backends: ["10.0.0.1:6443", "10.0.0.2:6443", "10.0.0.3:6443"]}
           - {name: lb-2, kind: haproxy}
 
       """
-    try folder.write("cluster.yaml", Self.spec + list)
-    try folder.write("lb-1/haproxy.cfg", Self.haproxy)
-    let found = try findings(folder, of: "conflicting-facts")
+    try directory.write("cluster.yaml", Self.spec + list)
+    try directory.write("lb-1/haproxy.cfg", Self.haproxy)
+    let found = try findings(directory, of: "conflicting-facts")
     #expect(found.count == 1)
     #expect((found.first?["message"] as? String)?.hasPrefix("backends of lb-1: 3") == true)
-    #expect(try findings(folder, of: "lb-backend-missing").count == 1)
-    #expect(try balancers(folder) == 2)
+    #expect(try findings(directory, of: "lb-backend-missing").count == 1)
+    #expect(try balancers(directory) == 2)
   }
 
   /// HAProxy reads the main file first, so its defaults apply to the fragments.
   @Test func `a config fragment inherits the defaults of the main file`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let head = "global\n  maxconn 2000\ndefaults\n  mode tcp\n"
-    try folder.write(
+    try directory.write(
       "lb-1/conf.d/k8s.cfg",
       "listen api\n  bind :6443\n  server m1 10.0.0.1:6443\n  server m2 10.0.0.2:6443\n")
     for (checks, count) in [("  default-server check\n", 0), ("", 1)] {
-      try folder.write("lb-1/haproxy.cfg", head + checks)
-      #expect(try findings(folder, of: "lb-no-health-check").count == count)
+      try directory.write("lb-1/haproxy.cfg", head + checks)
+      #expect(try findings(directory, of: "lb-no-health-check").count == count)
     }
     try FileManager.default.removeItem(
-      at: folder.url.appendingPathComponent("lb-1/haproxy.cfg"))
-    #expect(try findings(folder, of: "lb-no-health-check").isEmpty)
+      at: directory.url.appendingPathComponent("lb-1/haproxy.cfg"))
+    #expect(try findings(directory, of: "lb-no-health-check").isEmpty)
   }
 
   @Test func `sections of one file are one load balancer on one machine`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "cluster.yaml",
       Self.spec + """
           loadBalancers:
@@ -154,19 +155,19 @@ import Testing
         """)
     let second = Self.haproxy.replacingOccurrences(of: "kube-apiserver", with: "api-int")
       .replacingOccurrences(of: "6443\n  default", with: "7443\n  default")
-    for number in 1...2 { try folder.write("lb-\(number)/haproxy.cfg", Self.haproxy + second) }
-    #expect(try total(folder, of: "load-balancer") == 2)
-    #expect(try total(folder, of: "machine") == 5)
+    for number in 1...2 { try directory.write("lb-\(number)/haproxy.cfg", Self.haproxy + second) }
+    #expect(try total(directory, of: "load-balancer") == 2)
+    #expect(try total(directory, of: "machine") == 5)
   }
 
   /// Returns the number of load balancers.
-  private func balancers(_ folder: Folder) throws -> Int? {
-    try total(folder, of: "load-balancer")
+  private func balancers(_ directory: TemporaryDirectory) throws -> Int? {
+    try total(directory, of: "load-balancer")
   }
 
   /// Returns the number of elements in the failure class `name`.
-  private func total(_ folder: Folder, of name: String) throws -> Int? {
-    let table = try Haplan.run(["table", "-o", "json"], cwd: folder.url).json()
+  private func total(_ directory: TemporaryDirectory, of name: String) throws -> Int? {
+    let table = try Haplan.run(["table", "-o", "json"], cwd: directory.url).json()
     let cluster = (table["clusters"] as? [[String: Any]])?.first
     let services = cluster?["services"] as? [[String: Any]]
     let rows = services?.first?["tolerance"] as? [[String: Any]]
@@ -174,30 +175,30 @@ import Testing
   }
 
   @Test func `keepalived and HAProxy on one machine are one load balancer`() throws {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Self.spec)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.spec)
     for number in 1...2 {
-      try folder.write("lb-\(number)/haproxy/haproxy.cfg", Self.haproxy)
-      try folder.write("lb-\(number)/keepalived/keepalived.conf", Self.keepalived(100 + number))
+      try directory.write("lb-\(number)/haproxy/haproxy.cfg", Self.haproxy)
+      try directory.write("lb-\(number)/keepalived/keepalived.conf", Self.keepalived(100 + number))
     }
-    #expect(try balancers(folder) == 2)
-    let markdown = try Haplan.run(["table", "-o", "markdown"], cwd: folder.url).stdout
+    #expect(try balancers(directory) == 2)
+    let markdown = try Haplan.run(["table", "-o", "markdown"], cwd: directory.url).stdout
     #expect(markdown.contains("lb-1, lb-2 (haproxy)"), "\(markdown)")
-    #expect(try findings(folder, of: "lb-backend-missing").count == 2)
+    #expect(try findings(directory, of: "lb-backend-missing").count == 2)
   }
 
   @Test func `client access is unknown when all known load balancers fail`()
     throws
   {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Self.spec)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.spec)
     for number in 1...2 {
-      try folder.write("lb-\(number)/haproxy/haproxy.cfg", Self.haproxy)
+      try directory.write("lb-\(number)/haproxy/haproxy.cfg", Self.haproxy)
     }
     let both = ["--fail", "load-balancer=lb-1", "--fail", "load-balancer=lb-2", "-o", "json"]
-    let said = try Haplan.run(["what-if"] + both, cwd: folder.url).stdout
+    let said = try Haplan.run(["what-if"] + both, cwd: directory.url).stdout
     #expect(said.contains("others may exist"), "\(said)")
-    let one = try Haplan.run(["what-if"] + both.dropFirst(2), cwd: folder.url).stdout
+    let one = try Haplan.run(["what-if"] + both.dropFirst(2), cwd: directory.url).stdout
     #expect(!one.contains("others may exist"), "\(one)")
   }
 
@@ -205,12 +206,12 @@ import Testing
   func `configs in one directory are separate machines, named after their files`()
     throws
   {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Self.spec)
-    try folder.write("haproxy-east.cfg", Self.haproxy)
-    try folder.write("haproxy-west.cfg", Self.haproxy)
-    #expect(try balancers(folder) == 2)
-    let found = try findings(folder, of: "lb-backend-missing")
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.spec)
+    try directory.write("haproxy-east.cfg", Self.haproxy)
+    try directory.write("haproxy-west.cfg", Self.haproxy)
+    #expect(try balancers(directory) == 2)
+    let found = try findings(directory, of: "lb-backend-missing")
     let messages = found.compactMap { ($0["message"] as? String)?.prefix(12) }
     #expect(messages == ["haproxy-east", "haproxy-west"])
   }
@@ -243,10 +244,10 @@ import Testing
 
   @Test(.slow, arguments: hostile.indices)
   func `large and pathological files do not hang`(_ index: Int) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let (name, text) = Self.hostile[index]
-    try folder.write(name, text)
-    let result = try Haplan.run(["check", name], cwd: folder.url)
+    try directory.write(name, text)
+    let result = try Haplan.run(["check", name], cwd: directory.url)
     #expect(result.status < 128, "\(result.stderr.prefix(500))")
   }
 

@@ -22,30 +22,32 @@ import Testing
 
   /// Sets up `haplan`, a Git identity and a fake running cluster with one machine down. Commands run
   /// in `work`, which is empty apart from the examples.
-  private func place(hasExamples: Bool) throws -> (folder: Folder, environment: [String: String]) {
-    let folder = try Folder()
+  private func place(hasExamples: Bool) throws -> (
+    directory: TemporaryDirectory, environment: [String: String]
+  ) {
+    let directory = try TemporaryDirectory()
     try FileManager.default.createDirectory(
-      at: folder.file("work"), withIntermediateDirectories: true)
+      at: directory.file("work"), withIntermediateDirectories: true)
     if hasExamples {
       try FileManager.default.copyItem(
-        at: Haplan.root.appending(path: "examples"), to: folder.file("work/examples"))
+        at: Haplan.root.appending(path: "examples"), to: directory.file("work/examples"))
     }
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = false
-    var environment = try cluster.install(in: folder)
+    var environment = try cluster.install(in: directory)
     try FileManager.default.createSymbolicLink(
-      at: folder.file("bin/haplan"), withDestinationURL: Haplan.binary)
-    try folder.write(".gitconfig", "[user]\nname = Reader\nemail = reader@example.com\n")
-    environment["HOME"] = folder.url.path
+      at: directory.file("bin/haplan"), withDestinationURL: Haplan.binary)
+    try directory.write(".gitconfig", "[user]\nname = Reader\nemail = reader@example.com\n")
+    environment["HOME"] = directory.url.path
     environment["COLUMNS"] = "80"
-    return (folder, environment)
+    return (directory, environment)
   }
 
   /// A YAML block that starts with a comment such as `# cluster.yaml` is saved as that file.
   @Test(arguments: pages) func `console blocks match the real output`(_ page: String) throws {
     let url = Haplan.root.appending(path: page)
     let lines = try String(contentsOf: url, encoding: .utf8).components(separatedBy: "\n")
-    let (folder, environment) = try place(
+    let (directory, environment) = try place(
       hasExamples: lines.contains { $0.hasPrefix("$ ") && $0.contains("examples/") })
     var result: [String] = []
     var isConsole = false
@@ -55,13 +57,13 @@ import Testing
         isSkipping = true
         result.append(line)
         let run = try Haplan.shell(
-          "exec 2>&1; \(line.dropFirst(2))", [], env: environment, cwd: folder.file("work"))
+          "exec 2>&1; \(line.dropFirst(2))", [], env: environment, cwd: directory.file("work"))
         result += run.stdout.isEmpty ? [] : run.stdout.dropLast().components(separatedBy: "\n")
         continue
       }
       if line == "```yaml", let name = lines[index + 1].wholeMatch(of: /# (\S+\.yaml)/)?.1 {
         let block = lines[(index + 1)...].prefix { $0 != "```" }
-        try folder.write("work/\(name)", block.joined(separator: "\n") + "\n")
+        try directory.write("work/\(name)", block.joined(separator: "\n") + "\n")
       }
       if line.hasPrefix("```") {
         isConsole = line == "```console"
@@ -121,17 +123,17 @@ import Testing
 
   /// Covers the `haplan …` lines in shell code blocks.
   @Test(.slow) func `every documented command line parses`() throws {
-    let (folder, environment) = try place(hasExamples: true)
+    let (directory, environment) = try place(hasExamples: true)
     try FileManager.default.copyItem(
-      at: folder.file("work/examples/good/three-zones/cluster.yaml"),
-      to: folder.file("work/cluster.yaml"))
+      at: directory.file("work/examples/good/three-zones/cluster.yaml"),
+      to: directory.file("work/cluster.yaml"))
     for page in Self.pages {
       let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
       for block in text.matches(of: /```sh\n(?s:(.*?))```/) {
         for line in block.1.split(separator: "\n") where line.hasPrefix("haplan ") {
           let command = line.replacing(/--wait \w+/, with: "--wait 1s")
           let run = try Haplan.shell(
-            String(command), [], env: environment, cwd: folder.file("work"))
+            String(command), [], env: environment, cwd: directory.file("work"))
           #expect(!run.stderr.contains("Usage:"), "\(page): \(line): \(run.stderr)")
         }
       }

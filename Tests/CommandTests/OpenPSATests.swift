@@ -13,7 +13,7 @@ import Testing
     guard try Haplan.shell("command -v scram", ["sh"]).status == 0 else {
       return print("SKIPPED: exported models are not checked: scram is not installed")
     }
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var compared = 0
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       let spec = Self.spec(round)
@@ -24,7 +24,7 @@ import Testing
       let services = try #require(cluster["services"] as? [[String: Any]])
       let found = services.first { $0["name"] as? String == "api-write" }?["availability"]
       guard let availability = found as? [String: Any] else { continue }
-      let file = try folder.write("model.xml", model.stdout).path
+      let file = try directory.write("model.xml", model.stdout).path
       let scram = try Haplan.shell("exec scram --bdd --probability true \"$1\"", ["sh", file])
       #expect(scram.status == 0, "\(scram.stderr)\n\(model.stdout)")
       try compare(availability, scram.stdout, "cluster \(round)")

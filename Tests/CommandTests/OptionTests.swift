@@ -136,18 +136,18 @@ import Testing
   }
 
   @Test func `--output-file receives only the results`() throws {
-    let folder = try Folder()
-    try folder.write("pair.yaml", Specs.twoMembers)
-    let direct = try Haplan.run(["check", "pair.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("pair.yaml", Specs.twoMembers)
+    let direct = try Haplan.run(["check", "pair.yaml"], cwd: directory.url)
     let result = try Haplan.run(
-      ["check", "--output-file", "out.txt", "pair.yaml"], cwd: folder.url)
+      ["check", "--output-file", "out.txt", "pair.yaml"], cwd: directory.url)
     #expect(result.status == 1)
     #expect(result.stdout.isEmpty)
-    #expect(try folder.read("out.txt") == direct.stdout)
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.url.path)
+    #expect(try directory.read("out.txt") == direct.stdout)
+    let names = try FileManager.default.contentsOfDirectory(atPath: directory.url.path)
     #expect(names.sorted() == ["out.txt", "pair.yaml"])
     let nowhere = try Haplan.run(
-      ["check", "--output-file", "no/such/folder", "pair.yaml"], cwd: folder.url)
+      ["check", "--output-file", "no/such/folder", "pair.yaml"], cwd: directory.url)
     #expect(nowhere.status == 2)
     #expect(nowhere.stderr.contains("no/such/folder"))
   }

@@ -17,13 +17,13 @@ import Testing
 
   /// Runs `check .` on a valid cluster plus one other file, which `--fix` must not change.
   private func check(beside name: String, _ data: Data) throws -> Haplan.Result {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Specs.sound)
-    try folder.write(name, data)
-    let fixed = try Haplan.run(["check", "--fix", "-q", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Specs.sound)
+    try directory.write(name, data)
+    let fixed = try Haplan.run(["check", "--fix", "-q", "."], cwd: directory.url)
     #expect(fixed.stderr.isEmpty || !fixed.stderr.contains("haplan: fixed "))
-    #expect(try Data(contentsOf: folder.file(name)) == data)
-    return try Haplan.run(["check", "."], cwd: folder.url)
+    #expect(try Data(contentsOf: directory.file(name)) == data)
+    return try Haplan.run(["check", "."], cwd: directory.url)
   }
 
   @Test(arguments: [
@@ -36,22 +36,22 @@ import Testing
   }
 
   @Test func `tfvars override Terraform defaults in the current directory too`() throws {
-    let folder = try Folder()
-    try folder.write("variables.tf", "variable \"control_plane_count\" { default = 1 }\n")
-    try folder.write("terraform.tfvars", "control_plane_count = 3\n")
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("variables.tf", "variable \"control_plane_count\" { default = 1 }\n")
+    try directory.write("terraform.tfvars", "control_plane_count = 3\n")
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(
       result.stdout.contains("the loss of any 1 machine") && !result.stdout.contains("single point")
     )
   }
 
   @Test func `a fault in a role shared by several inventories is reported once`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (name, machines) in [("dev", 1), ("prod", 3)] {
       let masters = (1...machines).map { "\(name)\($0)" }.joined(separator: "\n")
-      try folder.write("inventories/\(name)/hosts.ini", "[masters]\n\(masters)\n[workers]\nw\n")
+      try directory.write("inventories/\(name)/hosts.ini", "[masters]\n\(masters)\n[workers]\nw\n")
     }
-    try folder.write(
+    try directory.write(
       "roles/init/tasks/main.yml",
       """
       - copy:
@@ -63,17 +63,17 @@ import Testing
             controllerManager:
               extraArgs: [{name: leader-elect-renew-deadline, value: 20s}]
       """)
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.stdout.contains("\nfailed: 1 error, "), "\(result.stdout)")
   }
 
   @Test func `a file's format is detected from the program that it names`() throws {
     for (program, status) in [("/usr/bin/env python3", 0), ("/bin/bash", 1)] {
       let script = "#!\(program)\nkube-controller-manager --leader-elect-lease-duration=5s\n"
-      let folder = try Folder()
-      try folder.write("cluster.yaml", Specs.sound)
-      try folder.write("run", script)
-      #expect(try Haplan.run(["check", "."], cwd: folder.url).status == status)
+      let directory = try TemporaryDirectory()
+      try directory.write("cluster.yaml", Specs.sound)
+      try directory.write("run", script)
+      #expect(try Haplan.run(["check", "."], cwd: directory.url).status == status)
     }
   }
 
@@ -126,12 +126,12 @@ import Testing
   }
 
   @Test func `a documentation page is used only if there is no config file`() throws {
-    let folder = try Folder()
-    try folder.write("README.md", "# It\n\n```yaml\n\(Specs.twoMembers)```\n")
-    #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 1)
-    try folder.write("cluster.yaml", Specs.sound)
-    #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 0)
-    #expect(try Haplan.run(["check", "README.md"], cwd: folder.url).status == 1)
+    let directory = try TemporaryDirectory()
+    try directory.write("README.md", "# It\n\n```yaml\n\(Specs.twoMembers)```\n")
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 1)
+    try directory.write("cluster.yaml", Specs.sound)
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 0)
+    #expect(try Haplan.run(["check", "README.md"], cwd: directory.url).status == 1)
   }
 
   // MARK: Saved and pasted text
@@ -147,9 +147,9 @@ import Testing
     Data("The cluster of the east\n\nOutput:\n\(Specs.twoMembers)".utf8),
   ])
   func `a config is read regardless of the surrounding text`(data: Data) throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", data)
-    let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", data)
+    let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: directory.url)
     #expect(try result.findings().map { $0["rule"] as? String } == ["etcd-two-members"])
     #expect(try result.problems().isEmpty)
   }
@@ -200,24 +200,24 @@ import Testing
 
   /// The files are passed as by `haplan check manifests/*.yaml`.
   @Test func `unrelated files next to checked ones are not errors`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Specs.sound)
-    try folder.write("d.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n")
-    let both = try Haplan.run(["check", "c.yaml", "d.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Specs.sound)
+    try directory.write("d.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n")
+    let both = try Haplan.run(["check", "c.yaml", "d.yaml"], cwd: directory.url)
     #expect(both.status == 0)
     #expect(both.stderr == "haplan: ignored d.yaml: not control-plane config\n")
-    #expect(try Haplan.run(["check", "d.yaml"], cwd: folder.url).status == 2)
+    #expect(try Haplan.run(["check", "d.yaml"], cwd: directory.url).status == 2)
   }
 
   @Test func `a unit finds its environment file in another directory of its machine`() throws {
     for place in ["etc/kubernetes/cm", "env/cm"] {
-      let folder = try Folder()
+      let directory = try TemporaryDirectory()
       let unit = MachineFiles.unit("kube-controller-manager", "$ARGS")
         .replacingOccurrences(
           of: "[Service]", with: "[Service]\nEnvironmentFile=/etc/kubernetes/cm")
-      try folder.write("service/cm.service", unit)
-      try folder.write(place, "ARGS=--leader-elect-lease-duration=5s\n")
-      let result = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
+      try directory.write("service/cm.service", unit)
+      try directory.write(place, "ARGS=--leader-elect-lease-duration=5s\n")
+      let result = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
       let rules = try result.findings().map { $0["rule"] as? String }
       #expect(rules.contains("leader-elect-lease-not-greater-than-renew"), "\(place)")
     }
@@ -242,10 +242,10 @@ import Testing
 
   /// Returns the names of the clusters that are detected in these files.
   private func clusters(_ files: [String: String]) throws -> [String] {
-    let folder = try Folder()
-    for (path, text) in files { try folder.write(path, text) }
+    let directory = try TemporaryDirectory()
+    for (path, text) in files { try directory.write(path, text) }
     let result = try Haplan.run(
-      ["check", "--fail-on", "warning", "-o", "json", "."], cwd: folder.url)
+      ["check", "--fail-on", "warning", "-o", "json", "."], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)")
     let found = try result.json()["clusters"] as? [[String: Any]]
     return (found ?? []).compactMap { $0["name"] as? String }
@@ -283,11 +283,11 @@ import Testing
       return machines.joined()
         + "```ini\n[Service]\nExecStart=/usr/bin/kube-scheduler --leader-elect=true\n```\n"
     }
-    let folder = try Folder()
-    try folder.write("a.md", page(1...3))
-    try folder.write("b.md", page(3...5))
-    try folder.write("translated/a.md", page(1...3))
-    let result = try Haplan.run(["check", "."], cwd: folder.url).stdout
+    let directory = try TemporaryDirectory()
+    try directory.write("a.md", page(1...3))
+    try directory.write("b.md", page(3...5))
+    try directory.write("translated/a.md", page(1...3))
+    let result = try Haplan.run(["check", "."], cwd: directory.url).stdout
     for name in ["a", "b"] {
       #expect(
         result.contains("? \(name): etcd and the API servers survive the loss of any 1 machine"),
@@ -313,17 +313,17 @@ import Testing
   }
 
   @Test func `a load balancer joins the cluster that it routes to`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     func inventory(_ net: String) -> String {
       let hosts = (1...3).map { "m\($0) ansible_host=\(net).\($0)" }.joined(separator: "\n")
       return "[kube_control_plane]\n\(hosts)\n\n[etcd:children]\nkube_control_plane\n"
     }
-    try folder.write("inventory/prod/hosts.ini", inventory("10.1.1"))
-    try folder.write("inventory/test/hosts.ini", inventory("10.1.2"))
-    try folder.write(
+    try directory.write("inventory/prod/hosts.ini", inventory("10.1.1"))
+    try directory.write("inventory/test/hosts.ini", inventory("10.1.2"))
+    try directory.write(
       "haproxy/haproxy.cfg",
       "listen api\n  bind *:6443\n  server a 10.1.2.1:6443 check\n  server b 10.1.2.2:6443 check\n")
-    let report = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url).json()
+    let report = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url).json()
     let clusters = try #require(report["clusters"] as? [[String: Any]])
     #expect(
       clusters.compactMap { $0["sources"] as? [String] }.last?.contains("haproxy/haproxy.cfg")
@@ -353,12 +353,12 @@ import Testing
   }
 
   @Test func `an explicit directory is read even if scans skip it`() throws {
-    let folder = try Folder()
-    try folder.write(".haplan.yaml", "exclude: [lab/]\n")
-    try folder.write("cluster.yaml", Specs.sound)
-    try folder.write("lab/old/cluster.yaml", Specs.twoMembers)
+    let directory = try TemporaryDirectory()
+    try directory.write(".haplan.yaml", "exclude: [lab/]\n")
+    try directory.write("cluster.yaml", Specs.sound)
+    try directory.write("lab/old/cluster.yaml", Specs.twoMembers)
     for (path, status) in [(".", 0), ("lab", 1), ("lab/old", 1)] {
-      #expect(try Haplan.run(["check", path], cwd: folder.url).status == status)
+      #expect(try Haplan.run(["check", path], cwd: directory.url).status == status)
     }
   }
 

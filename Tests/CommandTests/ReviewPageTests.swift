@@ -58,16 +58,16 @@ import Testing
   }
 
   @Test func `the summary has one row per cluster, worst first`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "a/dev.yaml", Specs.spec(named: "dev", "controlPlane: {count: 1}", "etcd: stacked"))
-    try folder.write("a/web.yaml", Self.healthy)
-    try folder.write("b/open.yaml", Specs.sound)
-    try folder.write("b/shop.yaml", Self.demanding)
-    try folder.write("c/pay.yaml", Self.zoned("pay", "a: 2, b: 1", "profile: prod"))
+    try directory.write("a/web.yaml", Self.healthy)
+    try directory.write("b/open.yaml", Specs.sound)
+    try directory.write("b/shop.yaml", Self.demanding)
+    try directory.write("c/pay.yaml", Self.zoned("pay", "a: 2, b: 1", "profile: prod"))
     let paths = ["c/pay.yaml", "b/shop.yaml", "a/dev.yaml", "b/open.yaml", "a/web.yaml"]
     func run(_ words: String...) throws -> Haplan.Result {
-      try Haplan.run(["table", "--summary"] + words + ["a", "b", "c"], cwd: folder.url)
+      try Haplan.run(["table", "--summary"] + words + ["a", "b", "c"], cwd: directory.url)
     }
     for (format, header) in [("text", 1), ("markdown", 2), ("csv", 1)] {
       let rows = try run("-o", format).stdout.split(whereSeparator: \.isNewline).dropFirst(header)

@@ -14,12 +14,12 @@ import Testing
   }
 
   @Test(.slow) func `example reports are valid`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var files: [String: [String]] = [:]
     for (index, example) in Example.all.enumerated() {
       for command in ["check", "table", "inputs", "improve"] {
         let report = try Haplan.run([command, "-o", "json", example.path])
-        let place = try folder.write("\(command)-\(index).json", report.stdout)
+        let place = try directory.write("\(command)-\(index).json", report.stdout)
         files[command, default: []].append(place.path)
       }
     }
@@ -30,31 +30,31 @@ import Testing
   }
 
   @Test(.slow) func `converted specs are valid`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var files: [String] = []
     for (index, example) in Example.all.enumerated() {
       let merged = try Haplan.run(["convert", "--merge", "-o", "json", example.path])
-      files.append(try folder.write("\(index).json", merged.stdout).path)
+      files.append(try directory.write("\(index).json", merged.stdout).path)
     }
     try expect("cluster", accepts: true, files)
   }
 
   @Test func `reports with problems, requirements and availability are valid`() throws {
-    let folder = try Folder()
-    try folder.write("full.yaml", Self.full)
-    try folder.write("zero.yaml", Specs.spec(named: "zero", "controlPlane: {count: 0}"))
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("full.yaml", Self.full)
+    try directory.write("zero.yaml", Specs.spec(named: "zero", "controlPlane: {count: 0}"))
+    try directory.write(
       "walked/templated.yaml",
       "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\netcd:\n  {{- if .X }}\n")
-    try expect("cluster", accepts: true, [folder.file("full.yaml").path])
+    try expect("cluster", accepts: true, [directory.file("full.yaml").path])
     let schemas = [
       ("check", "check-report"), ("table", "table-report"), ("inputs", "inputs-report"),
     ]
     for (command, schema) in schemas {
       let words = [command, "-o", "json", "full.yaml", "zero.yaml", "gone.yaml", "walked"]
-      let report = try Haplan.run(words, cwd: folder.url)
+      let report = try Haplan.run(words, cwd: directory.url)
       #expect(report.status == 2)
-      let place = try folder.write("\(command).json", report.stdout)
+      let place = try directory.write("\(command).json", report.stdout)
       try expect(schema, accepts: true, [place.path])
     }
   }
@@ -68,45 +68,46 @@ import Testing
       "profile: strict", "controlPlane: {nodes: [{adress: 10.0.0.1}]}", "workers: {count: -1}",
     ])
   func `the schema rejects the specs that haplan rejects`(_ line: String) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let spec = Specs.spec(named: "wrong", line)
-    let place = try folder.write("wrong.yaml", spec)
-    #expect(try Haplan.run(["check", "wrong.yaml"], cwd: folder.url).status == 2)
+    let place = try directory.write("wrong.yaml", spec)
+    #expect(try Haplan.run(["check", "wrong.yaml"], cwd: directory.url).status == 2)
     try expect("cluster", accepts: false, [place.path])
   }
 
   @Test func `what-if reports are valid`() throws {
-    let folder = try Folder()
-    try folder.write("full.yaml", Self.full)
+    let directory = try TemporaryDirectory()
+    try directory.write("full.yaml", Self.full)
     let questions = [
       ["--fail", "zone=a,node=m2"], ["--maintain", "m1"], ["--partition", "a|b"], ["--all-single"],
     ]
     let files = try questions.enumerated().map { index, words in
-      let report = try Haplan.run(["what-if", "-o", "json", "full.yaml"] + words, cwd: folder.url)
-      return try folder.write("\(index).json", report.stdout).path
+      let report = try Haplan.run(
+        ["what-if", "-o", "json", "full.yaml"] + words, cwd: directory.url)
+      return try directory.write("\(index).json", report.stdout).path
     }
     try expect("what-if-report", accepts: true, files)
   }
 
   @Test func `possible and impossible migration reports are valid`() throws {
-    let folder = try Folder()
-    try folder.write("one.yaml", MigrationCase.stacked([(1, "a")]))
-    try folder.write("three.yaml", MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")]))
+    let directory = try TemporaryDirectory()
+    try directory.write("one.yaml", MigrationCase.stacked([(1, "a")]))
+    try directory.write("three.yaml", MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")]))
     let questions = [
       ["one.yaml", "three.yaml"], ["three.yaml", "one.yaml", "--tool", "kubeadm"],
       ["one.yaml", "three.yaml", "--tool", "kubespray"],
       ["one.yaml", "three.yaml", "--tool", "kubespray", "--accept-outage"],
     ]
     let files = try questions.enumerated().map { index, words in
-      let report = try Haplan.run(["migrate", "-o", "json"] + words, cwd: folder.url)
-      return try folder.write("\(index).json", report.stdout).path
+      let report = try Haplan.run(["migrate", "-o", "json"] + words, cwd: directory.url)
+      return try directory.write("\(index).json", report.stdout).path
     }
     try expect("migration-report", accepts: true, files)
   }
 
   @Test func `invalid reports are rejected`() throws {
-    let folder = try Folder()
-    let place = try folder.write("wrong.json", #"{"formatVersion": "1", "clusters": [{}]}"#)
+    let directory = try TemporaryDirectory()
+    let place = try directory.write("wrong.json", #"{"formatVersion": "1", "clusters": [{}]}"#)
     try expect("check-report", accepts: false, [place.path])
     try expect("table-report", accepts: false, [place.path])
     try expect("what-if-report", accepts: false, [place.path])
@@ -115,8 +116,8 @@ import Testing
 
   /// Validates `files` with Python's jsonschema, and reports it if the module is not installed.
   private func expect(_ schema: String, accepts: Bool, _ files: [String]) throws {
-    let folder = try Folder()
-    let place = try folder.write("schema.json", try Haplan.run(["schema", schema]).stdout)
+    let directory = try TemporaryDirectory()
+    let place = try directory.write("schema.json", try Haplan.run(["schema", schema]).stdout)
     let script = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/validate.py").path
     let result = try Haplan.shell(
       "command -v python3 >/dev/null || exit 77; exec python3 \"$@\"",

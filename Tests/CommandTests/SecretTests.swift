@@ -9,14 +9,14 @@ import Testing
 
   /// Writes the files of the fixture, and returns their texts by path.
   @discardableResult
-  private static func plant(in folder: Folder) throws -> [String: String] {
+  private static func plant(in directory: TemporaryDirectory) throws -> [String: String] {
     let fixture = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/secrets.txt")
     let all = try String(contentsOf: fixture, encoding: .utf8).replacing("MARKER", with: marker)
     var texts: [String: String] = [:]
     for part in all.split(separator: "== ") {
       let path = String(part.prefix { $0 != "\n" })
       texts[path] = String(part.dropFirst(path.count + 1))
-      try folder.write(path, texts[path] ?? "")
+      try directory.write(path, texts[path] ?? "")
     }
     return texts
   }
@@ -39,61 +39,61 @@ import Testing
 
   @Test(.slow, arguments: commands)
   func `no command prints the marker`(_ command: String) throws {
-    let folder = try Folder()
-    try Self.plant(in: folder)
-    let result = try Haplan.run(command.split(separator: " ").map(String.init), cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try Self.plant(in: directory)
+    let result = try Haplan.run(command.split(separator: " ").map(String.init), cwd: directory.url)
     #expect(result.status <= 2 && !result.stderr.contains("Usage:"), "\(result.stderr)")
     #expect(!(result.stdout + result.stderr).isEmpty)
     Self.expectClean(result.stdout + result.stderr, command)
   }
 
   @Test func `every format is quoted with its secrets masked`() throws {
-    let folder = try Folder()
-    let paths = try Self.plant(in: folder).keys.sorted()
-    for (directory, files) in Dictionary(grouping: paths, by: { $0.prefix { $0 != "/" } }) {
-      let arguments = files.count > 1 ? [String(directory)] : files
-      let result = try Haplan.run(["check"] + arguments, cwd: folder.url)
-      Self.expectClean(result.stdout + result.stderr, String(directory))
-      #expect(result.stdout.contains("*****"), "\(directory)")
-      if directory == "k3s" {
+    let directory = try TemporaryDirectory()
+    let paths = try Self.plant(in: directory).keys.sorted()
+    for (top, files) in Dictionary(grouping: paths, by: { $0.prefix { $0 != "/" } }) {
+      let arguments = files.count > 1 ? [String(top)] : files
+      let result = try Haplan.run(["check"] + arguments, cwd: directory.url)
+      Self.expectClean(result.stdout + result.stderr, String(top))
+      #expect(result.stdout.contains("*****"), "\(top)")
+      if top == "k3s" {
         #expect(result.stdout.contains("| token: \"******\"\n  |         ^^^^^^\n"))
       }
     }
   }
 
   @Test func `--fix keeps the real bytes, and a baseline has none`() throws {
-    let folder = try Folder()
-    let texts = try Self.plant(in: folder)
-    _ = try Haplan.run(["check", "--write-baseline", "baseline.json", "."], cwd: folder.url)
-    Self.expectClean(try folder.read("baseline.json"), "baseline")
-    let result = try Haplan.run(["check", "--fix", "unit/etcd.service"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    let texts = try Self.plant(in: directory)
+    _ = try Haplan.run(["check", "--write-baseline", "baseline.json", "."], cwd: directory.url)
+    Self.expectClean(try directory.read("baseline.json"), "baseline")
+    let result = try Haplan.run(["check", "--fix", "unit/etcd.service"], cwd: directory.url)
     Self.expectClean(result.stdout + result.stderr, "--fix")
     let fixed = texts["unit/etcd.service"]?.replacing("heartbeat_", with: "heartbeat-")
-    #expect(try folder.read("unit/etcd.service") == fixed)
+    #expect(try directory.read("unit/etcd.service") == fixed)
     let piped = try Haplan.run(
       ["check", "--fix", "--stdin-filename", "etcd.service", "-"],
-      text: texts["unit/etcd.service"] ?? "", cwd: folder.url)
+      text: texts["unit/etcd.service"] ?? "", cwd: directory.url)
     #expect(piped.stdout == fixed)
   }
 
   @Test(arguments: ["git apply --unidiff-zero", "patch -p1"])
   func `a patch has no secret in its context, and still applies`(_ tool: String) throws {
-    let folder = try Folder()
-    let texts = try Self.plant(in: folder)
-    let diff = try Haplan.run(["check", "--diff", "unit/etcd.service"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    let texts = try Self.plant(in: directory)
+    let diff = try Haplan.run(["check", "--diff", "unit/etcd.service"], cwd: directory.url)
     Self.expectClean(diff.stdout + diff.stderr, "--diff")
     #expect(diff.stderr.contains("--unidiff-zero"))
-    let applied = try Haplan.shell(tool, [], stdin: Data(diff.stdout.utf8), cwd: folder.url)
+    let applied = try Haplan.shell(tool, [], stdin: Data(diff.stdout.utf8), cwd: directory.url)
     #expect(applied.status == 0, "\(applied.stdout)\(applied.stderr)")
     #expect(
-      try folder.read("unit/etcd.service")
+      try directory.read("unit/etcd.service")
         == texts["unit/etcd.service"]?.replacing("heartbeat_", with: "heartbeat-"))
   }
 
   @Test func `a patch that changes a line with a secret says so`() throws {
-    let folder = try Folder()
-    try Self.plant(in: folder)
-    let diff = try Haplan.run(["check", "--diff", "talos"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try Self.plant(in: directory)
+    let diff = try Haplan.run(["check", "--diff", "talos"], cwd: directory.url)
     #expect(diff.stdout.contains(Self.marker))
     #expect(diff.stderr.contains("the patch contains a secret"))
     let context = diff.stdout.split(separator: "\n").filter { $0.hasPrefix(" ") }
@@ -101,11 +101,11 @@ import Testing
   }
 
   @Test func `the language server does not send the marker`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var messages: [[String: Any]] = [["id": 0, "method": "initialize", "params": [String: Any]()]]
     let (start, end) = (["line": 0, "character": 0], ["line": 99, "character": 0])
-    for (path, text) in try Self.plant(in: folder).sorted(by: <) {
-      let uri = "file://\(folder.file(path).path)"
+    for (path, text) in try Self.plant(in: directory).sorted(by: <) {
+      let uri = "file://\(directory.file(path).path)"
       let opened = ["textDocument": ["uri": uri, "version": 1, "text": text] as [String: Any]]
       messages.append(["method": "textDocument/didOpen", "params": opened])
       let parameters: [String: Any] = [
@@ -122,7 +122,7 @@ import Testing
         withJSONObject: message.merging(["jsonrpc": "2.0"]) { $1 })
       input += Data("Content-Length: \(body.count)\r\n\r\n".utf8) + body
     }
-    let output = try Haplan.run(["lsp"], stdin: input, cwd: folder.url).stdout
+    let output = try Haplan.run(["lsp"], stdin: input, cwd: directory.url).stdout
     for expected in ["input-problem", "quickfix", "source.fixAll.haplan", "*****"] {
       #expect(output.contains(expected), "\(expected)")
     }

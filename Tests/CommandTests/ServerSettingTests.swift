@@ -5,14 +5,14 @@ import Testing
 @Suite struct ServerSettingTests {
   /// Returns the rules that fire if only the first of three servers has `first`.
   private func rules(_ tool: String, first: String, all: String = "") throws -> [String] {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let port = tool == "k3s" ? 6443 : 9345
     for number in 1...3 {
       let start = number > 1 ? "server: https://lb.lan:\(port)" : "cluster-init: true\n\(first)"
-      try folder.write(
+      try directory.write(
         "s\(number)/etc/rancher/\(tool)/config.yaml", "tls-san: [lb.lan]\n\(start)\n\(all)\n")
     }
-    return try Haplan.run(["check", "-o", "json", "."], cwd: folder.url).findings()
+    return try Haplan.run(["check", "-o", "json", "."], cwd: directory.url).findings()
       .compactMap { $0["rule"] as? String }
   }
 

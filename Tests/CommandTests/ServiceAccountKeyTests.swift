@@ -50,12 +50,12 @@ import Testing
 
   /// Checks control-plane nodes with the given key files, and returns the output.
   private func check(_ masters: [(known: String, own: String)]) throws -> String {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (index, keys) in masters.enumerated() {
       let machine = "m\(index + 1)"
-      try folder.write("\(machine)/pki/sa.pub", keys.known)
-      try folder.write("\(machine)/pki/sa.key", keys.own)
-      try folder.write(
+      try directory.write("\(machine)/pki/sa.pub", keys.known)
+      try directory.write("\(machine)/pki/sa.key", keys.own)
+      try directory.write(
         "\(machine)/manifests/kube-apiserver.yaml",
         """
         apiVersion: v1
@@ -72,7 +72,7 @@ import Testing
 
         """)
     }
-    return try Haplan.run(["check", "."], cwd: folder.url).stdout
+    return try Haplan.run(["check", "."], cwd: directory.url).stdout
   }
 
   @Test func `different encodings of one key match`() throws {

@@ -10,42 +10,42 @@ import Testing
 
   /// A directory with one table file and the specs that it was written from.
   struct Sample {
-    let folder: Folder
+    let directory: TemporaryDirectory
     let file: String
     let inputs: [String]
     let text: String
 
     init(_ release: String, _ format: String) throws {
       let fixtures = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/tables")
-      folder = try Folder()
+      directory = try TemporaryDirectory()
       file = "ha.\(format)"
       inputs = format == "md" ? ["two-zones.yaml", "edge.yaml"] : ["two-zones.yaml"]
       for name in inputs {
-        try folder.write(name, Data(contentsOf: fixtures.appendingPathComponent(name)))
+        try directory.write(name, Data(contentsOf: fixtures.appendingPathComponent(name)))
       }
       if release == "current" {
         let words = ["table", "-o", format == "md" ? "markdown" : format] + inputs
-        text = try Haplan.run(words, cwd: folder.url).stdout
+        text = try Haplan.run(words, cwd: directory.url).stdout
       } else {
         let fixture = fixtures.appendingPathComponent("\(release).\(format)")
         text = try String(contentsOf: fixture, encoding: .utf8)
       }
-      try folder.write(file, text)
+      try directory.write(file, text)
     }
 
     func run(_ option: String, _ flags: String...) throws -> Haplan.Result {
-      try Haplan.run(["table", option, file] + flags + inputs, cwd: folder.url)
+      try Haplan.run(["table", option, file] + flags + inputs, cwd: directory.url)
     }
 
     func edit(_ old: String, _ new: String) throws {
       #expect(text.contains(old), "\(old)")
-      try folder.write(file, text.replacing(old, with: new, maxReplacements: 1))
+      try directory.write(file, text.replacing(old, with: new, maxReplacements: 1))
     }
 
     func editSpec(_ old: String, _ new: String) throws {
-      let spec = try folder.read("two-zones.yaml")
+      let spec = try directory.read("two-zones.yaml")
       #expect(spec.contains(old))
-      try folder.write("two-zones.yaml", spec.replacing(old, with: new))
+      try directory.write("two-zones.yaml", spec.replacing(old, with: new))
     }
   }
 
@@ -71,7 +71,7 @@ import Testing
     }
     #expect(try sample.run("--check").status == 1)
     #expect(try sample.run("--check", "--exact").status == 1)
-    try sample.folder.write(sample.file, sample.text)
+    try sample.directory.write(sample.file, sample.text)
     try sample.editSpec("zone: b}}", "zone: a}}")
     #expect(try sample.run("--check", "--exact").status == 1)
   }
@@ -122,7 +122,7 @@ import Testing
     let sample = try Sample("18fc2673", "html")
     try sample.edit("control plane fault tolerance</title>", "our design</title>")
     #expect(try sample.run("--update").status == 0)
-    let page = try sample.folder.read(sample.file)
+    let page = try sample.directory.read(sample.file)
     #expect(
       page.contains("our design</title>") && page.contains("<!-- haplan table v3 -->\n<header"))
   }

@@ -16,9 +16,9 @@ import Testing
 
   @Test(arguments: ["markdown", "html", "json"])
   func `a saved table stays valid until a fact changes`(_ format: String) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let written = try table("-o", format).stdout
-    let file = try folder.write("ha", "\n" + written).path
+    let file = try directory.write("ha", "\n" + written).path
     let fresh = try table("--check", file)
     #expect(fresh.status == 0 && fresh.stdout.isEmpty && fresh.stderr.isEmpty)
     let stale = try table("--check", file, of: Self.other)
@@ -28,11 +28,12 @@ import Testing
   }
 
   @Test func `wording may change, figures and names may not`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text = try table("-o", "markdown").stdout
     func status(_ old: String, _ new: String) throws -> Int32 {
       #expect(text.contains(old))
-      let file = try folder.write("ha.md", "# Design\n\n\(text.replacing(old, with: new))\nBye 7\n")
+      let file = try directory.write(
+        "ha.md", "# Design\n\n\(text.replacing(old, with: new))\nBye 7\n")
       return try table("--check", file.path).status
     }
     #expect(try status("API writes", "writing") == 0)
@@ -50,60 +51,62 @@ import Testing
     let document = "Tests/CommandTests/Fixtures/table-v1.md"
     let fresh = try Haplan.run(["table", "--check", document, "examples/bad/two-zones"])
     #expect(fresh.status == 0 && fresh.stderr.isEmpty, "\(fresh.stderr)")
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let spec = try String(
       contentsOf: Haplan.root.appendingPathComponent("examples/bad/two-zones/cluster.yaml"),
       encoding: .utf8)
-    try folder.write("two-zones.yaml", spec.replacing("zone: b}}", with: "zone: a}}"))
+    try directory.write("two-zones.yaml", spec.replacing("zone: b}}", with: "zone: a}}"))
     let text = try String(
       contentsOf: Haplan.root.appendingPathComponent(document), encoding: .utf8)
-    try folder.write("d.md", "Above 1\r\n\r\n\(text)\nBelow 2\n")
-    let stale = try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: folder.url)
+    try directory.write("d.md", "Above 1\r\n\r\n\(text)\nBelow 2\n")
+    let stale = try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: directory.url)
     #expect(stale.status == 1)
     #expect(stale.stderr.contains("cluster two-zones: zone: 0 of 2 → 0 of 1"), "\(stale.stderr)")
     #expect(
       stale.stderr.hasSuffix(
         "haplan: to update it, run: haplan table --update d.md two-zones.yaml\n"))
-    let renewed = try Haplan.run(["table", "--update", "d.md", "two-zones.yaml"], cwd: folder.url)
+    let renewed = try Haplan.run(
+      ["table", "--update", "d.md", "two-zones.yaml"], cwd: directory.url)
     #expect(renewed.status == 0 && renewed.stdout.isEmpty && renewed.stderr.isEmpty)
-    let new = try folder.read("d.md")
+    let new = try directory.read("d.md")
     #expect(new.hasPrefix("Above 1\r\n") && new.hasSuffix("-->\n\nBelow 2\n"))
     #expect(
-      try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: folder.url).status == 0)
+      try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: directory.url).status == 0
+    )
   }
 
   /// Earlier releases recorded neither the scheduler failover time nor the basis of their figures.
   @Test func `newly reported facts do not make a table stale`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text = try table("-o", "markdown").stdout
     let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("schedulerTakeover") })
-    try folder.write("ha.md", text.replacing("\(line)\n", with: ""))
-    let fresh = try table("--check", folder.file("ha.md").path)
+    try directory.write("ha.md", text.replacing("\(line)\n", with: ""))
+    let fresh = try table("--check", directory.file("ha.md").path)
     #expect(fresh.status == 0 && fresh.stderr.contains("now known: schedulerTakeover"), "\(fresh)")
     let report = try table("-o", "json").stdout
     let key = try #require(report.split(separator: "\n").first { $0.contains("\"conditions\"") })
-    try folder.write("ha.json", report.replacing("\(key)\n", with: ""))
-    #expect(try table("--check", folder.file("ha.json").path).status == 0)
-    #expect(try table("--check", folder.file("ha.json").path, of: Self.other).status == 1)
+    try directory.write("ha.json", report.replacing("\(key)\n", with: ""))
+    #expect(try table("--check", directory.file("ha.json").path).status == 0)
+    #expect(try table("--check", directory.file("ha.json").path, of: Self.other).status == 1)
     // A figure that was unknown may or may not still be valid.
     let open = text.replacing("zone 1 of 3", with: "zone unknown")
     #expect(open != text)
-    try folder.write("ha.md", open)
-    #expect(try table("--check", folder.file("ha.md").path).status == 0)
-    #expect(try table("--check", folder.file("ha.md").path, of: Self.other).status == 1)
+    try directory.write("ha.md", open)
+    #expect(try table("--check", directory.file("ha.md").path).status == 0)
+    #expect(try table("--check", directory.file("ha.md").path, of: Self.other).status == 1)
   }
 
   @Test func `a document without a table is not modified`() throws {
-    let folder = try Folder()
-    let file = try folder.write("ha.md", "# Design\n").path
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("ha.md", "# Design\n").path
     let result = try table("--update", file)
     #expect(result.status == 1 && result.stderr.contains("no haplan table"))
-    #expect(try folder.read("ha.md") == "# Design\n")
+    #expect(try directory.read("ha.md") == "# Design\n")
   }
 
   @Test func `a stale figure is reported with both values`() throws {
-    let folder = try Folder()
-    let file = try folder.write("ha.md", try table("-o", "markdown").stdout).path
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("ha.md", try table("-o", "markdown").stdout).path
     let stale = try table("--check", file, of: Self.other)
     #expect(stale.stderr.contains("cluster prod: zone: 1 of 3 → 0 of 2\n"), "\(stale.stderr)")
   }
@@ -116,30 +119,30 @@ import Testing
   }
 
   @Test func `exact mode compares bytes`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text = try table("-o", "markdown").stdout
-    let file = try folder.write("ha.md", "Above\n\n\(text)\nBelow\n").path
+    let file = try directory.write("ha.md", "Above\n\n\(text)\nBelow\n").path
     #expect(try table("--check", file, "--exact").status == 0)
-    try folder.write("ha.md", text.replacing("API writes", with: "writing"))
+    try directory.write("ha.md", text.replacing("API writes", with: "writing"))
     #expect(try table("--check", file, "--exact").status == 1)
     #expect(try table("--check", file).status == 0)
-    #expect(try table("--check", folder.file("gone.md").path).status == 2)
+    #expect(try table("--check", directory.file("gone.md").path).status == 2)
     #expect(try table("--exact").status == 2)
   }
 
   @Test func `several clusters get a row each, then the details`() throws {
-    let folder = try Folder()
-    try folder.write("one.yaml", Self.prod)
-    try folder.write("two.yaml", Specs.twoMembers)
-    let result = try Haplan.run(["table", "one.yaml", "two.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("one.yaml", Self.prod)
+    try directory.write("two.yaml", Specs.twoMembers)
+    let result = try Haplan.run(["table", "one.yaml", "two.yaml"], cwd: directory.url)
     let lines = result.stdout.split(separator: "\n").map(String.init)
     #expect(lines[0] == "| Cluster | etcd members | Fault tolerance |")
     #expect(lines[2] == "| prod | 3 | survives the loss of any 1 machine or any 1 zone |")
     #expect(lines[3].hasPrefix("| pair | 2 | **not highly available"))
-    let file = try folder.write("doc.md", result.stdout).path
+    let file = try directory.write("doc.md", result.stdout).path
     let check = ["table", "--check", file]
-    #expect(try Haplan.run(check + ["one.yaml", "two.yaml"], cwd: folder.url).status == 0)
-    let one = try Haplan.run(check + ["one.yaml"], cwd: folder.url)
+    #expect(try Haplan.run(check + ["one.yaml", "two.yaml"], cwd: directory.url).status == 0)
+    let one = try Haplan.run(check + ["one.yaml"], cwd: directory.url)
     #expect(one.status == 1 && one.stderr.contains("cluster pair is not among the inputs"))
     #expect(!one.stderr.contains("--update"))
   }
@@ -176,8 +179,8 @@ import Testing
     #expect(!markdown.contains("<script>"))
     let html = try table("-o", "html", of: spec).stdout
     #expect(!html.contains("<script>") && html.contains("&lt;script&gt;"))
-    let folder = try Folder()
-    let file = try folder.write("ha.md", markdown).path
+    let directory = try TemporaryDirectory()
+    let file = try directory.write("ha.md", markdown).path
     #expect(try table("--check", file, of: spec).status == 0)
     #expect(
       try table("-o", "openpsa", of: spec).stdout.contains(

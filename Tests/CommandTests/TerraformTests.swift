@@ -16,9 +16,9 @@ import Testing
   }
 
   private func check(_ files: [String: String], _ paths: [String] = ["."]) throws -> Haplan.Result {
-    let folder = try Folder()
-    for (path, text) in files { try folder.write(path, text) }
-    return try Haplan.run(["check", "-o", "json"] + paths, cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    for (path, text) in files { try directory.write(path, text) }
+    return try Haplan.run(["check", "-o", "json"] + paths, cwd: directory.url)
   }
 
   /// Returns the number of etcd members of each cluster, in ascending order; 0 if it is unknown.

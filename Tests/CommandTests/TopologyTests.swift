@@ -2,8 +2,8 @@ import Testing
 
 /// The reported etcd topology follows from the known placement of its members.
 @Suite struct TopologyTests {
-  private func topology(_ folder: Folder) throws -> String? {
-    let report = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url).json()
+  private func topology(_ directory: TemporaryDirectory) throws -> String? {
+    let report = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url).json()
     let cluster = (report["clusters"] as? [[String: Any]])?.first
     return (cluster?["etcd"] as? [String: Any])?["topology"] as? String
   }
@@ -16,24 +16,24 @@ import Testing
   }
 
   @Test func `the topology is unknown if only etcd's files are given`() throws {
-    let folder = try Folder()
-    for number in 1...3 { try folder.write("m\(number)/etcd.service", Self.member(number)) }
-    #expect(try topology(folder) == "unknown")
+    let directory = try TemporaryDirectory()
+    for number in 1...3 { try directory.write("m\(number)/etcd.service", Self.member(number)) }
+    #expect(try topology(directory) == "unknown")
     let server =
       "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=https://10.40.0.1:2379\n"
-    try folder.write("master/kube-apiserver.service", server)
-    #expect(try topology(folder) == "external")
-    try folder.write("m1/kube-apiserver.service", server)
-    #expect(try topology(folder) == "mixed")
+    try directory.write("master/kube-apiserver.service", server)
+    #expect(try topology(directory) == "external")
+    try directory.write("m1/kube-apiserver.service", server)
+    #expect(try topology(directory) == "mixed")
   }
 
   @Test func `members on control-plane nodes are stacked, whatever a document calls them`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "cluster.yaml",
       Specs.spec(
         named: "c", "controlPlane: {nodes: [m1, m2, m3]}",
         "etcd: {topology: external, members: [{node: m1}, {node: m2}, {node: m3}]}"))
-    #expect(try topology(folder) == "stacked")
+    #expect(try topology(directory) == "stacked")
   }
 }

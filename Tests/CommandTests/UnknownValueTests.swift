@@ -85,8 +85,8 @@ import Testing
 
   /// Returns whether a component would read the marker as an argument or as the value of a known
   /// setting, which makes it the subject of a finding.
-  private static func isSubject(in folder: Folder) throws -> Bool {
-    let result = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
+  private static func isSubject(in directory: TemporaryDirectory) throws -> Bool {
+    let result = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
     return try (result.findings() + result.problems()).contains { entry in
       let message = entry["message"] as? String ?? ""
       return message.contains(marker)
@@ -104,26 +104,26 @@ import Testing
     for example in Example.all {
       let marked = try Self.markedLines(of: example)
       for placement in marked.isEmpty ? [] : Placement.allCases {
-        let folder = try Folder()
+        let directory = try TemporaryDirectory()
         for path in try example.inputs() {
           let text = try String(contentsOf: example.url.appending(path: path), encoding: .utf8)
           let lines = text.components(separatedBy: "\n").enumerated().map { index, line in
             marked[path]?.contains(index + 1) == true
               ? Self.planted(in: line, of: path, placement) : line
           }
-          try folder.write(path, lines.joined(separator: "\n"))
+          try directory.write(path, lines.joined(separator: "\n"))
         }
         let share = Self.isLong ? commands : [commands[turn % commands.count]]
         turn += 1
         for command in [["check", "-v", "INPUT"]] + share {
           let input = command[0] == "plan" ? marked.keys.min() ?? "." : "."
           let arguments = command.map { ["INPUT": input, "MACHINE": "master-1"][$0] ?? $0 }
-          let result = try Haplan.run(arguments, cwd: folder.url)
+          let result = try Haplan.run(arguments, cwd: directory.url)
           #expect(result.status < 64 && !result.stderr.contains("Usage:"), "\(arguments)")
           let lines = Self.protectedLines(of: result.stdout) + result.stderr.split(separator: "\n")
           let leaks = lines.filter { $0.contains(Self.marker) }
           #expect(
-            try leaks.isEmpty || Self.isSubject(in: folder), "\(example) \(arguments): \(leaks)")
+            try leaks.isEmpty || Self.isSubject(in: directory), "\(example) \(arguments): \(leaks)")
           if lines.contains(where: { $0.contains("extra") && $0.contains("*****") }) {
             elisions += 1
           }
@@ -144,27 +144,27 @@ import Testing
     ),
   ])
   func `a syntax error does not quote a stray word`(name: String, text: String) throws {
-    let folder = try Folder()
-    try folder.write(name, text)
-    let output = try Haplan.run(["check", name], cwd: folder.url).stdout
+    let directory = try TemporaryDirectory()
+    try directory.write(name, text)
+    let output = try Haplan.run(["check", name], cwd: directory.url).stdout
     #expect(output.contains("input-problem") && output.contains("*****"), "\(output)")
     #expect(!output.contains(Self.marker))
   }
 
   @Test func `a patch keeps only the context that git needs`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let flags = [
       "--discovery-srv=\(Self.marker)", "--heartbeat_interval=100", "--discovery-fallback=exit",
       "--discovery-proxy=\(Self.marker)",
     ]
     let unit = "[Service]\nExecStart=/usr/bin/etcd \\\n" + flags.map { "  \($0) \\\n" }.joined()
-    try folder.write("etcd.service", unit + "  --name=e1\n")
-    let patch = try Haplan.run(["check", "--diff", "etcd.service"], cwd: folder.url).stdout
+    try directory.write("etcd.service", unit + "  --name=e1\n")
+    let patch = try Haplan.run(["check", "--diff", "etcd.service"], cwd: directory.url).stdout
     #expect(patch.contains("--discovery-fallback=exit") && !patch.contains(Self.marker), "\(patch)")
     for tool in ["git apply --check", "patch -p1 --fuzz=0"] {
-      let result = try Haplan.shell(tool, [], stdin: Data(patch.utf8), cwd: folder.url)
+      let result = try Haplan.shell(tool, [], stdin: Data(patch.utf8), cwd: directory.url)
       #expect(result.status == 0, "\(result.stderr)")
     }
-    #expect(try folder.read("etcd.service").contains("--heartbeat-interval=100"))
+    #expect(try directory.read("etcd.service").contains("--heartbeat-interval=100"))
   }
 }

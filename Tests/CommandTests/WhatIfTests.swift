@@ -124,12 +124,12 @@ import Testing
   }
 
   @Test func `a failure applies to each cluster that has the element`() throws {
-    let folder = try Folder()
-    try folder.write("one.yaml", Self.prod)
-    try folder.write("two.yaml", Specs.twoMembers)
+    let directory = try TemporaryDirectory()
+    try directory.write("one.yaml", Self.prod)
+    try directory.write("two.yaml", Specs.twoMembers)
     let result = try Haplan.run(
       ["what-if", "--fail", "zone=a,node=master-2", "-o", "json", "one.yaml", "two.yaml"],
-      cwd: folder.url)
+      cwd: directory.url)
     #expect(result.status == 0)
     let failed = try clusters(result).map { $0["failed"] as? [String] }
     #expect(failed == [["zone:a", "node:master-2"], ["node:master-2"]])

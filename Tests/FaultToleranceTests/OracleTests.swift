@@ -32,7 +32,7 @@ import Testing
       assessment.singlePointsOfFailure(of: .apiWrite) == ["load-balancer:lb-1", "machine:lb-1"])
   }
 
-  @Test func `load balancers in two zones`() throws {
+  @Test func `load balancers in two zones give the exact unavailability`() throws {
     let balancers = "\nloadBalancers: {zones: {a: 1, b: 1}}\n"
     let assessment = Assessment(cluster(Self.stacked + balancers + Self.probabilities))
     let unavailability = try #require(assessment.unavailability(of: .apiWrite))

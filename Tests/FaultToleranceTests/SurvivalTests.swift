@@ -24,7 +24,7 @@ import Testing
     #expect(survival == .unknown("m2 has no zone"))
   }
 
-  @Test func `requirements with simultaneous failures`() {
+  @Test func `five zones survive a zone plus a node, and three do not`() {
     let five = Assessment(
       cluster("controlPlane: {zones: {a: 1, b: 1, c: 1, d: 1, e: 1}}\netcd: stacked"))
     let zoneAndNode = [("zone", 1), ("node", 1)].map { name, count in

@@ -10,7 +10,7 @@ import Testing
     (5, "15s", "10s", "2s", 13, 15.87, 23.8, 3), (2, "60s", "40s", "5s", 55, 65.9, 82, 15),
     (3, "1m0s", "40s", "5s", 55, 63.8, 82, 15), (5, "60s", "40s", "5s", 55, 62.1, 82, 15),
     (2, "15.9s", "10s", "2s", 13, 17.35, 23.8, 3),
-  ]) func `takeover times after a crash`(
+  ]) func `takeover times after a crash match the reference values`(
     replicas: Int, lease: String, renew: String, retry: String, earliest: Double, mean: Double,
     latest: Double, margin: Double
   ) throws {

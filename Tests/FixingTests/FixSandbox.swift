@@ -9,10 +9,10 @@ import Syntax
 
 /// A temporary directory in which one file is fixed.
 final class FixSandbox {
-  private let folder = FileManager.default.temporaryDirectory
+  private let directory = FileManager.default.temporaryDirectory
     .appendingPathComponent("haplan-mended-\(UUID().uuidString)")
 
-  deinit { try? FileManager.default.removeItem(at: folder) }
+  deinit { try? FileManager.default.removeItem(at: directory) }
 
   /// The result of fixing a file.
   struct Outcome {
@@ -31,7 +31,7 @@ final class FixSandbox {
   func check(_ files: [String: String]) throws -> CheckReport {
     for (path, text) in files { try write(text, "input/\(path)") }
     var options = Options()
-    options.paths = [folder.appendingPathComponent("input").path]
+    options.paths = [directory.appendingPathComponent("input").path]
     return Checking.report(of: Reading.read(options), options: options)
   }
 
@@ -55,7 +55,7 @@ final class FixSandbox {
     _ rule: String, _ safety: Fix.Safety
   ) throws -> (isFound: Bool, text: String?, reasons: [String]) {
     var options = Options()
-    options.paths = [folder.path]
+    options.paths = [directory.path]
     options.profile = .prod
     options.selected = [rule]
     let list = InputGatherer.gather(options.paths)
@@ -79,7 +79,7 @@ final class FixSandbox {
   }
 
   private func write(_ text: String, _ path: String) throws {
-    let file = folder.appendingPathComponent(path)
+    let file = directory.appendingPathComponent(path)
     try FileManager.default.createDirectory(
       at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
     try Data(text.utf8).write(to: file)

@@ -89,13 +89,13 @@ struct FixedFileValidationTests {
   private func validate(
     _ text: String, _ command: String
   ) throws -> (isTaken: Bool, output: String) {
-    let folder = FileManager.default.temporaryDirectory
+    let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-judged-\(UUID().uuidString)")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let file = folder.appendingPathComponent("judged.service")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    let file = directory.appendingPathComponent("judged.service")
     try Data(text.utf8).write(to: file)
-    let output = folder.appendingPathComponent("output")
+    let output = directory.appendingPathComponent("output")
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/bin/sh")
     process.arguments = ["-c", "(\(command)) >\"$1\" 2>&1", file.path, output.path]

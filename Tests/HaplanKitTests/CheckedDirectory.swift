@@ -6,18 +6,18 @@ import Reporting
 enum CheckedDirectory {
   static func check(
     _ files: [(path: String, text: String)]
-  ) throws -> (folder: String, reading: Reading, report: CheckReport) {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())/input")
-    defer { try? FileManager.default.removeItem(at: folder.deletingLastPathComponent()) }
+  ) throws -> (directory: String, reading: Reading, report: CheckReport) {
+    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())/input")
+    defer { try? FileManager.default.removeItem(at: directory.deletingLastPathComponent()) }
     for (path, text) in files {
-      let file = folder.appending(path: path)
+      let file = directory.appending(path: path)
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(text.utf8).write(to: file)
     }
     var options = Options()
-    options.paths = [folder.path]
+    options.paths = [directory.path]
     let reading = Reading.read(options)
-    return (folder.path, reading, Checking.report(of: reading, options: options))
+    return (directory.path, reading, Checking.report(of: reading, options: options))
   }
 }

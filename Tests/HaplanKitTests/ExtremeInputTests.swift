@@ -85,7 +85,7 @@ import Testing
     list.inputs.append(
       .init(
         file: SourceFile(id: FileID(0), path: name, bytes: Array(text.utf8)),
-        origin: .scanned(folder: "extreme")))
+        origin: .scanned(directory: "extreme")))
     var options = Options()
     options.configuration = .none
     let reading = Reading.read(

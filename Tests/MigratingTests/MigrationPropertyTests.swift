@@ -31,7 +31,7 @@ struct MigrationPropertyTests {
   ]
 
   @Test(.slow, arguments: named.map(\.title))
-  func `common migrations`(_ title: String) throws {
+  func `common migrations match the search`(_ title: String) throws {
     let problem = try #require(Self.named.first { $0.title == title }?.problem)
     agree(problem)
   }

@@ -5,13 +5,13 @@ import Testing
 
 /// Checks the invariants of the rule catalog.
 struct CatalogTests {
-  private static let folder = URL(fileURLWithPath: #filePath)
+  private static let directory = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("Sources/Rules/Catalog")
 
   /// Returns the rule type names in the catalog directory, where each file is named after its rule.
-  private static func typesInFolder() throws -> Set<String> {
-    let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+  private static func typesInDirectory() throws -> Set<String> {
+    let files = try FileManager.default.subpathsOfDirectory(atPath: directory.path)
     let names = files.filter { $0.hasSuffix(".swift") }
       .map { URL(fileURLWithPath: $0).deletingPathExtension().lastPathComponent }
     return Set(names).subtracting(["Catalog"])
@@ -19,7 +19,7 @@ struct CatalogTests {
 
   @Test func `the catalog lists every rule file`() throws {
     let listed = Set(Catalog.rules.map { String(describing: $0) })
-    let present = try Self.typesInFolder()
+    let present = try Self.typesInDirectory()
     #expect(listed.subtracting(present).isEmpty, "in Catalog.swift, without a file of that name")
     #expect(present.subtracting(listed).isEmpty, "a file, but not in Catalog.swift")
   }

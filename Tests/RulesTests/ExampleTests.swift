@@ -76,13 +76,13 @@ struct ExampleTests {
   private static func check(
     _ text: String, of example: RuleMetadata.Example, profile: Profile? = .prod
   ) throws -> CheckReport {
-    let folder = FileManager.default.temporaryDirectory
+    let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: folder) }
+    defer { try? FileManager.default.removeItem(at: directory) }
     var texts = example.beside
     texts[example.fileName] = text
     for (name, text) in texts {
-      let file = folder.appendingPathComponent(name)
+      let file = directory.appendingPathComponent(name)
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(text.utf8).write(to: file)
@@ -90,7 +90,7 @@ struct ExampleTests {
     var options = Options()
     options.paths = [
       example.beside.isEmpty
-        ? folder.appendingPathComponent(example.fileName).path : folder.path
+        ? directory.appendingPathComponent(example.fileName).path : directory.path
     ]
     options.profile = profile
     return Checking.report(of: Reading.read(options), options: options)

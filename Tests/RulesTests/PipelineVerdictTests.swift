@@ -28,17 +28,17 @@ import Testing
   }
 
   static func findings(_ files: [String: String]) throws -> [Finding] {
-    let folder = FileManager.default.temporaryDirectory
+    let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: folder) }
+    defer { try? FileManager.default.removeItem(at: directory) }
     for (name, text) in files {
-      let file = folder.appendingPathComponent(name)
+      let file = directory.appendingPathComponent(name)
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(text.utf8).write(to: file)
     }
     var options = Options()
-    options.paths = [folder.path]
+    options.paths = [directory.path]
     options.profile = .standard
     return Checking.report(of: Reading.read(options), options: options).findings
   }

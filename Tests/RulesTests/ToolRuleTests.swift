@@ -9,11 +9,11 @@ import Testing
 /// Rules whose verdict depends on the tool that runs the cluster.
 @Suite struct ToolRuleTests {
   private func findings(_ text: String, profile: Profile = .standard) throws -> [Finding] {
-    let folder = FileManager.default.temporaryDirectory
+    let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-\(UUID().uuidString)")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let file = folder.appendingPathComponent("input.yaml")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    let file = directory.appendingPathComponent("input.yaml")
     try Data(text.utf8).write(to: file)
     var options = Options()
     options.paths = [file.path]

@@ -17,13 +17,13 @@ private enum Systemd {
   }
 
   static func run(
-    _ path: String, _ arguments: [String], _ environment: [String: String], in folder: URL
+    _ path: String, _ arguments: [String], _ environment: [String: String], in directory: URL
   ) throws -> Output {
     let process = Process()
     process.executableURL = URL(filePath: path)
     process.arguments = arguments
     process.environment = environment
-    let (out, error) = (folder.appending(path: "out"), folder.appending(path: "err"))
+    let (out, error) = (directory.appending(path: "out"), directory.appending(path: "err"))
     for file in [out, error] { try Data().write(to: file) }
     process.standardOutput = try FileHandle(forWritingTo: out)
     process.standardError = try FileHandle(forWritingTo: error)
@@ -34,30 +34,30 @@ private enum Systemd {
       error: String(decoding: try Data(contentsOf: error), as: UTF8.self))
   }
 
-  static func withFolder<Value>(_ body: (URL) throws -> Value) throws -> Value {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    return try body(folder)
+  static func withDirectory<Value>(_ body: (URL) throws -> Value) throws -> Value {
+    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    return try body(directory)
   }
 
   /// Returns the checker's output for a unit, including its dump of the parsed settings.
   static func verify(_ text: String) throws -> Output {
-    try withFolder { folder in
-      let unit = folder.appending(path: "probe.service")
+    try withDirectory { directory in
+      let unit = directory.appending(path: "probe.service")
       try Data(text.utf8).write(to: unit)
       let environment = ["PATH": "/usr/bin:/bin", "SYSTEMD_LOG_LEVEL": "debug"]
-      return try run(analyze, ["verify", unit.path], environment, in: folder)
+      return try run(analyze, ["verify", unit.path], environment, in: directory)
     }
   }
 
   /// Removes the shell quoting from systemd's output.
   static func unquote(_ line: String) throws -> [String] {
-    try withFolder { folder in
+    try withDirectory { directory in
       // systemd does not quote `#`, which would start a comment in bash.
       let words = line.replacing("#", with: "\u{E000}")
       let output = try run(
-        "/bin/bash", ["--norc", "-c", "printf '%s\\0' \(words)"], [:], in: folder)
+        "/bin/bash", ["--norc", "-c", "printf '%s\\0' \(words)"], [:], in: directory)
       return output.standard.split(separator: "\0", omittingEmptySubsequences: false)
         .dropLast().map { String($0).replacing("\u{E000}", with: "#") }
     }
@@ -159,20 +159,20 @@ struct LinesSystemdTests {
       if: Systemd.has(Systemd.environmentGenerator),
       "systemd's environment generator is not on this machine"))
   func environmentFiles() throws {
-    let printed = try Systemd.withFolder { folder in
-      let configuration = folder.appending(path: "environment.d")
+    let printed = try Systemd.withDirectory { directory in
+      let configuration = directory.appending(path: "environment.d")
       try FileManager.default.createDirectory(
         at: configuration, withIntermediateDirectories: true)
       try Data(Self.environmentText.utf8).write(to: configuration.appending(path: "a.conf"))
       return try Systemd.run(
-        Systemd.environmentGenerator, [], ["XDG_CONFIG_HOME": folder.path], in: folder
+        Systemd.environmentGenerator, [], ["XDG_CONFIG_HOME": directory.path], in: directory
       ).standard
     }
     let file = SourceFile(id: FileID(0), path: "a.conf", text: Self.environmentText)
     var names: [String] = []
     for assignment in EnvironmentAssignment.read(file: MappedText(file)) {
       let script = "\(printed)\nprintf %s \"$\(assignment.name)\""
-      let value = try Systemd.withFolder {
+      let value = try Systemd.withDirectory {
         try Systemd.run("/bin/bash", ["--norc", "-c", script], [:], in: $0).standard
       }
       // The generator prints a line break as a C escape, which bash does not decode.

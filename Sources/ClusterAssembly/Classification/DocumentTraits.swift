@@ -44,15 +44,15 @@ extension Document {
 
   /// The directory of the cluster: for one machine's file, the one above that machine's directory.
   var clusterDirectory: String {
-    guard part.isPerMachine, root != nil else { return folder }
+    guard part.isPerMachine, root != nil else { return directory }
     let machine = MachineDirectories.machineDirectory(of: self).path
-    return machine == root ? machine : PathName.folder(of: machine) ?? "."
+    return machine == root ? machine : PathName.directory(of: machine) ?? "."
   }
 
   /// The document's directory, relative to the scanned one.
-  var relativeFolder: String {
-    guard let root, root != "." else { return folder }
-    return String(folder.dropFirst(root.count))
+  var relativeDirectory: String {
+    guard let root, root != "." else { return directory }
+    return String(directory.dropFirst(root.count))
   }
 }
 
@@ -105,8 +105,10 @@ extension [Document] {
 
   /// Whether all of `others` are in or below the directory of the first document.
   func areAbove(_ others: [Document]) -> Bool {
-    guard let folder = first?.folder else { return false }
-    return others.allSatisfy { PathName.ancestorDirectories(from: $0.folder).contains(folder) }
+    guard let directory = first?.directory else { return false }
+    return others.allSatisfy {
+      PathName.ancestorDirectories(from: $0.directory).contains(directory)
+    }
   }
 
   /// Returns the documents, marked as having joined their cluster through `rule`.

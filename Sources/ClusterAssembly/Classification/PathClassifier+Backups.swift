@@ -37,11 +37,11 @@ extension PathClassifier {
   /// Returns whether a name marks a file or directory as disabled regardless of its siblings, such
   /// as `manifests.off` or `etcd.service.disabled`. The kubelet skips dotfiles in `manifests`, but
   /// loads every other file.
-  package static func isDisabled(_ name: String, in folder: String, isFolder: Bool) -> Bool {
-    if name.hasPrefix(".") { return !isFolder }
+  package static func isDisabled(_ name: String, in directory: String, isDirectory: Bool) -> Bool {
+    if name.hasPrefix(".") { return !isDirectory }
     let words = name.lowercased().words(separatedBy: separatorBytes)
     return words.count > 1 && words.last.map(disabledSuffixes.contains) ?? false
-      && (isFolder || isCertainBackup(name) && !folder.hasSuffix("manifests"))
+      && (isDirectory || isCertainBackup(name) && !directory.hasSuffix("manifests"))
   }
 
   /// The prefixes of the directories in which kubeadm keeps old manifests.
@@ -137,8 +137,8 @@ extension PathClassifier {
 
   /// Returns a directory name without dates and markers: `old` for `_old`, and `backup` for
   /// `backup-2026-01-31`.
-  static func removingDatesAndMarkers(_ folder: String) -> String {
-    let name = (original(of: folder) ?? folder).lowercased()
+  static func removingDatesAndMarkers(_ directory: String) -> String {
+    let name = (original(of: directory) ?? directory).lowercased()
     return String(name.drop(while: separators.contains))
   }
 
@@ -196,8 +196,8 @@ extension PathClassifier {
   ]
 
   /// Returns whether a directory is named like a collection of examples or documentation.
-  static func isExampleDirectory(_ folder: String) -> Bool {
-    exampleDirectoryNames.contains(removingDatesAndMarkers(folder))
+  static func isExampleDirectory(_ directory: String) -> Bool {
+    exampleDirectoryNames.contains(removingDatesAndMarkers(directory))
   }
 
   /// Whether a file is in a directory of examples or docs below the scanned directory.
@@ -207,9 +207,9 @@ extension PathClassifier {
   }
 
   /// Returns whether a directory contains test data, given its name and its parent.
-  package static func isTestData(_ name: String, in folder: String) -> Bool {
+  package static func isTestData(_ name: String, in directory: String) -> Bool {
     testDirectoryNames.contains(name)
-      || ["test", "spec"].contains(PathName.base(folder))
+      || ["test", "spec"].contains(PathName.base(directory))
         && ["resources", "data", "support"].contains(name)
   }
 

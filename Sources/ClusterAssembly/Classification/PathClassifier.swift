@@ -131,18 +131,20 @@ package enum PathClassifier {
     Set(words(in: path).compactMap { environments[$0] })
   }
 
-  /// Returns the directory that contains the Ansible roles or playbooks that `folder` is part of.
-  static func ansibleProject(of folder: String) -> String? {
-    PathName.ancestorDirectories(from: folder)
+  /// Returns the directory that contains the Ansible roles or playbooks that `directory` is part of.
+  static func ansibleProject(of directory: String) -> String? {
+    PathName.ancestorDirectories(from: directory)
       .last { ["roles", "playbooks", "tasks"].contains(PathName.base($0)) }
-      .map { PathName.folder(of: $0) ?? "." }
+      .map { PathName.directory(of: $0) ?? "." }
   }
 
   /// Whether a directory, given relative to the scanned one, is part of an Ansible role.
-  static func isInRole(_ folder: String) -> Bool { folder.fields(at: "/").contains("roles") }
+  static func isInRole(_ directory: String) -> Bool { directory.fields(at: "/").contains("roles") }
 
   /// Whether a directory, given relative to the scanned one, is part of a Terraform module.
-  static func isInModule(_ folder: String) -> Bool { folder.fields(at: "/").contains("modules") }
+  static func isInModule(_ directory: String) -> Bool {
+    directory.fields(at: "/").contains("modules")
+  }
 
   private static func words(in text: String) -> [Substring] {
     text.lowercased().split { !$0.isLetter && !$0.isNumber }
@@ -193,7 +195,7 @@ package enum PathClassifier {
   /// Returns the numbered directory and file names in a path with the numbers removed, so that
   /// `cp-1/config.yaml` and `cp-2/install.sh` share `cp-`.
   static func numberedNames(in path: String) -> [String] {
-    [PathName.base(PathName.folder(of: path) ?? ""), PathName.stem(path)].compactMap { name in
+    [PathName.base(PathName.directory(of: path) ?? ""), PathName.stem(path)].compactMap { name in
       let masked = ["k3s", "rke2", "k0s", "k8s"].reduce(name) { $0.replacing($1, with: "_") }
       let letters = masked.filter { !$0.isNumber }
       return letters.isEmpty || letters == masked ? nil : letters

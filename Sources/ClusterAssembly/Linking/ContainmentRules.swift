@@ -9,8 +9,8 @@ enum NodeTreeRule: LinkRule {
   static func links(in index: CandidateIndex) -> [Link] {
     let sources = index.withKnownMachines.filter { index.candidates[$0].kind == .nodeTree }
     guard !sources.isEmpty else { return [] }
-    let regular = index.table(index.regular) { PathName.ancestorDirectories(from: $0.folder) }
-    let configs = index.table(sources) { PathName.ancestorDirectories(from: $0.folder) }
+    let regular = index.table(index.regular) { PathName.ancestorDirectories(from: $0.directory) }
+    let configs = index.table(sources) { PathName.ancestorDirectories(from: $0.directory) }
     return sources.map { source in
       let trees = index[source].compactMap { MachineDirectories.home(of: $0).machine }
       let targets = regular.matching(trees)
@@ -43,8 +43,8 @@ enum SameMachinesRule: LinkRule {
       let document = index[candidate][0]
       // Lists in different directories may apply different settings to the same machines.
       let endpoint = document.part.endpoint?.value ?? ""
-      let folder = document.part.flagSets.isEmpty ? "" : document.folder
-      let context = document.isScript ? "" : "\(folder) \(endpoint)"
+      let directory = document.part.flagSets.isEmpty ? "" : document.directory
+      let context = document.isScript ? "" : "\(directory) \(endpoint)"
       let nodes = document.part.nodes.map { "\($0.name) \($0.address?.value ?? "")" }.sorted()
       let original = originals[[context] + nodes]?.first {
         zip(details, $0.details).allSatisfy { $0.isEmpty || $0 == $1 }
@@ -104,13 +104,13 @@ enum OlderVersionRule: LinkRule {
   private static func release(_ candidate: Int, _ documents: [Document]) -> Release? {
     guard documents.consistsOf({ $0.root != nil && $0.part.format != .haplan && !$0.part.isLive })
     else { return nil }
-    let common = PathName.common(documents.map(\.folder))
-    for folder in PathName.ancestorDirectories(from: common).prefix(while: {
+    let common = PathName.common(documents.map(\.directory))
+    for directory in PathName.ancestorDirectories(from: common).prefix(while: {
       $0 != documents[0].root
     }) {
-      guard let version = KubernetesVersion.parse(PathName.base(folder)) else { continue }
+      guard let version = KubernetesVersion.parse(PathName.base(directory)) else { continue }
       return Release(
-        candidate: candidate, version: version, parent: PathName.folder(of: folder) ?? ".",
+        candidate: candidate, version: version, parent: PathName.directory(of: directory) ?? ".",
         names: Set(documents.flatMap(\.statedHosts) + documents.compactMap(\.part.name?.value)))
     }
     return nil

@@ -14,14 +14,14 @@ enum AnsibleRoleRule: LinkRule {
     guard !inventories.isEmpty else { return [] }
     var byProject: [String: [Int]] = [:]
     for inventory in inventories {
-      for folder in PathName.ancestorDirectories(
-        from: PathName.common(index[inventory].map(\.folder)))
+      for directory in PathName.ancestorDirectories(
+        from: PathName.common(index[inventory].map(\.directory)))
       {
-        byProject[folder, default: []].append(inventory)
+        byProject[directory, default: []].append(inventory)
       }
     }
     return index.withKnownMachines.compactMap { source in
-      guard let project = PathClassifier.ansibleProject(of: index[source][0].folder),
+      guard let project = PathClassifier.ansibleProject(of: index[source][0].directory),
         index[source].allSatisfy(appliesToAllNodes)
       else { return nil }
       return Link(source: source, targets: byProject[project] ?? [], sharing: .whole)
@@ -71,7 +71,7 @@ enum SimilarPathRule: LinkRule {
   }
 
   private static func pathNames(_ document: Document) -> [String] {
-    document.relativeFolder.fields(at: "/").map(String.init).filter { $0 != "." }
+    document.relativeDirectory.fields(at: "/").map(String.init).filter { $0 != "." }
       + [PathName.stem(document.path)]
   }
 }
@@ -109,8 +109,8 @@ enum OnlyClusterRule: LinkRule {
 
   /// Whether two documents are in the same top-level directory of the scan, or one is above the other.
   private static func shareTopLevelDirectory(_ one: Document, _ other: Document) -> Bool {
-    let common = PathName.common([one.folder, other.folder])
-    return [one.folder, other.folder].contains(common) || common != (other.root ?? common)
+    let common = PathName.common([one.directory, other.directory])
+    return [one.directory, other.directory].contains(common) || common != (other.root ?? common)
   }
 
   /// Whether configs are meant for every listed node: they are in a role, or below the node list.
@@ -118,7 +118,7 @@ enum OnlyClusterRule: LinkRule {
     target.contains { $0.part.nodesStatedAt != nil && !$0.part.nodes.isEmpty }
       && source.allSatisfy { MemberLists($0).voters.isEmpty }
       && !MachineNames.spansMultipleMachines(source)
-      && (source.allSatisfy { PathClassifier.isInRole($0.folder) } || target.areAbove(source))
+      && (source.allSatisfy { PathClassifier.isInRole($0.directory) } || target.areAbove(source))
   }
 }
 
@@ -156,7 +156,7 @@ private func linksToNearbyClusters(from sources: [Int], in index: CandidateIndex
   }
   let neighborhood = Neighborhood(clusters.map { index[$0][0] })
   return sources.map { source in
-    let near = neighborhood.indices(near: PathName.common(index[source].map(\.folder)))
+    let near = neighborhood.indices(near: PathName.common(index[source].map(\.directory)))
     return Link(source: source, targets: near.map { clusters[$0] })
   }
 }

@@ -26,13 +26,14 @@ package struct ObjectPlacement {
     if !own.isEmpty { return (own, .sameFile) }
     let names = DeclaredPaths(declared).clusters(containing: path).map { declared[$0].name }
     if !names.isEmpty { return (clusters.filter { names.contains($0.name) }, .declared) }
-    let folder = PathName.folder(of: path) ?? "."
-    let beside = anchors.indices.filter { anchors[$0].clusterDirectory == folder }
-    let near = beside.isEmpty ? neighborhood.indices(near: folder) : beside
+    let directory = PathName.directory(of: path) ?? "."
+    let beside = anchors.indices.filter { anchors[$0].clusterDirectory == directory }
+    let near = beside.isEmpty ? neighborhood.indices(near: directory) : beside
     if !near.isEmpty { return (near.map { clusters[$0] }, .directory) }
     guard anchors.count == 1 else { return (clusters, .onlyCluster) }
     let (one, other) = (
-      PathClassifier.environments(in: folder), PathClassifier.environments(in: anchors[0].folder)
+      PathClassifier.environments(in: directory),
+      PathClassifier.environments(in: anchors[0].directory)
     )
     return (one.isEmpty || other.isEmpty || one == other ? clusters : [], .onlyCluster)
   }

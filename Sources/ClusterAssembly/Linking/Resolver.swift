@@ -19,7 +19,7 @@ struct Resolver {
   /// The candidates that were attached or superseded, rather than united with an equal.
   private var attached: Set<Int> = []
   private var tiesBySource: [Int: Tie] = [:]
-  private let currentFolder: String
+  private let currentDirectory: String
   private(set) var exclusions: [Exclusion] = []
 
   /// The candidates that remain, each with the documents that it absorbed.
@@ -30,10 +30,10 @@ struct Resolver {
     tiesBySource.filter { parents[$0.key] == $0.key }.sorted { $0.key < $1.key }.map(\.value)
   }
 
-  /// `currentFolder` names a cluster whose directories meet only in the current directory.
-  init(_ candidates: [Candidate], rules: [any LinkRule.Type], currentFolder: String) {
+  /// `currentDirectory` names a cluster whose directories meet only in the current directory.
+  init(_ candidates: [Candidate], rules: [any LinkRule.Type], currentDirectory: String) {
     self.candidates = candidates
-    self.currentFolder = currentFolder
+    self.currentDirectory = currentDirectory
     parents = Array(candidates.indices)
     guard candidates.count > 1 else { return }
     let index = CandidateIndex(candidates)
@@ -125,9 +125,9 @@ struct Resolver {
     candidates[second].documents = []
     parents[second] = first
     guard candidates[first].kind != .explicit else { return }
-    let folder = PathName.common([candidates[first].path, candidates[second].path])
+    let directory = PathName.common([candidates[first].path, candidates[second].path])
     candidates[first].documents = candidates[first].documents.inSourceOrder
-    candidates[first].path = folder
-    candidates[first].name = folder == "." ? currentFolder : PathName.base(folder)
+    candidates[first].path = directory
+    candidates[first].name = directory == "." ? currentDirectory : PathName.base(directory)
   }
 }

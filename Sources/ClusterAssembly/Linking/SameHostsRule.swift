@@ -18,7 +18,7 @@ enum SameHostsRule: LinkRule {
       guard !sources.isEmpty else { return [] }
       let neighborhood = Neighborhood(group.map { index[$0][0] })
       return sources.compactMap { source in
-        let near = neighborhood.indices(near: index[source][0].folder).map { group[$0] }
+        let near = neighborhood.indices(near: index[source][0].directory).map { group[$0] }
         let better = near.filter { other in
           let (own, others) = (index[source][0], index[other][0])
           return !isPlainList(others)

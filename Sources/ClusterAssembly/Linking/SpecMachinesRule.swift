@@ -21,7 +21,7 @@ enum SpecMachinesRule: LinkRule {
       let directory = documents[0].clusterDirectory
       let near = Set(neighborhood.indices(near: directory).map { specs[$0] })
       let isCollection = PathClassifier.isMachineCollection(PathName.base(directory))
-      let parent = PathName.folder(of: directory) ?? "."
+      let parent = PathName.directory(of: directory) ?? "."
       let targets = byMachine.matching(documents.flatMap(identities)).filter { target in
         let spec = index[target][0]
         let listed = machines(of: spec)
@@ -44,7 +44,7 @@ enum SpecMachinesRule: LinkRule {
     // A spec that has only a VIP cannot contradict the addresses of nodes.
     let hasAddresses = target[0].part.nodes.flatMap(\.addresses).contains { isAddress($0.value) }
     let environments = [source, target].map {
-      PathClassifier.environments(in: $0[0].relativeFolder)
+      PathClassifier.environments(in: $0[0].relativeDirectory)
     }
     // Wrong backends do not make a load balancer that the spec names part of another cluster.
     let isOwnBalancer =
@@ -81,7 +81,8 @@ enum SpecMachinesRule: LinkRule {
 extension Document {
   /// The directory above the document's, unless that one is named after an environment.
   fileprivate var clusterParent: String? {
-    let name = PathName.base(folder)
-    return PathClassifier.environments(in: name).isEmpty ? PathName.folder(of: folder) ?? "." : nil
+    let name = PathName.base(directory)
+    return PathClassifier.environments(in: name).isEmpty
+      ? PathName.directory(of: directory) ?? "." : nil
   }
 }

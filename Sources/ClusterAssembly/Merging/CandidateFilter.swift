@@ -54,8 +54,8 @@ enum CandidateFilter {
   }
 
   private static func isInRoleOrModule(_ document: Document) -> Bool {
-    let folder = document.relativeFolder
-    return PathClassifier.isInRole(folder) || PathClassifier.isInModule(folder)
+    let directory = document.relativeDirectory
+    return PathClassifier.isInRole(directory) || PathClassifier.isInModule(directory)
   }
 
   /// keepalived holds addresses for many services, so most of its configs must mention Kubernetes

@@ -98,8 +98,8 @@ extension ClusterBuilder {
     }
     if let name = named.max(by: { $0.count < $1.count }) { return name }
     let home = MachineDirectories.machineDirectory(of: document).path
-    let folder = PathName.base(home)
-    if let index = hosts[machineNames[folder] ?? folder] { return nodes[index].name }
+    let directory = PathName.base(home)
+    if let index = hosts[machineNames[directory] ?? directory] { return nodes[index].name }
     let neighbors = documents.filter { MachineDirectories.machineDirectory(of: $0).path == home }
     let reports = neighbors.count { $0.part.format == .certificateReport }
     let machines = Set(neighbors.compactMap(node(of:)))

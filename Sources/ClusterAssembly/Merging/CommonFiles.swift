@@ -24,11 +24,11 @@ enum CommonFiles {
       known.add(word, 0)
     }
     var told: Set<String> = []
-    var areFolders = false
+    var areDirectories = false
     for document in documents {
       guard !document.part.isWhole, let machine = document.machine else { continue }
       let isKnown = known[machine] != nil
-      areFolders = areFolders || isKnown && !document.isMachineGuessed
+      areDirectories = areDirectories || isKnown && !document.isMachineGuessed
       if isKnown || document.part.machineHint != nil || document.part.explicitMachine != nil {
         told.insert(machine)
       }
@@ -37,7 +37,7 @@ enum CommonFiles {
       let part = document.part
       // If other directories are named after nodes, this one is a machine too.
       guard let machine = document.machine, !told.contains(machine), !part.isWhole,
-        document.isMachineGuessed || !areFolders, !part.flagSets.isEmpty,
+        document.isMachineGuessed || !areDirectories, !part.flagSets.isEmpty,
         part.balancers.allSatisfy({ $0.node == nil }), part.members.isEmpty
       else { return document }
       var document = document

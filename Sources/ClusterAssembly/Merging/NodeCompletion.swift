@@ -171,9 +171,9 @@ extension ClusterBuilder {
     guard named.count > 1 else { return }
     for index in nodes.indices where !Self.isName(nodes[index].name) {
       let old = nodes[index].name
-      let folder = machineNames.filter { $0.value == old && Self.isName($0.key) }.keys.min()
+      let directory = machineNames.filter { $0.value == old && Self.isName($0.key) }.keys.min()
       let label = machines.first { $0.host.value == old }?.label
-      guard let name = folder ?? label, Self.isName(name), hosts()[name] == nil else { continue }
+      guard let name = directory ?? label, Self.isName(name), hosts()[name] == nil else { continue }
       nodes[index].name = name
       nodes[index].addAddresses(at: [Located(old, nodes[index].span)])
       nodeFacts[name] = nodeFacts.removeValue(forKey: old)

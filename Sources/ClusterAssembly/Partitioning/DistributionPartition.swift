@@ -9,8 +9,8 @@ struct DistributionPartition {
   /// The documents that stay with the directory.
   private(set) var rest: [Document] = []
 
-  /// `description` holds the documents of the only whole cluster in `folder`, if there is one.
-  init(_ documents: [Document], in folder: String, beside description: [Document]) {
+  /// `description` holds the documents of the only whole cluster in `directory`, if there is one.
+  init(_ documents: [Document], in directory: String, beside description: [Document]) {
     let own = documents.map(Distribution.init)
     let described = description.compactMap(Distribution.init)
     let found = (described + own.compactMap { $0 }).uniqued
@@ -28,19 +28,20 @@ struct DistributionPartition {
       }
       return fitting.count == 1 ? fitting.first : nil
     }
-    var byFolder: [String: Set<Int>] = [:]
+    var byDirectory: [String: Set<Int>] = [:]
     for (document, index) in zip(documents, indices) {
       guard let index else { continue }
-      for above in PathName.ancestorDirectories(from: document.folder).prefix(while: {
-        $0 != folder
+      for above in PathName.ancestorDirectories(from: document.directory).prefix(while: {
+        $0 != directory
       }) {
-        byFolder[above, default: []].insert(index)
+        byDirectory[above, default: []].insert(index)
       }
     }
     groups = Array(repeating: [], count: distinct.count)
     for (document, index) in zip(documents, indices) {
       let near =
-        PathName.ancestorDirectories(from: document.folder).compactMap { byFolder[$0] }.first ?? []
+        PathName.ancestorDirectories(from: document.directory).compactMap { byDirectory[$0] }.first
+        ?? []
       if let index = index ?? (near.count == 1 ? near.first : nil),
         !described.contains(where: distinct[index].isCompatible)
       {

@@ -7,18 +7,18 @@ struct MachineDirectories {
   private static let components = Set(Component.allCases.map(\.program))
 
   /// The documents of each cluster directory with their machines assigned, in path order.
-  private(set) var placed: [(folder: String, documents: [Document])] = []
+  private(set) var placed: [(directory: String, documents: [Document])] = []
 
-  /// `clusterFolders` contain whole-cluster documents, so they are not machines. `currentFolder` is
+  /// `clusterDirectories` contain whole-cluster documents, so they are not machines. `currentDirectory` is
   /// the name of the current directory.
-  init(_ documents: [Document], clusterFolders: Set<String>, _ currentFolder: String) {
+  init(_ documents: [Document], clusterDirectories: Set<String>, _ currentDirectory: String) {
     var machines: [String: [Document]] = [:]
     let machineDirectories = documents.map(Self.machineDirectory)
     // Command output in a machine's tree belongs with that machine's files.
     let trees = Set(
       machineDirectories.filter(\.isTree).map(\.path)
         + documents.compactMap(Self.directoryNamedAfterListedNode))
-    var taken = clusterFolders
+    var taken = clusterDirectories
     var clusters: [String: [Document]] = [:]
     for (document, home) in zip(documents, machineDirectories) {
       if let bundle = Self.bundle(of: document) {
@@ -28,8 +28,8 @@ struct MachineDirectories {
         let tree =
           document.part.isLive
           ? PathName.ancestorDirectories(from: home.path).first(where: trees.contains) : nil
-        let isBeside = !home.isTree && clusterFolders.contains(document.folder)
-        machines[isBeside ? document.folder : tree ?? home.path, default: []].append(document)
+        let isBeside = !home.isTree && clusterDirectories.contains(document.directory)
+        machines[isBeside ? document.directory : tree ?? home.path, default: []].append(document)
       }
     }
     machines = machines.mapValues(Self.removingInactiveConfigs)
@@ -39,55 +39,57 @@ struct MachineDirectories {
       let depths = (Self.depth(left.key), Self.depth(right.key))
       return depths.0 == depths.1 ? left.key < right.key : depths.0 > depths.1
     }
-    for (folder, members) in order {
-      if taken.contains(folder) || Self.isClusterDirectory(folder, containing: members) {
-        taken.insert(folder)
-        clusters[folder, default: []] += MachineNames.assign(
-          members, fallback: folder == "." ? currentFolder : PathName.base(folder))
+    for (directory, members) in order {
+      if taken.contains(directory) || Self.isClusterDirectory(directory, containing: members) {
+        taken.insert(directory)
+        clusters[directory, default: []] += MachineNames.assign(
+          members, fallback: directory == "." ? currentDirectory : PathName.base(directory))
       } else {
         let above = Self.clusterDirectory(
-          above: folder, containing: members, taken: taken, namesRepeat: isRepeated)
+          above: directory, containing: members, taken: taken, namesRepeat: isRepeated)
         taken.insert(above)
-        clusters[above, default: []] += members.map { Self.assigningMachine(to: $0, in: folder) }
+        clusters[above, default: []] += members.map { Self.assigningMachine(to: $0, in: directory) }
       }
     }
-    placed = clusters.sorted { $0.key < $1.key }.map { folder, documents in
-      (folder, documents.sorted { $0.part.anchor < $1.part.anchor })
+    placed = clusters.sorted { $0.key < $1.key }.map { directory, documents in
+      (directory, documents.sorted { $0.part.anchor < $1.part.anchor })
     }
   }
 
   /// Returns whether a directory holds a whole cluster rather than a single machine.
-  private static func isClusterDirectory(_ folder: String, containing members: [Document]) -> Bool {
+  private static func isClusterDirectory(_ directory: String, containing members: [Document])
+    -> Bool
+  {
     if members.contains(where: { $0.host != nil }) { return false }
-    let isRoot = folder == "." || members.contains { $0.root == folder }
+    let isRoot = directory == "." || members.contains { $0.root == directory }
     // A directory such as `1.33.2` is a version of the setup, not a machine.
     let isVersion =
-      KubernetesVersion.parse(PathName.base(folder)) != nil
+      KubernetesVersion.parse(PathName.base(directory)) != nil
       && members.contains { !$0.part.roles.isEmpty }
     let isExample = PathClassifier.isExampleCollection(
-      PathName.base(PathName.folder(of: folder) ?? ""))
+      PathName.base(PathName.directory(of: directory) ?? ""))
     return isRoot || isVersion || isExample || MachineNames.spansMultipleMachines(members)
   }
 
   /// Returns the cluster directory above a machine's directory. It skips levels that group files
   /// by kind: `etcd/m1` next to `kube-apiserver/m1`, or `units/m1` next to `env/m1`.
   private static func clusterDirectory(
-    above folder: String, containing members: [Document], taken: Set<String>, namesRepeat: Bool
+    above directory: String, containing members: [Document], taken: Set<String>, namesRepeat: Bool
   ) -> String {
     func groupsByKind(_ name: String) -> Bool {
       components.contains(name) || namesRepeat && PathClassifier.isNodeSubdirectory(name)
     }
-    var above = PathName.folder(of: folder) ?? "."
+    var above = PathName.directory(of: directory) ?? "."
     while groupsByKind(PathName.base(above)), !taken.contains(above),
       !members.contains(where: { $0.root == above })
     {
-      above = PathName.folder(of: above) ?? "."
+      above = PathName.directory(of: above) ?? "."
     }
     return above
   }
 
   /// Returns the document with its machine set: the one that it names, or else the directory.
-  private static func assigningMachine(to document: Document, in folder: String) -> Document {
+  private static func assigningMachine(to document: Document, in directory: String) -> Document {
     guard document.part.isPerMachine else { return document }
     var document = document
     let namesItself =
@@ -95,7 +97,7 @@ struct MachineDirectories {
     let name = (namesItself ? document.machineHintName : nil)
       .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
     document.machine =
-      document.part.explicitMachine?.value ?? document.host ?? name ?? PathName.base(folder)
+      document.part.explicitMachine?.value ?? document.host ?? name ?? PathName.base(directory)
     return document
   }
 
@@ -103,7 +105,7 @@ struct MachineDirectories {
   /// belong to one cluster. The result is `nil` unless the document comes from a running cluster.
   private static func bundle(of document: Document) -> String? {
     guard document.part.isLive || document.part.explicitMachine != nil else { return nil }
-    let steps = document.folder.split(separator: "/", omittingEmptySubsequences: false)
+    let steps = document.directory.split(separator: "/", omittingEmptySubsequences: false)
     // Sonobuoy's results have `resources/cluster` and `resources/ns/kube-system`.
     let results = steps.indices.dropLast().first {
       steps[$0] == "resources" && ["cluster", "ns"].contains(steps[$0 + 1])
@@ -118,34 +120,34 @@ struct MachineDirectories {
   /// an optional date: `master-1-2026-01-31/kubectl/nodes`.
   private static func directoryNamedAfterListedNode(_ document: Document) -> String? {
     guard document.part.isLive, document.part.nodes.count > 1 else { return nil }
-    return PathName.ancestorDirectories(from: document.folder).prefix { $0 != document.root }.first
-    {
-      let name = PathName.base($0)
-      return document.part.nodes.contains { node in
-        let rest = name.dropFirst(node.name.count)
-        return name.hasPrefix(node.name)
-          && (rest.isEmpty || rest.hasPrefix(".") || isDate(String(rest.dropFirst())))
+    return PathName.ancestorDirectories(from: document.directory).prefix { $0 != document.root }
+      .first {
+        let name = PathName.base($0)
+        return document.part.nodes.contains { node in
+          let rest = name.dropFirst(node.name.count)
+          return name.hasPrefix(node.name)
+            && (rest.isEmpty || rest.hasPrefix(".") || isDate(String(rest.dropFirst())))
+        }
       }
-    }
   }
 
   /// Returns the cluster and machine directories of a kubeadm config in a machine's tree, such as
   /// `m1/etc/kubernetes`. For any other document, returns its own directory.
-  static func home(of document: Document) -> (folder: String, machine: String?) {
-    guard document.part.format == .kubeadm else { return (document.folder, nil) }
+  static func home(of document: Document) -> (directory: String, machine: String?) {
+    guard document.part.format == .kubeadm else { return (document.directory, nil) }
     let machine = machineDirectory(of: document)
-    guard machine.isTree else { return (document.folder, nil) }
+    guard machine.isTree else { return (document.directory, nil) }
     let isAlone = machine.path == document.root || machine.path == "."
-    return (isAlone ? machine.path : PathName.folder(of: machine.path) ?? ".", machine.path)
+    return (isAlone ? machine.path : PathName.directory(of: machine.path) ?? ".", machine.path)
   }
 
   /// Returns the directories whose files belong to a whole-cluster document. A config in a
   /// directory named `kubeadm` lists no machines, so it also covers the parent directory.
   static func ownedDirectories(ofWhole document: Document) -> [String] {
-    let own = document.folder
+    let own = document.directory
     guard PathName.base(own) == "kubeadm", own != document.root, document.part.format == .kubeadm
     else { return [own] }
-    return [own, PathName.folder(of: own) ?? "."]
+    return [own, PathName.directory(of: own) ?? "."]
   }
 
   /// Removes the configs that a machine does not use:
@@ -178,21 +180,21 @@ struct MachineDirectories {
   /// Returns the machine's directory, which is above any `manifests`, `x.d` or `etc`, and whether
   /// it contains a copy of the machine's file system.
   static func machineDirectory(of document: Document) -> (path: String, isTree: Bool) {
-    var folder = document.folder
-    var machine = folder
+    var directory = document.directory
+    var machine = directory
     var isTree = false
     var below = ""
-    while folder != document.root, folder != "." {
-      let name = PathName.base(folder)
-      let above = PathName.folder(of: folder) ?? "."
+    while directory != document.root, directory != "." {
+      let name = PathName.base(directory)
+      let above = PathName.directory(of: directory) ?? "."
       if PathClassifier.isNodeSubdirectory(name) || isDate(name) {
-        if machine == folder { machine = above }
+        if machine == directory { machine = above }
       } else if PathClassifier.fileSystemRoots.contains("\(name)/\(below)"), above != "/" {
         machine = above
         isTree = true
       }
-      guard above != folder else { break }
-      folder = above
+      guard above != directory else { break }
+      directory = above
       below = name
     }
     return (machine, isTree)
@@ -204,7 +206,7 @@ struct MachineDirectories {
       && name.allSatisfy { $0.isNumber || "-_.:T".contains($0) }
   }
 
-  private static func depth(_ folder: String) -> Int {
-    folder == "." ? 0 : folder.utf8.count { $0 == UInt8(ascii: "/") } + 1
+  private static func depth(_ directory: String) -> Int {
+    directory == "." ? 0 : directory.utf8.count { $0 == UInt8(ascii: "/") } + 1
   }
 }

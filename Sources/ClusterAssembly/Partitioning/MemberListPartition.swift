@@ -94,17 +94,18 @@ struct MemberListPartition {
     let places = Dictionary(
       clusterRepresentatives.enumerated().map { ($1, $0) }, uniquingKeysWith: { $1 })
     clusters = Array(repeating: [], count: clusterRepresentatives.count)
-    var byFolder: [String: Set<Int>] = [:]
+    var byDirectory: [String: Set<Int>] = [:]
     for (document, leader) in zip(documents, leaders) {
       guard let place = places[leader] else { continue }
-      for folder in PathName.ancestorDirectories(from: document.folder) {
-        byFolder[folder, default: []].insert(place)
+      for directory in PathName.ancestorDirectories(from: document.directory) {
+        byDirectory[directory, default: []].insert(place)
       }
     }
     var last: (file: FileID, place: Int)?
     for (document, leader) in zip(documents, leaders).dropFirst(start) {
       let neighbours =
-        PathName.ancestorDirectories(from: document.folder).lazy.compactMap { byFolder[$0] }.first
+        PathName.ancestorDirectories(from: document.directory).lazy.compactMap { byDirectory[$0] }
+        .first
         ?? []
       let near = last.flatMap { $0.file == document.file ? $0.place : nil }
       let only = start > 0 ? 0 : neighbours.count == 1 ? neighbours.first : nil

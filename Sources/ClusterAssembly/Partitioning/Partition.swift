@@ -7,13 +7,13 @@ struct Partition {
   private(set) var candidates: [Candidate] = []
   private(set) var exclusions: [Exclusion] = []
 
-  private let currentFolder: String
+  private let currentDirectory: String
   /// By directory: the candidates whose whole-cluster description is in it.
   private var candidatesByDirectory: [String: [Int]] = [:]
 
-  /// `currentFolder` is the name of the current directory.
-  init(_ all: [Document], currentFolder: String) {
-    self.currentFolder = currentFolder
+  /// `currentDirectory` is the name of the current directory.
+  init(_ all: [Document], currentDirectory: String) {
+    self.currentDirectory = currentDirectory
     let guides = WholeClusterPages(all)
     for guide in guides.pages { addWholeClusterPage(guide) }
     if let first = guides.pages.first {
@@ -51,11 +51,11 @@ struct Partition {
 
   /// Returns one candidate with all documents. Machines are still named after directories.
   static func merged(
-    _ documents: [Document], name: String? = nil, by rule: AssemblyRule, currentFolder: String
+    _ documents: [Document], name: String? = nil, by rule: AssemblyRule, currentDirectory: String
   ) -> Candidate? {
     guard let first = documents.first else { return nil }
     let nodeFiles = documents.filter { !$0.part.isWhole }
-    let machines = MachineDirectories(nodeFiles, clusterFolders: [], currentFolder)
+    let machines = MachineDirectories(nodeFiles, clusterDirectories: [], currentDirectory)
     let all = documents.filter(\.part.isWhole) + machines.placed.flatMap(\.documents)
     return Candidate(all.inSourceOrder.linked(by: rule), name: name, path: first.path)
   }
@@ -94,20 +94,23 @@ struct Partition {
   ) {
     let wholes = members.filter(\.part.isWhole)
     // kind runs its nodes in containers, so files next to its config are not theirs.
-    let folders = Set(
+    let directories = Set(
       wholes.filter { claimsDirectory && $0.root != nil && $0.part.format != .kind }
         .flatMap(MachineDirectories.ownedDirectories))
-    for folder in folders { candidatesByDirectory[folder, default: []].append(candidates.count) }
+    for directory in directories {
+      candidatesByDirectory[directory, default: []].append(candidates.count)
+    }
     var documents = wholes
     if wholes.count < members.count {
       let nodeFiles = members.filter { !$0.part.isWhole }
-      documents += MachineDirectories(nodeFiles, clusterFolders: folders, currentFolder).placed
+      documents += MachineDirectories(nodeFiles, clusterDirectories: directories, currentDirectory)
+        .placed
         .flatMap(\.documents)
     }
     for index in documents.indices.dropFirst() { documents[index].link = .reference }
     documents[0].missingFacts += missingFacts
     // Terraform reads a directory as a unit.
-    let name = wholes[0].part.format == .terraform ? name(ofFolder: wholes[0].folder) : nil
+    let name = wholes[0].part.format == .terraform ? name(ofDirectory: wholes[0].directory) : nil
     candidates.append(Candidate(documents, name: name, path: wholes[0].path))
   }
 
@@ -154,30 +157,30 @@ struct Partition {
       firstPage?.path
     }
     let machines = MachineDirectories(
-      documents, clusterFolders: Set(candidatesByDirectory.keys), currentFolder)
-    for (folder, documents) in machines.placed {
-      let owners = candidatesByDirectory[folder] ?? []
+      documents, clusterDirectories: Set(candidatesByDirectory.keys), currentDirectory)
+    for (directory, documents) in machines.placed {
+      let owners = candidatesByDirectory[directory] ?? []
       let split = DistributionPartition(
-        documents.linked(by: .directory), in: folder,
+        documents.linked(by: .directory), in: directory,
         beside: owners.count == 1 ? candidates[owners[0]].documents : [])
       for group in split.groups {
-        addDirectory(Self.home(of: group, in: folder) ?? folder, group, owners: [])
+        addDirectory(Self.home(of: group, in: directory) ?? directory, group, owners: [])
       }
-      if !split.rest.isEmpty { addDirectory(folder, split.rest, owners: owners) }
+      if !split.rest.isEmpty { addDirectory(directory, split.rest, owners: owners) }
     }
   }
 
   /// Adds the per-machine files of a directory to the cluster described there, if there is exactly
   /// one. Files that list different members form separate candidates.
-  private mutating func addDirectory(_ folder: String, _ all: [Document], owners: [Int]) {
+  private mutating func addDirectory(_ directory: String, _ all: [Document], owners: [Int]) {
     let owner = owners.count == 1 ? owners.first : nil
     let description = owner.map { candidates[$0].documents } ?? []
-    let documents = removingUnrelatedEtcd(all, in: folder, beside: description)
+    let documents = removingUnrelatedEtcd(all, in: directory, beside: description)
     let split = MemberListPartition(documents, beside: description)
     if let owner { candidates[owner].documents += split.clusters[0] }
-    let name = name(ofFolder: folder)
+    let name = name(ofDirectory: directory)
     let ownedDirectories = split.clusters.map {
-      split.clusters.count > 1 ? Self.home(of: $0, in: folder) : nil
+      split.clusters.count > 1 ? Self.home(of: $0, in: directory) : nil
     }
     let homeCounts = Dictionary(ownedDirectories.map { ($0, 1) }, uniquingKeysWith: +)
     for (documents, home) in zip(split.clusters, ownedDirectories).dropFirst(owner == nil ? 0 : 1) {
@@ -185,15 +188,15 @@ struct Partition {
       candidates.append(
         Candidate(
           Self.notingAmbiguity(documents, clusterCount: owners.count, in: name),
-          name: home.map(PathName.stem) ?? name, path: node ?? home ?? folder))
+          name: home.map(PathName.stem) ?? name, path: node ?? home ?? directory))
     }
     let rest = Self.notingAmbiguity(split.rest, clusterCount: split.clusters.count, in: name)
-    candidates.append(Candidate(rest, name: name, path: folder))
+    candidates.append(Candidate(rest, name: name, path: directory))
   }
 
   /// An etcd that the control plane does not list is ignored, unless it may hold the events.
   private mutating func removingUnrelatedEtcd(
-    _ documents: [Document], in folder: String, beside description: [Document]
+    _ documents: [Document], in directory: String, beside description: [Document]
   ) -> [Document] {
     let indices = UnrelatedEtcd.places(in: documents, beside: description)
     guard !indices.isEmpty else { return documents }
@@ -201,7 +204,8 @@ struct Partition {
     if documents.flatMap(\.part.flagSets).contains(where: {
       $0.flag("etcd-servers-overrides") != nil
     }) {
-      let home = Self.home(of: unrelated, in: folder) ?? PathName.common(unrelated.map(\.folder))
+      let home =
+        Self.home(of: unrelated, in: directory) ?? PathName.common(unrelated.map(\.directory))
       candidates.append(Candidate(unrelated, path: home))
     } else {
       exclusions += unrelated.map { Exclusion($0, .unrelatedEtcd) }
@@ -209,14 +213,14 @@ struct Partition {
     return documents.indices.filter { !indices.contains($0) }.map { documents[$0] }
   }
 
-  private func name(ofFolder folder: String) -> String {
-    folder == "." ? currentFolder : PathName.base(folder)
+  private func name(ofDirectory directory: String) -> String {
+    directory == "." ? currentDirectory : PathName.base(directory)
   }
 
   /// Returns the subdirectory or the file that holds one of a directory's several clusters.
-  private static func home(of documents: [Document], in folder: String) -> String? {
-    let home = PathName.common(documents.map(\.folder))
-    if home != folder { return home }
+  private static func home(of documents: [Document], in directory: String) -> String? {
+    let home = PathName.common(documents.map(\.directory))
+    if home != directory { return home }
     let paths = Set(documents.map(\.path))
     return paths.count == 1 ? paths.first : nil
   }

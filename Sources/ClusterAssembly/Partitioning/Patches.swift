@@ -6,7 +6,7 @@ internal import Syntax
 enum Patches {
   private struct Overlay: Hashable {
     let base: Int
-    let folder: String
+    let directory: String
   }
 
   static func applied(_ documents: [Document]) -> [Document] {
@@ -26,7 +26,7 @@ enum Patches {
       }
       guard let base = bases.first, bases.count == 1 || !patch.identities.isEmpty else { continue }
       used.insert(base)
-      let overlay = Overlay(base: base, folder: documents[index].folder)
+      let overlay = Overlay(base: base, directory: documents[index].directory)
       if let first = overlays[overlay] {
         used.insert(index)
         result[first] = result[first].changed { applyOverlay(patch, over: &$0) }

@@ -51,9 +51,9 @@ package struct References {
     for index in tied {
       for key in documents[index].part.identities where lookupKeys.contains(key) {
         if documents[index].part.isWhole {
-          wholeClusterIndex.add(key, index, folder: documents[index].folder)
+          wholeClusterIndex.add(key, index, directory: documents[index].directory)
         } else {
-          partialDocumentIndex.add(key, index, folder: documents[index].folder)
+          partialDocumentIndex.add(key, index, directory: documents[index].directory)
         }
       }
     }
@@ -108,13 +108,13 @@ package struct References {
       guard nodes.count == 1 || home.machine != nil,
         let key = etcd ?? document.part.identities.first
       else { continue }
-      var places = [IdentityIndex.Place(key: key, folder: home.folder)]
+      var places = [IdentityIndex.Place(key: key, directory: home.directory)]
       // `m1/kubeadm.yaml` beside `m2/kubeadm.yaml`
       if home.machine == nil, !key.hasPrefix("kubeadm/127."), !key.hasPrefix("kubeadm/localhost"),
-        let above = PathName.folder(of: home.folder)
+        let above = PathName.directory(of: home.directory)
       {
         let name = PathName.base(documents[index].path)
-        places.append(IdentityIndex.Place(key: key, folder: "\(above)/*/\(name)"))
+        places.append(IdentityIndex.Place(key: key, directory: "\(above)/*/\(name)"))
       }
       let known = places.flatMap { firsts[$0] ?? [] }
       let isCopy = known.contains { other in
@@ -141,10 +141,10 @@ package struct References {
   }
 
   private func isAnsweredInFile(_ key: String, _ index: Int) -> Bool {
-    let folder = documents[index].folder
+    let directory = documents[index].directory
     return
-      (wholeClusterIndex.documentsInDirectory(key, folder)
-      + partialDocumentIndex.documentsInDirectory(key, folder)).contains {
+      (wholeClusterIndex.documentsInDirectory(key, directory)
+      + partialDocumentIndex.documentsInDirectory(key, directory)).contains {
         documents[$0].part.anchor.file == documents[index].part.anchor.file
       }
   }
@@ -152,14 +152,14 @@ package struct References {
   /// Joins a document with the nearest target of `key`. The search goes up from the document's
   /// directory, and at each level prefers the directory itself to its descendants.
   private mutating func joinNearestTarget(_ key: String, _ index: Int) {
-    for folder in PathName.ancestorDirectories(from: documents[index].folder) {
+    for directory in PathName.ancestorDirectories(from: documents[index].directory) {
       // Partial documents with one identity in one directory are one cluster. Whole ones are
       // copies.
       for (found, areEquivalent) in [
-        (wholeClusterIndex.documentsInDirectory(key, folder), false),
-        (partialDocumentIndex.documentsInDirectory(key, folder), true),
-        (wholeClusterIndex.documentsInSubtree(key, folder), false),
-        (partialDocumentIndex.documentsInSubtree(key, folder), false),
+        (wholeClusterIndex.documentsInDirectory(key, directory), false),
+        (partialDocumentIndex.documentsInDirectory(key, directory), true),
+        (wholeClusterIndex.documentsInSubtree(key, directory), false),
+        (partialDocumentIndex.documentsInSubtree(key, directory), false),
       ] {
         let candidates = found.filter { $0 != index }
         if candidates.isEmpty { continue }
@@ -172,7 +172,7 @@ package struct References {
         return
       }
     }
-    let place = IdentityIndex.Place(key: key, folder: documents[index].folder)
+    let place = IdentityIndex.Place(key: key, directory: documents[index].directory)
     if let first = unresolvedReferences[place] {
       linkedDocuments.join(index, first)
     } else {
@@ -185,32 +185,32 @@ package struct References {
 private struct IdentityIndex {
   struct Place: Hashable {
     let key: String
-    let folder: String
+    let directory: String
   }
 
   /// The most documents remembered per subtree, which is enough to detect a tie.
   private static let maxDocumentsPerSubtree = 8
-  private var inFolder: [Place: [Int]] = [:]
-  private var belowFolder: [Place: [Int]] = [:]
+  private var inDirectory: [Place: [Int]] = [:]
+  private var belowDirectory: [Place: [Int]] = [:]
 
   /// Adds a document with the identity `key`.
-  mutating func add(_ key: String, _ index: Int, folder: String) {
-    inFolder[Place(key: key, folder: folder), default: []].append(index)
-    for above in PathName.ancestorDirectories(from: folder) {
-      let place = Place(key: key, folder: above)
-      if belowFolder[place, default: []].count < Self.maxDocumentsPerSubtree {
-        belowFolder[place, default: []].append(index)
+  mutating func add(_ key: String, _ index: Int, directory: String) {
+    inDirectory[Place(key: key, directory: directory), default: []].append(index)
+    for above in PathName.ancestorDirectories(from: directory) {
+      let place = Place(key: key, directory: above)
+      if belowDirectory[place, default: []].count < Self.maxDocumentsPerSubtree {
+        belowDirectory[place, default: []].append(index)
       }
     }
   }
 
   /// Returns the documents directly in the directory.
-  func documentsInDirectory(_ key: String, _ folder: String) -> [Int] {
-    inFolder[Place(key: key, folder: folder)] ?? []
+  func documentsInDirectory(_ key: String, _ directory: String) -> [Int] {
+    inDirectory[Place(key: key, directory: directory)] ?? []
   }
 
   /// Returns the first few documents in or below the directory.
-  func documentsInSubtree(_ key: String, _ folder: String) -> [Int] {
-    belowFolder[Place(key: key, folder: folder)] ?? []
+  func documentsInSubtree(_ key: String, _ directory: String) -> [Int] {
+    belowDirectory[Place(key: key, directory: directory)] ?? []
   }
 }

@@ -5,8 +5,9 @@ extension SourceFact {
   /// Returns the source's path, resolved against the path of its spec.
   package func path(besides spec: String) -> String {
     let path = path.value
-    guard !path.hasPrefix("/"), let folder = PathName.folder(of: spec) else { return path }
-    var segments = folder.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    guard !path.hasPrefix("/"), let directory = PathName.directory(of: spec) else { return path }
+    var segments = directory.split(separator: "/", omittingEmptySubsequences: false).map(
+      String.init)
     for segment in path.split(separator: "/").map(String.init) where segment != "." {
       if segment == "..", let last = segments.last, last != "..", !last.isEmpty {
         segments.removeLast()

@@ -57,7 +57,7 @@ struct BackupFilter {
     let name = PathName.base(backup?.path ?? "")
     let own = Fingerprint(documents)
     let related = inUse.related(
-      to: documents, in: PathName.folder(of: backup?.path ?? group[0].path) ?? ".")
+      to: documents, in: PathName.directory(of: backup?.path ?? group[0].path) ?? ".")
     // A guide that lists real addresses may describe the user's own cluster.
     let hasRealNodes = documents.contains { !$0.part.nodes.isEmpty } && own.hasRealAddress
     let isExample =
@@ -86,12 +86,12 @@ struct BackupFilter {
       files[index].root != nil && files[index].backup == nil
         && files[index].documents.contains { isStandaloneList($0.part) }
     }
-    let names = Dictionary(grouping: lists) { PathName.folder(of: files[$0].path) }
+    let names = Dictionary(grouping: lists) { PathName.directory(of: files[$0].path) }
       .mapValues { Set($0.map { PathName.base(files[$0].path) }) }
     var files = files
     for index in lists {
       let path = files[index].path
-      let siblings = names[PathName.folder(of: path)] ?? []
+      let siblings = names[PathName.directory(of: path)] ?? []
       if PathClassifier.isVariant(PathName.base(path), among: siblings) {
         files[index].backup = BackupMarker(path: path)
       }

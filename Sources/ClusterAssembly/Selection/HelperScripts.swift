@@ -50,7 +50,7 @@ enum HelperScripts {
     let byNode = Dictionary(grouping: installers) { index in
       let part = documents[index].part
       let node = part.machineHint.flatMap { isUnresolved($0) ? nil : $0.value }
-      return [part.format == .k3s ? documents[index].folder : "", node ?? ""]
+      return [part.format == .k3s ? documents[index].directory : "", node ?? ""]
     }
     let unnamed = ["", ""]
     let firstNamed = byNode.filter { $0.key != unnamed }.map { $0.value[0] }.min()
@@ -79,7 +79,8 @@ enum HelperScripts {
     let isInSeries = PathClassifier.numberedNames(in: script[0].path).contains {
       numbered[$0, default: 0] > 1
     }
-    return !isInSeries || configs.contains { $0.folder == script[0].folder && $0.folder != $0.root }
+    return !isInSeries
+      || configs.contains { $0.directory == script[0].directory && $0.directory != $0.root }
   }
 
   /// Whether a script sets up the same node as a config, or is a template of that config.

@@ -30,12 +30,12 @@ final class Neighborhood {
     let byDirectory = Dictionary(grouping: documents.indices) { documents[$0].clusterDirectory }
     for (directory, numbers) in byDirectory.sorted(by: { $0.value[0] < $1.value[0] }) {
       var isExposed = true
-      for folder in PathName.ancestorDirectories(from: directory) {
+      for ancestor in PathName.ancestorDirectories(from: directory) {
         for number in numbers.prefix(Self.limit) {
-          Self.add(number, to: &documentsBySubtree[folder, default: []])
-          if isExposed { Self.add(number, to: &documentsByProjectDirectory[folder, default: []]) }
+          Self.add(number, to: &documentsBySubtree[ancestor, default: []])
+          if isExposed { Self.add(number, to: &documentsByProjectDirectory[ancestor, default: []]) }
         }
-        isExposed = PathClassifier.isLayoutDirectory(PathName.base(folder))
+        isExposed = PathClassifier.isLayoutDirectory(PathName.base(ancestor))
       }
     }
   }
@@ -45,11 +45,12 @@ final class Neighborhood {
     if let known = cache[directory] { return known }
     var found: [Int] = []
     var seesAll = true
-    for folder in PathName.ancestorDirectories(from: directory) {
-      found += (seesAll ? documentsBySubtree[folder] : documentsByProjectDirectory[folder]) ?? []
-      seesAll = PathClassifier.isLayoutDirectory(PathName.base(folder))
+    for ancestor in PathName.ancestorDirectories(from: directory) {
+      found +=
+        (seesAll ? documentsBySubtree[ancestor] : documentsByProjectDirectory[ancestor]) ?? []
+      seesAll = PathClassifier.isLayoutDirectory(PathName.base(ancestor))
     }
-    let near = found.uniqued.filter { !areInOtherEnvironments(directory, documents[$0].folder) }
+    let near = found.uniqued.filter { !areInOtherEnvironments(directory, documents[$0].directory) }
     cache[directory] = near
     return near
   }

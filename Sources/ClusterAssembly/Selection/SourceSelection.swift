@@ -124,13 +124,13 @@ package struct SourceSelection {
   private static func withoutPastState(_ documents: [Document]) -> [Document] {
     func archive(of document: Document) -> String? {
       guard let root = document.root else { return nil }
-      return PathName.ancestorDirectories(from: document.folder).prefix { $0 != root }
+      return PathName.ancestorDirectories(from: document.directory).prefix { $0 != root }
         .last { PathClassifier.isOutdatedDirectory(PathName.base($0)) }
     }
     lazy var current = Neighborhood(documents.filter { archive(of: $0) == nil })
     return documents.map { document in
       guard document.part.stated.outages != nil, let archive = archive(of: document),
-        !current.related(to: [document], in: PathName.folder(of: archive) ?? ".").isEmpty
+        !current.related(to: [document], in: PathName.directory(of: archive) ?? ".").isEmpty
       else { return document }
       return document.changed { $0.stated.outages = nil }
     }

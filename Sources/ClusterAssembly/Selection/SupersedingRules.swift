@@ -116,7 +116,8 @@ enum SupersedingRules {
     let better = documents.indices.filter { !isWeak(documents[$0]) && isBetter(documents[$0]) }
     let neighborhood = Neighborhood(better.map { documents[$0] })
     return weak.compactMap { index in
-      let related = neighborhood.relatedIndices(to: [documents[index]], in: documents[index].folder)
+      let related = neighborhood.relatedIndices(
+        to: [documents[index]], in: documents[index].directory)
       guard !related.isEmpty else { return nil }
       return Supersession(document: index, replacements: related.map { better[$0] }, rule: rule)
     }

@@ -78,11 +78,11 @@ final class ScriptFiles: Companions {
     return isNamed ? beside.companion(path) : nil
   }
 
-  func files(inFolder folder: String, ending: String) -> [SourceFile] {
+  func files(inDirectory directory: String, ending: String) -> [SourceFile] {
     fileIndicesByKey.filter { $0.key.host == host && $0.key.path.hasSuffix(ending) }.flatMap(
       \.value
     )
-    .filter { PathName.folder(of: files[$0].path ?? "").map(folder.hasSuffix) == true }
+    .filter { PathName.directory(of: files[$0].path ?? "").map(directory.hasSuffix) == true }
     .compactMap(text)
   }
 
@@ -92,8 +92,8 @@ final class ScriptFiles: Companions {
     let item = files[index]
     var text = item.places.isEmpty ? nil : embedded.file(of: item)
     if text == nil, let source = item.source, !source.contains(":") {
-      let folder = PathName.folder(of: script.path).map { $0 + "/" } ?? ""
-      text = beside.companion(folder + source)
+      let directory = PathName.directory(of: script.path).map { $0 + "/" } ?? ""
+      text = beside.companion(directory + source)
     }
     sourceFileCache[index] = .some(text)
     return text

@@ -116,9 +116,10 @@ package enum HAProxyFormat: Format {
 
   /// Returns the `haproxy.cfg` next to a fragment's `conf.d` directory, which HAProxy reads first.
   private static func mainFile(of input: FormatInput) -> SourceFile? {
-    let folders = input.file.path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
-    guard folders.last?.hasSuffix(".d") == true else { return nil }
-    return input.companion((folders.dropLast() + ["haproxy.cfg"]).joined(separator: "/"))
+    let directories = input.file.path.split(separator: "/", omittingEmptySubsequences: false)
+      .dropLast()
+    guard directories.last?.hasSuffix(".d") == true else { return nil }
+    return input.companion((directories.dropLast() + ["haproxy.cfg"]).joined(separator: "/"))
   }
 
   private static func frontsAPIServers(_ pool: HAProxyPool) -> Bool {

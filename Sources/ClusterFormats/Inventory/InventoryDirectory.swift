@@ -12,16 +12,16 @@ enum InventoryDirectory {
   /// Returns the other inventories in the same directory, if it is an inventory directory.
   static func others(beside input: FormatInput) -> [Inventory] {
     let path = input.file.path
-    guard let folder = PathName.folder(of: path), isReadByAnsible(input.file.name) else {
+    guard let directory = PathName.directory(of: path), isReadByAnsible(input.file.name) else {
       return []
     }
-    let entries = input.companionNames(inFolder: folder)
+    let entries = input.companionNames(inDirectory: directory)
     let isInventory =
-      entries.folders.contains { ["group_vars", "host_vars"].contains($0) }
-      || folder.split(separator: "/").suffix(2).contains { $0.hasPrefix("inventor") }
+      entries.directories.contains { ["group_vars", "host_vars"].contains($0) }
+      || directory.split(separator: "/").suffix(2).contains { $0.hasPrefix("inventor") }
     let names = entries.files.filter { $0 != input.file.name && isReadByAnsible($0) }
     guard isInventory, names.count <= maxFiles else { return [] }
-    return names.compactMap { input.companion("\(folder)/\($0)") }.compactMap(read)
+    return names.compactMap { input.companion("\(directory)/\($0)") }.compactMap(read)
   }
 
   private static func isReadByAnsible(_ name: String) -> Bool {

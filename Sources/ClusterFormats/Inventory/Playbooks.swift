@@ -60,10 +60,10 @@ final class Playbooks {
     (self.controlPlane, inventoryVariable) = (controlPlane, variable)
     let plays = homes.map { Self.path($0, "playbooks") }
     let nested = plays.flatMap { home in
-      input.companionNames(inFolder: home).folders.map { Self.path(home, $0) }
+      input.companionNames(inDirectory: home).directories.map { Self.path(home, $0) }
     }
     for directory in homes + plays + nested {
-      for name in input.companionNames(inFolder: directory).files where Self.isYAML(name) {
+      for name in input.companionNames(inDirectory: directory).files where Self.isYAML(name) {
         for play in root(Self.path(directory, name), containing: "hosts:")?.children ?? [] {
           read(play: play, in: directory)
         }
@@ -79,7 +79,7 @@ final class Playbooks {
   private static func path(_ directory: String, _ name: String) -> String {
     if name.hasPrefix("./") { return path(directory, String(name.dropFirst(2))) }
     if name.hasPrefix("../"), ![".", ".."].contains(PathName.base(directory)) {
-      return path(PathName.folder(of: directory) ?? ".", String(name.dropFirst(3)))
+      return path(PathName.directory(of: directory) ?? ".", String(name.dropFirst(3)))
     }
     return directory == "." ? name : "\(directory)/\(name)"
   }
@@ -169,7 +169,7 @@ final class Playbooks {
     }
     guard !outer.hosts.isEmpty, outer.depth < Self.maxDepth, !name.isEmpty,
       let directory = candidates.first(where: {
-        !input.companionNames(inFolder: "\($0)/tasks").files.isEmpty
+        !input.companionNames(inDirectory: "\($0)/tasks").files.isEmpty
       })
     else { return }
     func main(_ kind: String, _ name: String = "main") -> DataNode? {

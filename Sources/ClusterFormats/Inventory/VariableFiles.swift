@@ -46,15 +46,15 @@ final class VariableFiles {
     let plays = searchDirectories.map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
     return (searchDirectories + plays).contains { home in
       let base = home == "." ? "" : "\(home)/"
-      let folders = input.companionNames(inFolder: home).folders.map { base + $0 }
-      let roles = input.companionNames(inFolder: "\(base)roles").folders
+      let directories = input.companionNames(inDirectory: home).directories.map { base + $0 }
+      let roles = input.companionNames(inDirectory: "\(base)roles").directories
         .map { "\(base)roles/\($0)/tasks" }
-      let own = folders + folders.map { "\($0)/tasks" }
-      return ([home] + roles + own).prefix(Self.maxPlaybooks).contains { folder in
-        let names = input.companionNames(inFolder: folder).files
+      let own = directories + directories.map { "\($0)/tasks" }
+      return ([home] + roles + own).prefix(Self.maxPlaybooks).contains { directory in
+        let names = input.companionNames(inDirectory: directory).files
         let plays = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
         return plays.prefix(Self.maxPlaybooks).contains { name in
-          let text = input.companion(folder == "." ? name : "\(folder)/\(name)")?.bytes ?? []
+          let text = input.companion(directory == "." ? name : "\(directory)/\(name)")?.bytes ?? []
           return Self.installerMarkers.contains { ByteSearch.contains($0, in: text) }
         }
       }
@@ -69,7 +69,7 @@ final class VariableFiles {
 
   init(_ input: FormatInput) {
     self.input = input
-    let above = PathName.ancestorDirectories(from: PathName.folder(of: input.file.path) ?? ".")
+    let above = PathName.ancestorDirectories(from: PathName.directory(of: input.file.path) ?? ".")
     let own = above.prefix(2).lastIndex {
       PathName.base($0).hasPrefix("inventor") || PathName.base($0) == "hosts"
     }
@@ -85,10 +85,10 @@ final class VariableFiles {
   /// inventory, then all those beside the playbook.
   func variables(in kind: String, ofAll names: [String]) -> [DataNode] {
     searchDirectories.flatMap { home -> [DataNode] in
-      let folder = home == "." ? kind : "\(home)/\(kind)"
-      guard exists(folder) else { return [] }
+      let directory = home == "." ? kind : "\(home)/\(kind)"
+      guard exists(directory) else { return [] }
       return names.filter { !$0.contains("/") }.flatMap { name -> [DataNode] in
-        let base = "\(folder)/\(name)"
+        let base = "\(directory)/\(name)"
         if let nodes = documentCache[base] { return nodes }
         let nodes = files(base).compactMap(read)
         documentCache[base] = nodes
@@ -97,11 +97,11 @@ final class VariableFiles {
     }
   }
 
-  private func exists(_ folder: String) -> Bool {
-    if let answer = directoryExistsCache[folder] { return answer }
-    let entries = input.companionNames(inFolder: folder)
-    let answer = !entries.files.isEmpty || !entries.folders.isEmpty
-    directoryExistsCache[folder] = answer
+  private func exists(_ directory: String) -> Bool {
+    if let answer = directoryExistsCache[directory] { return answer }
+    let entries = input.companionNames(inDirectory: directory)
+    let answer = !entries.files.isEmpty || !entries.directories.isEmpty
+    directoryExistsCache[directory] = answer
     return answer
   }
 
@@ -118,11 +118,11 @@ final class VariableFiles {
 
   private func filesBelow(_ path: String, depth: Int) -> [SourceFile] {
     guard depth < Self.maxDepth else { return [] }
-    let names = input.companionNames(inFolder: path)
-    let entries = names.files.map { ($0, false) } + names.folders.map { ($0, true) }
-    return entries.sorted { ByteSearch.isOrdered($0.0, $1.0) }.flatMap { name, isFolder in
+    let names = input.companionNames(inDirectory: path)
+    let entries = names.files.map { ($0, false) } + names.directories.map { ($0, true) }
+    return entries.sorted { ByteSearch.isOrdered($0.0, $1.0) }.flatMap { name, isDirectory in
       guard !name.hasPrefix("."), !name.hasSuffix("~") else { return [SourceFile]() }
-      if isFolder {
+      if isDirectory {
         return name.contains(".") ? [] : filesBelow("\(path)/\(name)", depth: depth + 1)
       }
       let ending = name.lastIndex(of: ".").map { String(name[$0...]) } ?? ""

@@ -59,7 +59,7 @@ package enum K3sFormat: Format {
     if var part = reader.part() {
       // A file such as `others.yaml`, or an Ansible template, covers an unknown number of servers.
       let name = PathName.stem(input.file.path)
-      let isTemplate = input.folder.contains("templates/") && input.contains("{{")
+      let isTemplate = input.directory.contains("templates/") && input.contains("{{")
       if document["server"] != nil, part.machineHint == nil,
         isTemplate
           || name.split(whereSeparator: { !$0.isLetter }).contains(

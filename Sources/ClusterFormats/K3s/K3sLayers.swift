@@ -21,18 +21,19 @@ struct K3sLayers {
   /// Returns a shared config such as `common/config.yaml`, if the machine's directory has only
   /// drop-ins.
   private static func sharedConfigs(to input: FormatInput) -> [SourceFile] {
-    guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("/config.yaml.d"),
-      let machine = PathName.folder(of: folder), let above = PathName.folder(of: machine),
+    guard let directory = PathName.directory(of: input.file.path),
+      directory.hasSuffix("/config.yaml.d"),
+      let machine = PathName.directory(of: directory), let above = PathName.directory(of: machine),
       input.companion("\(machine)/config.yaml") == nil
     else { return [] }
-    let files = input.companionNames(inFolder: above).folders.compactMap {
+    let files = input.companionNames(inDirectory: above).directories.compactMap {
       input.companion("\(above)/\($0)/config.yaml")
     }
     return files.count == 1 ? files : []
   }
 
-  private static func dropIns(in folder: String, _ input: FormatInput) -> [Layer] {
-    let files = [".yaml", ".yml"].flatMap { input.companionsInDirectory(folder, $0) }
+  private static func dropIns(in directory: String, _ input: FormatInput) -> [Layer] {
+    let files = [".yaml", ".yml"].flatMap { input.companionsInDirectory(directory, $0) }
     return files.sorted { ByteSearch.isOrdered($0.name, $1.name) }.compactMap(Layer.init)
   }
 
@@ -40,8 +41,8 @@ struct K3sLayers {
   static func layers(for tool: String, _ input: FormatInput) -> [Layer] {
     let path = "etc/rancher/\(tool)/config.yaml"
     let own = input.environmentFile("/" + path)
-    let folders = own.map { [$0.path] } ?? input.ancestorDirectories.map { $0 + path }
-    let further = folders.lazy.map { dropIns(in: $0 + ".d", input) }
+    let directories = own.map { [$0.path] } ?? input.ancestorDirectories.map { $0 + path }
+    let further = directories.lazy.map { dropIns(in: $0 + ".d", input) }
       .first { !$0.isEmpty }
     // A `config.yaml` may belong to another program.
     let first = own.flatMap(Layer.init).flatMap { K3sKeys.areKnown(in: $0.document) ? $0 : nil }

@@ -10,8 +10,8 @@ enum KeepalivedConditions {
   ) -> [BlockConfig.Directive] {
     let names = names(in: directives)
     if names.isEmpty { return directives }
-    let folders = path.split(separator: "/").dropLast().map { $0.prefix { $0 != "." } }
-    let machine = folders.last { names.contains(String($0)) }
+    let directories = path.split(separator: "/").dropLast().map { $0.prefix { $0 != "." } }
+    let machine = directories.last { names.contains(String($0)) }
     return resolve(directives, machine.map(String.init))
   }
 

@@ -21,10 +21,10 @@ package enum KindFormat: Format {
   /// Whether the file is a kustomize base, which needs `metadata` that kind itself rejects.
   private static func isKustomizeBase(_ input: FormatInput) -> Bool {
     input.outline.has(key: "metadata")
-      && input.companionNames(inFolder: PathName.folder(of: input.file.path) ?? ".").files.contains
-      {
-        $0.lowercased().hasPrefix("kustomization")
-      }
+      && input.companionNames(inDirectory: PathName.directory(of: input.file.path) ?? ".").files
+        .contains {
+          $0.lowercased().hasPrefix("kustomization")
+        }
   }
 }
 

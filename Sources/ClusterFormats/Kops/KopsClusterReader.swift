@@ -108,14 +108,15 @@ struct KopsClusterReader {
 
   /// Adds the flags that kOps and etcd-manager set by default.
   private mutating func addDefaults(at span: Span) {
-    let folder = "/srv/kubernetes/kube-apiserver"
+    let directory = "/srv/kubernetes/kube-apiserver"
     part.flagSets += [
       // nodeup/pkg/model/kube_apiserver.go.
       FlagSet.derived(
         .apiServer, format: .kops, tool: "kOps", at: span,
         known: [
-          ("etcd-cafile", "\(folder)/etcd-ca.crt"), ("etcd-certfile", "\(folder)/etcd-client.crt"),
-          ("etcd-keyfile", "\(folder)/etcd-client.key"),
+          ("etcd-cafile", "\(directory)/etcd-ca.crt"),
+          ("etcd-certfile", "\(directory)/etcd-client.crt"),
+          ("etcd-keyfile", "\(directory)/etcd-client.key"),
           // pkg/model/components/apiserver.go.
           ("anonymous-auth", "false"),
         ], perMachine: ["advertise-address"]),

@@ -40,7 +40,7 @@ struct KubeKeyConfig {
     var found = documents(input)
     if found.isEmpty {
       found = [".yaml", ".yml"].flatMap {
-        input.companionsInDirectory(PathName.folder(of: input.file.path) ?? "", $0)
+        input.companionsInDirectory(PathName.directory(of: input.file.path) ?? "", $0)
       }
       .filter { $0.id != input.file.id }.flatMap { documents(FormatInput($0)) }
     }

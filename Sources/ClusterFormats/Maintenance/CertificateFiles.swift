@@ -50,12 +50,12 @@ struct CertificateFiles {
   }
 
   private mutating func readK3s(at span: Span) {
-    for folder in input.ancestorDirectories.prefix(4) {
+    for directory in input.ancestorDirectories.prefix(4) {
       for tool in ["k3s", "rke2"] {
-        let directory = "\(folder)var/lib/rancher/\(tool)/server/tls"
-        if input.companionNames(inFolder: directory).files.isEmpty { continue }
+        let tls = "\(directory)var/lib/rancher/\(tool)/server/tls"
+        if input.companionNames(inDirectory: tls).files.isEmpty { continue }
         for (name, role) in Self.k3sFiles {
-          guard let file = input.companion("\(directory)/\(name)") else { continue }
+          guard let file = input.companion("\(tls)/\(name)") else { continue }
           add(role, from: file, at: span, issuer: .k3s)
         }
         return
@@ -110,14 +110,14 @@ struct CertificateFiles {
   private func find(_ path: String) -> SourceFile? {
     let steps = path.split(separator: "/")
     guard !steps.isEmpty, !path.hasSuffix(".key"), !steps.contains("..") else { return nil }
-    let folders = input.ancestorDirectories
-    let isNested = ["manifests/", "systemd/", "units/"].contains(where: input.folder.hasSuffix)
+    let directories = input.ancestorDirectories
+    let isNested = ["manifests/", "systemd/", "units/"].contains(where: input.directory.hasSuffix)
     // kubeadm has both `ca.crt` and `etcd/ca.crt`.
     let shortest = steps.dropLast().last == "etcd" ? 2 : 1
-    let whole = steps.count < 2 ? [] : folders.map { $0 + steps.joined(separator: "/") }
-    let shortened = folders.prefix(isNested ? 2 : 1).flatMap { folder in
+    let whole = steps.count < 2 ? [] : directories.map { $0 + steps.joined(separator: "/") }
+    let shortened = directories.prefix(isNested ? 2 : 1).flatMap { directory in
       (shortest...max(shortest, steps.count - 1)).reversed().map {
-        folder + steps.suffix($0).joined(separator: "/")
+        directory + steps.suffix($0).joined(separator: "/")
       }
     }
     for candidate in whole + shortened {
@@ -131,11 +131,11 @@ struct CertificateFiles {
     let name = PathName.base(path)
     // Every kubeadm node has its own files under the same names.
     guard !path.hasPrefix("/etc/kubernetes/pki/"), !name.hasSuffix(".key") else { return nil }
-    let depth = input.folder.split(separator: "/").reversed().prefix {
+    let depth = input.directory.split(separator: "/").reversed().prefix {
       ["etc", "kubernetes", "manifests", "systemd", "system", "units"].contains($0)
     }.count
-    let candidates = input.ancestorDirectories.prefix(depth + 2).flatMap { folder in
-      ["certs", "certificates", "pki", "ssl", "tls"].map { "\(folder)\($0)/\(name)" }
+    let candidates = input.ancestorDirectories.prefix(depth + 2).flatMap { directory in
+      ["certs", "certificates", "pki", "ssl", "tls"].map { "\(directory)\($0)/\(name)" }
     }
     return candidates.lazy.compactMap(input.companion).first
   }

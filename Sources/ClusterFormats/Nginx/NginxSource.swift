@@ -88,10 +88,10 @@ struct NginxSource {
     var result: [BlockConfig.Directive] = []
     for directive in directives {
       if directive.name == "include", let pattern = directive.argument?.text {
-        let folder = PathName.folder(of: pattern).map(PathName.base)
+        let directory = PathName.directory(of: pattern).map(PathName.base)
         let files = files(of: pattern).map { ($0, BlockConfig($0, .nginx).directives) }
           .filter { file, directives in
-            let isThere = PathName.folder(of: file.path).map(PathName.base) == folder
+            let isThere = PathName.directory(of: file.path).map(PathName.base) == directory
             return Self.isAllowed(directives, in: block)
               && (isThere || !directives.contains { Self.proxyBlockNames.contains($0.name) })
           }
@@ -130,7 +130,7 @@ struct NginxSource {
   private func files(of pattern: String) -> [SourceFile] {
     let parts = pattern.split(separator: "/").map(String.init)
     for count in [2, 1] where parts.count >= count {
-      let path = input.folder + parts.suffix(count).joined(separator: "/")
+      let path = input.directory + parts.suffix(count).joined(separator: "/")
       if let star = path.firstIndex(of: "*") {
         let place = String(path[..<star])
         guard place.hasSuffix("/") || place.isEmpty else { continue }

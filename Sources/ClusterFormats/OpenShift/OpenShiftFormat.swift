@@ -158,14 +158,14 @@ struct InstallConfigReader {
 
   /// Adds the flags that OpenShift's operators set on the components.
   private mutating func addDefaults() {
-    let folder = "/etc/kubernetes/static-pod-resources"
+    let directory = "/etc/kubernetes/static-pod-resources"
     // cluster-kube-apiserver-operator bindata/assets/config/defaultconfig.yaml.
     part.addDerived(
       .apiServer,
       [
-        ("etcd-cafile", "\(folder)/configmaps/etcd-serving-ca/ca-bundle.crt"),
-        ("etcd-certfile", "\(folder)/secrets/etcd-client/tls.crt"),
-        ("etcd-keyfile", "\(folder)/secrets/etcd-client/tls.key"),
+        ("etcd-cafile", "\(directory)/configmaps/etcd-serving-ca/ca-bundle.crt"),
+        ("etcd-certfile", "\(directory)/secrets/etcd-client/tls.crt"),
+        ("etcd-keyfile", "\(directory)/secrets/etcd-client/tls.key"),
       ])
     // cluster-kube-controller-manager-operator bindata/assets/config/defaultconfig.yaml.
     part.addDerived(

@@ -57,7 +57,7 @@ package final class FormatInput {
   }
 
   /// The file's directory with a trailing `/`, or an empty string if the path has none.
-  var folder: String { file.path.lastIndex(of: "/").map { String(file.path[...$0]) } ?? "" }
+  var directory: String { file.path.lastIndex(of: "/").map { String(file.path[...$0]) } ?? "" }
 
   /// Returns the nearby file at `path`, if it can be read.
   func companion(_ path: String) -> SourceFile? {
@@ -70,9 +70,10 @@ package final class FormatInput {
   func peek(_ path: String) -> SourceFile? { companions?.file(path) }
 
   /// Returns the files in a directory whose names end in `ending`, sorted by name.
-  func companionsInDirectory(_ folder: String, _ ending: String) -> [SourceFile] {
-    let folder = folder.isEmpty ? "." : folder.last == "/" ? String(folder.dropLast()) : folder
-    let files = companions?.files(inFolder: folder, ending: ending) ?? []
+  func companionsInDirectory(_ directory: String, _ ending: String) -> [SourceFile] {
+    let directory =
+      directory.isEmpty ? "." : directory.last == "/" ? String(directory.dropLast()) : directory
+    let files = companions?.files(inDirectory: directory, ending: ending) ?? []
     for file in files { note(file) }
     return files
   }
@@ -89,8 +90,8 @@ package final class FormatInput {
   }
 
   /// Returns the sorted names of the entries in a nearby directory, or none if it does not exist.
-  func companionNames(inFolder folder: String) -> (files: [String], folders: [String]) {
-    companions?.names(inFolder: folder) ?? ([], [])
+  func companionNames(inDirectory directory: String) -> (files: [String], directories: [String]) {
+    companions?.names(inDirectory: directory) ?? ([], [])
   }
 
   /// Whether the text starts like JSON.
@@ -165,8 +166,8 @@ package final class FormatInput {
 /// Provides access to the files near an input.
 package protocol Companions: AnyObject {
   func file(_ path: String) -> SourceFile?
-  func files(inFolder folder: String, ending: String) -> [SourceFile]
-  func names(inFolder folder: String) -> (files: [String], folders: [String])
+  func files(inDirectory directory: String, ending: String) -> [SourceFile]
+  func names(inDirectory directory: String) -> (files: [String], directories: [String])
   var terraform: TerraformWorkspace? { get }
 }
 
@@ -175,7 +176,9 @@ extension Companions {
   package var terraform: TerraformWorkspace? { nil }
 
   /// Returns no entries by default.
-  package func names(inFolder folder: String) -> (files: [String], folders: [String]) { ([], []) }
+  package func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
+    ([], [])
+  }
 }
 
 extension [UInt8] {

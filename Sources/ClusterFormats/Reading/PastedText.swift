@@ -61,7 +61,7 @@ enum PastedText {
       // Drop the page's extension so that its code blocks are not treated as pages.
       let name =
         separator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
-      let path = name.map { (PathName.folder(of: file.path) ?? ".") + "/" + PathName.base($0) }
+      let path = name.map { (PathName.directory(of: file.path) ?? ".") + "/" + PathName.base($0) }
       return (file.excerpt(range, path: path), separator?.command)
     }
   }
@@ -70,7 +70,7 @@ enum PastedText {
   static func page(_ file: SourceFile) -> SourceFile? {
     let isTable =
       file.bytes.first == UInt8(ascii: "|") || ByteSearch.contains("\n|", in: file.bytes)
-    let path = (PathName.folder(of: file.path) ?? ".") + "/" + PathName.stem(file.name)
+    let path = (PathName.directory(of: file.path) ?? ".") + "/" + PathName.stem(file.name)
     return isTable ? file.excerpt(0..<file.bytes.count, path: path) : nil
   }
 

@@ -41,13 +41,14 @@ package enum StaticPodFormat: Format {
   /// Returns the names of backup copies next to a manifest. The kubelet runs them too, regardless
   /// of their extension (pkg/kubelet/config/file.go, extractFromDir).
   private static func backupCopies(of input: FormatInput) -> [String] {
-    guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("manifests") else {
+    guard let directory = PathName.directory(of: input.file.path), directory.hasSuffix("manifests")
+    else {
       return []
     }
     let name = input.file.name
-    return input.companionNames(inFolder: folder).files.filter { other in
+    return input.companionNames(inDirectory: directory).files.filter { other in
       guard other != name, !other.hasPrefix("."), other.utf8.count > name.utf8.count,
-        other.contains(PathName.stem(name)), let file = input.companion("\(folder)/\(other)")
+        other.contains(PathName.stem(name)), let file = input.companion("\(directory)/\(other)")
       else { return false }
       return input.with(file).outline.has(kind: "Pod", of: "v1")
     }

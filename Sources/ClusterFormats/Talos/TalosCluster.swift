@@ -11,7 +11,7 @@ enum TalosCluster {
     part.topology = Located(.stacked, place)
     part.etcdAnchor = place
     part.memberList = .onEachNode
-    let folder = "/system/secrets/kubernetes/kube-apiserver"
+    let directory = "/system/secrets/kubernetes/kube-apiserver"
     let authentication: (String, String) =
       switch access {
       case .open: ("anonymous-auth", "true")
@@ -27,9 +27,9 @@ enum TalosCluster {
         .apiServer, format: .talos, tool: "Talos", at: place,
         known: [
           ("etcd-servers", "https://localhost:2379"),
-          ("etcd-cafile", "\(folder)/etcd-client-ca.crt"),
-          ("etcd-certfile", "\(folder)/etcd-client.crt"),
-          ("etcd-keyfile", "\(folder)/etcd-client.key"), authentication,
+          ("etcd-cafile", "\(directory)/etcd-client-ca.crt"),
+          ("etcd-certfile", "\(directory)/etcd-client.crt"),
+          ("etcd-keyfile", "\(directory)/etcd-client.key"), authentication,
         ], perMachine: ["advertise-address"]),
       FlagSet.derived(.controllerManager, format: .talos, at: place, known: []),
       FlagSet.derived(.scheduler, format: .talos, at: place, known: []),

@@ -19,7 +19,7 @@ package enum TalosFormat: Format {
     TemplateScan.isName(input.file.name) && input.outline.has(kind: "HostnameConfig")
       && !input.outline.contains { $0.apiVersion != TalosDocument.version }
       && ["controlplane/", "control-plane/", "control_plane/"].contains(
-        where: input.folder.hasSuffix)
+        where: input.directory.hasSuffix)
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -24,7 +24,7 @@ struct TalosPatches {
   private mutating func readFile(_ item: DataNode, into part: inout ClusterFragment) {
     let path = String(item.text.dropFirst())
     let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
-    guard let file = facts.input.companion(facts.input.folder + name) else {
+    guard let file = facts.input.companion(facts.input.directory + name) else {
       return facts.addMissingFact(
         "flags", "\(path) patches the machine configs; add that file to the input", item.valueSpan,
         file: path)

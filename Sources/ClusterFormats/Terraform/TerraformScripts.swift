@@ -11,7 +11,7 @@ enum TerraformScripts {
     let parsed = HCLFile(input.file)
     var parts: [ClusterFragment] = []
     var files = EmbeddedFiles(of: maskingInterpolations(input.file))
-    let folder = PathName.folder(of: input.file.path).map { "\($0)/" } ?? ""
+    let directory = PathName.directory(of: input.file.path).map { "\($0)/" } ?? ""
     for resource in parsed.body.blocks where ["resource", "data"].contains(resource.type.value) {
       guard let name = resource.labels.last else { continue }
       let runs = resource.body.all("provisioner")
@@ -25,7 +25,8 @@ enum TerraformScripts {
       }
       for places in texts.map({ [$0] }) + commands {
         guard
-          let text = files.file(of: WrittenFile(path: "\(folder)\(name.value)-1", places: places))
+          let text = files.file(
+            of: WrittenFile(path: "\(directory)\(name.value)-1", places: places))
         else { continue }
         var plain = PastedText.withoutIndentation(text) ?? text
         if !plain.bytes.contains("#cloud-config") {

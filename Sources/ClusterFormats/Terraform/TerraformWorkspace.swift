@@ -122,7 +122,7 @@ final class TerraformLoader {
   }
 
   static func directory(of file: SourceFile) -> String {
-    TerraformModule.normalized(PathName.folder(of: file.path) ?? ".")
+    TerraformModule.normalized(PathName.directory(of: file.path) ?? ".")
   }
 
   func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
@@ -131,7 +131,7 @@ final class TerraformLoader {
     if let known = modules[directory] { return known }
     let own = inputs(in: directory)
     let names = Set(own.map(\.name))
-    let others = (companions?.names(inFolder: directory).files ?? [])
+    let others = (companions?.names(inDirectory: directory).files ?? [])
       .filter { !names.contains($0) && TerraformModule.FileKind(name: $0) != nil }
       .compactMap { companions?.file(directory == "." ? $0 : "\(directory)/\($0)") }
     let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }

@@ -15,10 +15,10 @@ extension FormatInput {
   func environmentFile(_ path: String) -> SourceFile? {
     let steps = path.split(separator: "/")
     guard let name = steps.last else { return nil }
-    let folders = ancestorDirectories
-    let whole = steps.count < 2 ? [] : folders.map { $0 + steps.joined(separator: "/") }
-    let beside = folders.prefix(2).flatMap { folder in
-      ["\(folder)\(name)"] + Self.commonSubdirectories.map { "\(folder)\($0)/\(name)" }
+    let directories = ancestorDirectories
+    let whole = steps.count < 2 ? [] : directories.map { $0 + steps.joined(separator: "/") }
+    let beside = directories.prefix(2).flatMap { directory in
+      ["\(directory)\(name)"] + Self.commonSubdirectories.map { "\(directory)\($0)/\(name)" }
     }
     for path in whole + beside where path != file.path {
       if let found = companion(path) { return found }

@@ -3,17 +3,17 @@ internal import SystemCalls
 
 /// Detects backups, disabled files and outdated copies among the entries of one directory.
 struct BackupDetector {
-  private let folder: String
-  private let folders: Set<String>
+  private let directory: String
+  private let directories: Set<String>
   private let files: Set<String>
   /// The names for which a copy with a later date exists.
   private let namesWithNewerCopy: Set<String>
 
   /// `kinds` has the type of each entry in `names`.
-  init(folder: String, names: [String], kinds: [System.EntryKind?]) {
-    self.folder = folder
-    folders = Set(zip(names, kinds).lazy.filter { $0.1 == .folder }.map(\.0))
-    files = Set(names).subtracting(folders)
+  init(directory: String, names: [String], kinds: [System.EntryKind?]) {
+    self.directory = directory
+    directories = Set(zip(names, kinds).lazy.filter { $0.1 == .directory }.map(\.0))
+    files = Set(names).subtracting(directories)
     let snapshotSeriesAndDate = names.compactMap { name in
       PathClassifier.snapshotSeriesAndDate(name).map {
         (name: name, series: $0.series, date: $0.date)
@@ -28,17 +28,17 @@ struct BackupDetector {
   /// Returns the marker for an entry, or `nil` if the entry is in use. `inherited` is the marker of
   /// the directory itself.
   func marker(
-    for name: String, at path: String, isFolder: Bool, inherited: BackupMarker?
+    for name: String, at path: String, isDirectory: Bool, inherited: BackupMarker?
   ) -> BackupMarker? {
     if namesWithNewerCopy.contains(name) { return BackupMarker(path: path, hasNewerCopy: true) }
     if let inherited { return inherited }
     let isCopy =
-      isFolder
-      ? PathClassifier.original(of: name).map(folders.contains) ?? false
+      isDirectory
+      ? PathClassifier.original(of: name).map(directories.contains) ?? false
       : PathClassifier.isBackup(name, among: files)
-    let isDisabledByName = PathClassifier.isDisabled(name, in: folder, isFolder: isFolder)
+    let isDisabledByName = PathClassifier.isDisabled(name, in: directory, isDirectory: isDirectory)
     guard isDisabledByName || isCopy else { return nil }
-    let isAlwaysCopy = isCopy && !isFolder && PathClassifier.isCertainBackup(name)
+    let isAlwaysCopy = isCopy && !isDirectory && PathClassifier.isCertainBackup(name)
     return BackupMarker(path: path, isDisabledByName: isDisabledByName, isAlwaysCopy: isAlwaysCopy)
   }
 }

@@ -17,45 +17,48 @@ extension InputGatherer {
   ]
 
   struct Ignores {
-    let folder: String
+    let directory: String
     let patterns: IgnorePatterns
   }
 
   /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
   mutating func scan(
-    _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
+    _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
-    guard let entries = entries(of: folder, depth: depth) else { return }
-    if depth > 0, Self.isLinkedWorktree(folder, entries) { return }
+    guard let entries = entries(of: directory, depth: depth) else { return }
+    if depth > 0, Self.isLinkedWorktree(directory, entries) { return }
     var ignores = ignores
     if entries.contains(where: { $0.name == ".gitignore" }),
-      let own = readIgnores(in: folder)
+      let own = readIgnores(in: directory)
     {
       ignores.append(own)
     }
-    let configuration = finder.configuration(inFolder: folder)
-    let prefix = folder == "." ? "" : folder == "/" ? "/" : folder + "/"
+    let configuration = finder.configuration(inDirectory: directory)
+    let prefix = directory == "." ? "" : directory == "/" ? "/" : directory + "/"
     let kinds = entries.map { entry in
       entry.kind ?? System.kind(of: prefix + entry.name, followingLinks: false)
     }
-    let backups = BackupDetector(folder: folder, names: entries.map(\.name), kinds: kinds)
+    let backups = BackupDetector(directory: directory, names: entries.map(\.name), kinds: kinds)
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
       if kind == .file, SourceCodeDetector.isName(name) { continue }
       let path = prefix + name
       if !overridesExclude, let configuration,
-        configuration.excludes(finder.absolute(path), isFolder: entry.kind == .folder)
+        configuration.excludes(finder.absolute(path), isDirectory: entry.kind == .directory)
       {
         continue
       }
-      let copy = backups.marker(for: name, at: path, isFolder: kind == .folder, inherited: copy)
+      let copy = backups.marker(
+        for: name, at: path, isDirectory: kind == .directory, inherited: copy)
       switch kind {
-      case .folder:
-        if Self.isAlwaysSkipped(name, in: folder) || isGitIgnored(path, isFolder: true, ignores) {
+      case .directory:
+        if Self.isAlwaysSkipped(name, in: directory)
+          || isGitIgnored(path, isDirectory: true, ignores)
+        {
           continue
         }
         // Test data describes no real machines, so it is reported but not read.
-        if PathClassifier.isTestData(name, in: folder) {
+        if PathClassifier.isTestData(name, in: directory) {
           var budget = Int.max
           if copy == nil, containsConfig(path, budget: &budget) { list.testData.append(path) }
           continue
@@ -76,32 +79,32 @@ extension InputGatherer {
   }
 
   /// Returns the entries of a directory, or records why it cannot be scanned.
-  private mutating func entries(of folder: String, depth: Int) -> [System.Entry]? {
+  private mutating func entries(of directory: String, depth: Int) -> [System.Entry]? {
     guard depth < Self.maxDepth else {
-      list.unreadableInScan.append((folder, "is more than \(Self.maxDepth) directories deep"))
+      list.unreadableInScan.append((directory, "is more than \(Self.maxDepth) directories deep"))
       return nil
     }
     do throws(System.Failure) {
-      return try System.list(folder)
+      return try System.list(directory)
     } catch {
-      list.unreadable.append((folder, error.message))
+      list.unreadable.append((directory, error.message))
       return nil
     }
   }
 
   /// Returns whether a directory is a linked git worktree, which holds another branch of the same
   /// repository.
-  private static func isLinkedWorktree(_ folder: String, _ entries: [System.Entry]) -> Bool {
+  private static func isLinkedWorktree(_ directory: String, _ entries: [System.Entry]) -> Bool {
     guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
-      let text = try? System.read("\(folder)/.git", limit: 4096)
+      let text = try? System.read("\(directory)/.git", limit: 4096)
     else { return false }
     return ByteSearch.contains("/worktrees/", in: text)
   }
 
   /// Returns whether a subdirectory is skipped without a notice.
-  private static func isAlwaysSkipped(_ name: String, in folder: String) -> Bool {
+  private static func isAlwaysSkipped(_ name: String, in directory: String) -> Bool {
     // These hold Kubernetes' vendored Go sources and Vagrant's disks.
-    ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(folder))/\(name)")
+    ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(directory))/\(name)")
       || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
   }
 
@@ -110,7 +113,7 @@ extension InputGatherer {
     isLink: Bool = false
   ) {
     guard !ConfigurationFinder.isName(name), name != ".gitignore",
-      !(isLink && SourceCodeDetector.isName(name)), !isGitIgnored(path, isFolder: false, ignores)
+      !(isLink && SourceCodeDetector.isName(name)), !isGitIgnored(path, isDirectory: false, ignores)
     else { return }
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
@@ -128,7 +131,7 @@ extension InputGatherer {
       {
         throw System.Failure(message: ScriptLimit.reason)
       }
-      addFile(path, .scanned(folder: root), text, copy: copy, isLink: isLink)
+      addFile(path, .scanned(directory: root), text, copy: copy, isLink: isLink)
     } catch {
       if copy == nil { list.unreadableInScan.append((path, error.message)) }
     }
@@ -136,12 +139,14 @@ extension InputGatherer {
 
   /// Returns whether .gitignore excludes a path. Users often keep real config out of git, or commit
   /// it before the pattern, so skipping config adds a notice.
-  private mutating func isGitIgnored(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
-    guard isIgnored(path, isFolder, ignores) else { return false }
+  private mutating func isGitIgnored(_ path: String, isDirectory: Bool, _ ignores: [Ignores])
+    -> Bool
+  {
+    guard isIgnored(path, isDirectory, ignores) else { return false }
     // An ignored directory may be a huge cache.
     var budget = Self.maxIgnoredFilesRead
     let name = PathName.base(path)
-    let isBackup = !isFolder && name.contains(".") && PathClassifier.isCertainBackup(name)
+    let isBackup = !isDirectory && name.contains(".") && PathClassifier.isCertainBackup(name)
     if !isBackup, containsConfig(path, budget: &budget) {
       list.notices.append(
         "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
@@ -156,7 +161,7 @@ extension InputGatherer {
       return depth < 8
         && entries.contains { entry in
           budget > 0
-            && (entry.kind == .folder && !Self.isAlwaysSkipped(entry.name, in: path)
+            && (entry.kind == .directory && !Self.isAlwaysSkipped(entry.name, in: path)
               || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
             && containsConfig("\(path)/\(entry.name)", depth: depth + 1, budget: &budget)
         }
@@ -166,24 +171,25 @@ extension InputGatherer {
     return Formats.isCertain(FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
   }
 
-  private func readIgnores(in folder: String) -> Ignores? {
-    let path = folder == "." ? ".gitignore" : "\(folder)/.gitignore"
+  private func readIgnores(in directory: String) -> Ignores? {
+    let path = directory == "." ? ".gitignore" : "\(directory)/.gitignore"
     guard let text = try? System.read(path, limit: 1 << 20) else { return nil }
     let patterns = IgnorePatterns(text: text)
-    return patterns.isEmpty ? nil : Ignores(folder: folder, patterns: patterns)
+    return patterns.isEmpty ? nil : Ignores(directory: directory, patterns: patterns)
   }
 
   /// Returns the .gitignore files of a relative path's parents, up to the current directory.
-  func parentIgnores(_ folder: String) -> [Ignores] {
-    guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
-    return PathName.ancestorDirectories(from: folder).dropFirst().reversed().compactMap(readIgnores)
+  func parentIgnores(_ directory: String) -> [Ignores] {
+    guard !directory.hasPrefix("/"), directory != ".", !directory.hasPrefix("..") else { return [] }
+    return PathName.ancestorDirectories(from: directory).dropFirst().reversed().compactMap(
+      readIgnores)
   }
 
-  private func isIgnored(_ path: String, _ isFolder: Bool, _ ignores: [Ignores]) -> Bool {
+  private func isIgnored(_ path: String, _ isDirectory: Bool, _ ignores: [Ignores]) -> Bool {
     for ignore in ignores.reversed() {
       let relative =
-        ignore.folder == "." ? path : String(path.dropFirst(ignore.folder.count + 1))
-      if let verdict = ignore.patterns.verdict(path: relative, isFolder: isFolder) {
+        ignore.directory == "." ? path : String(path.dropFirst(ignore.directory.count + 1))
+      if let verdict = ignore.patterns.verdict(path: relative, isDirectory: isDirectory) {
         return verdict
       }
     }

@@ -93,16 +93,17 @@ package struct InputGatherer {
         "could not query etcd at \(url) from \(name): the member is down, or no etcdctl or curl works there"
       )
     }
-    for (folder, files) in Dictionary(grouping: report.files, by: { PathName.folder(of: $0.path) })
+    for (directory, files) in Dictionary(
+      grouping: report.files, by: { PathName.directory(of: $0.path) })
     {
       let names = files.map { PathName.base($0.path) }
       let backups = BackupDetector(
-        folder: folder ?? "/", names: names, kinds: names.map { _ in .file })
+        directory: directory ?? "/", names: names, kinds: names.map { _ in .file })
       for (name, file) in zip(names, files) {
         let path = host.root + file.path
         addFile(
-          path, .scanned(folder: host.root), InputText(bytes: file.bytes),
-          copy: backups.marker(for: name, at: path, isFolder: false, inherited: nil),
+          path, .scanned(directory: host.root), InputText(bytes: file.bytes),
+          copy: backups.marker(for: name, at: path, isDirectory: false, inherited: nil),
           freshness: .queried)
       }
     }
@@ -110,7 +111,8 @@ package struct InputGatherer {
 
   /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
   private mutating func addDeclaredPaths(below root: String) {
-    guard let configuration = finder.configuration(inFolder: root), !configuration.clusters.isEmpty
+    guard let configuration = finder.configuration(inDirectory: root),
+      !configuration.clusters.isEmpty
     else { return }
     let top = finder.absolute(root)
     list.scansWithDeclaredClusters.append((top, configuration))
@@ -121,8 +123,8 @@ package struct InputGatherer {
       let path = root == "." ? below : "\(root)/\(below)"
       let count = found.count
       switch System.kind(of: path) {
-      case .file: read(path, .scanned(folder: root))
-      case .folder where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
+      case .file: read(path, .scanned(directory: root))
+      case .directory where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
         scan(path, root: root, depth: 0, ignores: [])
       default: continue
       }
@@ -141,12 +143,13 @@ package struct InputGatherer {
       }
     } else if PathName.liveContext(of: path) != nil {
       queryCluster(path)
-    } else if System.kind(of: path) == .folder {
-      let folder = Self.trimmed(path)
+    } else if System.kind(of: path) == .directory {
+      let directory = Self.trimmed(path)
       overridesExclude =
-        finder.configuration(inFolder: folder)?.excludes(allOf: finder.absolute(folder)) ?? false
-      scan(folder, root: folder, depth: 0, ignores: parentIgnores(folder))
-      addDeclaredPaths(below: folder)
+        finder.configuration(inDirectory: directory)?.excludes(allOf: finder.absolute(directory))
+        ?? false
+      scan(directory, root: directory, depth: 0, ignores: parentIgnores(directory))
+      addDeclaredPaths(below: directory)
     } else {
       read(path, .named)
     }
@@ -236,8 +239,8 @@ package struct InputGatherer {
     for (index, item) in found.enumerated() {
       let file = SourceFile(
         id: FileID(UInt32(index)), path: item.path, bytes: item.bytes, sourceMap: item.sourceMap)
-      let folder = item.freshness == .queried ? nil : PathName.folder(of: item.path)
-      let configuration = finder.configuration(inFolder: folder ?? ".")
+      let directory = item.freshness == .queried ? nil : PathName.directory(of: item.path)
+      let configuration = finder.configuration(inDirectory: directory ?? ".")
       list.inputs.append(
         .init(
           file: file, origin: item.origin, copy: item.copy, configuration: configuration,

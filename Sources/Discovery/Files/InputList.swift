@@ -9,10 +9,10 @@ package struct InputList: Sendable {
     /// The user passed the file by name or on standard input.
     case named
     /// The file was found by scanning this directory.
-    case scanned(folder: String)
+    case scanned(directory: String)
 
     /// The scanned directory, or `nil` for a file that was passed by name.
-    package var root: String? { if case .scanned(let folder) = self { folder } else { nil } }
+    package var root: String? { if case .scanned(let directory) = self { directory } else { nil } }
   }
 
   /// The result of gathering an input again.

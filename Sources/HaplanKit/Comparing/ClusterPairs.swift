@@ -81,7 +81,7 @@ struct ClusterPairs {
       while let known = place {
         let mark = " (\(known))"
         if rest.hasSuffix(mark) { return (String(rest.dropLast(mark.count)), (known, number)) }
-        place = known == "/" ? nil : PathName.folder(of: known)
+        place = known == "/" ? nil : PathName.directory(of: known)
       }
     }
     return rest.hasSuffix(" (.)") ? (String(rest.dropLast(4)), (".", number)) : (name, nil)
@@ -90,7 +90,7 @@ struct ClusterPairs {
   /// Returns a path relative to `root`.
   private static func relativePath(_ root: String, _ path: String) -> String {
     if path == root { return "" }
-    let folder = root == "/" ? root : root + "/"
-    return path.hasPrefix(folder) ? String(path.dropFirst(folder.count)) : path
+    let directory = root == "/" ? root : root + "/"
+    return path.hasPrefix(directory) ? String(path.dropFirst(directory.count)) : path
   }
 }

@@ -69,13 +69,13 @@ package enum Revision {
     }
     var finder = ConfigurationFinder(choice, revision: texts)
     for (path, _) in names where !ConfigurationFinder.isName(PathName.base(path)) {
-      let configuration = finder.configuration(inFolder: PathName.folder(of: path) ?? ".")
+      let configuration = finder.configuration(inDirectory: PathName.directory(of: path) ?? ".")
       guard let bytes = texts[path], !isExcluded(path, by: configuration, paths, &finder) else {
         continue
       }
       let file = SourceFile(id: FileID(UInt32(list.inputs.count)), path: path, bytes: bytes)
       list.inputs.append(
-        .init(file: file, origin: .scanned(folder: "."), configuration: configuration))
+        .init(file: file, origin: .scanned(directory: "."), configuration: configuration))
     }
     list.faults = finder.faults
     return (list, texts)
@@ -92,8 +92,8 @@ package enum Revision {
       $0 == file || file.hasPrefix("\($0)/") && configuration.excludes(allOf: $0)
     }
     return !isGiven
-      && (configuration.excludes(file, isFolder: false)
-        || configuration.excludes(allOf: PathName.folder(of: file) ?? "/"))
+      && (configuration.excludes(file, isDirectory: false)
+        || configuration.excludes(allOf: PathName.directory(of: file) ?? "/"))
   }
 
   /// Returns the paths in the repository at which a config for these paths could be.
@@ -102,11 +102,11 @@ package enum Revision {
     var finder = ConfigurationFinder(.none)
     let top = finder.absolute(String(decoding: up, as: UTF8.self) + ".")
     let starts = (paths.isEmpty ? ["."] : paths).map { finder.absolute($0) }
-    let folders = Set(starts.flatMap(PathName.ancestorDirectories)).filter {
+    let directories = Set(starts.flatMap(PathName.ancestorDirectories)).filter {
       "\($0)/".hasPrefix("\(top)/")
     }
-    return folders.sorted().flatMap { folder in
-      ConfigurationFinder.fileNames.map { "\(folder)/\($0)" }
+    return directories.sorted().flatMap { directory in
+      ConfigurationFinder.fileNames.map { "\(directory)/\($0)" }
     }
   }
 

@@ -178,7 +178,7 @@ package enum Checking {
   package static func warnings(
     inDrafts drafts: [(path: String, text: String)]
   ) -> [String: Set<String>] {
-    let folder = "draft"
+    let directory = "draft"
     var options = Options()
     options.profile = .prod
     options.allowsEmpty = true
@@ -186,17 +186,17 @@ package enum Checking {
     var list = InputList()
     var texts: [String: [UInt8]] = [:]
     for (index, draft) in drafts.enumerated() {
-      let (path, bytes) = ("\(folder)/\(draft.path)", Array(draft.text.utf8))
+      let (path, bytes) = ("\(directory)/\(draft.path)", Array(draft.text.utf8))
       texts[path] = bytes
       let file = SourceFile(id: FileID(UInt32(index)), path: path, bytes: bytes)
-      list.inputs.append(.init(file: file, origin: .scanned(folder: folder)))
+      list.inputs.append(.init(file: file, origin: .scanned(directory: directory)))
     }
     let reading = Reading.read(list, options: options, texts: texts, isClosed: true)
     var warnings: [String: Set<String>] = [:]
     for finding in report(of: reading, options: options).findings
     where finding.severity >= .warning {
       guard let path = reading.file(finding.span.file)?.path else { continue }
-      warnings[String(path.dropFirst(folder.count + 1)), default: []].insert(finding.rule)
+      warnings[String(path.dropFirst(directory.count + 1)), default: []].insert(finding.rule)
     }
     return warnings
   }

@@ -9,7 +9,8 @@ extension Configuration {
   package static func ofRun(_ options: Options) -> Configuration? {
     let first = options.paths.first { $0 != "-" && !$0.hasPrefix("live:") } ?? "."
     var finder = ConfigurationFinder(options.configuration)
-    let isFolder = System.kind(of: first) == .folder
-    return finder.configuration(inFolder: isFolder ? first : PathName.folder(of: first) ?? ".")
+    let isDirectory = System.kind(of: first) == .directory
+    return finder.configuration(
+      inDirectory: isDirectory ? first : PathName.directory(of: first) ?? ".")
   }
 }

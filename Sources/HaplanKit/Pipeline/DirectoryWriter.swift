@@ -26,7 +26,7 @@ package struct DirectoryWriter {
   package mutating func write(overwriting: Bool) throws(Refusal) {
     do throws(System.Failure) {
       guard let kind = System.kind(of: path) else { return try createDirectory() }
-      guard kind == .folder else { throw System.Failure(message: "is not a directory") }
+      guard kind == .directory else { throw System.Failure(message: "is not a directory") }
       let present = try Self.list(path, below: "")
       let conflictingFiles = conflictingFiles()
       if !conflictingFiles.isEmpty, !overwriting {
@@ -61,28 +61,28 @@ package struct DirectoryWriter {
   }
 
   private func createDirectory() throws(System.Failure) {
-    try System.makeDirectory(path) { folder throws(System.Failure) in
-      for file in files { try Self.write(file, in: folder) }
+    try System.makeDirectory(path) { directory throws(System.Failure) in
+      for file in files { try Self.write(file, in: directory) }
     }
   }
 
   private static func write(
-    _ file: (path: String, text: String), in folder: String
+    _ file: (path: String, text: String), in directory: String
   ) throws(System.Failure) {
-    let place = "\(folder)/\(file.path)"
-    if let folder = PathName.folder(of: place) { try System.makeDirectory(folder) }
+    let place = "\(directory)/\(file.path)"
+    if let directory = PathName.directory(of: place) { try System.makeDirectory(directory) }
     try System.writeFile(place, Array(file.text.utf8))
   }
 
-  private static func list(_ folder: String, below prefix: String) throws(System.Failure)
+  private static func list(_ directory: String, below prefix: String) throws(System.Failure)
     -> [String]
   {
     var found: [String] = []
-    for entry in try System.list(folder) {
+    for entry in try System.list(directory) {
       let name = prefix + entry.name
-      if System.kind(of: "\(folder)/\(entry.name)", followingLinks: false) == .folder {
+      if System.kind(of: "\(directory)/\(entry.name)", followingLinks: false) == .directory {
         guard entry.name != ".git" else { continue }
-        found += try list("\(folder)/\(entry.name)", below: name + "/")
+        found += try list("\(directory)/\(entry.name)", below: name + "/")
       } else {
         found.append(name)
       }

@@ -111,30 +111,31 @@ final class FileCache: @unchecked Sendable {
     return file
   }
 
-  fileprivate func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    if isClosed { return Self.names(of: Array(texts.keys), inFolder: folder) }
-    guard System.kind(of: folder) == .folder, let entries = try? System.list(folder) else {
+  fileprivate func names(inDirectory directory: String) -> (files: [String], directories: [String])
+  {
+    if isClosed { return Self.names(of: Array(texts.keys), inDirectory: directory) }
+    guard System.kind(of: directory) == .directory, let entries = try? System.list(directory) else {
       return ([], [])
     }
-    let names = Dictionary(grouping: entries.map(\.name)) { System.kind(of: "\(folder)/\($0)") }
-    return (names[.file] ?? [], names[.folder] ?? [])
+    let names = Dictionary(grouping: entries.map(\.name)) { System.kind(of: "\(directory)/\($0)") }
+    return (names[.file] ?? [], names[.directory] ?? [])
   }
 
-  fileprivate static func names(of paths: [String], inFolder folder: String) -> (
-    files: [String], folders: [String]
+  fileprivate static func names(of paths: [String], inDirectory directory: String) -> (
+    files: [String], directories: [String]
   ) {
-    let prefix = folder == "." ? "" : "\(folder)/"
+    let prefix = directory == "." ? "" : "\(directory)/"
     var files: [String] = []
-    var folders: Set<String> = []
+    var directories: Set<String> = []
     for path in paths where path.hasPrefix(prefix) {
       let rest = path.dropFirst(prefix.count)
       if let slash = rest.firstIndex(of: "/") {
-        folders.insert(String(rest[..<slash]))
+        directories.insert(String(rest[..<slash]))
       } else {
         files.append(String(rest))
       }
     }
-    return (files.sorted(by: ByteSearch.isOrdered), folders.sorted(by: ByteSearch.isOrdered))
+    return (files.sorted(by: ByteSearch.isOrdered), directories.sorted(by: ByteSearch.isOrdered))
   }
 }
 
@@ -157,13 +158,14 @@ private final class CompanionFiles: Companions {
     hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)
   }
 
-  func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    hostFiles.map { FileCache.names(of: $0, inFolder: folder) } ?? cache.names(inFolder: folder)
+  func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
+    hostFiles.map { FileCache.names(of: $0, inDirectory: directory) }
+      ?? cache.names(inDirectory: directory)
   }
 
-  func files(inFolder folder: String, ending: String) -> [SourceFile] {
-    names(inFolder: folder).files.filter { $0.hasSuffix(ending) }.compactMap {
-      file(folder == "." ? $0 : "\(folder)/\($0)")
+  func files(inDirectory directory: String, ending: String) -> [SourceFile] {
+    names(inDirectory: directory).files.filter { $0.hasSuffix(ending) }.compactMap {
+      file(directory == "." ? $0 : "\(directory)/\($0)")
     }
   }
 }

@@ -79,7 +79,8 @@ struct FileReading: Sendable {
     if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
     let index = readings.firstIndex { reading in
       reading.file.name.lowercased() == "readme.md"
-        && reading.origin.root.map { $0 == PathName.folder(of: reading.file.path) ?? "." } ?? false
+        && reading.origin.root.map { $0 == PathName.directory(of: reading.file.path) ?? "." }
+          ?? false
     }
     if let index { readAsNamed(&readings, index, cache: cache) }
   }
@@ -324,11 +325,11 @@ struct FileReading: Sendable {
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a
   /// template.
   private static func isInHelmChart(_ path: String) -> Bool {
-    let folders = PathName.ancestorDirectories(from: PathName.folder(of: path) ?? ".")
-    guard let folder = folders.first(where: { PathName.base($0) == "templates" }) else {
+    let directories = PathName.ancestorDirectories(from: PathName.directory(of: path) ?? ".")
+    guard let directory = directories.first(where: { PathName.base($0) == "templates" }) else {
       return false
     }
-    return System.kind(of: "\(PathName.folder(of: folder) ?? ".")/Chart.yaml") == .file
+    return System.kind(of: "\(PathName.directory(of: directory) ?? ".")/Chart.yaml") == .file
   }
 }
 

@@ -60,7 +60,7 @@ extension Reading {
     settings.merges = options.merges
     settings.declared = declared
     settings.controlPlanes = options.controlPlanes
-    settings.currentFolder = System.currentDirectoryName
+    settings.currentDirectory = System.currentDirectoryName
     settings.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
     settings.map = { Parallel.map(count: $0, jobs: options.jobs, $1) }
     let assembly = Assembly(documents, options: settings) { [files] in files[$0] }

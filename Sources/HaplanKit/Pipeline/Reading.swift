@@ -146,13 +146,15 @@ extension Reading {
   /// Ignores the unrelated files that a shell glob or `git ls-files` passes along with real config.
   /// An unsupported file that is named like control-plane config usually remains a problem.
   private mutating func ignoreUnrelatedFiles(_ readings: inout [FileReading], isStrict: Bool) {
-    func folder(_ reading: FileReading) -> String { PathName.folder(of: reading.file.path) ?? "" }
+    func directory(_ reading: FileReading) -> String {
+      PathName.directory(of: reading.file.path) ?? ""
+    }
     func isAbove(_ one: String, _ other: String) -> Bool {
       one.isEmpty || "\(other)/".hasPrefix("\(one)/")
     }
-    let folders = Set(readings.lazy.filter { !$0.documents.isEmpty }.map(folder))
+    let directories = Set(readings.lazy.filter { !$0.documents.isEmpty }.map(directory))
     let named = readings.lazy.filter { $0.origin == .named }
-    guard !isStrict, !folders.isEmpty, !named.isEmpty else { return }
+    guard !isStrict, !directories.isEmpty, !named.isEmpty else { return }
     let isList = named.prefix(Self.maxTypedPaths + 1).count > Self.maxTypedPaths
     let others = readings.filter { reading in
       guard reading.documents.isEmpty, reading.origin == .named,
@@ -164,14 +166,15 @@ extension Reading {
         return true
       }
       guard reading.isUnsupported else { return false }
-      let own = folder(reading)
+      let own = directory(reading)
       // A Kubernetes object of another kind is clearly unrelated.
-      if reading.isWellFormed, folders.contains(own) || FormatInput(reading.file).outline.hasObjects
+      if reading.isWellFormed,
+        directories.contains(own) || FormatInput(reading.file).outline.hasObjects
       {
         return true
       }
       return !ConfigFileHeuristics.isName(name)
-        && (isList || folders.contains { isAbove($0, own) || isAbove(own, $0) })
+        && (isList || directories.contains { isAbove($0, own) || isAbove(own, $0) })
         && (reading.isWellFormed || TemplateScan.isName(name) || !name.contains("."))
     }
     guard !others.isEmpty else { return }

@@ -6,13 +6,13 @@ internal import SystemCalls
 package enum Repository {
   /// The root that code review tools resolve the paths of findings against.
   package static var root: SourceRoot {
-    let folder = System.currentFolder
-    return SourceRoot(top: top(of: folder) ?? folder, folder: folder)
+    let directory = System.currentDirectory
+    return SourceRoot(top: top(of: directory) ?? directory, directory: directory)
   }
 
   /// Returns the nearest directory at or above an absolute path that contains `.git`.
-  private static func top(of folder: String) -> String? {
-    PathName.ancestorDirectories(from: folder).first {
+  private static func top(of directory: String) -> String? {
+    PathName.ancestorDirectories(from: directory).first {
       System.kind(of: $0 == "/" ? "/.git" : "\($0)/.git") != nil
     }
   }

@@ -25,8 +25,8 @@ package struct ClusterDraft {
   package init() {
     reading = Reading.read(Options())
     for id in reading.dispositions.keys {
-      let folders = reading.file(id).map { PathName.ancestorDirectories(from: $0.path) } ?? []
-      for folder in folders { fileCounts[folder, default: 0] += 1 }
+      let directories = reading.file(id).map { PathName.ancestorDirectories(from: $0.path) } ?? []
+      for directory in directories { fileCounts[directory, default: 0] += 1 }
     }
     for id in reading.describedClusters.flatMap(\.files) { clusterCounts[id, default: 0] += 1 }
     let companions = Set(reading.inputs.flatMap(\.readWith))
@@ -38,7 +38,7 @@ package struct ClusterDraft {
       let isAnsible =
         ByteSearch.contains("ansible_", in: input.file.bytes)
         || PathClassifier.isInventory(PathName.stem(input.file.path))
-        || PathClassifier.isInventory(PathName.folder(of: input.file.path) ?? "")
+        || PathClassifier.isInventory(PathName.directory(of: input.file.path) ?? "")
       let groups = AnsibleInventoryFormat.groups(in: input.file)
         .filter { $0.hostCount > 0 && $0.name != "all" }
       guard isAnsible, !groups.isEmpty else { continue }
@@ -111,12 +111,13 @@ package struct ClusterDraft {
     let files = cluster.files.filter { reading.dispositions[$0] != nil }
       .compactMap { reading.file($0)?.path }
     var own: [String: Int] = [:]
-    for folder in files.flatMap(PathName.ancestorDirectories) { own[folder, default: 0] += 1 }
+    for directory in files.flatMap(PathName.ancestorDirectories) { own[directory, default: 0] += 1 }
     return files.map { path in
-      let folder = PathName.ancestorDirectories(from: path).dropFirst().last { folder in
-        folder != "." && own[folder, default: 0] > 1 && own[folder] == fileCounts[folder]
+      let directory = PathName.ancestorDirectories(from: path).dropFirst().last { directory in
+        directory != "." && own[directory, default: 0] > 1
+          && own[directory] == fileCounts[directory]
       }
-      return folder.map { "\($0)/" } ?? path
+      return directory.map { "\($0)/" } ?? path
     }.uniqued
   }
 

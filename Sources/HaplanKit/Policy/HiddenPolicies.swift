@@ -21,7 +21,7 @@ struct HiddenPolicies {
       let applied = settings.policies(for: cluster).map(\.configuration)
       guard let nested = applied.first else { continue }
       for outer in Self.configurations(above: nested, &finder)
-      where !applied.contains(where: { $0.folder == outer.folder }) {
+      where !applied.contains(where: { $0.directory == outer.directory }) {
         let policies = outer.policies(forFiles: settings.paths(of: cluster))
         let reason = "\(nested.path) hides \(outer.path)"
         if let profile = policies.profile, settings.chosenProfile(of: cluster) == nil {
@@ -57,9 +57,9 @@ struct HiddenPolicies {
   private static func configurations(
     above nested: Configuration, _ finder: inout ConfigurationFinder
   ) -> [Configuration] {
-    guard System.kind(of: "\(nested.folder)/.git") == nil,
-      let parent = PathName.folder(of: nested.folder), !System.isWorldWritable(parent),
-      let outer = finder.configuration(inFolder: parent)
+    guard System.kind(of: "\(nested.directory)/.git") == nil,
+      let parent = PathName.directory(of: nested.directory), !System.isWorldWritable(parent),
+      let outer = finder.configuration(inDirectory: parent)
     else { return [] }
     return [outer] + configurations(above: outer, &finder)
   }

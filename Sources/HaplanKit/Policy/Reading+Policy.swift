@@ -60,7 +60,7 @@ extension Reading {
     let paths = models.flatMap(settings.paths)
     let distinct = Dictionary(configurations.values.map { ($0.path, $0) }) { first, _ in first }
     for (name, configuration) in distinct.sorted(by: { $0.key < $1.key })
-    where roots.contains(where: { "\(configuration.folder)/".hasPrefix("\($0)/") }) {
+    where roots.contains(where: { "\(configuration.directory)/".hasPrefix("\($0)/") }) {
       let below = paths.compactMap(configuration.below)
       for entry in configuration.overrides where !below.contains(where: entry.matches) {
         notices.append(

@@ -25,11 +25,12 @@ extension MigrationContext {
     let serverKey = value(.etcd, "key-file")
     let client = value(.apiServer, "etcd-certfile") ?? server
     let clientKey = value(.apiServer, "etcd-keyfile") ?? serverKey
-    let folder = "/etc/etcd/pki"
+    let directory = "/etc/etcd/pki"
     return CertificateFiles(
-      ca: ca ?? "\(folder)/ca.crt", client: client ?? "\(folder)/client.crt",
-      clientKey: clientKey ?? "\(folder)/client.key", server: server ?? "\(folder)/server.crt",
-      serverKey: serverKey ?? "\(folder)/server.key",
+      ca: ca ?? "\(directory)/ca.crt", client: client ?? "\(directory)/client.crt",
+      clientKey: clientKey ?? "\(directory)/client.key",
+      server: server ?? "\(directory)/server.crt",
+      serverKey: serverKey ?? "\(directory)/server.key",
       isStated: ca != nil && client != nil && clientKey != nil && server != nil)
   }
 

@@ -96,11 +96,11 @@ struct KubeadmArtifacts {
     let servers = cluster.etcdServers(of: first)
     let marks = servers.addresses.map { EmittedAddress.mark($0) } + [""]
     let entries = zip(servers.urls, marks).map { "      - \($0)\($1)" }
-    let folder = "/etc/kubernetes/pki"
+    let directory = "/etc/kubernetes/pki"
     return ["  external:", "    endpoints:"] + entries + [
-      "    caFile: \(folder)/etcd/ca.crt",
-      "    certFile: \(folder)/apiserver-etcd-client.crt",
-      "    keyFile: \(folder)/apiserver-etcd-client.key",
+      "    caFile: \(directory)/etcd/ca.crt",
+      "    certFile: \(directory)/apiserver-etcd-client.crt",
+      "    keyFile: \(directory)/apiserver-etcd-client.key",
     ]
   }
 

@@ -25,7 +25,7 @@ extension EmittedCluster {
     let all = members.map(\.machine.address)
     let initial = members.map { "\($0.name)=\($0.peerURL)" }.joined(separator: ",")
     let port = StandardPort.etcd
-    let folder = "\(Self.pki)/etcd"
+    let directory = "\(Self.pki)/etcd"
     let flags: [Flag] =
       [
         ("name", member.name, []), ("data-dir", "/var/lib/etcd", []),
@@ -39,10 +39,10 @@ extension EmittedCluster {
         ("listen-metrics-urls", "http://127.0.0.1:2381", []),
       ]
       + [
-        ("client-cert-auth", "true"), ("trusted-ca-file", "\(folder)/ca.crt"),
-        ("cert-file", "\(folder)/server.crt"), ("key-file", "\(folder)/server.key"),
-        ("peer-client-cert-auth", "true"), ("peer-trusted-ca-file", "\(folder)/ca.crt"),
-        ("peer-cert-file", "\(folder)/peer.crt"), ("peer-key-file", "\(folder)/peer.key"),
+        ("client-cert-auth", "true"), ("trusted-ca-file", "\(directory)/ca.crt"),
+        ("cert-file", "\(directory)/server.crt"), ("key-file", "\(directory)/server.key"),
+        ("peer-client-cert-auth", "true"), ("peer-trusted-ca-file", "\(directory)/ca.crt"),
+        ("peer-cert-file", "\(directory)/peer.crt"), ("peer-key-file", "\(directory)/peer.key"),
       ].map { ($0, $1, []) }
     return unit(
       "etcd", on: member.machine, flags,

@@ -36,7 +36,7 @@ package enum ReportHTML {
   /// Removes the directory that the absolute paths have in common, which would show the author's
   /// machine to everyone who gets the page.
   private static func withoutLocalDirectory(_ page: [UInt8], of table: TableReport) -> [UInt8] {
-    let directories = table.files.paths.filter { $0.hasPrefix("/") }.compactMap(PathName.folder)
+    let directories = table.files.paths.filter { $0.hasPrefix("/") }.compactMap(PathName.directory)
     let common = directories.first.map(PathName.ancestorDirectories)?.first { directory in
       directories.allSatisfy { "\($0)/".hasPrefix("\(directory)/") }
     }

@@ -4,11 +4,11 @@ package struct SourceRoot: Sendable {
   /// The absolute path of the root, without a trailing slash.
   private let top: String
   /// The absolute path of the working directory.
-  private let folder: String
+  private let directory: String
 
-  package init(top: String, folder: String) {
+  package init(top: String, directory: String) {
     self.top = top == "/" ? "" : top
-    self.folder = folder
+    self.directory = directory
   }
 
   /// Returns the path relative to the root, or `nil` if the file is outside it.
@@ -21,7 +21,7 @@ package struct SourceRoot: Sendable {
   /// The absolute path, without `.` and `..`.
   package func absolute(_ path: String) -> String {
     var segments: [Substring] = []
-    let whole = path.hasPrefix("/") ? path : "\(folder)/\(path)"
+    let whole = path.hasPrefix("/") ? path : "\(directory)/\(path)"
     for segment in whole.split(separator: "/") where segment != "." {
       if segment == ".." { _ = segments.popLast() } else { segments.append(segment) }
     }

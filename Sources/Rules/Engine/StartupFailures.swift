@@ -56,15 +56,15 @@ extension ClusterView {
   /// Returns the invocations with a flag that names this file. If several match, returns those
   /// defined closest to the file in the directory tree.
   func invocations(reading file: FileID) -> [Invocation] {
-    func folders(_ file: FileID) -> [Substring] {
+    func directories(_ file: FileID) -> [Substring] {
       self.file(file)?.path.split(separator: "/") ?? []
     }
-    let path = folders(file)
+    let path = directories(file)
     guard let name = path.last else { return [] }
     let readers = cluster.invocations.compactMap { invocation -> (Invocation, depth: Int)? in
       let isGiven = invocation.flags.contains { $0.text?.hasSuffix("/\(name)") == true }
       guard isGiven, let own = invocation.anchor?.file else { return nil }
-      return (invocation, zip(path, folders(own)).prefix { $0 == $1 }.count)
+      return (invocation, zip(path, directories(own)).prefix { $0 == $1 }.count)
     }
     let nearest = readers.map(\.depth).max()
     return readers.filter { $0.depth == nearest }.map(\.0)

@@ -52,7 +52,7 @@ public struct HAProxyConfig: Sendable {
 
   public init(_ file: SourceFile) {
     hasMainConfigName =
-      file.name == "haproxy.cfg" && PathName.folder(of: file.path)?.hasSuffix(".d") != true
+      file.name == "haproxy.cfg" && PathName.directory(of: file.path)?.hasSuffix(".d") != true
     problems = [InputProblem(byteOrderMarkOf: file, "HAProxy")].compactMap(\.self)
     var wordCount = 0
     var start = file.byteOrderMarkLength

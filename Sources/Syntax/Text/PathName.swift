@@ -62,17 +62,19 @@ package enum PathName {
   }
 
   /// Returns a directory and its ancestors, ending with `.` or `/`.
-  package static func ancestorDirectories(from folder: String) -> [String] {
-    var folders = [folder]
-    while let last = folders.last, last != ".", let above = Self.folder(of: last), above != last {
-      folders.append(above)
+  package static func ancestorDirectories(from directory: String) -> [String] {
+    var directories = [directory]
+    while let last = directories.last, last != ".", let above = Self.directory(of: last),
+      above != last
+    {
+      directories.append(above)
     }
-    if folders.last != ".", folders.last != "/" { folders.append(".") }
-    return folders
+    if directories.last != ".", directories.last != "/" { directories.append(".") }
+    return directories
   }
 
   /// Returns the parent directory, or `nil` if the path has no slash.
-  package static func folder(of path: String) -> String? {
+  package static func directory(of path: String) -> String? {
     path.offset(ofLast: "/").map { $0 == 0 ? "/" : path.slice(to: $0) }
   }
 }

@@ -14,16 +14,17 @@ package struct UnitPath: Hashable, Sendable {
   /// Returns a file's position in the search order. A file in `x.wants` is a copy of a symlink's
   /// target, so it comes last.
   package static func rank(_ path: String) -> Int {
-    let (folder, isLinked) = folder(of: path)
-    let place = searchDirectories.firstIndex { isPathSuffix($0, of: folder) } ?? 0
+    let (directory, isLinked) = directory(of: path)
+    let place = searchDirectories.firstIndex { isPathSuffix($0, of: directory) } ?? 0
     return isLinked ? searchDirectories.count + place : place
   }
 
   /// Creates the identity shared by all files of the unit at `path`.
   package init(_ path: String) {
-    let folder = Self.folder(of: path).folder
-    let end = Self.searchDirectories.first { Self.isPathSuffix($0, of: folder) }
-    root = end.map { String(folder.dropLast($0.count)) } ?? (folder == "." ? "" : "\(folder)/")
+    let directory = Self.directory(of: path).directory
+    let end = Self.searchDirectories.first { Self.isPathSuffix($0, of: directory) }
+    root =
+      end.map { String(directory.dropLast($0.count)) } ?? (directory == "." ? "" : "\(directory)/")
     isInTree = end != nil
     name = PathName.base(path)
   }
@@ -33,13 +34,15 @@ package struct UnitPath: Hashable, Sendable {
     isInTree ? Self.searchDirectories.map { "\(root)\($0)/\(name)" } : [root + name]
   }
 
-  private static func isPathSuffix(_ end: String, of folder: String) -> Bool {
-    folder == end || folder.hasSuffix("/\(end)")
+  private static func isPathSuffix(_ end: String, of directory: String) -> Bool {
+    directory == end || directory.hasSuffix("/\(end)")
   }
 
-  private static func folder(of path: String) -> (folder: String, isLinked: Bool) {
-    let folder = PathName.folder(of: path) ?? "."
-    guard [".wants", ".requires"].contains(where: folder.hasSuffix) else { return (folder, false) }
-    return (PathName.folder(of: folder) ?? ".", true)
+  private static func directory(of path: String) -> (directory: String, isLinked: Bool) {
+    let directory = PathName.directory(of: path) ?? "."
+    guard [".wants", ".requires"].contains(where: directory.hasSuffix) else {
+      return (directory, false)
+    }
+    return (PathName.directory(of: directory) ?? ".", true)
   }
 }

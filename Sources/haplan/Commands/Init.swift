@@ -67,7 +67,7 @@ struct Init: ParsableCommand {
         isWhole = false
         continue
       }
-      try Output.deliver(text, to: path, makingFolder: true)
+      try Output.deliver(text, to: path, makingDirectory: true)
       Output.notice("wrote \(path)")
     }
     if !isWhole { throw ExitStatus.impossible }

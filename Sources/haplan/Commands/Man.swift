@@ -23,7 +23,7 @@ struct Man: ParsableCommand {
     if let folder {
       for page in pages {
         let path = "\(folder)/man\(page.section)/\(page.name).\(page.section)"
-        try Output.deliver(Array(page.text.utf8), to: path, makingFolder: true)
+        try Output.deliver(Array(page.text.utf8), to: path, makingDirectory: true)
       }
       return
     }

@@ -148,10 +148,10 @@ struct PlanCommand: ParsableCommand {
     line.end()
     if format != .text { printDiagnostics(plan) }
     let way = try from.flatMap { try MigrationRun(from: [$0]).report(to: plan) }
-    let folder = try emission.folder(for: plan)
+    let writer = try emission.writer(for: plan)
     // Without -o, the list of generated files is the only output.
-    if let folder, output == nil {
-      try emission.write(folder, list: .results)
+    if let writer, output == nil {
+      try emission.write(writer, list: .results)
       if plan.missesOtherRequirement { throw ExitStatus.found }
       return
     }
@@ -167,7 +167,7 @@ struct PlanCommand: ParsableCommand {
     line.end()
     if plan.best != nil || format != .yaml { try Output.deliver(bytes, to: outputFile) }
     guard plan.isFeasible else { throw refusal(plan, format) }
-    if let folder { try emission.write(folder, list: .notices) }
+    if let writer { try emission.write(writer, list: .notices) }
     if let way, !way.isFeasible {
       if format == .yaml { Output.notice("no safe migration path: \(way.reason ?? "")") }
       throw ExitStatus.found

@@ -17,7 +17,7 @@ import Testing
     }
 
     func file(_ path: String) -> SourceFile? { files.first { $0.path == path } }
-    func files(inFolder folder: String, ending: String) -> [SourceFile] { [] }
+    func files(inDirectory directory: String, ending: String) -> [SourceFile] { [] }
 
     /// Returns the effective value of a component's flag, after merging the first file's fragment.
     func flag(_ component: Component, _ name: String) -> String? {

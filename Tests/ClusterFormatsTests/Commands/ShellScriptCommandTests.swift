@@ -153,16 +153,16 @@ import Testing
     let words = ["command", "args"].flatMap { key in
       container[key].map { $0.items.map(\.text) } ?? []
     }
-    let folder = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
+    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
     // A script written here could still be open in a process that another test starts.
     try FileManager.default.createSymbolicLink(
-      at: folder.appending(path: "etcd"), withDestinationURL: URL(filePath: "/bin/echo"))
+      at: directory.appending(path: "etcd"), withDestinationURL: URL(filePath: "/bin/echo"))
     let process = Process()
     process.executableURL = URL(filePath: "/bin/bash")
     process.arguments = Array(words.dropFirst())
-    process.environment = ["PATH": "\(folder.path):/usr/bin:/bin"]
+    process.environment = ["PATH": "\(directory.path):/usr/bin:/bin"]
     let pipe = Pipe()
     process.standardOutput = pipe
     try process.run()

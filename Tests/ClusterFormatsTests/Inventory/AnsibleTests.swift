@@ -17,15 +17,15 @@ import Testing
   static let count = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 1500 : 80
 
   @Test(.slow) func `inventories are read as Ansible reads them`() throws {
-    let folder = FileManager.default.temporaryDirectory
+    let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-ansible-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: folder) }
+    defer { try? FileManager.default.removeItem(at: directory) }
     var paths: [String] = []
     for number in 0..<Self.count {
       var maker = InventoryGenerator(seed: UInt64(number + 1))
-      paths.append(try maker.write(to: folder.appendingPathComponent("\(number)")))
+      paths.append(try maker.write(to: directory.appendingPathComponent("\(number)")))
     }
-    guard let answers = try ask(paths, folder) else {
+    guard let answers = try ask(paths, directory) else {
       return print("SKIPPED: inventories are not compared with Ansible: ansible-core is missing")
     }
     #expect(answers.count == paths.count)
@@ -89,11 +89,11 @@ import Testing
   }
 
   /// Runs Ansible on the inventories, or returns `nil` if Ansible is not available.
-  private func ask(_ paths: [String], _ folder: URL) throws -> [Answer?]? {
+  private func ask(_ paths: [String], _ directory: URL) throws -> [Answer?]? {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()
     let script = root.appendingPathComponent("CommandTests/Fixtures/inventories.py").path
-    let output = folder.appendingPathComponent("answers").path
+    let output = directory.appendingPathComponent("answers").path
     for python in ["/usr/bin/env python3", "/usr/bin/python3"] {
       let process = Process()
       process.executableURL = URL(fileURLWithPath: "/bin/sh")
@@ -112,18 +112,18 @@ import Testing
 /// Reads an input's companion files from disk.
 private final class DiskCompanions: Companions {
   func file(_ path: String) -> SourceFile? {
-    var isFolder: ObjCBool = false
-    guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder),
-      !isFolder.boolValue, let bytes = FileManager.default.contents(atPath: path)
+    var isDirectory: ObjCBool = false
+    guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory),
+      !isDirectory.boolValue, let bytes = FileManager.default.contents(atPath: path)
     else { return nil }
     return SourceFile(id: FileID(1), path: path, bytes: Array(bytes))
   }
 
-  func files(inFolder folder: String, ending: String) -> [SourceFile] { [] }
+  func files(inDirectory directory: String, ending: String) -> [SourceFile] { [] }
 
-  func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-    let isFile = { (name: String) in self.file("\(folder)/\(name)") != nil }
+  func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+    let isFile = { (name: String) in self.file("\(directory)/\(name)") != nil }
     return (names.filter(isFile), names.filter { !isFile($0) })
   }
 }

@@ -28,17 +28,17 @@ struct InventoryGenerator {
   ]
 
   /// Writes an inventory and its variable files to a directory, and returns the inventory's path.
-  mutating func write(to folder: URL) throws -> String {
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+  mutating func write(to directory: URL) throws -> String {
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
     let isYAML = chance(40)
-    let path = folder.appendingPathComponent(isYAML ? "hosts.yaml" : "hosts.ini")
+    let path = directory.appendingPathComponent(isYAML ? "hosts.yaml" : "hosts.ini")
     try (isYAML ? yaml() : sections()).write(to: path, atomically: true, encoding: .utf8)
     for group in ["all"] + Self.groups where chance(35) {
-      let place = folder.appendingPathComponent("group_vars/\(group)")
+      let place = directory.appendingPathComponent("group_vars/\(group)")
       try writeVariables(at: place)
     }
     for host in ["n1", "n2", "10.7.0.1", "db-1.lan"] where chance(25) {
-      try writeVariables(at: folder.appendingPathComponent("host_vars/\(host)"))
+      try writeVariables(at: directory.appendingPathComponent("host_vars/\(host)"))
     }
     return path.path
   }

@@ -120,7 +120,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("balancer node-local") }, "\(lines)")
   }
 
-  @Test func `unreadable variable files`() {
+  @Test func `encrypted and malformed variable files are reported`() {
     let lines = lines([
       "inv/group_vars/all/vault.yml": "$ANSIBLE_VAULT;1.1;AES256\n6162\n",
       "inv/group_vars/etcd.yml": "etcd_election_timeout: [5000\n",

@@ -6,9 +6,9 @@ struct ConfigValidator: Sendable {
   let name: String
   let path: String
   /// Returns the arguments that make the program validate the file at a path and exit.
-  let arguments: @Sendable (_ path: String, _ folder: String) -> [String]
+  let arguments: @Sendable (_ path: String, _ directory: String) -> [String]
   /// The text to put around the config under test.
-  var wrap: @Sendable (_ text: String, _ folder: String) -> String = { text, _ in text }
+  var wrap: @Sendable (_ text: String, _ directory: String) -> String = { text, _ in text }
   /// Output that indicates a rejection, regardless of the exit status.
   var refusals: [String] = []
   /// The file name that the program requires.
@@ -23,11 +23,11 @@ struct ConfigValidator: Sendable {
   /// nginx needs the stream module, and must write all its files to the temporary directory.
   static let nginx = ConfigValidator(
     name: "nginx", path: "/usr/sbin/nginx",
-    arguments: { path, folder in
-      ["-t", "-q", "-c", path, "-p", folder, "-e", folder + "/errors"]
+    arguments: { path, directory in
+      ["-t", "-q", "-c", path, "-p", directory, "-e", directory + "/errors"]
     },
-    wrap: { text, folder in
-      "load_module /usr/lib/nginx/modules/ngx_stream_module.so; pid \(folder)/pid;\n" + text
+    wrap: { text, directory in
+      "load_module /usr/lib/nginx/modules/ngx_stream_module.so; pid \(directory)/pid;\n" + text
     }, needs: ["/usr/lib/nginx/modules/ngx_stream_module.so"])
 
   /// keepalived exits 0 if the file is missing, and requires an existing network interface.
@@ -59,15 +59,15 @@ struct ConfigValidator: Sendable {
 
   /// Runs the program on a config, and returns whether it accepts the config and what it prints.
   func validate(_ text: String) throws -> (accepts: Bool, output: String) {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let file = folder.appending(path: fileName)
-    try Data(wrap(text, folder.path).utf8).write(to: file)
+    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    let file = directory.appending(path: fileName)
+    try Data(wrap(text, directory.path).utf8).write(to: file)
     let process = Process()
     process.executableURL = URL(filePath: path)
-    process.arguments = arguments(file.path, folder.path)
-    let output = folder.appending(path: "output")
+    process.arguments = arguments(file.path, directory.path)
+    let output = directory.appending(path: "output")
     try Data().write(to: output)
     let handle = try FileHandle(forWritingTo: output)
     process.standardOutput = handle

@@ -14,17 +14,19 @@ final class InMemoryCompanions: Companions {
 
   func file(_ path: String) -> SourceFile? { files.first { $0.path == path } }
 
-  func files(inFolder folder: String, ending: String) -> [SourceFile] {
-    names(inFolder: folder).files.filter { $0.hasSuffix(ending) }.compactMap {
-      file("\(folder)/\($0)")
+  func files(inDirectory directory: String, ending: String) -> [SourceFile] {
+    names(inDirectory: directory).files.filter { $0.hasSuffix(ending) }.compactMap {
+      file("\(directory)/\($0)")
     }
   }
 
-  func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    let inside = files.map(\.path).filter { $0.hasPrefix("\(folder)/") }
-      .map { $0.dropFirst(folder.count + 1) }
+  func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
+    let inside = files.map(\.path).filter { $0.hasPrefix("\(directory)/") }
+      .map { $0.dropFirst(directory.count + 1) }
     let names = inside.filter { !$0.contains("/") }.map(String.init)
-    let folders = inside.compactMap { path in path.firstIndex(of: "/").map { String(path[..<$0]) } }
-    return (names.sorted(), Set(folders).sorted())
+    let directories = inside.compactMap { path in
+      path.firstIndex(of: "/").map { String(path[..<$0]) }
+    }
+    return (names.sorted(), Set(directories).sorted())
   }
 }

@@ -5,40 +5,41 @@ import Testing
 /// Repository setup: `init`, CI jobs, pre-commit hooks, completions and watch mode.
 @Suite struct AdoptionTests {
   @Test func `init writes a valid spec and never overwrites one`() throws {
-    let folder = try Folder()
-    let result = try Haplan.run(["init"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    let result = try Haplan.run(["init"], cwd: directory.url)
     #expect(result.status == 0)
     #expect(result.stderr == "haplan: wrote cluster.yaml\nhaplan: wrote cluster.schema.json\n")
-    let check = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
+    let check = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
     #expect(check.status == 0)
     #expect(try check.findings().map { $0["rule"] as? String } == ["no-cluster-checked"])
-    #expect(try folder.read("cluster.yaml").hasPrefix("# yaml-language-server: $schema=cluster."))
-    try folder.write("cluster.yaml", "mine")
-    #expect(try Haplan.run(["init"], cwd: folder.url).status == 2)
-    #expect(try folder.read("cluster.yaml") == "mine")
+    #expect(
+      try directory.read("cluster.yaml").hasPrefix("# yaml-language-server: $schema=cluster."))
+    try directory.write("cluster.yaml", "mine")
+    #expect(try Haplan.run(["init"], cwd: directory.url).status == 2)
+    #expect(try directory.read("cluster.yaml") == "mine")
   }
 
   @Test func `init lists the files of a single cluster as the spec's sources`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for number in 1...3 {
-      try folder.write(
+      try directory.write(
         "m\(number)/kube-apiserver.service",
         "[Service]\nExecStart=/usr/bin/kube-apiserver --advertise-address=10.0.0.\(number) "
           + "--etcd-servers=http://127.0.0.1:2379\n")
     }
     func verdict() throws -> String? {
-      let report = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url).json()
+      let report = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url).json()
       return (report["clusters"] as? [[String: Any]])?.first?["verdict"] as? String
     }
     let before = try verdict()
-    #expect(try Haplan.run(["init"], cwd: folder.url).status == 0)
+    #expect(try Haplan.run(["init"], cwd: directory.url).status == 0)
     #expect(
-      try folder.read("cluster.yaml").contains("- {path: m2/kube-apiserver.service, node: m2}"))
+      try directory.read("cluster.yaml").contains("- {path: m2/kube-apiserver.service, node: m2}"))
     #expect(try verdict() == before && before != nil)
   }
 
   @Test(.slow) func `every commented-out line of the spec can be enabled`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let spec = try Haplan.run(["init", "--print"]).stdout
     // Commented-out keys begin with a lowercase letter or a dash, unlike sentences.
     let lines = spec.split(separator: "\n").map { (line: Substring) -> String in
@@ -49,8 +50,8 @@ import Testing
       let isProse = rest.hasPrefix("`nodes`") || rest.hasPrefix("  haplan")
       return isKey && !isSentence && !isProse ? String(line[..<hash] + rest) : String(line)
     }.filter { !$0.contains("sources:") && !$0.contains("path: cp-1") }
-    try folder.write("all.yaml", lines.joined(separator: "\n") + "\n")
-    let check = try Haplan.run(["check", "-o", "json", "all.yaml"], cwd: folder.url)
+    try directory.write("all.yaml", lines.joined(separator: "\n") + "\n")
+    let check = try Haplan.run(["check", "-o", "json", "all.yaml"], cwd: directory.url)
     #expect(try check.problems().isEmpty, "\(check.stdout)")
     #expect(lines.contains { $0.hasPrefix("  loadBalancers:") })
     #expect(lines.contains { $0.hasPrefix("    endpoint:") })
@@ -61,45 +62,45 @@ import Testing
     ("pre-commit", ".pre-commit-config.yaml"),
   ])
   func `init writes a CI job`(name: String, path: String) throws {
-    let folder = try Folder()
-    #expect(try Haplan.run(["init", "--ci", name], cwd: folder.url).status == 0)
+    let directory = try TemporaryDirectory()
+    #expect(try Haplan.run(["init", "--ci", name], cwd: directory.url).status == 0)
     let printed = try Haplan.run(["init", "--ci", name, "--print"]).stdout
-    #expect(try folder.read(path) == printed)
+    #expect(try directory.read(path) == printed)
     #expect(printed.contains("haplan check") && printed.contains("haplan diff"))
     // A second run must not overwrite the job.
-    #expect(try Haplan.run(["init", "--ci", name], cwd: folder.url).status == 2)
+    #expect(try Haplan.run(["init", "--ci", name], cwd: directory.url).status == 2)
   }
 
   /// Runs the real pre-commit, if it is installed.
   @Test(.enabled(if: CompletionTests.has("pre-commit"), "pre-commit is not installed"))
   func `pre-commit blocks a commit that lowers tolerance`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     try FileManager.default.createSymbolicLink(
-      at: folder.file("haplan"), withDestinationURL: Haplan.binary)
+      at: directory.file("haplan"), withDestinationURL: Haplan.binary)
     let setUp = """
       set -e; mkdir .tools; mv haplan .tools/haplan; export PATH="$PWD/.tools:$PATH" HOME="$PWD"
       git init -q -b main .; git config user.email a@b; git config user.name n
       echo .tools >.gitignore; haplan init --ci pre-commit; pre-commit install
       git add .; git commit -q -m one
       """
-    try folder.write("c.yaml", DiffTests.before)
-    let first = try Haplan.shell(setUp, [], cwd: folder.url)
+    try directory.write("c.yaml", DiffTests.before)
+    let first = try Haplan.shell(setUp, [], cwd: directory.url)
     #expect(first.status == 0, "\(first.stderr)\(first.stdout)")
     let commit = "export PATH=\"$PWD/.tools:$PATH\" HOME=\"$PWD\"; git commit -q -a -m next"
-    try folder.write("c.yaml", DiffTests.after)
-    let worse = try Haplan.shell(commit, [], cwd: folder.url)
+    try directory.write("c.yaml", DiffTests.after)
+    let worse = try Haplan.shell(commit, [], cwd: directory.url)
     #expect(worse.status == 1)
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
-    try folder.write("c.yaml", "# words\n" + DiffTests.before)
-    #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
+    try directory.write("c.yaml", "# words\n" + DiffTests.before)
+    #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
   }
 
   /// Runs the hooks of `.pre-commit-config.yaml` as pre-commit does, on the staged content.
   @Test func `the hooks block a commit that lowers tolerance`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     try FileManager.default.createSymbolicLink(
-      at: folder.file("bin-haplan"), withDestinationURL: Haplan.binary)
+      at: directory.file("bin-haplan"), withDestinationURL: Haplan.binary)
     let setUp = """
       set -e; mkdir .tools; mv bin-haplan .tools/haplan; export PATH="$PWD/.tools:$PATH"
       git init -q -b main .; git config user.email a@b; git config user.name n
@@ -113,18 +114,18 @@ import Testing
       chmod +x .git/hooks/pre-commit
       git add .; git commit -q -m one
       """
-    try folder.write("c.yaml", DiffTests.before)
-    let first = try Haplan.shell(setUp, [], cwd: folder.url)
+    try directory.write("c.yaml", DiffTests.before)
+    let first = try Haplan.shell(setUp, [], cwd: directory.url)
     #expect(first.status == 0, "\(first.stderr)\(first.stdout)")
     let commit = "export PATH=\"$PWD/.tools:$PATH\"; git commit -q -a -m next"
-    try folder.write("c.yaml", DiffTests.after)
-    let worse = try Haplan.shell(commit, [], cwd: folder.url)
+    try directory.write("c.yaml", DiffTests.after)
+    let worse = try Haplan.shell(commit, [], cwd: directory.url)
     #expect(worse.status == 1)
     // git forwards a hook's output to standard error.
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
-    try folder.write("c.yaml", "# words\n" + DiffTests.before)
-    #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
+    try directory.write("c.yaml", "# words\n" + DiffTests.before)
+    #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
   }
 
   @Test func `the action downloads this version and runs valid commands`() throws {
@@ -139,10 +140,10 @@ import Testing
     for hook in try read(".pre-commit-hooks.yaml").split(separator: "\n")
     where hook.contains("entry: ") {
       let words = hook.split(separator: " ").dropFirst(2).map(String.init)
-      let folder = try Folder()
-      try folder.write("c.yaml", Specs.sound)
+      let directory = try TemporaryDirectory()
+      try directory.write("c.yaml", Specs.sound)
       let set = "git init -q . && exec \"$0\" \"$@\""
-      let result = try Haplan.shell(set, [Haplan.binary.path] + words, cwd: folder.url)
+      let result = try Haplan.shell(set, [Haplan.binary.path] + words, cwd: directory.url)
       #expect(result.status == 0, "\(words): \(result.stderr)")
     }
   }
@@ -184,9 +185,9 @@ import Testing
   }
 
   @Test func `watch checks again when a file changes`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Specs.twoMembers)
-    try folder.write("next.txt", Specs.sound)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Specs.twoMembers)
+    try directory.write("next.txt", Specs.sound)
     let script = """
       "$0" check --watch -o concise c.yaml >out 2>err & pid=$!
       for n in $(seq 100); do grep -q two-members out && break; sleep 0.1; done
@@ -194,8 +195,8 @@ import Testing
       for n in $(seq 100); do [ "$(grep -c watching err)" = 2 ] && break; sleep 0.1; done
       kill -9 $pid; wait $pid; grep -c watching err
       """
-    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
+    let result = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
     #expect(result.stdout == "2\n")
-    #expect(try folder.read("out").split(separator: "\n").count == 1)
+    #expect(try directory.read("out").split(separator: "\n").count == 1)
   }
 }

@@ -22,14 +22,14 @@ import Testing
   ]
 
   private func answers(_ shell: String, _ script: String) throws -> [Substring] {
-    let folder = try Folder()
-    try folder.write("completions", Haplan.run(["completions", shell]).stdout)
-    try folder.write("script", script)
+    let directory = try TemporaryDirectory()
+    try directory.write("completions", Haplan.run(["completions", shell]).stdout)
+    try directory.write("script", script)
     try FileManager.default.createSymbolicLink(
-      at: folder.file("haplan"), withDestinationURL: Haplan.binary)
+      at: directory.file("haplan"), withDestinationURL: Haplan.binary)
     let lines = Self.asked.map { "'\($0.0)'" }.joined(separator: " ")
     let command = "PATH=\"$PWD:$PATH\" exec \(shell) ./script \(lines)"
-    let result = try Haplan.shell(command, [], cwd: folder.url)
+    let result = try Haplan.shell(command, [], cwd: directory.url)
     #expect(result.status == 0, "\(result.stderr)")
     return result.stdout.split(separator: "\n", omittingEmptySubsequences: false)
   }
@@ -77,13 +77,13 @@ import Testing
   /// zsh completes only in a terminal, so this checks only that the functions load.
   @Test(.enabled(if: has("zsh"), "zsh is not installed"))
   func `zsh loads the completion functions`() throws {
-    let folder = try Folder()
-    try folder.write("f/_haplan", Haplan.run(["completions", "zsh"]).stdout)
+    let directory = try TemporaryDirectory()
+    try directory.write("f/_haplan", Haplan.run(["completions", "zsh"]).stdout)
     let script = """
       exec zsh -f -c 'fpath=($PWD/f $fpath); autoload -U compinit; compinit -u -D
         print $_comps[haplan]; autoload +X _haplan && print ${(k)functions[(I)_haplan]}'
       """
-    let result = try Haplan.shell(script, [], cwd: folder.url)
+    let result = try Haplan.shell(script, [], cwd: directory.url)
     #expect(result.status == 0, "\(result.stderr)")
     #expect(result.stdout == "_haplan\n_haplan\n")
   }

@@ -10,22 +10,22 @@ import Testing
 
   @Test(.slow, arguments: ["github", "gitlab", "action"])
   func `a job installs a release, passes a good change and fails a bad one`(system: String) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let result = try Haplan.shell(
       "exec python3 Tests/CommandTests/Fixtures/ci_jobs.py \"$0\" \"$@\"",
-      [Haplan.binary.path, Haplan.root.path, folder.url.path, system])
+      [Haplan.binary.path, Haplan.root.path, directory.url.path, system])
     #expect(result.stdout == "passed\n", "\(result.stderr)")
   }
 
   @Test(.enabled(if: Self.has("actionlint"), "actionlint is not installed"))
   func `the workflows pass actionlint`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (name, flags) in ["plain": [], "from": ["--from", "https://example.com/haplan"]] {
       let workflow = try Haplan.run(["init", "--ci", "github", "--print"] + flags).stdout
-      try folder.write("\(name).yml", workflow)
+      try directory.write("\(name).yml", workflow)
     }
     let result = try Haplan.shell(
-      "actionlint .github/workflows/*.yml \"$0\"/*.yml", [folder.url.path])
+      "actionlint .github/workflows/*.yml \"$0\"/*.yml", [directory.url.path])
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 
@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test func `the release script embeds its URL and restores the source`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let address = "Sources/Documentation/ReleaseAddress.swift"
     let script = """
       set -e; mkdir -p "$0/bin" "$0/$(dirname "$1")"; cp bin/release "$0/bin"; cp "$1" "$0/$1"
@@ -47,7 +47,7 @@ import Testing
       printf '#!/bin/sh\\ngrep "builtIn =" %s; exit 1\\n' "$1" >"$0/bin/build"; chmod +x "$0"/bin/*
       RELEASES=https://example.com/v1/ "$0/bin/release" || cmp "$1" "$0/$1"
       """
-    let result = try Haplan.shell(script, [folder.url.path, address])
+    let result = try Haplan.shell(script, [directory.url.path, address])
     #expect(result.status == 0, "\(result.stderr)")
     #expect(result.stdout.contains("builtIn = \"https://example.com/v1\"\n"))
   }
@@ -61,12 +61,13 @@ import Testing
     let script = try #require(blocks.first { $0.hasPrefix("sh\n") && $0.contains("| \(tool) ") })
     let rego = try #require(blocks.first { $0.hasPrefix("rego\n") })
     for (nodes, status) in [("zones: {a: 1, b: 1, c: 1}", 0), ("count: 3", 1)] {
-      let folder = try Folder()
-      try folder.write("policy/zones.rego", String(rego.dropFirst(5)))
-      try folder.write(
+      let directory = try TemporaryDirectory()
+      try directory.write("policy/zones.rego", String(rego.dropFirst(5)))
+      try directory.write(
         "prod/c.yaml", Specs.spec(named: "p", "controlPlane: {\(nodes)}", "etcd: stacked"))
       let result = try Haplan.shell(
-        "haplan() { \"$0\" \"$@\"; }; \(script.dropFirst(3))", [Haplan.binary.path], cwd: folder.url
+        "haplan() { \"$0\" \"$@\"; }; \(script.dropFirst(3))", [Haplan.binary.path],
+        cwd: directory.url
       )
       #expect(result.status == status, "\(result.stdout)\(result.stderr)")
     }

@@ -5,33 +5,33 @@ import Testing
 /// The artifacts that `bin/release` builds, including the man pages.
 @Suite struct ReleaseTests {
   @Test func `man pages pass groff and cover every command`() throws {
-    let folder = try Folder()
-    #expect(try Haplan.run(["man", "--folder", "m"], cwd: folder.url).status == 0)
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.file("m/man1").path)
+    let directory = try TemporaryDirectory()
+    #expect(try Haplan.run(["man", "--folder", "m"], cwd: directory.url).status == 0)
+    let names = try FileManager.default.contentsOfDirectory(atPath: directory.file("m/man1").path)
     #expect(Set(names).isSuperset(of: ["haplan.1", "haplan-check.1", "haplan-config-show.1"]))
-    let page = try folder.read("m/man1/haplan-check.1")
+    let page = try directory.read("m/man1/haplan-check.1")
     for part in ["write\\-baseline", ".SH EXAMPLES", "\\-\\-fail\\-on"] {
       #expect(page.contains(part), "\(part)")
     }
-    #expect(try folder.read("m/man5/haplan.yaml.5").contains("per\\-file\\-ignores"))
+    #expect(try directory.read("m/man5/haplan.yaml.5").contains("per\\-file\\-ignores"))
     #expect(try Haplan.run(["man", "nothing"]).status == 2)
   }
 
   @Test(.enabled(if: CompletionTests.has("groff"), "groff is not installed"))
   func `groff accepts the man pages`() throws {
-    let folder = try Folder()
-    #expect(try Haplan.run(["man", "--folder", "m"], cwd: folder.url).status == 0)
+    let directory = try TemporaryDirectory()
+    #expect(try Haplan.run(["man", "--folder", "m"], cwd: directory.url).status == 0)
     let script = """
       for page in m/*/*; do groff -man -ww -z -T utf8 "$page" || exit 1; done
       """
-    let groff = try Haplan.shell(script, [], cwd: folder.url)
+    let groff = try Haplan.shell(script, [], cwd: directory.url)
     #expect(groff.status == 0)
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
   @Test(.enabled(if: CompletionTests.has("dpkg-deb"), "dpkg-deb is not installed"))
   func `the packages are complete and reproducible`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = """
       set -e; export HAPLAN="$1/haplan"
       # A word for the program, which would take minutes to pack as it is built for tests.
@@ -41,7 +41,7 @@ import Testing
       cd one; sha256sum --check checksums.txt >/dev/null; tar xzf haplan-*.tar.gz
       ls; cd haplan-*/; ./haplan --version; ls completions man/man1
       """
-    let result = try Haplan.shell(script, [Haplan.binary.path, folder.url.path])
+    let result = try Haplan.shell(script, [Haplan.binary.path, directory.url.path])
     #expect(result.status == 0, "\(result.stderr)")
     let version = try Haplan.run(["--version"]).stdout
     #expect(result.stdout.contains(version))
@@ -52,7 +52,7 @@ import Testing
       dpkg-deb -x one/haplan_*.deb tree && cd tree/usr && ./bin/haplan --version
       test -s share/bash-completion/completions/haplan && test -s share/man/man1/haplan.1.gz
       """
-    let package = try Haplan.shell(unpack, [], cwd: folder.url)
+    let package = try Haplan.shell(unpack, [], cwd: directory.url)
     #expect(package.status == 0, "\(package.stderr)")
   }
 
@@ -69,30 +69,30 @@ import Testing
   /// The real clients are copied into the image, where they run without a network.
   @Test(.slow, .enabled(if: Self.canVerifyPackages, "requires HAPLAN, kubectl, umoci and bwrap"))
   func `every package runs outside the checkout`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = """
       KUBECTL=$(command -v kubectl) HAPLAN="$0" bin/release "$1" && Packaging/verify "$1"
       """
     let result = try Haplan.shell(
-      script, [Haplan.binary.path, folder.url.path], usesRealClients: true)
+      script, [Haplan.binary.path, directory.url.path], usesRealClients: true)
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 
   @Test func `the index lists every platform of one version`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let current = ["haplan-1.2.3-linux-amd64.tar.gz", "haplan-1.2.3-linux-arm64.tar.gz"]
-    for name in current + ["haplan-1.2.2-linux-amd64.tar.gz"] { try folder.write(name, name) }
-    let result = try Haplan.shell("Packaging/index 1.2.3 \"$0\"", [folder.url.path])
+    for name in current + ["haplan-1.2.2-linux-amd64.tar.gz"] { try directory.write(name, name) }
+    let result = try Haplan.shell("Packaging/index 1.2.3 \"$0\"", [directory.url.path])
     #expect(result.status == 0, "\(result.stderr)")
     for file in ["checksums.txt", "krew.yaml", "haplan.rb"] {
-      let text = try folder.read(file)
+      let text = try directory.read(file)
       #expect(current.allSatisfy { text.contains($0) } && !text.contains("1.2.2-"), "\(file)")
     }
   }
 
   /// Mirrors krew's manifest validation (krew internal/index/validation).
   @Test func `the plugin manifest passes krew's validation`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = """
       set -e; export HAPLAN="$1/haplan"; printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$0" >"$HAPLAN"
       chmod +x "$HAPLAN"; RELEASES="file://$1/dist" sh bin/release "$1/dist" 2>/dev/null
@@ -114,7 +114,7 @@ import Testing
       print("taken")
       PYTHON
       """
-    let result = try Haplan.shell(script, [Haplan.binary.path, folder.url.path])
+    let result = try Haplan.shell(script, [Haplan.binary.path, directory.url.path])
     #expect(result.stdout == "taken\n", "\(result.stderr)")
   }
 
@@ -122,13 +122,13 @@ import Testing
   /// binary are ignored.
   @Test(.slow, .enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
   func `lintian reports nothing`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = """
       set -e; export HAPLAN="$1/haplan"; printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$0" >"$HAPLAN"
       chmod +x "$HAPLAN"; sh bin/release "$1/dist" 2>/dev/null
       lintian --allow-root "$1"/dist/*.deb 2>&1 | grep -v 'override\\|architecture-independent' || true
       """
-    let result = try Haplan.shell(script, [Haplan.binary.path, folder.url.path])
+    let result = try Haplan.shell(script, [Haplan.binary.path, directory.url.path])
     #expect(result.stdout.isEmpty, "\(result.stdout)")
   }
 }

@@ -9,9 +9,9 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
     named: "prod", "controlPlane: {nodes: [a, b, c]}", "etcd: stacked")
 
   private func check(_ files: [String: String], _ words: String = "check .") throws -> String {
-    let folder = try Folder()
-    for (name, text) in files { try folder.write(name, text) }
-    let result = try StandIns().run(words.split(separator: " ").map(String.init), in: folder)
+    let directory = try TemporaryDirectory()
+    for (name, text) in files { try directory.write(name, text) }
+    let result = try StandIns().run(words.split(separator: " ").map(String.init), in: directory)
     return result.stdout + result.stderr
   }
 
@@ -171,7 +171,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
       *spec.nodeName=a*) echo '{"items":[\(pod)]}' ;;
       esac
       """)
-    let result = try standIns.run(["check", "live:lab"], in: Folder())
+    let result = try standIns.run(["check", "live:lab"], in: TemporaryDirectory())
     #expect(result.stdout.contains("at 85% of its 1 GiB quota") == isAllowed, "\(result.stdout)")
     #expect(result.stdout.contains("etcd space (pass --ssh a)") != isAllowed, "\(result.stdout)")
     #expect(result.stderr.isEmpty, "\(result.stderr)")

@@ -6,15 +6,17 @@ import Testing
     "\($0)a, started, m\($0), https://10.0.0.\($0):2380, https://10.0.0.\($0):2379, false\n"
   }.joined()
 
-  private func check(_ arguments: [String], in folder: Folder) throws -> Haplan.Result {
-    try folder.write("members", Self.members)
-    return try StandIns().run(["check", "--isolated"] + arguments, in: folder)
+  private func check(_ arguments: [String], in directory: TemporaryDirectory) throws
+    -> Haplan.Result
+  {
+    try directory.write("members", Self.members)
+    return try StandIns().run(["check", "--isolated"] + arguments, in: directory)
   }
 
   @Test func outputIsTheOnlyInputWithoutAPath() throws {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", "apiVersion: haplan/v1\nkind: Cluster\nspec: [")
-    let result = try check(["--from-command", "cat members", "-v"], in: folder)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", "apiVersion: haplan/v1\nkind: Cluster\nspec: [")
+    let result = try check(["--from-command", "cat members", "-v"], in: directory)
     #expect(result.status == 0, "\(result.stderr)")
     #expect(result.stderr.contains("etcdctl from command:cat\n"))
   }
@@ -28,7 +30,7 @@ import Testing
   ])
   func aFailingCommandIsNamed(command: String, message: String) throws {
     let result = try check(
-      ["members", "--from-command", command, "--request-timeout", "1s"], in: Folder())
+      ["members", "--from-command", command, "--request-timeout", "1s"], in: TemporaryDirectory())
     let text = result.stdout + result.stderr
     #expect(result.status == 2)
     #expect(text.contains("command:cat") && text.contains(message), "\(text)")
@@ -37,15 +39,15 @@ import Testing
   @Test func argumentsAreNotShown() throws {
     let result = try check(
       ["--from-command", "PASSWORD=a/hunter2 false", "--from-command", "(false hunter2)"],
-      in: Folder())
+      in: TemporaryDirectory())
     let text = result.stdout + result.stderr
     #expect(text.contains("command:sh#2") && !text.contains("hunter2"), "\(text)")
   }
 
   /// etcdctl exits with 1 and names the member on standard error (etcdctl/ctlv3/command/ep_command.go).
   @Test func aDeadMemberIsAnAnswer() throws {
-    let folder = try Folder()
-    try folder.write("members", Self.members)
+    let directory = try TemporaryDirectory()
+    try directory.write("members", Self.members)
     let script = """
       echo 'https://10.0.0.1:2379, 1a, 3.5.21, 20 MB, true, false, 4, 900, 900, '
       echo 'https://10.0.0.2:2379, 2a, 3.5.21, 20 MB, false, false, 4, 900, 900, '
@@ -53,13 +55,13 @@ import Testing
       exit 1
       """
     let result = try StandIns().run(
-      ["status", "--isolated", "--merge", "members", "--from-command", script], in: folder)
+      ["status", "--isolated", "--merge", "members", "--from-command", script], in: directory)
     #expect(result.status == 1, "\(result.stderr)")
     #expect(result.stdout.contains("m3 is not responding"), "\(result.stdout)")
   }
 
   @Test func fixLeavesOutputAlone() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let config = """
       frontend api
         bind :6443
@@ -72,11 +74,11 @@ import Testing
         server m2 10.0.0.2:6443 check check-ssl verify none
 
       """
-    try folder.write("haproxy.cfg", config)
+    try directory.write("haproxy.cfg", config)
     let result = try check(
-      ["--fix", "--unsafe-fixes", "--from-command", "cat haproxy.cfg"], in: folder)
+      ["--fix", "--unsafe-fixes", "--from-command", "cat haproxy.cfg"], in: directory)
     #expect(result.stderr.contains("never modifies collected input"), "\(result.stderr)")
-    #expect(try folder.read("haproxy.cfg") == config)
-    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path).count == 2)
+    #expect(try directory.read("haproxy.cfg") == config)
+    #expect(try FileManager.default.contentsOfDirectory(atPath: directory.url.path).count == 2)
   }
 }

@@ -11,14 +11,14 @@ struct HostTrees {
   private static let peers = (1...3).map { "cp\($0)=https://10.0.0.\($0):2380" }
     .joined(separator: ",")
 
-  let folder: Folder
+  let directory: TemporaryDirectory
   let standIns: StandIns
   private let valid: String
   private let expiring: String
 
   /// Creates the machines. The API server certificate of cp2 expires in five days, and etcd is 90% full on cp3.
   init(_ layout: Layout) throws {
-    (folder, standIns) = (try Folder(), try StandIns())
+    (directory, standIns) = (try TemporaryDirectory(), try StandIns())
     (valid, expiring) = (try Self.certificate(days: 900), try Self.certificate(days: 5))
     for number in 1...3 {
       switch layout {
@@ -48,7 +48,7 @@ struct HostTrees {
       while case $1 in -o) shift 2 ;; -T) shift ;; *) false ;; esac; do :; done
       host=${1##*@}
       shift
-      export HAPLAN_ROOT='\(folder.url.path)'/$host
+      export HAPLAN_ROOT='\(directory.url.path)'/$host
       \(prelude)
       echo 'Welcome!'
       $login sh -c "$*" | tee "$HAPLAN_ROOT.sent"
@@ -57,7 +57,7 @@ struct HostTrees {
 
   /// Runs haplan in a directory of its own.
   func run(_ words: String) throws -> Haplan.Result {
-    try standIns.run(words.split(separator: " ").map(String.init), in: Folder())
+    try standIns.run(words.split(separator: " ").map(String.init), in: TemporaryDirectory())
   }
 
   /// kubespray has etcdctl on the host, kubeadm and RKE2 have it in a container, and k3s has none.
@@ -82,7 +82,7 @@ struct HostTrees {
       \(zip(1..., statuses).map { "*10.0.0.\($0):2379/v3*) echo '\($1)' ;;" }.joined(separator: "\n"))
       esac
       """
-    try FileManager.default.removeItem(at: standIns.folder.file("etcdctl"))
+    try FileManager.default.removeItem(at: standIns.directory.file("etcdctl"))
     switch layout {
     case .kubespray: try standIns.add("etcdctl", script)
     case .kubeadm, .rke2: try standIns.add("crictl", "[ $1 = ps ] && echo 4f2a && exit\n\(script)")
@@ -117,11 +117,11 @@ struct HostTrees {
       "client-ca-file=\(pki)/ca.crt", "token-auth-file=/etc/kubernetes/tokens.csv",
       "service-account-key-file=\(pki)/sa.key",
     ]
-    try folder.write("\(root)/manifests/kube-apiserver.yaml", pod("kube-apiserver", flags))
-    try folder.write(
+    try directory.write("\(root)/manifests/kube-apiserver.yaml", pod("kube-apiserver", flags))
+    try directory.write(
       "\(root)/manifests/kube-scheduler.yaml",
       pod("kube-scheduler", ["kubeconfig=/etc/kubernetes/scheduler.conf"]))
-    try folder.write(
+    try directory.write(
       "\(root)/scheduler.conf",
       """
       apiVersion: v1
@@ -137,12 +137,12 @@ struct HostTrees {
           client-key-data: \(Self.marker)
 
       """)
-    try folder.write("\(root)/pki/apiserver.crt", Self.key + (number == 2 ? expiring : valid))
-    try folder.write("\(root)/pki/ca.crt", valid + Self.key)
+    try directory.write("\(root)/pki/apiserver.crt", Self.key + (number == 2 ? expiring : valid))
+    try directory.write("\(root)/pki/ca.crt", valid + Self.key)
     for name in ["pki/apiserver.key", "pki/sa.key", "manifests/stray.pem"] {
-      try folder.write("\(root)/\(name)", Self.key)
+      try directory.write("\(root)/\(name)", Self.key)
     }
-    try folder.write("\(root)/tokens.csv", "\(Self.marker),admin,admin\n")
+    try directory.write("\(root)/tokens.csv", "\(Self.marker),admin,admin\n")
   }
 
   private func etcdSettings(_ number: Int, tls: String) -> [String] {
@@ -158,7 +158,7 @@ struct HostTrees {
 
   private func writeEtcdFiles(_ number: Int, tls: String) throws {
     for (name, text) in [("server.crt", valid), ("ca.crt", valid), ("server.key", Self.key)] {
-      try folder.write("cp\(number)\(tls)/\(name)", text)
+      try directory.write("cp\(number)\(tls)/\(name)", text)
     }
   }
 
@@ -166,7 +166,7 @@ struct HostTrees {
     let tls = "/etc/kubernetes/pki/etcd"
     try writeKubernetes(number, etcd: "https://127.0.0.1:2379")
     try writeEtcdFiles(number, tls: tls)
-    try folder.write(
+    try directory.write(
       "cp\(number)/etc/kubernetes/manifests/etcd.yaml", pod("etcd", etcdSettings(number, tls: tls)))
   }
 
@@ -179,10 +179,10 @@ struct HostTrees {
       let name = setting.prefix { $0 != "=" }
       return "ETCD_" + name.uppercased().replacing("-", with: "_") + setting.dropFirst(name.count)
     }
-    try folder.write(
+    try directory.write(
       "cp\(number)/etc/etcd.env",
       variables.joined(separator: "\n") + "\nETCDCTL_PASSWORD='a \(Self.marker)'\n")
-    try folder.write(
+    try directory.write(
       "cp\(number)/etc/systemd/system/etcd.service",
       "[Service]\nEnvironmentFile=/etc/etcd.env\nExecStart=/usr/local/bin/etcd\n")
   }
@@ -192,7 +192,7 @@ struct HostTrees {
     let port = tool == "k3s" ? 6443 : 9345
     let start =
       number > 1 ? "server: https://10.0.0.1:\(port)" : tool == "k3s" ? "cluster-init: true" : ""
-    try folder.write(
+    try directory.write(
       "cp\(number)/etc/rancher/\(tool)/config.yaml",
       """
       \(start)
@@ -206,7 +206,7 @@ struct HostTrees {
 
       """)
     let unit = "cp\(number)/etc/systemd/system/\(tool == "k3s" ? tool : "rke2-server").service"
-    try folder.write(
+    try directory.write(
       unit,
       """
       [Service]
@@ -218,7 +218,7 @@ struct HostTrees {
 
 
       """)
-    try folder.write(
+    try directory.write(
       "cp\(number)/etc/default/\(tool)", "\(tool.uppercased())_TOKEN=\(Self.marker)\n")
     let files = [
       "token": Self.marker, "tls/serving-kube-apiserver.crt": number == 2 ? expiring : valid,
@@ -231,12 +231,12 @@ struct HostTrees {
 
       """,
     ]
-    for (name, text) in files { try folder.write("cp\(number)\(data)/\(name)", text) }
+    for (name, text) in files { try directory.write("cp\(number)\(data)/\(name)", text) }
   }
 
   /// Writes a load balancer that lacks cp3, and probes the wrong path.
   private func writeLoadBalancer() throws {
-    try folder.write(
+    try directory.write(
       "lb1/etc/haproxy/haproxy.cfg",
       """
       # The API servers

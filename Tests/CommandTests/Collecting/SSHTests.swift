@@ -20,7 +20,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
       text.contains(/lb1:\/etc\/haproxy\/haproxy.cfg:\d+:\d+: \w+\[lb-backend-missing/), "\(text)")
     #expect(!text.contains("MASKED") && !text.contains("conflicting"), "\(text)")
     for host in ["cp1", "cp2", "cp3", "lb1"] {
-      let sent = try trees.folder.read("\(host).sent")
+      let sent = try trees.directory.read("\(host).sent")
       #expect(sent.contains("#haplan end") && !sent.contains(HostTrees.marker), "\(sent)")
     }
   }
@@ -46,7 +46,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   @Test func `without sudo, a host with closed files fails and one with open files is read`() throws
   {
     let trees = try HostTrees(.kubeadm)
-    let closed = trees.folder.file("cp1/etc/kubernetes/manifests").path
+    let closed = trees.directory.file("cp1/etc/kubernetes/manifests").path
     try FileManager.default.setAttributes([.posixPermissions: 0], ofItemAtPath: closed)
     defer {
       try? FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: closed)
@@ -61,7 +61,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   @Test func `a failed host rules out a yes`() throws {
     let trees = try HostTrees(.kubespray)
     let pods = (1...3).map { "kube-apiserver-cp\($0)   1/1   Running   0   9d\n" }
-    let file = try trees.folder.write(
+    let file = try trees.directory.write(
       "pods.txt", "NAME   READY   STATUS   RESTARTS   AGE\n" + pods.joined())
     let question = "can-drain cp1 \(file.path) --ssh cp1,cp2,cp3"
     let healthy = try trees.run(question)
@@ -73,20 +73,20 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   @Test func `--fix changes nothing, and local files are not mistaken for the host's`() throws {
     let trees = try HostTrees(.kubeadm)
     try FileManager.default.removeItem(
-      at: trees.folder.file("cp1/etc/kubernetes/pki/apiserver.crt"))
-    let before = try trees.folder.read("lb1/etc/haproxy/haproxy.cfg")
-    let local = try Folder()
+      at: trees.directory.file("cp1/etc/kubernetes/pki/apiserver.crt"))
+    let before = try trees.directory.read("lb1/etc/haproxy/haproxy.cfg")
+    let local = try TemporaryDirectory()
     try local.write("etc/kubernetes/pki/apiserver.crt", HostTrees.certificate(days: 2))
     let result = try trees.standIns.run(
       ["check", "--fix", "--unsafe-fixes", "--ssh", "cp1,lb1"], in: local)
     #expect(result.stderr.contains("never modifies collected input"), "\(result.stderr)")
     #expect(!result.stdout.contains("certificate-expiring"))
-    #expect(try trees.folder.read("lb1/etc/haproxy/haproxy.cfg") == before)
+    #expect(try trees.directory.read("lb1/etc/haproxy/haproxy.cfg") == before)
   }
 
   @Test func `diff compares a spec with the hosts`() throws {
     let trees = try HostTrees(.kubeadm)
-    let spec = try trees.folder.write(
+    let spec = try trees.directory.write(
       "cluster.yaml",
       Specs.spec(named: "prod", "controlPlane: {nodes: [cp1, cp2, cp3]}", "etcd: stacked"))
     let result = try trees.run("diff \(spec.path) --ssh cp1,cp2,cp3")
@@ -97,10 +97,10 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
 
   @Test func `the printed script can be run by another tool`() throws {
     let trees = try HostTrees(.kubeadm)
-    try trees.folder.write("collect.sh", trees.run("explain ssh").stdout)
+    try trees.directory.write("collect.sh", trees.run("explain ssh").stdout)
     let command =
       "for h in cp1 cp2 cp3; do echo \"$h | CHANGED | rc=0 >>\"; HAPLAN_ROOT=$PWD/$h sh collect.sh; done"
-    let result = try trees.standIns.run(["check", "--from-command", command], in: trees.folder)
+    let result = try trees.standIns.run(["check", "--from-command", command], in: trees.directory)
     #expect(
       result.stdout.contains("cp2:/etc/kubernetes/manifests/kube-apiserver.yaml:"),
       "\(result.stdout)")
@@ -108,7 +108,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
 
   @Test(arguments: ["-oProxyCommand=x", "a,,b", "a;b", "root@-x"])
   func `a host cannot be an option or a command`(_ hosts: String) throws {
-    let result = try StandIns().run(["check", "--ssh=\(hosts)"], in: Folder())
+    let result = try StandIns().run(["check", "--ssh=\(hosts)"], in: TemporaryDirectory())
     #expect(result.status == 2 && result.stderr.contains("--ssh requires HOST"))
   }
 }

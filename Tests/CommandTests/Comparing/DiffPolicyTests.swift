@@ -10,12 +10,14 @@ import Testing
   private func diff(_ old: String, _ new: String, addingIgnores: Bool = false) throws
     -> Haplan.Result
   {
-    let folder = try Folder()
-    try folder.write("old.yaml", old)
-    try folder.write("new.yaml", new)
-    if addingIgnores { _ = try Haplan.run(["check", "--add-ignore", "new.yaml"], cwd: folder.url) }
+    let directory = try TemporaryDirectory()
+    try directory.write("old.yaml", old)
+    try directory.write("new.yaml", new)
+    if addingIgnores {
+      _ = try Haplan.run(["check", "--add-ignore", "new.yaml"], cwd: directory.url)
+    }
     return try Haplan.run(
-      ["diff", "old.yaml", "new.yaml"], env: ["COLUMNS": "400"], cwd: folder.url)
+      ["diff", "old.yaml", "new.yaml"], env: ["COLUMNS": "400"], cwd: directory.url)
   }
 
   @Test(arguments: [
@@ -57,21 +59,21 @@ import Testing
   }
 
   @Test func `each revision has its own policy, also above the current directory`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let exclude = "exclude: [old/]\n"
-    try folder.write(
+    try directory.write(
       ".haplan.yaml", exclude + "overrides: [{paths: [a/], requirements: {survive: [1 zone]}}]")
-    try folder.write("a/b/c.yaml", Self.spec("a: 1, b: 1, c: 1"))
-    try folder.write("a/b/old/c.yaml", Specs.twoMembers)
+    try directory.write("a/b/c.yaml", Self.spec("a: 1, b: 1, c: 1"))
+    try directory.write("a/b/old/c.yaml", Specs.twoMembers)
     let commit = "git add . && git -c user.name=n -c user.email=a@b commit -qm c"
-    #expect(try Haplan.shell("git init -q . && \(commit)", [], cwd: folder.url).status == 0)
+    #expect(try Haplan.shell("git init -q . && \(commit)", [], cwd: directory.url).status == 0)
     func diff(_ words: String...) throws -> Haplan.Result {
-      try Haplan.run(["diff", "--rev"] + words, cwd: folder.file("a"))
+      try Haplan.run(["diff", "--rev"] + words, cwd: directory.file("a"))
     }
     #expect(try diff("HEAD").stdout == "1 cluster unchanged\n")
-    try folder.write(".haplan.yaml", exclude)
+    try directory.write(".haplan.yaml", exclude)
     #expect(try diff("HEAD").stdout.contains("requirement \"1 zone\": required → dropped"))
-    #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
+    #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
     #expect(try diff("HEAD~..HEAD", "--", "b/c.yaml").status == 1)
     #expect(try diff("HEAD~..HEAD", "--isolated").status == 0)
   }

@@ -6,13 +6,13 @@ import Testing
   private func run(_ words: [String], replacing old: String = "", with new: String = "") throws
     -> Haplan.Result
   {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for name in ["cluster.yaml", "encryption.yaml", "plugin.yaml"] {
       let url = Haplan.root.appending(path: "examples/bad/kms-plugin/\(name)")
       let text = try String(contentsOf: url, encoding: .utf8)
-      try folder.write(name, old.isEmpty ? text : text.replacingOccurrences(of: old, with: new))
+      try directory.write(name, old.isEmpty ? text : text.replacingOccurrences(of: old, with: new))
     }
-    return try Haplan.run(words + ["."], cwd: folder.url)
+    return try Haplan.run(words + ["."], cwd: directory.url)
   }
 
   @Test(arguments: [
@@ -51,24 +51,24 @@ import Testing
   func `the key service stops writes behind a probe that checks it`(
     path: String, version: String, stops: Bool
   ) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for name in ["encryption.yaml", "plugin.yaml"] {
       let url = Haplan.root.appending(path: "examples/bad/kms-plugin/\(name)")
-      try folder.write(name, String(contentsOf: url, encoding: .utf8))
+      try directory.write(name, String(contentsOf: url, encoding: .utf8))
     }
     let numbers = 1...3
     let nodes = numbers.map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
-    try folder.write(
+    try directory.write(
       "cluster.yaml",
       "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\n"
         + "spec: {kubernetesVersion: v\(version).1, controlPlane: {nodes: [\(nodes)]}, etcd: stacked}\n"
     )
-    try folder.write(
+    try directory.write(
       "haproxy.cfg",
       "listen api\n  bind :6443\n  mode tcp\n  option httpchk GET \(path)\n"
         + numbers.map { "  server m\($0) 10.0.0.\($0):6443 check check-ssl verify none\n" }.joined()
     )
-    let table = try Haplan.run(["table", "-o", "text", "."], cwd: folder.url).stdout
+    let table = try Haplan.run(["table", "-o", "text", "."], cwd: directory.url).stdout
     #expect(table.contains("dependency vault") == stops, "\(table)")
     #expect(table.contains("all machines restart") == stops)
   }

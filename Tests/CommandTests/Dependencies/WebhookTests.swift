@@ -46,10 +46,10 @@ import Testing
   }
 
   private func run(_ objects: String, _ words: String...) throws -> Haplan.Result {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Self.spec)
-    try folder.write("apps/policy.yaml", objects)
-    return try Haplan.run(words + ["."], env: ["COLUMNS": "400"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.spec)
+    try directory.write("apps/policy.yaml", objects)
+    return try Haplan.run(words + ["."], env: ["COLUMNS": "400"], cwd: directory.url)
   }
 
   private func findings(_ objects: String) throws -> [String] {
@@ -173,10 +173,10 @@ import Testing
   }
 
   @Test func `convert keeps the webhook`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let objects = Self.configuration() + Self.slice("{nodeName: w1}")
-    try folder.write("cluster.yaml", run(objects, "convert").stdout)
-    let result = try Haplan.run(["can-drain", "w1", "cluster.yaml"], cwd: folder.url)
+    try directory.write("cluster.yaml", run(objects, "convert").stdout)
+    let result = try Haplan.run(["can-drain", "w1", "cluster.yaml"], cwd: directory.url)
     #expect(result.stdout.hasPrefix("no: without w1, webhook policy"), "\(result)")
   }
 

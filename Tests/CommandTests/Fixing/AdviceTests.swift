@@ -44,10 +44,10 @@ import Testing
       """
     let improved = try Haplan.run(["improve", "-"], text: table)
     #expect(improved.stdout.contains("add control-plane node node4"))
-    let folder = try Folder()
-    try folder.write("nodes.txt", table)
+    let directory = try TemporaryDirectory()
+    try directory.write("nodes.txt", table)
     let migrated = try Haplan.run(
-      ["migrate", "nodes.txt", "--survive", "node=1"], cwd: folder.url)
+      ["migrate", "nodes.txt", "--survive", "node=1"], cwd: directory.url)
     #expect(migrated.stderr.contains("RKE2, which manages etcd itself"))
   }
 
@@ -60,14 +60,14 @@ import Testing
   }
 
   @Test func `an invalid value on one machine is set to the value on the others`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for number in 1...3 {
-      try folder.write(
+      try directory.write(
         "m\(number)/kube-scheduler.service",
         "[Service]\nExecStart=/usr/bin/kube-scheduler "
           + "--leader-elect-renew-deadline=\(number == 2 ? 20 : 10)s\n")
     }
-    let fixed = try Haplan.run(["check", "--fix", "--diff", "."], cwd: folder.url)
+    let fixed = try Haplan.run(["check", "--fix", "--diff", "."], cwd: directory.url)
     #expect(fixed.stdout.contains("\n+ExecStart=/usr/bin/kube-scheduler "), "\(fixed)")
     #expect(fixed.stdout.contains("--leader-elect-renew-deadline=10s\n"), "\(fixed)")
   }

@@ -11,68 +11,68 @@ import Testing
   ]
 
   @Test func `leftover temporary files are ignored, and removed by the next write`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Specs.sound)
-    for name in Self.leftOvers + [".mine.haplan-x"] { try folder.write(name, Specs.twoMembers) }
-    try FileManager.default.removeItem(at: folder.file(".mine.haplan-x"))
-    let read = try Haplan.run(["check", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Specs.sound)
+    for name in Self.leftOvers + [".mine.haplan-x"] { try directory.write(name, Specs.twoMembers) }
+    try FileManager.default.removeItem(at: directory.file(".mine.haplan-x"))
+    let read = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(read.stdout.hasSuffix("no findings in 1 file\n"))
-    #expect(try names(in: folder).count == 4)
-    #expect(try Haplan.run(["check", "--fix", "."], cwd: folder.url).status == 0)
-    #expect(try names(in: folder) == ["c.yaml"])
+    #expect(try names(in: directory).count == 4)
+    #expect(try Haplan.run(["check", "--fix", "."], cwd: directory.url).status == 0)
+    #expect(try names(in: directory) == ["c.yaml"])
   }
 
   @Test func `a file with several hard links is not edited`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", FixTests.faulty)
-    try FileManager.default.linkItem(at: folder.file("c.yaml"), to: folder.file("d.txt"))
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", FixTests.faulty)
+    try FileManager.default.linkItem(at: directory.file("c.yaml"), to: directory.file("d.txt"))
     for way in ["--fix", "--add-ignore"] {
-      let result = try Haplan.run(["check", way, "c.yaml"], cwd: folder.url)
+      let result = try Haplan.run(["check", way, "c.yaml"], cwd: directory.url)
       #expect(result.status == 2)
       #expect(result.stderr.contains("the file has 2 hard links"))
       #expect(!result.stderr.contains("suppressed ") && !result.stderr.contains("fixed "))
     }
-    #expect(try folder.read("c.yaml") == FixTests.faulty)
+    #expect(try directory.read("c.yaml") == FixTests.faulty)
   }
 
   /// A baseline with two hard links is written in place. The test prevents files from growing.
   @Test func `a failed write keeps the old baseline`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Specs.twoMembers)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Specs.twoMembers)
     let write = ["check", "--write-baseline", "b.json", "."]
-    #expect(try Haplan.run(write, cwd: folder.url).status == 0)
-    let old = try folder.read("b.json")
-    try FileManager.default.linkItem(at: folder.file("b.json"), to: folder.file("other"))
+    #expect(try Haplan.run(write, cwd: directory.url).status == 0)
+    let old = try directory.read("b.json")
+    try FileManager.default.linkItem(at: directory.file("b.json"), to: directory.file("other"))
     for number in 0..<20 {
       let text = Specs.twoMembers.replacingOccurrences(of: "pair", with: "pair-\(number)")
-      try folder.write("c\(number).yaml", text)
+      try directory.write("c\(number).yaml", text)
     }
     let script = "trap '' XFSZ; ulimit -f 2; exec \"$0\" \"$@\""
-    let full = try Haplan.shell(script, [Haplan.binary.path] + write, cwd: folder.url)
+    let full = try Haplan.shell(script, [Haplan.binary.path] + write, cwd: directory.url)
     #expect(full.status == 2)
-    #expect(try folder.read("b.json") == old)
-    #expect(try Haplan.run(write, cwd: folder.url).status == 0)
-    #expect(try folder.read("other").contains("c19.yaml"))
+    #expect(try directory.read("b.json") == old)
+    #expect(try Haplan.run(write, cwd: directory.url).status == 0)
+    #expect(try directory.read("other").contains("c19.yaml"))
   }
 
   @Test(.slow) func `a large baseline can be read back`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let texts = (0..<1001).map { Specs.twoMembers.replacingOccurrences(of: "pair", with: "c\($0)") }
-    try folder.write("c.yaml", texts.joined(separator: "---\n"))
-    let written = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
+    try directory.write("c.yaml", texts.joined(separator: "---\n"))
+    let written = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: directory.url)
     #expect(written.stderr == "haplan: wrote 1001 findings to the baseline b.json\n")
-    #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 0)
+    #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: directory.url).status == 0)
   }
 
   @Test(.slow) func `findings in many files are accepted in one run`() throws {
-    let folder = try Folder()
-    for number in 0..<300 { try folder.write("c\(number).yaml", Specs.twoMembers) }
-    let result = try Haplan.run(["check", "--add-ignore", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    for number in 0..<300 { try directory.write("c\(number).yaml", Specs.twoMembers) }
+    let result = try Haplan.run(["check", "--add-ignore", "."], cwd: directory.url)
     #expect(result.status == 0)
     #expect(result.stderr.hasSuffix("haplan: 300 findings in 300 files, 0 skipped\n"))
   }
 
-  private func names(in folder: Folder) throws -> [String] {
-    try FileManager.default.contentsOfDirectory(atPath: folder.url.path).sorted()
+  private func names(in directory: TemporaryDirectory) throws -> [String] {
+    try FileManager.default.contentsOfDirectory(atPath: directory.url.path).sorted()
   }
 }

@@ -20,12 +20,12 @@ import Testing
 
   /// Returns whether `check` reports an error, and whether `--fix` changes the file.
   private static func outcome(_ name: String, _ text: String) throws -> [Bool] {
-    let folder = try Folder()
-    try folder.write(name, text)
-    let status = try Haplan.run(["check", name], cwd: folder.url).status
-    _ = try Haplan.run(["check", "--fix", name], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(name, text)
+    let status = try Haplan.run(["check", name], cwd: directory.url).status
+    _ = try Haplan.run(["check", "--fix", name], cwd: directory.url)
     #expect(status < 2)
-    return [status == 1, try folder.read(name) != text]
+    return [status == 1, try directory.read(name) != text]
   }
 
   private static let locked = "feature-gates=SidecarContainers=false"
@@ -62,9 +62,10 @@ import Testing
     ("[other options] stray", true), ("---profiling=false", true),
   ])
   func `brackets in a guide are a placeholder`(_ words: String, _ isRejected: Bool) throws {
-    let folder = try Folder()
-    try folder.write("setup.md", "```\nkube-scheduler --leader-elect=true --v=2 \(words)\n```\n")
-    let findings = try Haplan.run(["check", "-o", "json", "setup.md"], cwd: folder.url).findings()
+    let directory = try TemporaryDirectory()
+    try directory.write("setup.md", "```\nkube-scheduler --leader-elect=true --v=2 \(words)\n```\n")
+    let findings = try Haplan.run(["check", "-o", "json", "setup.md"], cwd: directory.url)
+      .findings()
     let errors = findings.filter { $0["severity"] as? String == "error" }
     #expect(errors.map { $0["rule"] as? String } == (isRejected ? ["argument-refused"] : []))
   }

@@ -8,25 +8,25 @@ import Testing
   static let rounds = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 100 : 8
 
   @Test(.slow) func `a killed run leaves no partial files`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var outcomes: Set<Int> = []
     for round in 0..<Self.rounds {
-      for number in 0..<Self.files { try folder.write("c\(number).yaml", FixTests.faulty) }
+      for number in 0..<Self.files { try directory.write("c\(number).yaml", FixTests.faulty) }
       // The delay grows from zero to about the duration of a full run.
       let delay = Double(round) / Double(Self.rounds) * 0.8
       let script = "\"$0\" check -q --fix . >out 2>&1 & sleep \(delay); kill -9 $! ; wait"
-      _ = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
+      _ = try Haplan.shell(script, [Haplan.binary.path], cwd: directory.url)
       var onceStarted = 0
       for number in 0..<Self.files {
-        let text = try folder.read("c\(number).yaml")
+        let text = try directory.read("c\(number).yaml")
         #expect(text == FixTests.faulty || text == FixTests.onceStarted)
         onceStarted += text == FixTests.onceStarted ? 1 : 0
       }
       outcomes.insert(onceStarted)
     }
     // The last run completes, and removes the temporary files of the killed runs.
-    #expect(try Haplan.run(["check", "-q", "--fix", "."], cwd: folder.url).status == 0)
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.url.path)
+    #expect(try Haplan.run(["check", "-q", "--fix", "."], cwd: directory.url).status == 0)
+    let names = try FileManager.default.contentsOfDirectory(atPath: directory.url.path)
     #expect(names.filter { $0.hasPrefix(".") } == [])
     #expect(outcomes.contains(0))
   }

@@ -51,48 +51,48 @@ import Testing
   func `a finding whose fix would break the config is reported but not fixed`(
     _ rule: String, _ text: String
   ) throws {
-    let folder = try Folder()
-    try folder.write("haproxy.cfg", text)
+    let directory = try TemporaryDirectory()
+    try directory.write("haproxy.cfg", text)
     let report = try Haplan.run(
       ["check", "-o", "json", "--profile", "prod", "--fix", "--unsafe-fixes", "haproxy.cfg"],
-      cwd: folder.url)
+      cwd: directory.url)
     #expect(try report.findings().map { $0["rule"] as? String } == [rule])
-    #expect(try folder.read("haproxy.cfg") == text)
+    #expect(try directory.read("haproxy.cfg") == text)
   }
 
   /// Sections that do not use the inherited line, or that have no known servers, do not block the
   /// fix.
   @Test func `a line in defaults is fixed if only the API section uses it`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let stats = "listen stats\n  mode http\n  bind :9000\n  stats enable\n"
     let text = Self.head + "  option httpchk GET /healthz\n" + Self.api + Self.check + stats
-    try folder.write("haproxy.cfg", text)
+    try directory.write("haproxy.cfg", text)
     let result = try Haplan.run(
-      ["check", "--profile", "prod", "--fix", "haproxy.cfg"], cwd: folder.url)
+      ["check", "--profile", "prod", "--fix", "haproxy.cfg"], cwd: directory.url)
     #expect(result.status == 0)
     #expect(
-      try folder.read("haproxy.cfg")
+      try directory.read("haproxy.cfg")
         == text.replacingOccurrences(of: "/healthz", with: "/readyz"))
   }
 
   @Test func `control-plane nodes are not added to a load balancer that lists none of them`() throws
   {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text =
       Self.head + Self.api + "  option httpchk GET /readyz\n"
       + Self.check
       .replacingOccurrences(of: "10.0.0.1", with: "10.9.0.1")
-    try folder.write("lb-1/haproxy.cfg", text)
-    try folder.write(
+    try directory.write("lb-1/haproxy.cfg", text)
+    try directory.write(
       "cluster.yaml",
       Specs.spec(
         named: "prod", "controlPlane:", "  nodes:", "    - {name: n1, address: 10.0.0.1}",
         "    - {name: n2, address: 10.0.0.2}", "    - {name: n3, address: 10.0.0.3}",
         "etcd: stacked"))
     let report = try Haplan.run(
-      ["check", "-o", "json", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
+      ["check", "-o", "json", "--fix", "--unsafe-fixes", "."], cwd: directory.url)
     let rules = Set(try report.findings().compactMap { $0["rule"] as? String })
     #expect(rules.contains("lb-backend-missing"))
-    #expect(try folder.read("lb-1/haproxy.cfg") == text)
+    #expect(try directory.read("lb-1/haproxy.cfg") == text)
   }
 }

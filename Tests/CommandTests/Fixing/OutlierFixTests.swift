@@ -31,29 +31,29 @@ import Testing
   }
 
   /// Returns a directory with one load balancer for each address of the third control-plane node.
-  private func folder(_ addresses: [String]) throws -> Folder {
-    let folder = try Folder()
+  private func directory(_ addresses: [String]) throws -> TemporaryDirectory {
+    let directory = try TemporaryDirectory()
     for (index, address) in addresses.enumerated() {
-      try folder.write(
+      try directory.write(
         "lb\(index + 1)/haproxy.cfg",
         LoadBalancerFixTests.head + LoadBalancerFixTests.api + "  option httpchk GET /readyz\n"
           + ["10.0.0.11", "10.0.0.12", address].enumerated().map { number, host in
             "  server m\(number + 1) \(host):6443 check check-ssl verify none\n"
           }.joined())
     }
-    return folder
+    return directory
   }
 
   @Test func `the address on two of three load balancers is applied to the third`() throws {
-    let folder = try folder(["10.0.0.31", "10.0.0.13", "10.0.0.13"])
-    _ = try Haplan.run(["check", "--fix", "."], cwd: folder.url)
-    #expect(try folder.read("lb1/haproxy.cfg") == folder.read("lb2/haproxy.cfg"))
-    #expect(try folder.read("lb2/haproxy.cfg").contains("10.0.0.13:6443"))
+    let directory = try directory(["10.0.0.31", "10.0.0.13", "10.0.0.13"])
+    _ = try Haplan.run(["check", "--fix", "."], cwd: directory.url)
+    #expect(try directory.read("lb1/haproxy.cfg") == directory.read("lb2/haproxy.cfg"))
+    #expect(try directory.read("lb2/haproxy.cfg").contains("10.0.0.13:6443"))
   }
 
   @Test func `neither of two disagreeing load balancers is changed`() throws {
-    let folder = try folder(["10.0.0.31", "10.0.0.13"])
-    let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
+    let directory = try directory(["10.0.0.31", "10.0.0.13"])
+    let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: directory.url)
     #expect(result.stderr.contains("0 fixes"))
     #expect(result.stdout.contains("whichever address is wrong, 10.0.0.31 or 10.0.0.13"))
   }
@@ -86,16 +86,16 @@ import Testing
   @Test func `an API server on an outlier port does not cause a load balancer edit`()
     throws
   {
-    let folder = try folder(["10.0.0.13", "10.0.0.13"])
+    let directory = try directory(["10.0.0.13", "10.0.0.13"])
     for (number, port) in [6443, 6443, 6434].enumerated() {
-      try folder.write(
+      try directory.write(
         "m\(number + 1)/kube-apiserver.service",
         "[Service]\nExecStart=/usr/bin/kube-apiserver --secure-port=\(port) "
           + "--advertise-address=10.0.0.1\(number + 1) --etcd-servers=http://10.0.0.2:2379\n")
     }
-    let before = try folder.read("lb1/haproxy.cfg")
-    let result = try Haplan.run(["check", "--fix", "."], cwd: folder.url)
-    #expect(try folder.read("lb1/haproxy.cfg") == before)
+    let before = try directory.read("lb1/haproxy.cfg")
+    let result = try Haplan.run(["check", "--fix", "."], cwd: directory.url)
+    #expect(try directory.read("lb1/haproxy.cfg") == before)
     #expect(result.stdout.contains("set --secure-port to the port that the other API servers use"))
   }
 
@@ -109,31 +109,31 @@ import Testing
   }
 
   @Test func `the one slow health check of three is aligned with the others`() throws {
-    let folder = try folder(["10.0.0.13", "10.0.0.13"])
-    let well = try folder.read("lb1/haproxy.cfg")
+    let directory = try directory(["10.0.0.13", "10.0.0.13"])
+    let well = try directory.read("lb1/haproxy.cfg")
       .replacing("verify none", with: "verify none inter 3s")
     let second = "10.0.0.12:6443 check check-ssl verify none inter "
-    try folder.write("lb1/haproxy.cfg", well)
-    try folder.write("lb2/haproxy.cfg", well.replacing(second + "3s", with: second + "30s"))
-    _ = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
-    #expect(try folder.read("lb2/haproxy.cfg") == well)
-    #expect(try folder.read("lb1/haproxy.cfg") == well)
+    try directory.write("lb1/haproxy.cfg", well)
+    try directory.write("lb2/haproxy.cfg", well.replacing(second + "3s", with: second + "30s"))
+    _ = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: directory.url)
+    #expect(try directory.read("lb2/haproxy.cfg") == well)
+    #expect(try directory.read("lb1/haproxy.cfg") == well)
   }
 
   /// k0s API servers reject anonymous requests for /readyz.
   @Test(arguments: ["kind: Cluster\n", "  hosts:\n", "    config:\n", ""])
   func `an unreadable cluster config prevents load balancer fixes`(_ lost: String) throws {
-    let folder = try folder(["10.0.0.13"])
-    let plain = try folder.read("lb1/haproxy.cfg")
+    let directory = try directory(["10.0.0.13"])
+    let plain = try directory.read("lb1/haproxy.cfg")
       .replacing("option httpchk GET /readyz", with: "option tcp-check")
       .replacing(" check-ssl verify none", with: "")
-    try folder.write("lb1/haproxy.cfg", plain)
+    try directory.write("lb1/haproxy.cfg", plain)
     let hosts = (1...3).map { "  - role: controller\n    ssh: {address: 10.0.0.1\($0)}\n" }.joined()
     let text =
       "apiVersion: k0sctl.k0sproject.io/v1beta1\nkind: Cluster\nspec:\n  hosts:\n\(hosts)"
       + "  k0s:\n    version: v1.33.4+k0s.0\n    config:\n      spec: {api: {port: 6443}}\n"
-    try folder.write("k0sctl.yaml", lost.isEmpty ? text : text.replacing(lost, with: ""))
-    _ = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
-    #expect(try folder.read("lb1/haproxy.cfg") == plain)
+    try directory.write("k0sctl.yaml", lost.isEmpty ? text : text.replacing(lost, with: ""))
+    _ = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: directory.url)
+    #expect(try directory.read("lb1/haproxy.cfg") == plain)
   }
 }

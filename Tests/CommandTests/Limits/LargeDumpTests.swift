@@ -55,23 +55,23 @@ import Testing
   }
 
   @Test func `a filtered file is shown with its line numbers and never edited`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text = Self.dump(secrets: 17, isJSON: false)
-    try folder.write("dump.yaml", text)
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    try directory.write("dump.yaml", text)
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.stdout.contains("dump.yaml:98:") && result.stdout.contains("\n98 | "))
-    let ignored = try Haplan.run(["check", "dump.yaml", "--add-ignore"], cwd: folder.url)
+    let ignored = try Haplan.run(["check", "dump.yaml", "--add-ignore"], cwd: directory.url)
     #expect(ignored.stderr.contains("too large to edit"))
-    #expect(try folder.read("dump.yaml").utf8.count == text.utf8.count)
+    #expect(try directory.read("dump.yaml").utf8.count == text.utf8.count)
     let piped = try Haplan.run(["check", "-", "--fix"], text: text)
     #expect(piped.status == 2 && piped.stdout.isEmpty)
   }
 
   @Test func `a scan reports a script that it skips for its size`() throws {
-    let folder = try Folder()
-    try folder.write("a.sh", "#!/bin/sh\nk3s server --cluster-init\n")
-    try folder.write("b.sh", "#!/bin/sh\nk3s server\n" + String(repeating: "a;", count: 500_001))
-    let result = try Haplan.run(["check", "."], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("a.sh", "#!/bin/sh\nk3s server --cluster-init\n")
+    try directory.write("b.sh", "#!/bin/sh\nk3s server\n" + String(repeating: "a;", count: 500_001))
+    let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.status != 2)
     #expect(result.stderr.contains("b.sh has more than 500000 words"))
   }

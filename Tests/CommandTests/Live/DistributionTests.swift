@@ -50,7 +50,7 @@ import Testing
 
   /// A tool that cleans up objects may strip the status of a healthy pod.
   @Test func `pods without a status are not down`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let text = (1...3).map { number in
       """
       - {apiVersion: v1, kind: Pod, metadata: {name: etcd-m\(number)}, status: {},
@@ -60,21 +60,21 @@ import Testing
 
       """
     }
-    try folder.write("dump.yaml", "apiVersion: v1\nkind: List\nitems:\n" + text.joined())
-    let result = try Haplan.run(["status", "dump.yaml"], cwd: folder.url)
+    try directory.write("dump.yaml", "apiVersion: v1\nkind: List\nitems:\n" + text.joined())
+    let result = try Haplan.run(["status", "dump.yaml"], cwd: directory.url)
     #expect(
       result.stdout.contains("nothing is known to be down") && result.status == 0, "\(result)")
   }
 
   @Test(.slow) func `thousands of workers do not change the answer`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let masters = (1...3).map { "m\($0)  Ready  control-plane,etcd  9d  v1.33.1+rke2r1\n" }
     let workers = (1...5000).map { "w\($0)  Ready  <none>  9d  v1.33.1+rke2r1\n" }
-    try folder.write(
+    try directory.write(
       "nodes.txt", "NAME  STATUS  ROLES  AGE  VERSION\n" + (workers + masters).joined())
     for (machine, status) in [("m2", 0), ("w77", 0), ("m1,m2", 1)] {
       #expect(
-        try Haplan.run(["can-drain", machine, "nodes.txt"], cwd: folder.url).status == status)
+        try Haplan.run(["can-drain", machine, "nodes.txt"], cwd: directory.url).status == status)
     }
   }
 
@@ -93,7 +93,7 @@ import Testing
   }
 
   private func run(_ words: [String], _ cluster: RecordedCluster) throws -> Haplan.Result {
-    let folder = try Folder()
-    return try Haplan.run(words, env: cluster.install(in: folder), cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    return try Haplan.run(words, env: cluster.install(in: directory), cwd: directory.url)
   }
 }

@@ -44,19 +44,19 @@ import Testing
   func `after a retry, only a command confirms a member`(isCommand: Bool) throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["kube-apiserver"]
-    let (folder, later) = (try Folder(), try Folder())
+    let (directory, later) = (try TemporaryDirectory(), try TemporaryDirectory())
     _ = try cluster.install(in: later)
     cluster.machines[1].isCordoned = true
     cluster.broken = [
       "validatingwebhook": "cp '\(later.file("objects/nodes").path)' nodes; cat none"
     ]
-    let environment = try cluster.install(in: folder)
+    let environment = try cluster.install(in: directory)
     let health = (1...3).map { "https://10.0.0.\($0):2379 is healthy: committed\n" }
-    try folder.write("health.txt", health.joined())
+    try directory.write("health.txt", health.joined())
     let source = isCommand ? ["--from-command", "cat health.txt"] : ["health.txt"]
     let result = try Haplan.run(
       ["can-drain", "m1", "live:", "--wait", isCommand ? "5m" : "20s"] + source, env: environment,
-      cwd: folder.url)
+      cwd: directory.url)
     #expect(result.stderr.contains("m2 is cordoned"), "\(result)")
     #expect((result.status == 0) == isCommand, "\(result)")
     #expect(isCommand || result.stdout.contains("depends on health.txt"), "\(result)")

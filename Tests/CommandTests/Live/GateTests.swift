@@ -15,13 +15,13 @@ import Testing
   }
 
   /// Sets up a cluster with stub drain and reboot commands that log their calls.
-  private func place(_ cluster: RecordedCluster) throws -> (Folder, [String: String]) {
-    let folder = try Folder()
-    let environment = try cluster.install(in: folder)
+  private func place(_ cluster: RecordedCluster) throws -> (TemporaryDirectory, [String: String]) {
+    let directory = try TemporaryDirectory()
+    let environment = try cluster.install(in: directory)
     try FileManager.default.moveItem(
-      at: folder.file("bin/kubectl"), to: folder.file("bin/recorded"))
+      at: directory.file("bin/kubectl"), to: directory.file("bin/recorded"))
     try FileManager.default.createSymbolicLink(
-      at: folder.file("bin/haplan"), withDestinationURL: Haplan.binary)
+      at: directory.file("bin/haplan"), withDestinationURL: Haplan.binary)
     let programs = [
       "kubectl": """
       case "$*" in
@@ -33,43 +33,43 @@ import Testing
       "ssh": "echo \"reboot $1\" >>done; echo second >\"boot-$1\"",
     ]
     for (name, text) in programs {
-      try folder.write("bin/\(name)", "#!/bin/sh\n\(text)\n")
+      try directory.write("bin/\(name)", "#!/bin/sh\n\(text)\n")
       try FileManager.default.setAttributes(
-        [.posixPermissions: 0o755], ofItemAtPath: folder.file("bin/\(name)").path)
+        [.posixPermissions: 0o755], ofItemAtPath: directory.file("bin/\(name)").path)
     }
-    return (folder, environment)
+    return (directory, environment)
   }
 
   @Test func `the script reboots one machine after another`() throws {
     let script = try #require(try blocks("sh").first)
-    let (folder, environment) = try place(RecordedCluster(3))
-    let result = try Haplan.shell(script, [], env: environment, cwd: folder.url)
+    let (directory, environment) = try place(RecordedCluster(3))
+    let result = try Haplan.shell(script, [], env: environment, cwd: directory.url)
     #expect(result.status == 0, "\(result.stderr)")
     let steps = ["cordon", "drain", "reboot", "wait", "uncordon"]
     let expected = ["m1", "m2", "m3"].flatMap { machine in
       steps.map { $0 == "wait" ? "wait --for=condition=Ready" : "\($0) \(machine)" }
     }
-    #expect(try folder.read("done").split(separator: "\n").map(String.init) == expected)
+    #expect(try directory.read("done").split(separator: "\n").map(String.init) == expected)
   }
 
   @Test func `the script uncordons the node if another one is down`() throws {
     let script = try #require(try blocks("sh").first).replacing(" --wait 5m", with: "")
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = false
-    let (folder, environment) = try place(cluster)
-    let result = try Haplan.shell(script, [], env: environment, cwd: folder.url)
+    let (directory, environment) = try place(cluster)
+    let result = try Haplan.shell(script, [], env: environment, cwd: directory.url)
     #expect(result.status == 1 && result.stdout.hasPrefix("no: without m1"))
-    #expect(try folder.read("done") == "cordon m1\nuncordon m1\n")
+    #expect(try directory.read("done") == "cordon m1\nuncordon m1\n")
   }
 
   @Test(arguments: Distribution.allCases)
   func `the documented roles allow every request`(_ distribution: Distribution) throws {
     let roles = try (recipe("rbac.yaml") + "---\n" + recipe("rbac-openshift.yaml"))
       .components(separatedBy: "---\n")
-    let folder = try Folder()
-    let environment = try RecordedCluster(3).installed(by: distribution).install(in: folder)
-    _ = try Haplan.run(["can-drain", "m1,w1", "live:prod"], env: environment, cwd: folder.url)
-    for request in try folder.read("asked").split(separator: "\n") {
+    let directory = try TemporaryDirectory()
+    let environment = try RecordedCluster(3).installed(by: distribution).install(in: directory)
+    _ = try Haplan.run(["can-drain", "m1,w1", "live:prod"], env: environment, cwd: directory.url)
+    for request in try directory.read("asked").split(separator: "\n") {
       // Every user may read the kubeconfig and /api.
       if request.contains("config view") || request.contains("--raw /api ") { continue }
       let words = request.split(separator: " ").map(String.init)
@@ -98,14 +98,15 @@ import Testing
   ) throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = isSafe
-    let (folder, variables) = try place(cluster)
+    let (directory, variables) = try place(cluster)
     let environment = variables.merging(["KURED_NODE_ID": "m1"]) { $1 }
-    if isNeeded { try folder.write("reboot-required", "") }
+    if isNeeded { try directory.write("reboot-required", "") }
     let command = try recipe("kured-patch.yaml").components(separatedBy: ">-\n")[1]
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      .replacing("/var/run/", with: "").replacing("/usr/local/bin", with: folder.file("bin").path)
-    try folder.write("command", command)
-    let result = try Haplan.shell("xargs env <command", [], env: environment, cwd: folder.url)
+      .replacing("/var/run/", with: "").replacing(
+        "/usr/local/bin", with: directory.file("bin").path)
+    try directory.write("command", command)
+    let result = try Haplan.shell("xargs env <command", [], env: environment, cwd: directory.url)
     #expect((result.status == 0) == (isNeeded && isSafe), "\(result)")
     #expect(result.stdout.isEmpty != isNeeded, "\(result)")
   }
@@ -117,11 +118,11 @@ import Testing
       if: FileManager.default.isExecutableFile(atPath: ansible),
       "ansible-playbook is not on this machine"))
   func `Ansible accepts the tasks`() throws {
-    let folder = try Folder()
-    try folder.write("play.yaml", recipe("reboot.yaml"))
+    let directory = try TemporaryDirectory()
+    try directory.write("play.yaml", recipe("reboot.yaml"))
     let result = try Haplan.shell(
       "\(Self.ansible) -i m1, --syntax-check play.yaml", [],
-      env: ["HOME": folder.url.path, "LC_ALL": "C.UTF-8"], cwd: folder.url)
+      env: ["HOME": directory.url.path, "LC_ALL": "C.UTF-8"], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 }

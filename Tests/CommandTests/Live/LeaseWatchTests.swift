@@ -53,15 +53,15 @@ import Testing
   @Test(.slow) func `a pod that turns unready after the renewals is still seen`() throws {
     var degraded = RecordedCluster(3)
     degraded.machines[2].stopped = ["kube-apiserver"]
-    let (folder, later) = (try Folder(), try Folder())
+    let (directory, later) = (try TemporaryDirectory(), try TemporaryDirectory())
     _ = try degraded.install(in: later)
     var cluster = RecordedCluster(3)
     // The pods change one second after the first query, and the leases renew at once.
     let change = "(sleep 1; cp '\(later.file("objects/pods").path)' pods) >/dev/null 2>&1 &"
     cluster.broken = ["pods --selector tier": "cat pods; \(change) :"]
-    var environment = try cluster.install(in: folder)
+    var environment = try cluster.install(in: directory)
     environment["HAPLAN_SETTLE_SECONDS"] = "4"
-    let result = try Haplan.run(["can-drain", "m1"], env: environment, cwd: folder.url)
+    let result = try Haplan.run(["can-drain", "m1"], env: environment, cwd: directory.url)
     #expect(result.stdout.hasPrefix("cannot tell: etcd member m3"), "\(result)")
   }
 
@@ -84,14 +84,14 @@ import Testing
   }
 
   @Test func `--context applies next to paths`() throws {
-    let folder = try Folder()
-    let environment = try RecordedCluster(3).install(in: folder)
-    try folder.write("health.txt", "https://10.0.0.2:2379 is healthy: committed\n")
+    let directory = try TemporaryDirectory()
+    let environment = try RecordedCluster(3).install(in: directory)
+    try directory.write("health.txt", "https://10.0.0.2:2379 is healthy: committed\n")
     for paths in [["live:"], ["health.txt"], ["live:", "health.txt"]] {
-      try folder.write("asked", "")
+      try directory.write("asked", "")
       _ = try Haplan.run(
-        ["status", "--context", "other"] + paths, env: environment, cwd: folder.url)
-      let asked = try folder.read("asked").split(separator: "\n")
+        ["status", "--context", "other"] + paths, env: environment, cwd: directory.url)
+      let asked = try directory.read("asked").split(separator: "\n")
       #expect(!asked.isEmpty && asked.allSatisfy { $0.contains("--context=other") }, "\(paths)")
     }
     let conflict = try RecordedCluster(3).run("can-drain", "m1", "live:a", "--context", "b")

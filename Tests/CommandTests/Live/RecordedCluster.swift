@@ -44,41 +44,41 @@ struct RecordedCluster {
     machines = (1...count).map { Machine(name: "m\($0)", zone: "z\($0)") }
   }
 
-  /// Writes the objects and the kubectl stub to `folder`, and returns the environment for a run.
-  func install(in folder: Folder) throws -> [String: String] {
+  /// Writes the objects and the kubectl stub to `directory`, and returns the environment for a run.
+  func install(in directory: TemporaryDirectory) throws -> [String: String] {
     let nodes = machines.enumerated().map { node($1, number: $0 + 1) }
-    try folder.write("objects/nodes", list(nodes))
+    try directory.write("objects/nodes", list(nodes))
     for worker in workers {
       let address = ["type": "InternalIP", "address": "10.0.1.1"]
       let status: [String: Any] = ["addresses": [address], "nodeInfo": [String: String]()]
-      try folder.write(
+      try directory.write(
         "objects/node-\(worker)", text(object("Node", ["name": worker], [:], status)))
     }
     for (number, machine) in machines.enumerated() {
-      try folder.write("objects/node-\(machine.name)", text(node(machine, number: number + 1)))
+      try directory.write("objects/node-\(machine.name)", text(node(machine, number: number + 1)))
     }
     if hasPods {
-      try folder.write(
+      try directory.write(
         "objects/pods",
         list(machines.indices.flatMap { [pod("etcd", $0), pod("kube-apiserver", $0)] }))
     }
-    try folder.write("objects/leases", list(machines.map(lease)))
-    try folder.write("objects/endpoints", list(hasEndpoints ? [endpoints] : []))
+    try directory.write("objects/leases", list(machines.map(lease)))
+    try directory.write("objects/endpoints", list(hasEndpoints ? [endpoints] : []))
     var others = broken.map { "*'get \($0.key)'*) \($0.value) ;;\n" }.joined()
     for (number, answer) in further.enumerated() {
-      try folder.write("objects/further-\(number)", list(answer.objects))
+      try directory.write("objects/further-\(number)", list(answer.objects))
       others += "*'\(answer.words)'*) cat further-\(number) ;;\n"
     }
     let words = refused.sorted().map { "*'get \($0)'*" }.joined(separator: "|")
     let refusal =
       words.isEmpty
       ? "" : "\(words)) echo \"Error from server (Forbidden): not allowed\" >&2; exit 1 ;;\n"
-    try folder.write(
+    try directory.write(
       "bin/kubectl",
       """
       #!/bin/sh
-      echo "$*" >>"\(folder.url.path)/asked"
-      cd "\(folder.url.path)/objects"
+      echo "$*" >>"\(directory.url.path)/asked"
+      cd "\(directory.url.path)/objects"
       case "$*" in
       *current-context*) echo prod; exit ;;
       \(refusal)\(others)*'etcd,!node-role'*|*'tier!=control-plane'*) cat none ;;
@@ -93,10 +93,10 @@ struct RecordedCluster {
       exit 0
 
       """)
-    try folder.write("objects/none", list([]))
+    try directory.write("objects/none", list([]))
     try FileManager.default.setAttributes(
-      [.posixPermissions: 0o755], ofItemAtPath: folder.file("bin/kubectl").path)
-    return ["PATH": "\(folder.url.path)/bin:/usr/bin:/bin", "HAPLAN_SETTLE_SECONDS": "0"]
+      [.posixPermissions: 0o755], ofItemAtPath: directory.file("bin/kubectl").path)
+    return ["PATH": "\(directory.url.path)/bin:/usr/bin:/bin", "HAPLAN_SETTLE_SECONDS": "0"]
   }
 
   private func node(_ machine: Machine, number: Int) -> [String: Any] {
@@ -143,9 +143,9 @@ struct RecordedCluster {
 
   /// Runs haplan against this cluster.
   func run(_ words: String...) throws -> Haplan.Result {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     return try Haplan.run(
-      words, env: install(in: folder).merging(["COLUMNS": "400"]) { $1 }, cwd: folder.url)
+      words, env: install(in: directory).merging(["COLUMNS": "400"]) { $1 }, cwd: directory.url)
   }
 
   func object(

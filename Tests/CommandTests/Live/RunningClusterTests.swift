@@ -5,8 +5,8 @@ import Testing
 /// `live:`, `status` and `can-drain`, tested against a kubectl stub.
 @Suite struct RunningClusterTests {
   private func run(_ words: [String], _ cluster: RecordedCluster) throws -> Haplan.Result {
-    let folder = try Folder()
-    return try Haplan.run(words, env: cluster.install(in: folder), cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    return try Haplan.run(words, env: cluster.install(in: directory), cwd: directory.url)
   }
 
   @Test func `a healthy cluster is reported as healthy`() throws {
@@ -26,33 +26,34 @@ import Testing
   }
 
   @Test func `only changes since a saved report are shown`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     var cluster = RecordedCluster(3)
     cluster.machines[1].isReady = false
     let before = try Haplan.run(
-      ["status", "-o", "json", "--output-file", "last.json"], env: cluster.install(in: folder),
-      cwd: folder.url)
+      ["status", "-o", "json", "--output-file", "last.json"], env: cluster.install(in: directory),
+      cwd: directory.url)
     #expect(before.status == 1)
     let same = try Haplan.run(
-      ["status", "--since", "last.json"], env: cluster.install(in: folder), cwd: folder.url)
+      ["status", "--since", "last.json"], env: cluster.install(in: directory), cwd: directory.url)
     #expect(same.stdout.isEmpty)
     #expect(same.stderr == "haplan: nothing has changed since last.json\n")
     #expect(same.status == 1)
     cluster.machines[1].isReady = true
     cluster.machines[2].isCordoned = true
     let later = try Haplan.run(
-      ["status", "--since", "last.json"], env: cluster.install(in: folder), cwd: folder.url)
+      ["status", "--since", "last.json"], env: cluster.install(in: directory), cwd: directory.url)
     #expect(later.stdout.hasSuffix("    Changed     m3 is cordoned; m2 is back\n"), "\(later)")
     let other = try Haplan.run(
-      ["status", "--since", folder.write("x.json", "{}").path], env: cluster.install(in: folder),
-      cwd: folder.url)
+      ["status", "--since", directory.write("x.json", "{}").path],
+      env: cluster.install(in: directory),
+      cwd: directory.url)
     #expect(other.status == 2)
   }
 
   /// A spec and a running cluster are compared like two specs.
   @Test func `a spec can be compared with the running cluster`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "prod.yaml",
       """
       apiVersion: haplan.dev/v1alpha1
@@ -62,7 +63,8 @@ import Testing
         controlPlane: {count: 5}
       """)
     let result = try Haplan.run(
-      ["diff", "prod.yaml", "live:"], env: RecordedCluster(3).install(in: folder), cwd: folder.url)
+      ["diff", "prod.yaml", "live:"], env: RecordedCluster(3).install(in: directory),
+      cwd: directory.url)
     #expect(result.status == 1, "\(result)")
     #expect(result.stdout.hasPrefix("prod\n"), "\(result)")
     #expect(result.stdout.contains("etcd voting members: 5 → 3"), "\(result)")
@@ -75,7 +77,7 @@ import Testing
   )
     throws
   {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for missing in [[], [0], [count - 1], [0, 1]] {
       for isCordon in [false, true] {
         var cluster = RecordedCluster(count)
@@ -83,13 +85,13 @@ import Testing
           cluster.machines[index].isReady = isCordon
           cluster.machines[index].isCordoned = isCordon
         }
-        let environment = try cluster.install(in: folder)
+        let environment = try cluster.install(in: directory)
         for (index, machine) in cluster.machines.enumerated() where index % 2 == 0 {
           let left = count - Set(missing + [index]).count
           // A cluster that has already lost quorum stays down, whichever node is drained.
           let isUp = count - missing.count > count / 2
           let result = try Haplan.run(
-            ["can-drain", machine.name, "--quick"], env: environment, cwd: folder.url)
+            ["can-drain", machine.name, "--quick"], env: environment, cwd: directory.url)
           let mayGo = isUp && left > count / 2
           #expect(result.status == (mayGo ? 0 : 1), "\(missing) \(machine.name): \(result.stdout)")
           #expect(result.stdout.hasPrefix(mayGo ? "yes: " : "no: "))
@@ -168,10 +170,10 @@ import Testing
 
   /// Requests select the control plane, so thousands of workers add no cost.
   @Test func `only control-plane objects are requested, and only with get`() throws {
-    let folder = try Folder()
-    let environment = try RecordedCluster(3).install(in: folder)
-    _ = try Haplan.run(["status", "live:prod"], env: environment, cwd: folder.url)
-    let asked = try folder.read("asked").split(separator: "\n")
+    let directory = try TemporaryDirectory()
+    let environment = try RecordedCluster(3).install(in: directory)
+    _ = try Haplan.run(["status", "live:prod"], env: environment, cwd: directory.url)
+    let asked = try directory.read("asked").split(separator: "\n")
     #expect(asked.count > 4)
     // `config view` reads only the local kubeconfig.
     for line in asked where !line.contains(" config view ") {
@@ -193,9 +195,9 @@ import Testing
   }
 
   @Test func `the kubectl plugin defaults to the status of the running cluster`() throws {
-    let folder = try Folder()
-    let environment = try RecordedCluster(3).install(in: folder)
-    let plugin = folder.file("bin/kubectl-haplan")
+    let directory = try TemporaryDirectory()
+    let environment = try RecordedCluster(3).install(in: directory)
+    let plugin = directory.file("bin/kubectl-haplan")
     try FileManager.default.createSymbolicLink(at: plugin, withDestinationURL: Haplan.binary)
     let plain = try Haplan.shell(
       "exec \"$0\" \"$@\"", [plugin.path, "-n", "x", "-A"], env: environment)

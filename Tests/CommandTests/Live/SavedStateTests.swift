@@ -312,10 +312,10 @@ import Testing
   }
 
   @Test func `a machine that went down shows up in a diff`() throws {
-    let folder = try Folder()
-    try folder.write("monday.txt", Self.table("Ready", "Ready", "Ready"))
-    try folder.write("tuesday.txt", Self.table("Ready", "Ready", "NotReady"))
-    let result = try Haplan.run(["diff", "monday.txt", "tuesday.txt"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("monday.txt", Self.table("Ready", "Ready", "Ready"))
+    try directory.write("tuesday.txt", Self.table("Ready", "Ready", "NotReady"))
+    let result = try Haplan.run(["diff", "monday.txt", "tuesday.txt"], cwd: directory.url)
     #expect(result.stdout.contains("→ elk3 is down"), "\(result)")
     #expect(result.status == 1)
   }

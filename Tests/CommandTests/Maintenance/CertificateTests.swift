@@ -17,42 +17,45 @@ import Testing
     """
   }
 
-  private func cluster(_ reports: [String: String]) throws -> Folder {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", Self.nodes)
-    for (name, text) in reports { try folder.write(name, text) }
-    return folder
+  private func cluster(_ reports: [String: String]) throws -> TemporaryDirectory {
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", Self.nodes)
+    for (name, text) in reports { try directory.write(name, text) }
+    return directory
   }
 
-  private func run(_ words: String, in folder: Folder) throws -> Haplan.Result {
+  private func run(_ words: String, in directory: TemporaryDirectory) throws -> Haplan.Result {
     try Haplan.run(
-      words.split(separator: " ").map(String.init) + ["."], env: ["COLUMNS": "400"], cwd: folder.url
+      words.split(separator: " ").map(String.init) + ["."], env: ["COLUMNS": "400"],
+      cwd: directory.url
     )
   }
 
   @Test(arguments: ["NODE/certs.txt", "reports/NODE-certs.txt", "NODE.txt"])
   func `quorum is lost on the day of the second expiry`(_ layout: String) throws {
     let dates = ["cp-1": "Mar 09, 2031", "cp-2": "Mar 04, 2031", "cp-3": "Mar 06, 2031"]
-    let folder = try cluster(
+    let directory = try cluster(
       Dictionary(
         uniqueKeysWithValues: dates.map { (layout.replacing("NODE", with: $0), Self.kubeadm($1)) }))
-    let table = try run("table --as-of 2030-01-01", in: folder).stdout
+    let table = try run("table --as-of 2030-01-01", in: directory).stdout
     #expect(table.contains("first expiry on 2031-03-04 (apiserver on cp-2)"))
     #expect(table.contains("controllers down from 2031-03-06"))
-    #expect(try table == run("table --as-of 2031-03-03", in: folder).stdout)
-    #expect(try !run("check --as-of 2031-02-03", in: folder).stdout.contains("certificate"))
-    let soon = try run("check --as-of 2031-02-04", in: folder)
+    #expect(try table == run("table --as-of 2031-03-03", in: directory).stdout)
+    #expect(try !run("check --as-of 2031-02-03", in: directory).stdout.contains("certificate"))
+    let soon = try run("check --as-of 2031-02-04", in: directory)
     #expect(soon.status == 0 && soon.stdout.contains("warning[certificate-expiring]"))
-    let first = try run("check --as-of 2031-03-05", in: folder)
+    let first = try run("check --as-of 2031-03-05", in: directory)
     #expect(first.stdout.contains("error[certificate-expired]: certificates on cp-2 expired on"))
     #expect(!first.stdout.contains("prod: down"))
-    #expect(try run("check --as-of 2031-03-06", in: folder).stdout.contains("prod: down"))
+    #expect(try run("check --as-of 2031-03-06", in: directory).stdout.contains("prod: down"))
   }
 
   @Test func `an expired admin conf stops nothing`() throws {
-    let folder = try cluster(["cp-1/certs.txt": Self.kubeadm("Jan 01, 2099", admin: "Jan 01, 2020")]
+    let directory = try cluster([
+      "cp-1/certs.txt": Self.kubeadm("Jan 01, 2099", admin: "Jan 01, 2020")
+    ]
     )
-    let result = try run("check", in: folder)
+    let result = try run("check", in: directory)
     #expect(result.status == 0 && !result.stdout.contains("certificate-"))
   }
 
@@ -81,10 +84,11 @@ import Testing
   }
 
   @Test func `an invalid date is a located error`() throws {
-    let folder = try cluster(["cp-1/certs.txt": Self.kubeadm("Feb 30, 2031")])
-    let result = try run("check -o concise", in: folder)
+    let directory = try cluster(["cp-1/certs.txt": Self.kubeadm("Feb 30, 2031")])
+    let result = try run("check -o concise", in: directory)
     #expect(result.status == 2 && (result.stdout + result.stderr).contains("cp-1/certs.txt:3:1"))
-    #expect(try run("check --as-of tomorrow", in: folder).stderr.contains("--as-of must be a date"))
+    #expect(
+      try run("check --as-of tomorrow", in: directory).stderr.contains("--as-of must be a date"))
   }
 
   @Test(arguments: [("apiserver", "no: certificate apiserver"), ("client-scheduler.crt", "yes: ")])
@@ -94,18 +98,18 @@ import Testing
     let pods = (1...3).flatMap { number in
       ["etcd", "kube-apiserver"].map { "\($0)-cp-\(number)   1/1   Running   0   9d\n" }
     }
-    let folder = try cluster([
+    let directory = try cluster([
       "pods.txt": "NAME   READY   STATUS   RESTARTS   AGE\n" + pods.joined(),
       "cp-2/certs.txt": "NAME   EXPIRES   RESIDUAL TIME\n\(name)   Mar 04, 2031 08:15 UTC   9d\n",
     ])
-    #expect(try run("can-drain cp-2 --as-of 2030-01-01", in: folder).stdout.hasPrefix("yes: "))
-    #expect(try run("can-drain cp-2 --as-of 2031-03-04", in: folder).stdout.hasPrefix(answer))
+    #expect(try run("can-drain cp-2 --as-of 2030-01-01", in: directory).stdout.hasPrefix("yes: "))
+    #expect(try run("can-drain cp-2 --as-of 2031-03-04", in: directory).stdout.hasPrefix(answer))
   }
 
   @Test func `convert keeps the dates`() throws {
-    let folder = try cluster(["cp-1/certs.txt": Self.kubeadm("Mar 04, 2031")])
-    let converted = try Folder()
-    try converted.write("cluster.yaml", run("convert", in: folder).stdout)
+    let directory = try cluster(["cp-1/certs.txt": Self.kubeadm("Mar 04, 2031")])
+    let converted = try TemporaryDirectory()
+    try converted.write("cluster.yaml", run("convert", in: directory).stdout)
     #expect(try run("table", in: converted).stdout.contains("2031-03-04 (apiserver on cp-1)"))
   }
 
@@ -116,16 +120,16 @@ import Testing
   func `certificatesValidFor needs a date for every node`(
     day: String, third: String, rule: String
   ) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let nodes = ["2031-06-01", "2031-06-01", third].enumerated().map { index, date in
       date.isEmpty ? "m\(index)" : "{name: m\(index), certificates: {apiserver: \(date)}}"
     }
-    try folder.write(
+    try directory.write(
       "cluster.yaml",
       Specs.spec(
         named: "prod", "controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}", "etcd: stacked",
         "requirements: {certificatesValidFor: 60d}"))
-    let rules = try run("check -o json --as-of \(day)", in: folder).findings()
+    let rules = try run("check -o json --as-of \(day)", in: directory).findings()
       .compactMap { $0["rule"] as? String }.filter { $0.hasPrefix("requirement") }
     #expect(rules.joined() == rule)
   }

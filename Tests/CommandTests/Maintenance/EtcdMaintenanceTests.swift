@@ -4,11 +4,11 @@ import Testing
 /// etcd's space, alarms and backups.
 @Suite struct EtcdMaintenanceTests {
   private func run(_ command: String, _ files: [String: String]) throws -> Haplan.Result {
-    let folder = try Folder()
-    for (name, text) in files { try folder.write(name, text) }
+    let directory = try TemporaryDirectory()
+    for (name, text) in files { try directory.write(name, text) }
     return try Haplan.run(
       command.split(separator: " ").map(String.init) + ["."], env: ["COLUMNS": "400"],
-      cwd: folder.url)
+      cwd: directory.url)
   }
 
   /// Returns three members with these flags, and a status table in which e2 has these size columns.

@@ -9,37 +9,37 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   private static let names = "DNS:api.example,DNS:*.k8s.example,IP:10.0.0.9,IP:fd00::9"
 
   @discardableResult
-  private func openssl(_ words: String, in folder: Folder) throws -> String {
-    try Haplan.shell("set -f; openssl \(words)", ["sh"], cwd: folder.url).stdout
+  private func openssl(_ words: String, in directory: TemporaryDirectory) throws -> String {
+    try Haplan.shell("set -f; openssl \(words)", ["sh"], cwd: directory.url).stdout
   }
 
   /// Returns a cluster whose node m1 serves a new certificate.
   private func cluster(
     key: String = "ed25519", days: Int = 400, endpoint: String = "api.example"
-  ) throws -> Folder {
-    let folder = try Folder()
-    try folder.write(
+  ) throws -> TemporaryDirectory {
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "cluster.yaml",
       Specs.spec(
         named: "prod", "controlPlane: {endpoint: \"\(endpoint):6443\", nodes: [m1, m2, m3]}",
         "etcd: stacked"))
-    try folder.write(
+    try directory.write(
       "m1/kube-apiserver.service",
       MachineFiles.unit(
         "kube-apiserver", "--etcd-servers=https://127.0.0.1:2379 --tls-cert-file=/pki/api.crt"))
     try openssl(
       "req -x509 -newkey \(key) -nodes -keyout m1/api.key -out m1/api.crt -subj /CN=other.example "
-        + "-days \(days) -addext subjectAltName=\(Self.names)", in: folder)
-    return folder
+        + "-days \(days) -addext subjectAltName=\(Self.names)", in: directory)
+    return directory
   }
 
-  private func run(_ command: String, in folder: Folder) throws -> String {
-    let result = try Haplan.run([command, "."], env: ["COLUMNS": "400"], cwd: folder.url)
+  private func run(_ command: String, in directory: TemporaryDirectory) throws -> String {
+    let result = try Haplan.run([command, "."], env: ["COLUMNS": "400"], cwd: directory.url)
     return result.stdout + result.stderr
   }
 
-  private func expiry(in folder: Folder) throws -> String {
-    let line = try openssl("x509 -in m1/api.crt -noout -enddate", in: folder)
+  private func expiry(in directory: TemporaryDirectory) throws -> String {
+    let line = try openssl("x509 -in m1/api.crt -noout -enddate", in: directory)
     let formatter = DateFormatter()
     (formatter.locale, formatter.timeZone) = (Locale(identifier: "en_US_POSIX"), .gmt)
     formatter.dateFormat = "'notAfter='MMM d HH:mm:ss yyyy 'GMT'"
@@ -53,8 +53,8 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
     arguments: ["ed25519", "rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256"],
     [1, 365, 3650, 20_000, 36_500])
   func `expiry dates agree`(key: String, days: Int) throws {
-    let folder = try cluster(key: key, days: days)
-    #expect(try run("table", in: folder).contains("first expiry on \(expiry(in: folder)) "))
+    let directory = try cluster(key: key, days: days)
+    #expect(try run("table", in: directory).contains("first expiry on \(expiry(in: directory)) "))
   }
 
   @Test(arguments: [
@@ -62,23 +62,24 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
     "other.example", "10.0.0.9", "10.0.0.90", "fd00:0::9", "fd00::90",
   ])
   func `names agree`(_ host: String) throws {
-    let folder = try cluster(endpoint: host.contains(":") ? "[\(host)]" : host)
+    let directory = try cluster(endpoint: host.contains(":") ? "[\(host)]" : host)
     let option = host.hasSuffix("example") ? "-checkhost" : "-checkip"
-    let verdict = try openssl("x509 -in m1/api.crt -noout \(option) \(host)", in: folder)
+    let verdict = try openssl("x509 -in m1/api.crt -noout \(option) \(host)", in: directory)
     try #require(verdict.contains("match"))
     #expect(
-      try run("check", in: folder).contains("certificate-lacks-endpoint") == verdict.contains("NOT")
+      try run("check", in: directory).contains("certificate-lacks-endpoint")
+        == verdict.contains("NOT")
     )
   }
 
   @Test func `a kubeconfig's certificate is read and its key is not shown`() throws {
-    let folder = try cluster(days: 2)
-    let (certificate, key) = try (folder.read("m1/api.crt"), folder.read("m1/api.key"))
+    let directory = try cluster(days: 2)
+    let (certificate, key) = try (directory.read("m1/api.crt"), directory.read("m1/api.key"))
     let secret = Data(key.utf8).base64EncodedString()
-    try folder.write(
+    try directory.write(
       "m2/kube-scheduler.service",
       MachineFiles.unit("kube-scheduler", "--kubeconfig=/etc/kubernetes/scheduler.conf"))
-    try folder.write(
+    try directory.write(
       "m2/scheduler.conf",
       """
       kind: Config
@@ -88,17 +89,17 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
           client-key-data: \(secret)
 
       """)
-    let output = try run("check", in: folder)
-    #expect(try output.contains("certificates on m1 and m2 expire on \(expiry(in: folder))"))
+    let output = try run("check", in: directory)
+    #expect(try output.contains("certificates on m1 and m2 expire on \(expiry(in: directory))"))
     #expect(!output.contains(secret.suffix(60)))
   }
 
   @Test func `a truncated certificate is a located error`() throws {
-    let folder = try cluster()
-    var lines = try folder.read("m1/api.crt").split(separator: "\n")
+    let directory = try cluster()
+    var lines = try directory.read("m1/api.crt").split(separator: "\n")
     lines.remove(at: 3)
-    try folder.write("m1/api.crt", lines.joined(separator: "\n"))
-    let output = try run("check", in: folder)
+    try directory.write("m1/api.crt", lines.joined(separator: "\n"))
+    let output = try run("check", in: directory)
     #expect(
       output.contains("m1/api.crt is malformed") && output.contains("kube-apiserver.service:5"))
   }

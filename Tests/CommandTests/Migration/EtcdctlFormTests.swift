@@ -12,16 +12,16 @@ import Testing
 
   /// Runs `script` with an etcdctl stub that prints `status` for `endpoint status`.
   private func play(_ status: String, _ script: String) throws -> Haplan.Result {
-    let folder = try Folder()
-    try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
-    try folder.write("to.yaml", MigrationCase.members([1, 2]))
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", MigrationCase.members([1, 2, 3]))
+    try directory.write("to.yaml", MigrationCase.members([1, 2]))
     let report = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "-o", "json"], cwd: folder.url
+      ["migrate", "from.yaml", "to.yaml", "-o", "json"], cwd: directory.url
     ).json()
     let environment = try #require(report["environment"] as? [String])
     #expect(!environment.joined().contains("ETCDCTL_API"))
-    try folder.write("status", status)
-    try folder.write(
+    try directory.write("status", status)
+    try directory.write(
       "members",
       (1...3).map {
         "a\($0), started, e\($0), https://10.7.0.\($0):2380, https://10.7.0.\($0):2379, false\n"
@@ -31,9 +31,9 @@ import Testing
       etcdctl() { case "$1" in member) cat members ;; *) cat status ;; esac; }
 
       """
-    try folder.write(
+    try directory.write(
       "play.sh", environment.joined(separator: "\n") + "\n" + stage + script + "\n")
-    return try Haplan.shell("exec bash play.sh", ["sh"], cwd: folder.url)
+    return try Haplan.shell("exec bash play.sh", ["sh"], cwd: directory.url)
   }
 
   private func status(_ form: String, leader: Int?) -> String {
@@ -62,10 +62,10 @@ import Testing
   }
 
   @Test func `the runbook uses the commands that are tested here`() throws {
-    let folder = try Folder()
-    try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
-    try folder.write("to.yaml", MigrationCase.members([1, 2]))
-    let page = try Haplan.run(["migrate", "from.yaml", "to.yaml"], cwd: folder.url).stdout
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", MigrationCase.members([1, 2, 3]))
+    try directory.write("to.yaml", MigrationCase.members([1, 2]))
+    let page = try Haplan.run(["migrate", "from.yaml", "to.yaml"], cwd: directory.url).stdout
     #expect(page.contains("[ \"$(leads https://10.7.0.3:2380)\" = no ] && echo moved"))
     #expect(page.contains("etcdctl snapshot status \"$SNAPSHOT\" -w json | grep totalKey"))
   }

@@ -20,11 +20,11 @@ import Testing
   private func steps(_ from: String, _ to: String, _ words: [String] = ["--tool", "kubeadm"]) throws
     -> [(title: String, run: String)]
   {
-    let folder = try Folder()
-    try folder.write("from.yaml", from)
-    try folder.write("to.yaml", to)
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", from)
+    try directory.write("to.yaml", to)
     let result = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "-o", "json"] + words, cwd: folder.url)
+      ["migrate", "from.yaml", "to.yaml", "-o", "json"] + words, cwd: directory.url)
     return try #require(try result.json()["steps"] as? [[String: Any]]).map { step in
       (
         ["action", "target", "machine"].compactMap { step[$0] as? String }.joined(separator: " "),

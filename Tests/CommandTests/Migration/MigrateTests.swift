@@ -6,11 +6,11 @@ import Testing
   private func migrate(
     _ from: String, _ to: String, _ words: [String] = [], also files: [String: String] = [:]
   ) throws -> Haplan.Result {
-    let folder = try Folder()
-    try folder.write("from.yaml", from)
-    try folder.write("to.yaml", to)
-    for (name, text) in files { try folder.write(name, text) }
-    return try Haplan.run(["migrate", "from.yaml", "to.yaml"] + words, cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", from)
+    try directory.write("to.yaml", to)
+    for (name, text) in files { try directory.write(name, text) }
+    return try Haplan.run(["migrate", "from.yaml", "to.yaml"] + words, cwd: directory.url)
   }
 
   private func steps(_ result: Haplan.Result) throws -> [[String: Any]] {
@@ -77,11 +77,11 @@ import Testing
   @Test func `a dead member is removed first, whether named or unresponsive`() throws {
     let to = MigrationCase.members([1, 2, 4])
     let named = try migrate(MigrationCase.members([1, 2, 3]), to, ["-o", "json", "--dead", "e3"])
-    let folder = try Folder()
-    try folder.write("live/members.json", MigrationCase.list("1 2 3"))
-    try folder.write("live/status.json", MigrationCase.statuses([1, 2]))
-    try folder.write("to.yaml", to)
-    let silent = try Haplan.run(["migrate", "live", "to.yaml", "-o", "json"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("live/members.json", MigrationCase.list("1 2 3"))
+    try directory.write("live/status.json", MigrationCase.statuses([1, 2]))
+    try directory.write("to.yaml", to)
+    let silent = try Haplan.run(["migrate", "live", "to.yaml", "-o", "json"], cwd: directory.url)
     for result in [named, silent] {
       let words = try actions(result)
       #expect(
@@ -148,15 +148,15 @@ import Testing
     (["from.yaml", "to.yaml", "--tool", "salt"], "salt"), (["from.yaml"], "to"),
   ])
   func `inputs that cannot be compared exit 2`(_ words: [String], _ message: String) throws {
-    let folder = try Folder()
-    try folder.write("from.yaml", MigrationCase.members([1]))
-    try folder.write("to.yaml", MigrationCase.members([1, 2, 3]))
-    try folder.write("empty.txt", "")
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", MigrationCase.members([1]))
+    try directory.write("to.yaml", MigrationCase.members([1, 2, 3]))
+    try directory.write("empty.txt", "")
+    try directory.write(
       "kubeadm.yaml",
       "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
         + "etcd: {local: {}}\n")
-    let result = try Haplan.run(["migrate"] + words, cwd: folder.url)
+    let result = try Haplan.run(["migrate"] + words, cwd: directory.url)
     #expect(result.status == 2)
     #expect(result.stdout.isEmpty)
     #expect(result.stderr.contains(message), "\(result.stderr)")
@@ -213,13 +213,13 @@ import Testing
   }
 
   @Test func `an unresponsive member blocks the migration`() throws {
-    let folder = try Folder()
-    try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
-    try folder.write("to.yaml", MigrationCase.members([1, 2, 3, 4, 5]))
-    try folder.write("live/members.json", MigrationCase.list("1 2 3"))
-    try folder.write("live/status.json", MigrationCase.statuses([1, 3]))
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", MigrationCase.members([1, 2, 3]))
+    try directory.write("to.yaml", MigrationCase.members([1, 2, 3, 4, 5]))
+    try directory.write("live/members.json", MigrationCase.list("1 2 3"))
+    try directory.write("live/status.json", MigrationCase.statuses([1, 3]))
     let result = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "--live", "live"], cwd: folder.url)
+      ["migrate", "from.yaml", "to.yaml", "--live", "live"], cwd: directory.url)
     #expect(result.status == 1)
     #expect(result.stdout.contains("e2 is unreachable"))
     #expect(result.stdout.contains("--dead e2"))

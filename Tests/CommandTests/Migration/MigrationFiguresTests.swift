@@ -12,19 +12,19 @@ import Testing
   @Test(.slow, arguments: spreads, spreads)
   func `tolerance agrees with the engine`(_ from: String, _ to: String) throws {
     guard from != to else { return }
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for (name, zones) in [("from", from), ("to", to)] {
-      try folder.write(
+      try directory.write(
         "\(name).yaml",
         Specs.spec(named: "x", "controlPlane: {zones: \(zones)}", "etcd: stacked"))
     }
     let result = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "-o", "json"], cwd: folder.url)
+      ["migrate", "from.yaml", "to.yaml", "-o", "json"], cwd: directory.url)
     let steps = try #require(try result.json()["steps"] as? [[String: Any]])
     let first = try #require(steps.first?["before"] as? [String: Any])
     let last = try #require(steps.last?["after"] as? [String: Any])
     for (name, figures) in [("from", first), ("to", last)] {
-      let table = try Haplan.run(["table", "-o", "json", "\(name).yaml"], cwd: folder.url).json()
+      let table = try Haplan.run(["table", "-o", "json", "\(name).yaml"], cwd: directory.url).json()
       let cluster = try #require((table["clusters"] as? [[String: Any]])?.first)
       let etcd = try #require(cluster["etcd"] as? [String: Any])
       #expect(figures["voters"] as? Int == etcd["voters"] as? Int)

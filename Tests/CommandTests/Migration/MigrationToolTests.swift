@@ -36,11 +36,11 @@ import Testing
   @Test(.slow, arguments: tools, sides.map(\.title))
   func `every command is valid shell`(_ tool: String, _ title: String) throws {
     let side = try #require(Self.sides.first { $0.title == title })
-    let folder = try Folder()
-    try folder.write("from.yaml", side.from)
-    try folder.write("to.yaml", side.to)
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", side.from)
+    try directory.write("to.yaml", side.to)
     let words = ["migrate", "from.yaml", "to.yaml", "--tool", tool] + side.words
-    let result = try Haplan.run(words + ["-o", "json"], cwd: folder.url)
+    let result = try Haplan.run(words + ["-o", "json"], cwd: directory.url)
     #expect(result.status < 2, "\(result.stderr)")
     #expect(result.status == 0 || tool != "none")
     guard result.status == 0 else { return }
@@ -51,17 +51,18 @@ import Testing
       lines += runs(step["precheck"]) + (step["run"] as? [String] ?? []) + runs(step["verify"])
       lines += step["undo"] as? [String] ?? []
     }
-    try folder.write("all.sh", lines.joined(separator: "\n") + "\n")
-    let shell = try Haplan.shell("bash -n all.sh", ["sh"], cwd: folder.url)
+    try directory.write("all.sh", lines.joined(separator: "\n") + "\n")
+    let shell = try Haplan.shell("bash -n all.sh", ["sh"], cwd: directory.url)
     #expect(shell.status == 0, "\(shell.stderr)")
     // No part of a name may be executed, either locally or through ssh.
     // The checks would stop each block early, so the commands are unchained.
-    try folder.write("each.sh", lines.joined(separator: "\n").replacing(" &&\n", with: "\n") + "\n")
-    try folder.write("play.sh", Self.stage + "set +e\n. ./each.sh </dev/null\n")
-    let played = try Haplan.shell("exec timeout 20 bash play.sh", ["sh"], cwd: folder.url)
+    try directory.write(
+      "each.sh", lines.joined(separator: "\n").replacing(" &&\n", with: "\n") + "\n")
+    try directory.write("play.sh", Self.stage + "set +e\n. ./each.sh </dev/null\n")
+    let played = try Haplan.shell("exec timeout 20 bash play.sh", ["sh"], cwd: directory.url)
     #expect(played.status != 124)
-    #expect(!FileManager.default.fileExists(atPath: folder.file("obeyed").path))
-    try fence(words, folder)
+    #expect(!FileManager.default.fileExists(atPath: directory.file("obeyed").path))
+    try fence(words, directory)
   }
 
   /// A shell with no real programs, in which an ssh stub evaluates its arguments as the remote
@@ -83,16 +84,16 @@ import Testing
     """
 
   /// Checks the code blocks of the Markdown checklist in a shell too.
-  private func fence(_ words: [String], _ folder: Folder) throws {
-    let page = try Haplan.run(words + ["-o", "markdown"], cwd: folder.url).stdout
+  private func fence(_ words: [String], _ directory: TemporaryDirectory) throws {
+    let page = try Haplan.run(words + ["-o", "markdown"], cwd: directory.url).stdout
     var isInside = false
     var code: [Substring] = []
     for line in page.split(separator: "\n", omittingEmptySubsequences: false) {
       if line.hasPrefix("```") { isInside.toggle() } else if isInside { code.append(line) }
     }
     #expect(!isInside && code.count > 5)
-    try folder.write("page.sh", code.joined(separator: "\n") + "\n")
-    let shell = try Haplan.shell("bash -n page.sh", ["sh"], cwd: folder.url)
+    try directory.write("page.sh", code.joined(separator: "\n") + "\n")
+    let shell = try Haplan.shell("bash -n page.sh", ["sh"], cwd: directory.url)
     #expect(shell.status == 0, "\(shell.stderr)")
     #expect(page.contains("- [ ] "))
   }
@@ -102,10 +103,10 @@ import Testing
   }
 
   private func text(_ words: [String], _ from: String, _ to: String) throws -> Haplan.Result {
-    let folder = try Folder()
-    try folder.write("from.yaml", from)
-    try folder.write("to.yaml", to)
-    return try Haplan.run(["migrate", "from.yaml", "to.yaml"] + words, cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("from.yaml", from)
+    try directory.write("to.yaml", to)
+    return try Haplan.run(["migrate", "from.yaml", "to.yaml"] + words, cwd: directory.url)
   }
 
   @Test(arguments: [
@@ -162,10 +163,10 @@ import Testing
       "n3 ansible_host=10.6.0.3\n",
       with: "n3 ansible_host=10.6.0.3\nn4 ansible_host=10.6.0.4\nn5 ansible_host=10.6.0.5\n"
     ).replacing("n3\n\n[kube_node]", with: "n3\nn4\nn5\n\n[kube_node]")
-    let folder = try Folder()
-    try folder.write("from/inventory.ini", inventory)
-    try folder.write("to/inventory.ini", more)
-    let result = try Haplan.run(["migrate", "from", "to", "-o", "json"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("from/inventory.ini", inventory)
+    try directory.write("to/inventory.ini", more)
+    let result = try Haplan.run(["migrate", "from", "to", "-o", "json"], cwd: directory.url)
     let report = try result.json()
     #expect(report["tool"] as? String == "kubespray")
     let steps = try #require(report["steps"] as? [[String: Any]])
@@ -182,11 +183,11 @@ import Testing
   /// The dumps have static pods with kubeadm's certificate paths.
   @Test func `kubeadm is also detected in dumps`() throws {
     let nodes = (1...5).map { "{name: cp-\($0), address: 10.30.\($0).10}" }.joined(separator: ", ")
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "to.yaml", Specs.spec(named: "x", "controlPlane: {nodes: [\(nodes)]}", "etcd: stacked"))
     let result = try Haplan.run(
-      ["migrate", "examples/good/live-dump", folder.file("to.yaml").path, "-o", "json"])
+      ["migrate", "examples/good/live-dump", directory.file("to.yaml").path, "-o", "json"])
     let report = try result.json()
     #expect(report["tool"] as? String == "kubeadm")
     let steps = try #require(report["steps"] as? [[String: Any]])
@@ -197,9 +198,9 @@ import Testing
 
   @Test(arguments: ["stock/talos", "stock/k0sctl", "stock/openshift"])
   func `distributions that manage etcd themselves are declined`(_ example: String) throws {
-    let folder = try Folder()
-    try folder.write("to.yaml", Self.sides[0].to)
-    let words = ["migrate", "examples/\(example)", folder.file("to.yaml").path]
+    let directory = try TemporaryDirectory()
+    try directory.write("to.yaml", Self.sides[0].to)
+    let words = ["migrate", "examples/\(example)", directory.file("to.yaml").path]
     let result = try Haplan.run(words)
     #expect(result.status == 2)
     #expect(result.stdout.isEmpty)
@@ -262,13 +263,13 @@ import Testing
   }
 
   @Test func `Cluster API scales from one machine to three by replica count`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "kcp.yaml",
       "apiVersion: controlplane.cluster.x-k8s.io/v1beta1\nkind: KubeadmControlPlane\n"
         + "metadata: {name: elm}\nspec: {replicas: 1, version: v1.31.3}\n")
     let words = ["migrate", "kcp.yaml", "--survive", "node=1"]
-    let result = try Haplan.run(words, cwd: folder.url)
+    let result = try Haplan.run(words, cwd: directory.url)
     #expect(result.status == 0 && result.stdout.contains("\"replicas\":3"), "\(result)")
   }
 }

@@ -40,12 +40,12 @@ import Testing
   }
 
   /// Returns a directory with a migration from five members to three, and a `bin` of stand-ins.
-  private func stage() throws -> Folder {
-    let folder = try Folder()
+  private func stage() throws -> TemporaryDirectory {
+    let directory = try TemporaryDirectory()
     let zones = [(1, "a"), (2, "b"), (3, "c"), (4, "a"), (5, "b")]
-    try folder.write("from.yaml", MigrationCase.stacked(zones))
-    try folder.write("to.yaml", MigrationCase.stacked(Array(zones.prefix(3))))
-    try folder.write("bin/.keep", "")
+    try directory.write("from.yaml", MigrationCase.stacked(zones))
+    try directory.write("to.yaml", MigrationCase.stacked(Array(zones.prefix(3))))
+    try directory.write("bin/.keep", "")
     let standIn = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/stand-in.sh").path
     let replaced = "ssh kubectl etcdctl etcdutl ansible ansible-playbook kops clusterctl sleep"
     let links =
@@ -55,14 +55,16 @@ import Testing
       }
     for (name, target) in links {
       try FileManager.default.createSymbolicLink(
-        atPath: folder.file("bin/\(name)").path, withDestinationPath: target)
+        atPath: directory.file("bin/\(name)").path, withDestinationPath: target)
     }
-    return folder
+    return directory
   }
 
-  private func runbook(_ tool: String, _ format: String, in folder: Folder) throws -> Runbook {
+  private func runbook(_ tool: String, _ format: String, in directory: TemporaryDirectory) throws
+    -> Runbook
+  {
     let result = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "--tool", tool, "-o", format], cwd: folder.url)
+      ["migrate", "from.yaml", "to.yaml", "--tool", tool, "-o", format], cwd: directory.url)
     try #require(result.status == 0, "\(result)")
     func parts(from start: String, to end: String) -> [String] {
       result.stdout.components(separatedBy: start).dropFirst().map {
@@ -89,48 +91,49 @@ import Testing
 
   /// Pastes the blocks, and returns the calls that they made. The shell must survive them.
   private func paste(
-    _ blocks: [String], shell: String, fault: String, leader: String = "1", in folder: Folder
+    _ blocks: [String], shell: String, fault: String, leader: String = "1",
+    in directory: TemporaryDirectory
   ) throws -> (calls: String, errors: String) {
     let answer = "read() { answer=\(fault == "declined" ? "no" : "yes"); }"
-    try folder.write("calls", "")
-    try folder.write(
+    try directory.write("calls", "")
+    try directory.write(
       "pasted", ([answer] + blocks + ["echo still $((6 * 7))\n"]).joined(separator: "\n"))
     let result = try Haplan.shell(
       "HOME=$PWD PATH=$PWD/bin FAULT=$1 LEADER=$2 \(shell) <pasted", ["sh", fault, leader],
-      cwd: folder.url)
+      cwd: directory.url)
     #expect(result.stdout.contains("still 42"), "\(result)")
     #expect(!result.stderr.contains("not found"), "\(result.stderr)")
-    return (try String(contentsOf: folder.file("calls"), encoding: .utf8), result.stderr)
+    return (try String(contentsOf: directory.file("calls"), encoding: .utf8), result.stderr)
   }
 
   @Test(.slow, arguments: cases, ["text", "markdown", "json"])
   func `a failed check stops the irreversible command`(_ item: Case, _ format: String) throws {
-    let folder = try stage()
-    let runbook = try runbook(item.tool, format, in: folder)
+    let directory = try stage()
+    let runbook = try runbook(item.tool, format, in: directory)
     let word = String(item.command.split(separator: " ").last ?? "")
     let step = try #require(runbook.steps.first { $0.contains(word) && !$0.contains("disable") })
     let blocks = [runbook.setup, step]
-    let control = try paste(blocks, shell: item.shell, fault: "", in: folder)
+    let control = try paste(blocks, shell: item.shell, fault: "", in: directory)
     #expect(control.calls.contains(item.command), "\(control)")
     #expect(!control.errors.contains(/STOP: step \d/), "\(control.errors)")
     let removed = step.contains("m4") || step.contains("10.8.0.4") ? "4" : "5"
     for fault in item.faults {
       let leader = ["leader", "first"].contains(fault) ? removed : "1"
-      let result = try paste(blocks, shell: item.shell, fault: fault, leader: leader, in: folder)
+      let result = try paste(blocks, shell: item.shell, fault: fault, leader: leader, in: directory)
       #expect(!result.calls.contains(item.command), "\(fault): \(result.calls)")
       #expect(result.errors.contains(/STOP: step \d+ is unfinished/), "\(fault): \(result.errors)")
     }
   }
 
   @Test func `no step runs while another is unfinished`() throws {
-    let folder = try stage()
-    let runbook = try runbook("kubeadm", "markdown", in: folder)
+    let directory = try stage()
+    let runbook = try runbook("kubeadm", "markdown", in: directory)
     let reset = try #require(runbook.steps.first { $0.contains("kubeadm reset") })
     let snapshot = try #require(runbook.steps.first { $0.contains("snapshot save") })
     func resets(after blocks: [String]) throws -> Bool {
       try paste(
         [runbook.setup, snapshot] + blocks + [reset], shell: Self.cases[0].shell, fault: "snapshot",
-        in: folder
+        in: directory
       ).calls.contains("kubeadm reset")
     }
     #expect(try !resets(after: []))
@@ -140,9 +143,9 @@ import Testing
 
   @Test(arguments: ["text", "markdown"])
   func `the shell setup comes before the first check`(_ format: String) throws {
-    let folder = try stage()
+    let directory = try stage()
     let page = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "--tool", "kubeadm", "-o", format], cwd: folder.url
+      ["migrate", "from.yaml", "to.yaml", "--tool", "kubeadm", "-o", format], cwd: directory.url
     ).stdout
     #expect(
       page.firstRange(of: "etcdctl")?.lowerBound == page.firstRange(of: "etcdctl()")?.lowerBound)

@@ -30,20 +30,21 @@ import Testing
 
   @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"), arguments: cases)
   func `every step succeeds, and no write is lost`(_ item: Case) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let base = Self.ports + 12 * (Self.cases.firstIndex { $0.title == item.title } ?? 0)
-    try folder.write("from.yaml", Self.spec(item.from, base))
-    try folder.write("to.yaml", Self.spec(item.to, base))
+    try directory.write("from.yaml", Self.spec(item.from, base))
+    try directory.write("to.yaml", Self.spec(item.to, base))
     let dead = item.dead.map { ["--dead", "e\($0)"] } ?? []
     let plan = try Haplan.run(
-      ["migrate", "from.yaml", "to.yaml", "-o", "json"] + dead, cwd: folder.url)
+      ["migrate", "from.yaml", "to.yaml", "-o", "json"] + dead, cwd: directory.url)
     #expect(plan.status == 0, "\(plan.stderr)")
     let report = try plan.json()
-    try folder.write("start.sh", Self.start(item, base))
-    try folder.write("steps.sh", try Self.script(report))
+    try directory.write("start.sh", Self.start(item, base))
+    try directory.write("steps.sh", try Self.script(report))
     let place = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/replay.sh").path
     let result = try Haplan.shell(
-      "exec timeout -k 5 240 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url,
+      "exec timeout -k 5 240 bash \"$1\" \"$2\"", ["sh", place, directory.url.path],
+      cwd: directory.url,
       usesRealClients: true)
     #expect(result.status == 0, "\(result.stdout.suffix(3000))\(result.stderr.suffix(2000))")
     #expect(result.stdout.contains("replayed"))
@@ -54,17 +55,18 @@ import Testing
   /// detect.
   @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"))
   func `quorum loss is detected`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let base = Self.ports + 12 * Self.cases.count
-    try folder.write(
+    try directory.write(
       "start.sh", Self.start(Case(title: "", from: [1], to: [1]), base))
-    try folder.write(
+    try directory.write(
       "steps.sh",
       "ETCDCTL_ENDPOINTS=\(Self.client(1, base)) etcdctl member add e2 "
         + "--peer-urls=\(Self.peer(2, base))\nsleep 10\n")
     let place = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/replay.sh").path
     let result = try Haplan.shell(
-      "exec timeout -k 5 120 bash \"$1\" \"$2\"", ["sh", place, folder.url.path], cwd: folder.url,
+      "exec timeout -k 5 120 bash \"$1\" \"$2\"", ["sh", place, directory.url.path],
+      cwd: directory.url,
       usesRealClients: true)
     #expect(result.status == 1)
     #expect(result.stdout.contains("FAILED: a write saw no quorum"))

@@ -59,20 +59,20 @@ import Testing
 
   @Test(.slow, .enabled(if: etcd != nil, "etcd is not on this machine"), arguments: cases)
   func `etcd rejects the configs that haplan says it rejects`(_ item: Case) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let head = [
-      "name: e1", "data-dir: \(folder.file("data").path)",
+      "name: e1", "data-dir: \(directory.file("data").path)",
       // Any free port will do, because nothing connects to this member.
       "listen-client-urls: http://127.0.0.1:0", "listen-peer-urls: http://127.0.0.1:0",
       "advertise-client-urls: http://127.0.0.1:2379",
       "initial-advertise-peer-urls: http://127.0.0.1:2380",
     ]
-    try folder.write("etcd.yml", (head + item.lines).joined(separator: "\n") + "\n")
-    let path = folder.file("etcd.yml").path
+    try directory.write("etcd.yml", (head + item.lines).joined(separator: "\n") + "\n")
+    let path = directory.file("etcd.yml").path
     let etcd = try #require(Self.etcd)
     let answer = try Haplan.shell(
-      Self.script, [etcd, path, folder.file("log").path], cwd: folder.url)
-    let log = (try? folder.read("log")) ?? ""
+      Self.script, [etcd, path, directory.file("log").path], cwd: directory.url)
+    let log = (try? directory.read("log")) ?? ""
     #expect(answer.stdout == (item.isRefused ? "refuses\n" : "runs\n"), "\(log.suffix(600))")
     let check = try Haplan.run(["check", path])
     #expect((check.status != 0) == item.isRefused, "\(check.stdout)")
@@ -81,8 +81,8 @@ import Testing
   /// Since 3.4, etcd rejects this even if both have the same value.
   @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: [false, true])
   func `etcd rejects a flag that is also set by its environment variable`(_ hasBoth: Bool) throws {
-    let folder = try Folder()
-    let data = folder.file("data").path
+    let directory = try TemporaryDirectory()
+    let data = directory.file("data").path
     let flags = [
       "--data-dir=\(data)", "--listen-client-urls=http://127.0.0.1:0",
       "--listen-peer-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:2379",
@@ -90,7 +90,7 @@ import Testing
       "--initial-cluster=e1=http://127.0.0.1:2380",
     ]
     let name = hasBoth ? ["--name=e1"] : []
-    try folder.write(
+    try directory.write(
       "etcd.service",
       "[Service]\nEnvironment=ETCD_NAME=e1\nExecStart=/usr/bin/etcd "
         + (flags + name).joined(separator: " ") + "\n")
@@ -98,9 +98,9 @@ import Testing
       .replacing(#""$2""#, with: "log")
     let etcd = try #require(Self.etcd)
     let answer = try Haplan.shell(
-      script, [etcd] + flags + name, env: ["ETCD_NAME": "e1"], cwd: folder.url)
+      script, [etcd] + flags + name, env: ["ETCD_NAME": "e1"], cwd: directory.url)
     #expect(answer.stdout == (hasBoth ? "refuses\n" : "runs\n"))
-    let check = try Haplan.run(["check", folder.file("etcd.service").path])
+    let check = try Haplan.run(["check", directory.file("etcd.service").path])
     #expect((check.status != 0) == hasBoth, "\(check.stdout)")
   }
 

@@ -26,7 +26,7 @@ import Testing
       }
       #expect(plan.result.status == 0 && notices.isEmpty, "\(plan)")
       let listed = plan.result.stdout.split(separator: "\n").map(String.init).sorted()
-      #expect(try listed == plan.files.map { plan.folder.path + "/" + $0 }.sorted(), "\(plan)")
+      #expect(try listed == plan.files.map { plan.directory.path + "/" + $0 }.sorted(), "\(plan)")
     }
   }
 
@@ -34,7 +34,7 @@ import Testing
   @Test func `the directory reads back as the plan`() throws {
     for plan in try EmittedPlan.all.get() {
       let planned = try Haplan.run(["table", "-", "-o", "json"], text: plan.spec).clusters()
-      let read = try Haplan.run(["table", plan.folder.path, "-o", "json"]).clusters()
+      let read = try Haplan.run(["table", plan.directory.path, "-o", "json"]).clusters()
       #expect(planned.count == 1 && read.count == 1, "\(plan)")
       for key in ["name", "verdict", "etcd", "services"] {
         let one = planned.first?[key] as? NSObject
@@ -46,7 +46,7 @@ import Testing
   @Test func `placeholders cause the only warnings`() throws {
     for plan in try EmittedPlan.all.get() {
       let check = try Haplan.run(
-        ["check", "--profile", "prod", "-o", "json", plan.folder.path])
+        ["check", "--profile", "prod", "-o", "json", plan.directory.path])
       let loud = try check.findings().filter { $0["severity"] as? String != "note" }
       let others = loud.filter { $0["rule"] as? String != "placeholder-left" }
       #expect(others.isEmpty, "\(plan): \(others.map { $0["message"] ?? "" })")
@@ -54,7 +54,7 @@ import Testing
       // Exactly the files that contain a placeholder address are reported.
       let told = loud.compactMap { ($0["location"] as? [String: Any])?["path"] as? String }
       let open = try plan.files.filter { try Self.isOpen(plan.text($0)) }
-      #expect(Set(told) == Set(open.map { plan.folder.path + "/" + $0 }), "\(plan)")
+      #expect(Set(told) == Set(open.map { plan.directory.path + "/" + $0 }), "\(plan)")
     }
   }
 
@@ -101,17 +101,18 @@ import Testing
         survive: [1 zone]
         virtualAddress: 10.1.0.4
       """
-    let folder = try Folder()
-    let words = ["--emit", "systemd,haproxy", "--output-folder", folder.file("out").path]
+    let directory = try TemporaryDirectory()
+    let words = ["--emit", "systemd,haproxy", "--output-folder", directory.file("out").path]
     let result = try Haplan.run(["plan", "-"] + words, text: request)
     #expect(result.status == 0, "\(result.stderr)")
     let servers = "server cp-a 10.1.0.10:6443\n    server cp-b [2001:4860::b]:6443\n"
-    #expect(try folder.read("out/lb-a/haproxy.cfg").hasSuffix(servers))
-    #expect(try folder.read("out/tie/etcd.service").contains("etcd-2=https://[2001:4860::b]:2380"))
+    #expect(try directory.read("out/lb-a/haproxy.cfg").hasSuffix(servers))
+    #expect(
+      try directory.read("out/tie/etcd.service").contains("etcd-2=https://[2001:4860::b]:2380"))
     // kube-proxy is privileged, so nodes do not become Ready without this flag.
     #expect(
-      try folder.read("out/cp-a/kube-apiserver.service").contains("--allow-privileged=true"))
-    let check = try Haplan.run(["check", folder.file("out").path, "-o", "json"])
+      try directory.read("out/cp-a/kube-apiserver.service").contains("--allow-privileged=true"))
+    let check = try Haplan.run(["check", directory.file("out").path, "-o", "json"])
     #expect(try check.problems().isEmpty)
     #expect(try check.findings().allSatisfy { $0["rule"] as? String != "placeholder-left" })
   }
@@ -121,34 +122,34 @@ import Testing
   private static let plan = ["plan", "--zones", "a,b,c", "--survive", "zone=1"]
 
   @Test func `an existing directory is not overwritten`() throws {
-    let folder = try Folder()
-    let words = Self.plan + ["--emit", "kubeadm", "--output-folder", folder.file("out").path]
+    let directory = try TemporaryDirectory()
+    let words = Self.plan + ["--emit", "kubeadm", "--output-folder", directory.file("out").path]
     #expect(try Haplan.run(words).status == 0)
     // Repeating the same command changes nothing and succeeds.
     #expect(try Haplan.run(words).status == 0)
-    try folder.write("out/master-2/kubeadm.yaml", "mine")
-    try folder.write("out/notes.txt", "mine")
+    try directory.write("out/master-2/kubeadm.yaml", "mine")
+    try directory.write("out/notes.txt", "mine")
     let refused = try Haplan.run(words)
     #expect(refused.status == 2 && refused.stdout.isEmpty)
     #expect(refused.stderr.contains("already contains master-2/kubeadm.yaml"))
-    #expect(try folder.read("out/master-2/kubeadm.yaml") == "mine")
+    #expect(try directory.read("out/master-2/kubeadm.yaml") == "mine")
     let forced = try Haplan.run(words + ["--overwrite"])
     #expect(forced.status == 0 && forced.stderr.contains("that were not generated or changed"))
     #expect(forced.stderr.contains("notes.txt"))
-    #expect(try folder.read("out/master-2/kubeadm.yaml").contains("JoinConfiguration"))
-    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path) == ["out"])
+    #expect(try directory.read("out/master-2/kubeadm.yaml").contains("JoinConfiguration"))
+    #expect(try FileManager.default.contentsOfDirectory(atPath: directory.url.path) == ["out"])
   }
 
   @Test func `a failed write leaves the directory unchanged`() throws {
-    let folder = try Folder()
-    try folder.write("file", "mine")
+    let directory = try TemporaryDirectory()
+    try directory.write("file", "mine")
     for path in ["file", "file/out"] {
       let result = try Haplan.run(
-        Self.plan + ["--emit", "kubeadm", "--output-folder", folder.file(path).path])
+        Self.plan + ["--emit", "kubeadm", "--output-folder", directory.file(path).path])
       #expect(result.status == 2 && !result.stderr.isEmpty && result.stdout.isEmpty)
     }
-    #expect(try folder.read("file") == "mine")
-    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path) == ["file"])
+    #expect(try directory.read("file") == "mine")
+    #expect(try FileManager.default.contentsOfDirectory(atPath: directory.url.path) == ["file"])
   }
 
   @Test(arguments: [
@@ -175,7 +176,7 @@ import Testing
   }
 
   @Test func `running out of documentation addresses is reported`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let request = """
       apiVersion: haplan.dev/v1alpha1
       kind: PlanRequest
@@ -185,21 +186,21 @@ import Testing
         limits: {members: 1, nodes: 300}
         survive: [253 api-server]
       """
-    let words = ["plan", "-", "--emit", "haproxy", "--output-folder", folder.file("out").path]
+    let words = ["plan", "-", "--emit", "haproxy", "--output-folder", directory.file("out").path]
     let result = try Haplan.run(words + ["--load-balancers", "1"], text: request)
     #expect(result.status == 2)
     #expect(result.stderr.contains("placeholder addresses for only 253 machines"))
-    #expect(!FileManager.default.fileExists(atPath: folder.file("out").path))
+    #expect(!FileManager.default.fileExists(atPath: directory.file("out").path))
   }
 
   @Test func `an infeasible request writes nothing`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let result = try Haplan.run([
       "plan", "--zones", "a,b", "--survive", "zone=1", "--emit", "kubeadm", "--output-folder",
-      folder.file("out").path,
+      directory.file("out").path,
     ])
     #expect(result.status == 1 && result.stderr.contains("not possible"))
-    #expect(!FileManager.default.fileExists(atPath: folder.file("out").path))
+    #expect(!FileManager.default.fileExists(atPath: directory.file("out").path))
   }
 }
 

@@ -40,9 +40,9 @@ import Testing
   private static func judge(
     _ text: String, _ name: String, _ script: String, refusals: [String] = []
   ) throws -> Verdict {
-    let folder = try Folder()
-    let file = try folder.write(name, text)
-    let result = try Haplan.shell(script, ["sh", file.path, folder.url.path])
+    let directory = try TemporaryDirectory()
+    let file = try directory.write(name, text)
+    let result = try Haplan.shell(script, ["sh", file.path, directory.url.path])
     let output = result.stdout + result.stderr
     return Verdict(
       accepts: result.status == 0 && !refusals.contains { output.contains($0) }, output: output)
@@ -95,7 +95,7 @@ import Testing
   @Test(.enabled(if: has(systemd), "systemd-analyze is not on this machine"))
   func `systemd accepts the emitted units`() throws {
     let programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
-    let stubs = try Folder()
+    let stubs = try TemporaryDirectory()
     for program in programs {
       let stub = try stubs.write(program, "#!/bin/sh\n")
       try FileManager.default.setAttributes(
@@ -121,7 +121,7 @@ import Testing
       }
       let result = try Haplan.shell(
         "\(Self.ansible) -i \"$1\" --list 2>/dev/null",
-        ["sh", plan.folder.appendingPathComponent("inventory.yaml").path])
+        ["sh", plan.directory.appendingPathComponent("inventory.yaml").path])
       let read = try result.json()
       func hosts(_ group: String) -> Int {
         ((read[group] as? [String: Any])?["hosts"] as? [String])?.count ?? 0

@@ -12,12 +12,12 @@ import Testing
       .map { $0.drop { $0 == " " } }
     let command = lines.joined(separator: " ").replacing("\\ ", with: "")
     #expect(command.hasPrefix("haplan plan "))
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let script = command.dropFirst("haplan ".count).replacing(
-      "examples/good/\(name)", with: folder.file("out").path)
+      "examples/good/\(name)", with: directory.file("out").path)
     let result = try Haplan.shell("exec \"$1\" \(script)", ["sh", Haplan.binary.path])
     #expect(result.status == 0, "\(result.stderr)")
-    let written = try FileManager.default.subpathsOfDirectory(atPath: folder.file("out").path)
+    let written = try FileManager.default.subpathsOfDirectory(atPath: directory.file("out").path)
     let kept = try FileManager.default.subpathsOfDirectory(atPath: example.path).filter {
       $0 != "README.md" && !$0.hasPrefix("expected")
     }
@@ -26,7 +26,7 @@ import Testing
       let place = example.appendingPathComponent(path).path
       #expect(
         FileManager.default.contentsEqual(
-          atPath: place, andPath: folder.file("out/\(path)").path), "\(path)")
+          atPath: place, andPath: directory.file("out/\(path)").path), "\(path)")
     }
   }
 }

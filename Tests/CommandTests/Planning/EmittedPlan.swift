@@ -5,42 +5,44 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
   let title: String
   let tools: [String]
   /// The output directory.
-  let folder: URL
+  let directory: URL
   /// The result of the `plan --emit` run.
   let result: Haplan.Result
   /// The plan's own spec.
   let spec: String
 
   /// The parent directory of all plans, which exists until the tests end.
-  private static let top = Result { try Folder() }
+  private static let top = Result { try TemporaryDirectory() }
 
   var description: String { "\(title) for \(tools.joined(separator: ","))" }
 
   /// The emitted paths, relative to the output directory.
   var files: [String] {
     get throws {
-      try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
-        var isFolder: ObjCBool = false
-        let path = folder.appendingPathComponent($0).path
-        return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
-          && !isFolder.boolValue
+      try FileManager.default.subpathsOfDirectory(atPath: directory.path).filter {
+        var isDirectory: ObjCBool = false
+        let path = directory.appendingPathComponent($0).path
+        return FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
+          && !isDirectory.boolValue
       }.sorted()
     }
   }
 
   func text(_ path: String) throws -> String {
-    try String(contentsOf: folder.appendingPathComponent(path), encoding: .utf8)
+    try String(contentsOf: directory.appendingPathComponent(path), encoding: .utf8)
   }
 
   /// Emits a plan, or returns `nil` if the request is infeasible.
   init?(_ title: String, words: [String], text: String, tools: [String]) throws {
     self.title = title
     self.tools = tools
-    folder = try Self.top.get().file(UUID().uuidString)
+    directory = try Self.top.get().file(UUID().uuidString)
     spec = try Haplan.run(["plan"] + words, text: text).stdout
     guard !spec.isEmpty else { return nil }
     result = try Haplan.run(
-      ["plan"] + words + ["--emit", tools.joined(separator: ","), "--output-folder", folder.path],
+      ["plan"] + words + [
+        "--emit", tools.joined(separator: ","), "--output-folder", directory.path,
+      ],
       text: text)
   }
 }
@@ -113,8 +115,8 @@ extension EmittedPlan {
   /// requirements, and random ones.
   static let all: Result<[EmittedPlan], any Error> = Result {
     atexit {
-      if case .success(let folder) = EmittedPlan.top {
-        try? FileManager.default.removeItem(at: folder.url)
+      if case .success(let directory) = EmittedPlan.top {
+        try? FileManager.default.removeItem(at: directory.url)
       }
     }
     var plans: [EmittedPlan] = []

@@ -25,9 +25,9 @@ import Testing
   private func run(_ spec: String, _ words: String...) throws -> (
     result: Haplan.Result, text: String
   ) {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", spec)
-    let result = try Haplan.run(words + ["cluster.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", spec)
+    let result = try Haplan.run(words + ["cluster.yaml"], cwd: directory.url)
     let text = (result.stdout + result.stderr).split(whereSeparator: \.isWhitespace)
     return (result, text.joined(separator: " "))
   }

@@ -11,17 +11,17 @@ import Testing
     "    domains: {zone: a}")
 
   @Test func `each change is listed with its location`() throws {
-    let folder = try Folder()
-    try folder.write("shop.yaml", Self.twoZones)
+    let directory = try TemporaryDirectory()
+    try directory.write("shop.yaml", Self.twoZones)
     let words = ["improve", "shop.yaml", "--survive", "1 zone"]
-    let text = try Haplan.run(words, cwd: folder.url)
+    let text = try Haplan.run(words, cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
     #expect(text.stdout.contains("2 changes are needed to survive"), "\(text.stdout)")
     #expect(text.stdout.contains("move m2 from zone a to new zone c (shop.yaml:8:"))
     #expect(
       text.stdout.replacing("\n", with: " ").contains(
         "Two zones are not enough, however many etcd members they have."))
-    let report = try Haplan.run(words + ["-o", "json"], cwd: folder.url).json()
+    let report = try Haplan.run(words + ["-o", "json"], cwd: directory.url).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)
     #expect(cluster["feasible"] as? Bool == true && cluster["optimal"] as? Bool == true)
     let summaries = ["summary", "summaryAfter"].map { cluster[$0] as? [String: Any] }
@@ -52,19 +52,19 @@ import Testing
     ),
   ])
   func `the improved spec meets the requirement`(_ asked: String, _ spec: String) throws {
-    let folder = try Folder()
-    try folder.write("own.yaml", spec)
+    let directory = try TemporaryDirectory()
+    try directory.write("own.yaml", spec)
     let words = ["improve", "own.yaml", "--survive", asked]
-    let yaml = try Haplan.run(words + ["-o", "yaml"], cwd: folder.url)
+    let yaml = try Haplan.run(words + ["-o", "yaml"], cwd: directory.url)
     #expect(yaml.status == 0, "\(yaml.stderr)")
     let again = try Haplan.run(["improve", "-", "--survive", asked], text: yaml.stdout)
     #expect(again.stdout.contains("No changes needed"), "\(yaml.stdout)\n\(again.stdout)")
-    let diff = try Haplan.run(words + ["--diff"], cwd: folder.url)
+    let diff = try Haplan.run(words + ["--diff"], cwd: directory.url)
     #expect(diff.status == 1 && diff.stderr.isEmpty, "\(diff.stderr)")
-    try folder.write("change.diff", diff.stdout)
-    let patch = try Haplan.shell("patch -p1 < change.diff", ["sh"], cwd: folder.url)
+    try directory.write("change.diff", diff.stdout)
+    let patch = try Haplan.shell("patch -p1 < change.diff", ["sh"], cwd: directory.url)
     #expect(patch.status == 0, "\(diff.stdout)\n\(patch.stdout)")
-    let edited = try Haplan.run(words, cwd: folder.url)
+    let edited = try Haplan.run(words, cwd: directory.url)
     #expect(edited.stdout.contains("No changes needed"), "\(diff.stdout)\n\(edited.stdout)")
   }
 
@@ -95,20 +95,20 @@ import Testing
   }
 
   @Test func `migrate --survive gives the steps to the improved cluster`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let members = ["a", "a", "b"].enumerated().map {
       "{name: etcd-\($0 + 1), domains: {zone: \($1)}}"
     }
-    try folder.write(
+    try directory.write(
       "ring.yaml",
       Specs.spec(
         named: "ring", "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: all}",
         "etcd: {topology: external, members: [\(members.joined(separator: ", "))]}"))
-    let way = try Haplan.run(["migrate", "ring.yaml", "--survive", "1 zone"], cwd: folder.url)
+    let way = try Haplan.run(["migrate", "ring.yaml", "--survive", "1 zone"], cwd: directory.url)
     #expect(way.status == 0, "\(way.stderr)")
     #expect(way.stdout.contains("move etcd-2 from zone a to zone c\n"), "\(way.stdout)")
     #expect(way.stdout.contains("remove-member etcd-2"))
-    #expect(try Haplan.run(["migrate", "ring.yaml"], cwd: folder.url).status == 2)
+    #expect(try Haplan.run(["migrate", "ring.yaml"], cwd: directory.url).status == 2)
   }
 
   @Test func `invalid and unanswerable requests are reported`() throws {
@@ -150,16 +150,16 @@ import Testing
   /// A flag that a release lacks would prevent its components from starting.
   @Test(.slow, arguments: ["1.20.0", "1.24.0", "1.29.0", "1.33.0", "1.37.0"])
   func `planned files have only flags of their release`(_ version: String) throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     for tool in ["systemd", "kubeadm"] where tool == "systemd" || version != "1.20.0" {
       let words = [
         "plan", "--zones", "a,b,c", "--survive", "1 zone", "--endpoint", "10.0.0.9:6443",
         "--kubernetes-version", "v\(version)", "--emit", tool, "--output-folder", tool,
       ]
-      let plan = try Haplan.run(words, cwd: folder.url)
+      let plan = try Haplan.run(words, cwd: directory.url)
       #expect(plan.status == 0, "\(plan.stderr)")
       let findings = try Haplan.run(
-        ["check", "-o", "json", "--profile", "prod", tool], cwd: folder.url
+        ["check", "-o", "json", "--profile", "prod", tool], cwd: directory.url
       ).findings()
       let rules = findings.filter { $0["severity"] as? String != "note" }
         .compactMap { $0["rule"] as? String }
@@ -203,9 +203,9 @@ import Testing
   ]) func `an inventory gets the new machine in its groups`(
     _ name: String, _ text: String, _ wanted: [String]
   ) throws {
-    let folder = try Folder()
-    try folder.write(name, text + "\n")
-    let diff = try Haplan.run(["improve", name, "--diff"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(name, text + "\n")
+    let diff = try Haplan.run(["improve", name, "--diff"], cwd: directory.url)
     #expect(diff.status == 1, "\(diff)")
     for part in wanted { #expect(diff.stdout.contains(part), "\(diff.stdout)") }
     #expect(diff.stdout.split(separator: "\n").count { $0.hasPrefix("+") } == 1 + wanted.count)
@@ -225,17 +225,17 @@ import Testing
       "make haproxy route to every listed API server"
     ),
   ]) func `no machine is added if an unused one exists`(_ lines: [String], _ step: String) throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "haproxy.cfg",
       "defaults\n  mode tcp\nlisten api\n  bind *:6443\n  server a 10.0.0.1:6443\n"
         + "  server b 10.0.0.2:6443 weight 0\n  server c 10.0.0.3:6443 disabled\n")
     let nodes = (1...3).map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
-    try folder.write(
+    try directory.write(
       "n.yaml",
       "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nmetadata: {name: n}\nspec:\n"
         + (["controlPlane: {nodes: [\(nodes)]}"] + lines).map { "  \($0)\n" }.joined())
-    let result = try Haplan.run(["improve", "n.yaml"], cwd: folder.url)
+    let result = try Haplan.run(["improve", "n.yaml"], cwd: directory.url)
     #expect(result.stdout.contains(step), "\(result)")
     #expect(!result.stdout.contains(". add "), "\(result)")
   }

@@ -6,10 +6,12 @@ import Testing
   private static let spread = "controlPlane: {zones: {x: 1, y: 1, z: 1}}"
   private static let rates = "assumptions: {zone: {unavailability: 0.0005}}"
 
-  private func plan(_ spec: String, _ words: String...) throws -> (Haplan.Result, Folder) {
-    let folder = try Folder()
-    try folder.write("cluster.yaml", spec)
-    return (try Haplan.run(["plan", "cluster.yaml"] + words, cwd: folder.url), folder)
+  private func plan(_ spec: String, _ words: String...) throws -> (
+    Haplan.Result, TemporaryDirectory
+  ) {
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", spec)
+    return (try Haplan.run(["plan", "cluster.yaml"] + words, cwd: directory.url), directory)
   }
 
   @Test(arguments: ["survive: [1 zone]", "availability: 99.99%"], ["text", "yaml", "json"])
@@ -37,11 +39,11 @@ import Testing
       "controlPlane: {zones: {x: 1, y: 1, z: 1}, scheduler: {flags: {leader-elect-lease-duration: 90s}}}",
       "etcd: stacked", "requirements: {survive: [1 zone], controllerTakeover: 40s}",
       "webhooks: [{name: audit, blocks: [leases], failurePolicy: Ignore}]")
-    let (result, folder) = try plan(spec, "--emit", "systemd", "--output-folder", "new")
+    let (result, directory) = try plan(spec, "--emit", "systemd", "--output-folder", "new")
     #expect(result.status == 1 && result.stderr.contains("not fixed by this plan"), "\(result)")
     #expect(
-      try String(contentsOf: folder.file("new/cluster.yaml"), encoding: .utf8).contains("audit"))
-    let check = try Haplan.run(["check", "new", "-o", "concise"], cwd: folder.url).stdout
+      try String(contentsOf: directory.file("new/cluster.yaml"), encoding: .utf8).contains("audit"))
+    let check = try Haplan.run(["check", "new", "-o", "concise"], cwd: directory.url).stdout
     #expect(check.contains("requirement-unmet") && !check.contains("conflicting-facts"), "\(check)")
   }
 

@@ -71,8 +71,8 @@ import Testing
       if: FileManager.default.isExecutableFile(atPath: "/usr/bin/script"),
       "script is not on this machine"))
   func `progress is shown only on a terminal`() throws {
-    let folder = try Folder()
-    let request = try folder.write("request.yaml", Self.longest).path
+    let directory = try TemporaryDirectory()
+    let request = try directory.write("request.yaml", Self.longest).path
     // An optimized build searches a million placements per second.
     let isOptimised = ProcessInfo.processInfo.environment["HAPLAN"] != nil
     let words = "plan \(request) --search-steps \(isOptimised ? 5_000_000 : 1_000_000) -o json"

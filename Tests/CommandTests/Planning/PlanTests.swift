@@ -93,17 +93,17 @@ import Testing
 
   /// Machines that are already in the right zones stay and keep their names.
   @Test func `a plan lists the changes from the existing cluster`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let nodes = [("alpha", "a"), ("beta", "a"), ("gamma", "b")].map {
       "{name: \($0), domains: {zone: \($1)}}"
     }
-    try folder.write(
+    try directory.write(
       "ring.yaml",
       Specs.spec(
         named: "ring", "controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}", "etcd: stacked")
     )
     let words = ["plan", "--from", "ring.yaml", "--zones", "a,b,c", "--survive", "zone=1"]
-    let result = try Haplan.run(words + ["-o", "json"], cwd: folder.url)
+    let result = try Haplan.run(words + ["-o", "json"], cwd: directory.url)
     #expect(result.status == 0, "\(result.stderr)")
     let way = try #require(try result.json()["migration"] as? [String: Any])
     let steps = try #require(way["steps"] as? [[String: Any]])
@@ -115,29 +115,29 @@ import Testing
         "promote etcd-4", "add-api-server master-3", "remove-api-server beta",
         "remove-member etcd-2",
       ])
-    let text = try Haplan.run(words + ["-o", "text"], cwd: folder.url)
+    let text = try Haplan.run(words + ["-o", "text"], cwd: directory.url)
     #expect(text.stdout.hasPrefix("ring: 3 control-plane nodes"))
     #expect(text.stdout.contains("Go or no-go"))
-    #expect(try Haplan.run(words, cwd: folder.url).stdout.hasPrefix("apiVersion: haplan.dev"))
+    #expect(try Haplan.run(words, cwd: directory.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 
   /// Only one of the five unevenly spread members moves.
   @Test func `a plan changes the existing cluster as little as possible`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let members = ["a", "a", "a", "b", "c"].enumerated().map {
       "{name: e\($0 + 1), domains: {zone: \($1)}}"
     }
-    try folder.write(
+    try directory.write(
       "prod.yaml",
       Specs.spec(
         named: "prod", "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: all}",
         "etcd: {topology: external, members: [\(members.joined(separator: ", "))]}"))
     let words = ["plan", "--from", "prod.yaml", "--survive", "1 zone"]
-    let text = try Haplan.run(words + ["--fewest-changes", "-o", "text"], cwd: folder.url)
+    let text = try Haplan.run(words + ["--fewest-changes", "-o", "text"], cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
     #expect(text.stdout.contains("5 etcd members (external)"))
     #expect(text.stdout.contains("fewest possible changes: 1 machine moved"), "\(text.stdout)")
-    let cheapest = try Haplan.run(words + ["-o", "text"], cwd: folder.url).stdout
+    let cheapest = try Haplan.run(words + ["-o", "text"], cwd: directory.url).stdout
     #expect(cheapest.contains("3 etcd members"))
     #expect(try Haplan.run(["plan", "--zones", "a", "--fewest-changes"]).status == 2)
   }

@@ -37,14 +37,14 @@ import Testing
     "dependencies: [{name: vault, kind: kms, nodes: [cp2, {name: v2, domains: {site: lon}}]}]",
     "requirements: {survive: [1 site + 1 node]}")
 
-  private func explore(_ pages: [Page], in folder: Folder) throws -> [Seen] {
+  private func explore(_ pages: [Page], in directory: TemporaryDirectory) throws -> [Seen] {
     let driver = try String(
       contentsOf: Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/explore.html"),
       encoding: .utf8)
     let list = String(decoding: try JSONEncoder().encode(pages), as: UTF8.self)
       .replacing("<", with: "\\u003c")
     let run: (result: [Seen], console: [Substring]) = try Browser.run(
-      folder.write("explore.html", driver.replacing("@PAGES@", with: list)), in: folder)
+      directory.write("explore.html", driver.replacing("@PAGES@", with: list)), in: directory)
     #expect(run.console.isEmpty)
     #expect(run.result.count == pages.count)
     #expect(run.result.allSatisfy { $0.requests == 0 && $0.injected == 0 })
@@ -52,11 +52,13 @@ import Testing
   }
 
   /// Writes a report, and returns it with the labels of its elements; `nil` unless it has one model.
-  private func report(_ path: String, as name: String, in folder: Folder) throws -> [String]? {
+  private func report(_ path: String, as name: String, in directory: TemporaryDirectory) throws
+    -> [String]?
+  {
     let page = try Haplan.run(["report", path]).stdout
     let models = page.matches(of: /class="model">([^<]*)</)
     guard models.count == 1 else { return nil }
-    try folder.write(name, page)
+    try directory.write(name, page)
     let model = try JSONSerialization.jsonObject(with: Data(models[0].1.utf8)) as? [String: Any]
     return (model?["parts"] as? [[String: Any]])?.compactMap { $0["label"] as? String }
   }
@@ -76,11 +78,11 @@ import Testing
   }
 
   @Test func `the page answers as what-if does`() throws {
-    let folder = try Folder()
-    try folder.write("sites/cluster.yaml", Self.dependent)
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("sites/cluster.yaml", Self.dependent)
+    try directory.write(
       "sites/cilium-values.yaml", "k8sServiceHost: 10.0.0.11\nk8sServicePort: 6443\n")
-    let own = folder.file("sites").path
+    let own = directory.file("sites").path
     // Every third example, and those with dependencies, unknowns, outages or a VIP that can stick.
     let special = [
       "key-service", "kms-plugin", "etcd-files", "webhook", "stale-member", "live-dump",
@@ -90,7 +92,7 @@ import Testing
     var inputs: [(path: String, page: Page)] = []
     var seed: UInt64 = 48
     for (index, path) in ([own] + examples.map(\.element.path)).enumerated() {
-      guard let labels = try report(path, as: "\(index).html", in: folder) else { continue }
+      guard let labels = try report(path, as: "\(index).html", in: directory) else { continue }
       let combinations = (0..<8).map { number in
         Set(
           (0..<2 + number % 3).map { _ in
@@ -103,7 +105,7 @@ import Testing
         (path, Page(file: "\(index).html", scenarios: labels.map { [$0] } + combinations)))
     }
     var counts: [String: Int] = [:]
-    for ((path, page), seen) in zip(inputs, try explore(inputs.map(\.page), in: folder)) {
+    for ((path, page), seen) in zip(inputs, try explore(inputs.map(\.page), in: directory)) {
       for (labels, shown) in zip(page.scenarios, seen.results) {
         let answer = try whatIf(path, labels)
         let comment: Comment = "\(path) --fail \(labels.joined(separator: ","))"
@@ -148,25 +150,26 @@ import Testing
   }
 
   @Test func `a link restores a scenario, and hostile names stay text`() throws {
-    let folder = try Folder()
+    let directory = try TemporaryDirectory()
     let names = ["</script><img src=x onerror=alert(1)>", "a'b&c#d %zz", "<!--<marquee>"]
     let nodes = names.map { "{name: \"\($0)\", domains: {zone: \"z\($0)\"}}" }
     let spec = Specs.spec(
       named: "c", "controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}", "etcd: stacked")
-    let path = try folder.write("c.yaml", spec).path
-    _ = try #require(try report(path, as: "c.html", in: folder))
+    let path = try directory.write("c.yaml", spec).path
+    _ = try #require(try report(path, as: "c.html", in: directory))
     let labels = names.prefix(2).map { "node:\($0)" }
-    let first = try #require(explore([Page(file: "c.html", scenarios: [labels])], in: folder).first)
+    let first = try #require(
+      explore([Page(file: "c.html", scenarios: [labels])], in: directory).first)
     let shown = first.results[0]
     #expect(shown.verdict == "Without \(names[0]) and \(names[1]), the control plane is down.")
     let pages = [shown.fragment, "#fail=%zz,constructor,node:gone"].map {
       Page(file: "c.html\($0)", scenarios: [])
     }
-    let linked = try explore(pages, in: folder).map(\.initial.verdict)
+    let linked = try explore(pages, in: directory).map(\.initial.verdict)
     #expect(linked == [shown.verdict, "With no failure, the control plane is up."])
     // The command can be pasted.
     let run = try Haplan.shell(
-      "haplan() { \"$0\" \"$@\"; }; \(shown.command)", [Haplan.binary.path], cwd: folder.url)
+      "haplan() { \"$0\" \"$@\"; }; \(shown.command)", [Haplan.binary.path], cwd: directory.url)
     #expect(run.status == 0 && run.stdout.contains("1 of 3 etcd members up"), "\(run.stderr)")
   }
 }
@@ -180,14 +183,14 @@ import Testing
     "assumptions: {node: {unavailability: 0.01}, zone: {unavailability: 0.0002}}")
 
   @Test func `a report is small, has no local path, and is static on request`() throws {
-    let folder = try Folder()
-    try folder.write("repo/c.yaml", Self.spec)
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("repo/c.yaml", Self.spec)
+    try directory.write(
       "repo/.haplan.yaml", "requirements: {survive: [1 zone], availability: 99.95%}\n")
-    let page = try Haplan.run(["report", folder.file("repo").path]).stdout
+    let page = try Haplan.run(["report", directory.file("repo").path]).stdout
     #expect(page.utf8.count < 100_000 && page.contains("<script>"))
-    #expect(!page.contains(folder.url.lastPathComponent))
-    let plain = try Haplan.run(["report", "--static", "repo"], cwd: folder.url).stdout
+    #expect(!page.contains(directory.url.lastPathComponent))
+    let plain = try Haplan.run(["report", "--static", "repo"], cwd: directory.url).stdout
     #expect(!plain.contains("<script") && !plain.contains("`") && plain.contains("99.95%"))
     #expect(
       Set(plain.matches(of: /(?:expected:|writes down) ([\d.]+) minutes/).map(\.1)).count == 1)

@@ -27,10 +27,10 @@ import Testing
     _ entries: [String], _ files: [String: String] = ["fleet.ini": fleet],
     _ arguments: [String] = ["check"]
   ) throws -> (status: Int32, text: String) {
-    let folder = try Folder()
-    try folder.write(".haplan.yaml", "clusters:\n" + entries.map { "  - {\($0)}\n" }.joined())
-    for (path, text) in files { try folder.write(path, text) }
-    let result = try Haplan.run(arguments, env: ["COLUMNS": "400"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write(".haplan.yaml", "clusters:\n" + entries.map { "  - {\($0)}\n" }.joined())
+    for (path, text) in files { try directory.write(path, text) }
+    let result = try Haplan.run(arguments, env: ["COLUMNS": "400"], cwd: directory.url)
     return (result.status, result.stdout + result.stderr)
   }
 

@@ -6,9 +6,9 @@ import Testing
 @Suite struct SuppressionTests {
   /// Returns the rules that one file triggers, ordered by severity and line.
   private func rules(_ text: String, name: String = "c.yaml") throws -> [String] {
-    let folder = try Folder()
-    try folder.write(name, text)
-    return try Haplan.run(["check", "-o", "json", name], cwd: folder.url).findings()
+    let directory = try TemporaryDirectory()
+    try directory.write(name, text)
+    return try Haplan.run(["check", "-o", "json", name], cwd: directory.url).findings()
       .compactMap { $0["rule"] as? String }
   }
 
@@ -112,30 +112,30 @@ import Testing
   }
 
   @Test func `a suppression for an unselected rule is not reported as unused`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-single-member]"))
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-single-member]"))
     let words = ["check", "-o", "json", "--select", "etcd-two-members,suppression", "c.yaml"]
-    let found = try Haplan.run(words, cwd: folder.url).findings()
+    let found = try Haplan.run(words, cwd: directory.url).findings()
     #expect(found.map { $0["rule"] as? String } == ["etcd-two-members"])
   }
 
   @Test func `--fix removes only unused suppressions`() throws {
-    let folder = try Folder()
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write(
       "c.yaml",
       Self.spec(
         "  # haplan: ignore[etcd-single-member] gone",
         "# haplan: ignore[etcd-single-member, etcd-two-members, api-x] stays"))
-    let result = try Haplan.run(["check", "--fix", "c.yaml"], cwd: folder.url)
+    let result = try Haplan.run(["check", "--fix", "c.yaml"], cwd: directory.url)
     #expect(result.status == 0, "\(result.stdout)")
     #expect(
-      try folder.read("c.yaml") == Self.spec("", "# haplan: ignore[etcd-two-members] stays"))
+      try directory.read("c.yaml") == Self.spec("", "# haplan: ignore[etcd-two-members] stays"))
   }
 
   @Test func `suppressed findings are marked in SARIF`() throws {
-    let folder = try Folder()
-    try folder.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-two-members] third in May"))
-    let report = try Haplan.run(["check", "-o", "sarif", "c.yaml"], cwd: folder.url)
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-two-members] third in May"))
+    let report = try Haplan.run(["check", "-o", "sarif", "c.yaml"], cwd: directory.url)
     #expect(report.status == 0)
     let runs = try #require(try report.json()["runs"] as? [[String: Any]])
     let results = try #require(runs[0]["results"] as? [[String: Any]])
@@ -145,20 +145,20 @@ import Testing
   }
 
   @Test func `--add-ignore suppresses every finding in place`() throws {
-    let folder = try Folder()
-    try folder.write("a.yaml", Self.spec("", "# why two"))
-    try folder.write(
+    let directory = try TemporaryDirectory()
+    try directory.write("a.yaml", Self.spec("", "# why two"))
+    try directory.write(
       "b.json",
       "{\"apiVersion\": \"haplan.dev/v1alpha1\", \"kind\": \"Cluster\", "
         + "\"spec\": {\"controlPlane\": {\"count\": 2}, \"etcd\": \"stacked\"}}")
     let words = ["check", "--add-ignore", "--reason", "agreed in May", "."]
-    let result = try Haplan.run(words, cwd: folder.url)
+    let result = try Haplan.run(words, cwd: directory.url)
     #expect(result.status == 1)
     #expect(result.stderr.contains("suppressed a.yaml:6:12"))
     #expect(result.stderr.contains("skipped b.json:1:") == true)
     #expect(
-      try folder.read("a.yaml")
+      try directory.read("a.yaml")
         == Self.spec("  # haplan: ignore[etcd-two-members] agreed in May", "# why two"))
-    #expect(try Haplan.run(["check", "a.yaml"], cwd: folder.url).status == 0)
+    #expect(try Haplan.run(["check", "a.yaml"], cwd: directory.url).status == 0)
   }
 }

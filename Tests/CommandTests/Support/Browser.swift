@@ -8,13 +8,13 @@ enum Browser {
   /// Opens a page that writes its result as JSON into `<pre id="seen">`. Also returns the messages
   /// on the console.
   static func run<Result: Decodable>(
-    _ page: URL, in folder: Folder, flags: [String] = []
+    _ page: URL, in directory: TemporaryDirectory, flags: [String] = []
   ) throws -> (result: Result, console: [Substring]) {
     let fixed = [
       "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",
       "--host-resolver-rules=MAP * ~NOTFOUND", "--disable-background-networking",
       "--allow-file-access-from-files", "--enable-logging=stderr", "--virtual-time-budget=60000",
-      "--user-data-dir=\(folder.file("profile").path)", "--dump-dom",
+      "--user-data-dir=\(directory.file("profile").path)", "--dump-dom",
     ]
     let run = try Haplan.shell(
       "exec chromium \"$@\"", ["sh"] + fixed + flags + ["file://\(page.path)"])

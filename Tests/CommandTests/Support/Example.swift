@@ -13,18 +13,18 @@ struct Example: CustomStringConvertible {
 
   /// Every example, sorted.
   static let all: [Example] = Kind.allCases.flatMap { kind in
-    let folder = Haplan.root.appendingPathComponent("examples/\(kind.rawValue)").path
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+    let directory = Haplan.root.appendingPathComponent("examples/\(kind.rawValue)").path
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
     return names.filter { !$0.hasPrefix(".") }.sorted().map { Example(kind: kind, name: $0) }
   }
 
   /// Returns the relative paths of the input files, excluding the README and recorded output.
   func inputs() throws -> [String] {
     try FileManager.default.subpathsOfDirectory(atPath: url.path).filter { path in
-      var isFolder: ObjCBool = false
+      var isDirectory: ObjCBool = false
       let place = url.appendingPathComponent(path).path
-      return FileManager.default.fileExists(atPath: place, isDirectory: &isFolder)
-        && !isFolder.boolValue && path != "README.md" && !path.hasPrefix("expected/")
+      return FileManager.default.fileExists(atPath: place, isDirectory: &isDirectory)
+        && !isDirectory.boolValue && path != "README.md" && !path.hasPrefix("expected/")
     }.sorted()
   }
 }

@@ -22,9 +22,10 @@ enum Haplan {
     let beside = [Bundle.main.bundleURL, Bundle.main.bundleURL.deletingLastPathComponent()]
       .map { $0.appendingPathComponent("haplan") }
     let usual = root.appendingPathComponent(".build/debug/haplan")
-    var isFolder: ObjCBool = false
+    var isDirectory: ObjCBool = false
     let built = beside.first {
-      FileManager.default.fileExists(atPath: $0.path, isDirectory: &isFolder) && !isFolder.boolValue
+      FileManager.default.fileExists(atPath: $0.path, isDirectory: &isDirectory)
+        && !isDirectory.boolValue
     }
     return built ?? usual
   }()
@@ -37,11 +38,11 @@ enum Haplan {
   private static func withoutClients(_ path: String) -> String {
     let inherited = ProcessInfo.processInfo.environment["PATH"] ?? ""
     let system = Set((inherited + ":/usr/bin:/bin").split(separator: ":"))
-    var folders = path.split(separator: ":")
-    if let first = folders.firstIndex(where: system.contains) {
-      folders.insert(refusingClients.path[...], at: first)
+    var directories = path.split(separator: ":")
+    if let first = directories.firstIndex(where: system.contains) {
+      directories.insert(refusingClients.path[...], at: first)
     }
-    return folders.joined(separator: ":")
+    return directories.joined(separator: ":")
   }
 
   /// The CPU time limit of a run, in seconds. A debug build needs several times as long.
@@ -72,10 +73,10 @@ enum Haplan {
     _ script: String, _ words: [String], stdin: Data = Data(), env: [String: String] = [:],
     cwd: URL = root, usesRealClients: Bool = false
   ) throws -> Result {
-    let folder = try Folder()
-    try folder.write("stdin", stdin)
-    try folder.write("stdout", "")
-    try folder.write("stderr", "")
+    let directory = try TemporaryDirectory()
+    try directory.write("stdin", stdin)
+    try directory.write("stdout", "")
+    try directory.write("stderr", "")
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/bin/sh")
     process.arguments = ["-c", script] + words
@@ -85,14 +86,14 @@ enum Haplan {
       .filter { kept.contains($0.key) }.merging(env) { $1 }
     if !usesRealClients { environment["PATH"] = environment["PATH"].map(withoutClients) }
     process.environment = environment
-    process.standardInput = try FileHandle(forReadingFrom: folder.file("stdin"))
-    process.standardOutput = try FileHandle(forWritingTo: folder.file("stdout"))
-    process.standardError = try FileHandle(forWritingTo: folder.file("stderr"))
+    process.standardInput = try FileHandle(forReadingFrom: directory.file("stdin"))
+    process.standardOutput = try FileHandle(forWritingTo: directory.file("stdout"))
+    process.standardError = try FileHandle(forWritingTo: directory.file("stderr"))
     try process.run()
     process.waitUntilExit()
     let isSignal = process.terminationReason == .uncaughtSignal
     return Result(
-      stdout: try folder.read("stdout"), stderr: try folder.read("stderr"),
+      stdout: try directory.read("stdout"), stderr: try directory.read("stderr"),
       status: process.terminationStatus + (isSignal ? 128 : 0))
   }
 }

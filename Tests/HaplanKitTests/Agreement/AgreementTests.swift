@@ -42,7 +42,7 @@ import Testing
     for (index, file) in files.sorted(by: { $0.key < $1.key }).enumerated() {
       let source = SourceFile(
         id: FileID(UInt32(index)), path: file.key, bytes: Array(file.value.utf8))
-      list.inputs.append(.init(file: source, origin: .scanned(folder: "plant")))
+      list.inputs.append(.init(file: source, origin: .scanned(directory: "plant")))
     }
     var options = Options()
     options.configuration = .none

@@ -3,9 +3,9 @@ extension FaultyCluster {
   var files: [String: String] {
     var files = ["plant/cluster.yaml": spec]
     for balancer in balancers {
-      let folder = "plant/\(balancer.machine.name)"
-      files["\(folder)/haproxy.cfg"] = proxy(balancer)
-      if knowsKeepalived { files["\(folder)/keepalived.conf"] = Self.keepalived(balancer) }
+      let directory = "plant/\(balancer.machine.name)"
+      files["\(directory)/haproxy.cfg"] = proxy(balancer)
+      if knowsKeepalived { files["\(directory)/keepalived.conf"] = Self.keepalived(balancer) }
     }
     if hasGhost { files["plant/members.txt"] = members }
     return files

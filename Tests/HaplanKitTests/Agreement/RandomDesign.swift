@@ -99,7 +99,7 @@ struct RandomDesign {
   static func read(_ spec: String) -> Reading {
     var list = InputList()
     let file = SourceFile(id: FileID(0), path: "design/cluster.yaml", bytes: Array(spec.utf8))
-    list.inputs.append(.init(file: file, origin: .scanned(folder: "design")))
+    list.inputs.append(.init(file: file, origin: .scanned(directory: "design")))
     var options = Options()
     options.configuration = .none
     return Reading.read(

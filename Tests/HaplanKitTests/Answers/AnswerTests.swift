@@ -33,9 +33,9 @@ import Testing
   }
 
   static let files: [URL] = {
-    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "cases")
+    let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "cases")
     let files = try? FileManager.default.contentsOfDirectory(
-      at: folder, includingPropertiesForKeys: nil)
+      at: directory, includingPropertiesForKeys: nil)
     return (files ?? []).sorted { $0.path < $1.path }
   }()
 
@@ -64,11 +64,11 @@ import Testing
   }
 
   private static func answer(to item: Case) throws -> String {
-    let (folder, reading, all) = try CheckedDirectory.check(item.files.map { ($0, $1) })
+    let (directory, reading, all) = try CheckedDirectory.check(item.files.map { ($0, $1) })
     let report = all.mergingDuplicates
     let findings = report.findings.filter { $0.severity > .note }.map { finding in
       let file = reading.file(finding.span.file)
-      let path = (file?.path ?? "").dropFirst(folder.count + 1)
+      let path = (file?.path ?? "").dropFirst(directory.count + 1)
       let line = file.map { LineMap($0.bytes).position(of: Int(finding.span.start)).line } ?? 0
       return "\(finding.severity.rawValue)[\(finding.rule)] \(path):\(line)"
     }
@@ -76,12 +76,12 @@ import Testing
       report.clusters.flatMap { [$0.verdict] + ($0.present.map { ["now: \($0)"] } ?? []) }
       + reading.fragments.map { "fragment; on its own: \(Assessment($0).verdict)" }
       + report.problems.problems.map { "problem: \($0.problem.message)" } + findings
-    let members = item.files.count > 1 ? membership(reading, below: folder) : []
+    let members = item.files.count > 1 ? membership(reading, below: directory) : []
     return ((answer.isEmpty ? ["nothing"] : answer) + members).joined(separator: "\n")
   }
 
   /// Returns a line for each outcome, with the files that have it.
-  private static func membership(_ reading: Reading, below folder: String) -> [String] {
+  private static func membership(_ reading: Reading, below directory: String) -> [String] {
     var files: [String: [String]] = [:]
     for input in InputReporter.report(of: reading).inputs {
       guard let found = input.disposition else { continue }
@@ -91,8 +91,8 @@ import Testing
         input.path)
     }
     return files.map { outcome, paths in
-      "\(outcome): \(paths.joined(separator: " "))".replacing("\(folder)/", with: "")
-        .replacing(folder, with: ".")
+      "\(outcome): \(paths.joined(separator: " "))".replacing("\(directory)/", with: "")
+        .replacing(directory, with: ".")
     }.sorted()
   }
 }

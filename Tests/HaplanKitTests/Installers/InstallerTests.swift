@@ -240,7 +240,7 @@ import Testing
       """
     let text = ([cluster] + groups).map { "---\napiVersion: kops.k8s.io/v1alpha2\n\($0)\n" }
     let checked = try CheckedDirectory.check([("cluster.yaml", text.joined())])
-    return Comparison.Side(checked.reading, options: Options(), root: checked.folder)
+    return Comparison.Side(checked.reading, options: Options(), root: checked.directory)
   }
 
   @Test func `editing a kOps zone in place strands the member's volume`() throws {

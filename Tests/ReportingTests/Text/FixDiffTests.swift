@@ -60,7 +60,7 @@ import Testing
     #expect(lines.allSatisfy { $0.count <= 124 })
   }
 
-  @Test func `edits without an effect show no diff`() {
+  @Test func `edits outside the file do not crash`() {
     let input = file("a: 1\n")
     #expect(diff(input).isEmpty)
     #expect(diff(input, TextEdit(Span(FileID(9), 0, 1), "x")).isEmpty)

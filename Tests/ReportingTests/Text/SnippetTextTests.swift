@@ -57,7 +57,7 @@ import Testing
     #expect(two(ended, Span(FileID(0), 5, 5)) == ["2 |", "  | ^"])
   }
 
-  @Test func `ranges outside the file`() {
+  @Test func `ranges outside the file are clamped`() {
     let input = file("a: 1")
     #expect(two(input, Span(FileID(0), 900, 950)) == ["1 | a: 1", "  |     ^"])
     #expect(drawing(Span(FileID(7), 3, 4), in: input).contains("1 |"))

@@ -1,7 +1,7 @@
 import Foundation
 
 /// A temporary directory that is deleted after the test.
-final class Folder: Sendable {
+final class TemporaryDirectory: Sendable {
   let url: URL
 
   init() throws {
