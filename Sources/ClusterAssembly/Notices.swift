@@ -28,9 +28,5 @@ package enum Notices {
   }
 
   /// Returns the first three distinct items, and the number of the others.
-  package static func list(_ items: [String]) -> String {
-    let items = items.uniqued
-    let more = items.count > 3 ? " and \(items.count - 3) more" : ""
-    return items.prefix(3).joined(separator: ", ") + more
-  }
+  package static func list(_ items: [String]) -> String { Words.truncated(items.uniqued, after: 3) }
 }

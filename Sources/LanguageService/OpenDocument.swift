@@ -262,7 +262,7 @@ struct OpenDocument {
           : figures.guaranteed == 0
             ? "**none**" : "\(row.isUpperBound ? "≤ " : "")\(figures.guaranteed)"
       }
-      return "| \(Wording.plural(of: row.failureClass)) | \(row.total) | \(number ?? "unknown") |"
+      return "| \(Words.plural(of: row.failureClass)) | \(row.total) | \(number ?? "unknown") |"
     }
     let summary = assessment.summary
     let items = summary.markdownItems()

@@ -92,7 +92,6 @@ extension Shape {
   }
 
   private static func alternatives(_ words: [String]) -> String {
-    guard let last = words.last, words.count > 1 else { return words.first ?? "nothing" }
-    return words.dropLast().joined(separator: ", ") + " or " + last
+    words.isEmpty ? "nothing" : Words.listed(words, "or")
   }
 }

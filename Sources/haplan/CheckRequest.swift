@@ -2,6 +2,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Settings
+internal import Syntax
 import SystemCalls
 
 /// One invocation of `check`, independent of the argument parser.
@@ -118,7 +119,7 @@ struct CheckRequest {
       if let fault { throw Output.printDiagnostics([fault]) }
       known = baseline ?? known
     }
-    let count = "\(report.findings.count) \(report.findings.count == 1 ? "finding" : "findings")"
+    let count = Words.counted(report.findings.count, "finding")
     let text = known.updated(with: report).write()
     guard text.count <= Baseline.maxBytes else {
       Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")

@@ -75,7 +75,7 @@ struct FixRequest {
     }
     let files = result.changes.count
     Output.notice(
-      "\(result.applied.count) \(result.applied.count == 1 ? one : many) in \(files) "
-        + "\(files == 1 ? "file" : "files"), \(result.skipped.count) skipped")
+      "\(result.applied.count) \(result.applied.count == 1 ? one : many) in "
+        + "\(Words.counted(files, "file")), \(result.skipped.count) skipped")
   }
 }

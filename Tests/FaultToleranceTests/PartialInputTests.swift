@@ -51,7 +51,7 @@ import Testing
   }
 
   /// Members that appear only in an endpoint list could run on any machine.
-  @Test func `etcd members on unknown machines`() {
+  @Test func `members on unknown machines have a member tolerance but no machine tolerance`() {
     let place = Span(FileID(0), 0, 0)
     let urls = (1...3).map { "https://10.0.0.\($0):2379" }.joined(separator: ",")
     let flag = Flag(

@@ -97,7 +97,7 @@ extension ClusterSpecReader {
   private mutating func checkStackedMemberCount(_ count: Int, _ span: Span) {
     guard part.nodesStatedAt != nil, count > part.nodes.count else { return }
     let nodes =
-      part.nodes.count == 1 ? "1 control-plane node" : "\(part.nodes.count) control-plane nodes"
+      Words.counted(part.nodes.count, "control-plane node")
     facts.report(
       "\(count) stacked etcd members do not fit on \(nodes)", span,
       related: part.nodesStatedAt.map { [.init("the nodes are defined here", $0)] } ?? [])

@@ -14,8 +14,7 @@ struct ValueConstraint: Sendable {
   /// Returns a constraint that accepts any of the space-separated `words`.
   static func choice(_ words: String) -> ValueConstraint {
     let words = words.split(separator: " ").map(String.init)
-    let list = words.dropLast().joined(separator: ", ")
-    return ValueConstraint("\(list) or \(words.last ?? "")") { words.contains($0) }
+    return ValueConstraint(Words.listed(words, "or")) { words.contains($0) }
   }
 
   static func number(_ range: ClosedRange<Int>) -> ValueConstraint {

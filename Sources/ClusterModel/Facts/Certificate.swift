@@ -123,11 +123,9 @@ extension [Certificate] {
   public var expiryClause: String? {
     guard let first = self.min(by: { $0.expires < $1.expires }) else { return nil }
     let machines = map { $0.machine ?? "an unidentified node" }.uniqued
-    let shown = machines.count > 4 ? machines.prefix(3) + ["\(machines.count - 3) more"] : machines
-    let place = [shown.dropLast().joined(separator: ", "), shown.last ?? ""].filter { !$0.isEmpty }
     let subject = count == 1 ? "certificate \(first.role.rawValue)" : "certificates"
     let verb = first.hasExpired ? "expired" : count == 1 ? "expires" : "expire"
     let when = allSatisfy { $0.date == first.date } ? " on" : ", the first on"
-    return "\(subject) on \(place.joined(separator: " and ")) \(verb)\(when) \(first.date)"
+    return "\(subject) on \(Words.few(machines)) \(verb)\(when) \(first.date)"
   }
 }

@@ -29,9 +29,7 @@ public struct Conflict: Sendable, Hashable {
   ) {
     let parts = [(onlyHere, "here"), (onlyThere, "in the other list")].filter { !$0.0.isEmpty }
     let difference = parts.map { names, place in
-      let rest = names.count > 3 ? " and \(names.count - 3) more" : ""
-      let shown = names.prefix(3).joined(separator: ", ") + rest
-      return "\(shown) \(names.count == 1 ? "is" : "are") only \(place)"
+      "\(Words.truncated(names, after: 3)) \(names.count == 1 ? "is" : "are") only \(place)"
     }
     self.init(
       fact: fact, first: first.map(Self.list), second: second.map(Self.list), changesCount: true,

@@ -72,9 +72,7 @@ public struct Webhook: Sendable {
     if blocks.contains(.writes), let first = blocks.first, first != .writes {
       return "API writes, including \(first.requests)"
     }
-    let phrases = blocks.map(\.requests)
-    guard let last = phrases.last, phrases.count > 1 else { return phrases.joined() }
-    return phrases.dropLast().joined(separator: ", ") + " and " + last
+    return Words.listed(blocks.map(\.requests))
   }
 
   /// The webhook as a dependency; `nil` if the control plane does not need it.

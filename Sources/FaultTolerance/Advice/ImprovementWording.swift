@@ -189,7 +189,7 @@ package struct ImprovementWording {
     case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
     case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
     case .promote(let members):
-      "promote etcd \(members.count == 1 ? "learner" : "learners") \(Words.listed(members))"
+      "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"
     case .forget(let member): "remove the missing member \(member) from etcd"
     case .place(let machine, let to): "place \(machine.name) in \(named(to))"
     case .move(let machine, let from, let to):

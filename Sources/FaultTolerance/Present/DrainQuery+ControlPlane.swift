@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import Syntax
 
 /// The check that every service stays up, counting only the components that are confirmed up.
 extension DrainQuery {
@@ -92,7 +93,7 @@ extension DrainQuery {
       } ?? ""
     return .unknown(
       .memberLocation,
-      "no node has the address of etcd member\(unlocated.count == 1 ? "" : "s") "
+      "no node has the address of \(Words.noun("etcd member", for: unlocated.count)) "
         + "\(Words.listed(unlocated)), so etcd may run on the control-plane nodes, and too few "
         + "members are confirmed up; \(confirm)pass --skip member-location if etcd is external")
   }

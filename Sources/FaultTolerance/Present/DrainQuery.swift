@@ -122,7 +122,7 @@ package struct DrainQuery: Sendable {
         && (member.evidence.map { isWatched && $0 < .answered } ?? true)
     }.map(\.name)
     guard !indirect.isEmpty else { return limits }
-    let members = "etcd member\(indirect.count == 1 ? "" : "s") \(Words.listed(indirect))"
+    let members = "\(Words.noun("etcd member", for: indirect.count)) \(Words.listed(indirect))"
     return limits + [(.componentHealth, "the health of \(members) (only quorum is proven)")]
   }
 }

@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import Reliability
+internal import Syntax
 
 /// The explanations of why each service is up or down.
 extension ScenarioState {
@@ -183,9 +184,9 @@ extension ScenarioState {
   }
 
   private func names(_ list: [String]) -> String {
-    let more = list.count - Self.maxListedNames
-    guard more > 1 else { return list.joined(separator: ", ") }
-    return list.prefix(Self.maxListedNames).joined(separator: ", ") + " and \(more) more"
+    // Naming one more is as short as counting it.
+    let count = Self.maxListedNames
+    return Words.truncated(list, after: list.count == count + 1 ? list.count : count)
   }
 
   private func noun(_ kind: FailureClass) -> String {

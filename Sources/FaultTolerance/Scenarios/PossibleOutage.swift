@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 /// An outage that would also occur if a machine of unknown location were affected by a failure.
 package struct PossibleOutage: Sendable, Hashable {

@@ -111,7 +111,7 @@ struct ClusterFigures {
       let number = row.figures.map { isAny ? "any" : String($0.guaranteed) }
       return Figure(
         name: "tolerance",
-        title: "\(Wording.plural(of: row.failureClass)) that can be lost: \(service.spoken)",
+        title: "\(Words.plural(of: row.failureClass)) that can be lost: \(service.spoken)",
         service: service, failureClass: row.failureClass,
         text: number.map { row.isUpperBound ? "≤ \($0)" : $0 } ?? "unknown",
         value: row.figures.map { isAny ? .infinity : Double($0.guaranteed) },

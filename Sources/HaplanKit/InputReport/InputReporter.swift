@@ -174,8 +174,8 @@ package enum InputReporter {
     if !programs.isEmpty { return "runs \(programs.joined(separator: ", "))" }
     let listed = parts.flatMap(\.balancers).flatMap { $0.backends?.value ?? [] }
     let backends = Set(listed.map(\.text.value)).count
-    if backends > 0 { return "routes to \(backends) API \(backends == 1 ? "server" : "servers")" }
+    if backends > 0 { return "routes to \(Words.counted(backends, "API server"))" }
     let nodes = Set(parts.flatMap(\.nodes).map(\.name)).count
-    return nodes > 0 ? "lists \(nodes) control-plane \(nodes == 1 ? "node" : "nodes")" : ""
+    return nodes > 0 ? "lists \(Words.counted(nodes, "control-plane node"))" : ""
   }
 }

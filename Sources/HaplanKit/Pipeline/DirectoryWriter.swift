@@ -45,8 +45,7 @@ package struct DirectoryWriter {
 
   /// Returns a shortened list of names, such as `a, b, c and 2 more`.
   package static func named(_ names: [String]) -> String {
-    let first = names.prefix(maxNamesShown).joined(separator: ", ")
-    return names.count > maxNamesShown ? "\(first) and \(names.count - maxNamesShown) more" : first
+    Words.truncated(names, after: maxNamesShown)
   }
 
   /// Returns the files that already exist with different contents.

@@ -192,10 +192,10 @@ extension Reading {
   /// servers too.
   private mutating func addAgentNotices(_ readings: [FileReading]) {
     let agents = readings.filter { $0.notes.contains(K3sFormat.agentNote) }
-    guard let first = agents.first, !clusters.isEmpty else { return }
-    let more = agents.count > 1 ? " and \(agents.count - 1) more" : ""
+    guard !agents.isEmpty, !clusters.isEmpty else { return }
+    let paths = Words.truncated(agents.map(\.file.path), after: 1)
     notices.append(
-      "ignored \(first.file.path)\(more): a config with only `server` and `token` may belong to an agent"
+      "ignored \(paths): a config with only `server` and `token` may belong to an agent"
     )
   }
 

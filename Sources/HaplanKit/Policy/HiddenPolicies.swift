@@ -43,7 +43,7 @@ struct HiddenPolicies {
     guard !names.isEmpty, let about = Catalog.rule(named: "requirement-unproven")?.about,
       let severity = settings.severity(of: about, in: span.file, graded: .warning)
     else { return }
-    let subject = names.count == 1 ? "requirement" : "requirements"
+    let subject = Words.noun("requirement", for: names.count)
     findings.append(
       Finding(
         rule: about.name, category: about.category, severity: severity,

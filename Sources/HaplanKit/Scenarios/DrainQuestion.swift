@@ -34,7 +34,7 @@ package struct DrainQuestion: Sendable {
       self.report(of: fresh).status != report.status
     else { return (reading, report) }
     let reason =
-      "the answer depends on \(Wording.listed(paths)), which is older than this attempt; with "
+      "the answer depends on \(Words.listed(paths)), which is older than this attempt; with "
       + "--wait, pass the command with --from-command"
     return (reading, DrainReport(query, .unknown(.staleInput, reason)))
   }
@@ -54,8 +54,8 @@ package struct DrainQuestion: Sendable {
     }
     guard let cluster = owners.first, owners.count == 1 else {
       let reason =
-        "clusters \(Wording.listed(owners.map(\.name))) each have a machine named "
-        + "\(Wording.listed(machines, "or")); if they are the same cluster, pass --merge"
+        "clusters \(Words.listed(owners.map(\.name))) each have a machine named "
+        + "\(Words.listed(machines, "or")); if they are the same cluster, pass --merge"
       return DrainReport(query, .unknown(.unknownMachine, reason))
     }
     var located = query
@@ -69,7 +69,7 @@ package struct DrainQuestion: Sendable {
     }
     let names = clusters.flatMap { $0.controlPlaneNodes.map(\.name) + $0.externalMemberMachines }
       .uniqued
-    let known = names.isEmpty ? "" : " (control plane: \(Wording.listed(Array(names.prefix(9)))))"
+    let known = names.isEmpty ? "" : " (control plane: \(Words.listed(Array(names.prefix(9)))))"
     return .unknown(.unknownMachine, "the cluster has no machine named \(name)\(known)")
   }
 }

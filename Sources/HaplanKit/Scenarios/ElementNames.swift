@@ -61,7 +61,7 @@ struct ElementNames {
     if found.count == 1, let only = found.first { return only }
     guard found.isEmpty else {
       let choices = found.map { "\($0.failureClass.name)=\(name)" }
-      throw Refusal("\(flag): `\(name)` is ambiguous; use \(Wording.listed(choices, "or"))")
+      throw Refusal("\(flag): `\(name)` is ambiguous; use \(Words.listed(choices, "or"))")
     }
     let suggestion = suggestion(name, classes.flatMap { names(of: FailureClass($0)) })
     throw Refusal(
@@ -97,11 +97,9 @@ struct ElementNames {
     let known = names(of: FailureClass(className))
     let element = Element(FailureClass(className), memberName(name, known) ?? name)
     guard assessments.contains(where: { Self.has($0, element) }) else {
-      let shown = known.prefix(Self.maxNamesShown).joined(separator: ", ")
-      let more =
-        known.count > Self.maxNamesShown ? " and \(known.count - Self.maxNamesShown) more" : ""
+      let shown = Words.truncated(known, after: Self.maxNamesShown)
       throw Refusal(
-        "\(flag): no \(className) named `\(name)` (available: \(shown)\(more))\(suggestion(name, known))"
+        "\(flag): no \(className) named `\(name)` (available: \(shown))\(suggestion(name, known))"
       )
     }
     return element

@@ -1,4 +1,5 @@
 internal import Reporting
+internal import Syntax
 
 /// The runbook text that all output formats share.
 extension MigrationReport {
@@ -15,14 +16,14 @@ extension MigrationReport {
     let lowest = steps.map(\.toleratesDuringStep).min() ?? 0
     let changes = steps.filter { $0.before != $0.after }.count
     let counted =
-      "\(Wording.counted(steps.count, "step")), of which \(changes) change"
+      "\(Words.counted(steps.count, "step")), of which \(changes) change"
       + "\(changes == 1 ? "s" : "") etcd members or API servers"
     let margin =
       lowest < 0
       ? "**Quorum is lost briefly** when the tool adds a voting member before starting it"
       : lowest == 0
         ? "Quorum is kept throughout, but at the riskiest point etcd cannot lose any member"
-        : "Quorum is kept throughout, and etcd can always lose \(Wording.counted(lowest, "member"))"
+        : "Quorum is kept throughout, and etcd can always lose \(Words.counted(lowest, "member"))"
     return "\(counted). \(margin)."
   }
 
@@ -55,7 +56,7 @@ extension MigrationReport {
     let ranges = highestRiskRanges.map {
       $0.first == $0.last ? "\($0.first)" : "\($0.first)–\($0.last)"
     }
-    return "Highest risk: steps \(Wording.listed(ranges)), \(state). Prepare all of them before "
+    return "Highest risk: steps \(Words.listed(ranges)), \(state). Prepare all of them before "
       + "starting step \(first + 1)."
   }
 
@@ -66,7 +67,7 @@ extension MigrationReport {
     else { return nil }
     let loss =
       start.tolerates == 0
-      ? "cannot lose another member" : "can lose only \(Wording.counted(start.tolerates, "member"))"
+      ? "cannot lose another member" : "can lose only \(Words.counted(start.tolerates, "member"))"
     return "Already at risk: etcd \(loss) until step \(end + 1) is done."
   }
 
@@ -87,16 +88,16 @@ extension MigrationReport {
   /// Returns the failures tolerated, for a table cell: `1 member, 1 zone`.
   static func margin(_ tolerates: Int, _ survives: [Survived]) -> String {
     guard tolerates >= 0 else { return "no quorum" }
-    let levels = survives.map { Wording.counted($0.count, $0.level) }
-    return ([Wording.counted(tolerates, "member")] + levels).joined(separator: ", ")
+    let levels = survives.map { Words.counted($0.count, $0.level) }
+    return ([Words.counted(tolerates, "member")] + levels).joined(separator: ", ")
   }
 }
 
 extension MigrationReport.Figures {
   /// The membership, such as `3 voters + 1 learner`.
   var members: String {
-    Wording.counted(voters, "voter")
-      + (learners > 0 ? " + \(Wording.counted(learners, "learner"))" : "")
+    Words.counted(voters, "voter")
+      + (learners > 0 ? " + \(Words.counted(learners, "learner"))" : "")
   }
 }
 

@@ -80,7 +80,7 @@ struct BalancerChanges {
     of cluster: Cluster, _ machine: (Int) -> MigrationElement
   ) -> [BalancerSite] {
     cluster.balancers.filter { $0.kind != .nodeLocal }
-      .map { BalancerSite($0, on: $0.node.map(machine)) }.firstOfEach(by: \.key)
+      .map { BalancerSite($0, on: $0.node.map(machine)) }.uniqued(by: \.key)
   }
 
   private static func isDedicated(_ site: BalancerSite) -> Bool {

@@ -132,7 +132,7 @@ extension MigrationContext {
       action == .addBackend
       ? "add backend \(server.host):6443 to" : "remove backend \(server.host):6443 from"
     step.run = Shell.manual(
-      "\(change) the config of \(Wording.listed(sites.map(\.title)))",
+      "\(change) the config of \(Words.listed(sites.map(\.title)))",
       until: "every config is changed")
     step.run += sites.flatMap { reload($0, state) }
     step.duringNote =

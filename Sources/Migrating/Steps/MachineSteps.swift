@@ -47,7 +47,7 @@ extension MigrationContext {
     let old = all.filter { !$0.1 }.map(\.0) + from.nodes.map { MigrationElement($0) }
     return all.filter(\.1).map(\.0).filter { new in
       !old.contains { $0.host == new.host && !$0.domains.differ(from: new.domains) }
-    }.firstOfEach(by: { Self.machineName($0) }).firstOfEach(by: \.host)
+    }.uniqued(by: { Self.machineName($0) }).uniqued(by: \.host)
   }
 
   private func provision(_ name: String, address: String?, in domains: [FailureDomain]) -> Step {
@@ -77,7 +77,7 @@ extension MigrationContext {
       place.names.allSatisfy { $0.hasPrefix("\(place.level) of ") }
         ? "a separate \(place.level)" : "\(place.level) \(place.names.joined(separator: "+"))"
     }
-    return phrases.isEmpty ? nil : Visible.text(Wording.listed(phrases))
+    return phrases.isEmpty ? nil : Visible.text(Words.listed(phrases))
   }
 
   // MARK: Settings and dependencies
@@ -150,13 +150,5 @@ extension Step {
 
   private func isAbout(_ machine: String?) -> Bool {
     target.split(separator: ", ").contains { $0 == machine ?? "" }
-  }
-}
-
-extension Array {
-  /// Returns the first element for each distinct key.
-  func firstOfEach(by key: (Element) -> String) -> [Element] {
-    var seen: Set<String> = []
-    return filter { seen.insert(key($0)).inserted }
   }
 }

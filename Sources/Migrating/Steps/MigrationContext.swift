@@ -98,9 +98,9 @@ struct MigrationContext {
 
   /// Returns the check of `etcdctl member list`.
   func memberList(_ state: MigrationState) -> Check {
-    let voters = Wording.counted(state.voterCount, "voting member")
+    let voters = Words.counted(state.voterCount, "voting member")
     let learners =
-      state.learnerCount == 0 ? "no learner" : Wording.counted(state.learnerCount, "learner")
+      state.learnerCount == 0 ? "no learner" : Words.counted(state.learnerCount, "learner")
     return Check("etcdctl member list -w table", expect: "\(voters), \(learners), all started")
   }
 

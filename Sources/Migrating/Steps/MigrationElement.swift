@@ -47,7 +47,7 @@ extension MigrationElement {
     hasAddress = known != nil || node?.address != nil
     isNameStated = member.isNameStated
     id = member.id
-    domains = (member.domains + (node?.domains ?? [])).firstOfEach(by: \.level)
+    domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
   }
 
   /// Switches default URLs to plain HTTP if another member uses it.

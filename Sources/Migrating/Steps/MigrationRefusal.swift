@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import Reporting
+internal import Syntax
 
 /// Explains why a migration is impossible, and the smallest change that would allow it.
 extension MigrationContext {
@@ -13,7 +14,7 @@ extension MigrationContext {
       return (
         "etcd has no quorum (\(alive) of \(voters) voting members up, \(quorum) required), so members cannot "
           + "be added or removed",
-        "bring back \(Wording.counted(quorum - alive, "more voting member")), or else "
+        "bring back \(Words.counted(quorum - alive, "more voting member")), or else "
           + "restore a snapshot into a new cluster"
       )
     case .noVoters:
@@ -115,7 +116,7 @@ extension MigrationContext {
     guard let step = steps.first(where: { $0.toleratesDuringStep < 0 }) else { return nil }
     return (
       "\(tool.title) adds \(step.target) as a voting member before starting it. With "
-        + "\(Wording.counted(step.before.voters, "voting member")), etcd has no quorum until "
+        + "\(Words.counted(step.before.voters, "voting member")), etcd has no quorum until "
         + "the new one starts, so writes stop for seconds to minutes",
       "schedule a maintenance window and pass --accept-outage"
     )

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import Reporting
+internal import Syntax
 
 /// Combines FROM and TO into one `MigrationProblem`, with the names and addresses that commands
 /// use.
@@ -68,7 +69,7 @@ struct MigrationSides {
     let machines =
       zip(servers.map(\.name), problemServers.map { $0.after != nil }).map { ($0, $1) }
       + zip(members, problemMembers).map { ($0.node ?? $0.name, $1.after != nil) }
-    retiredMachines = machines.map(\.0).firstOfEach(by: \.self).filter { name in
+    retiredMachines = machines.map(\.0).uniqued(by: \.self).filter { name in
       !machines.contains { $0 == (name, true) }
     }
   }

@@ -1,4 +1,5 @@
 internal import Reporting
+internal import Syntax
 
 /// Phrases that several steps share.
 enum MigrationWords {
@@ -14,12 +15,12 @@ enum MigrationWords {
 
   /// Returns a phrase such as `3 voting members and 1 learner`.
   static func members(voters: Int, learners: Int) -> String {
-    Wording.counted(voters, "voting member")
-      + (learners == 0 ? "" : " and \(Wording.counted(learners, "learner"))")
+    Words.counted(voters, "voting member")
+      + (learners == 0 ? "" : " and \(Words.counted(learners, "learner"))")
   }
 
   /// Returns the condition that ends a membership change.
   static func listed(_ figures: MigrationReport.Figures) -> String {
-    "etcd lists \(Wording.counted(figures.voters, "voting member"))"
+    "etcd lists \(Words.counted(figures.voters, "voting member"))"
   }
 }

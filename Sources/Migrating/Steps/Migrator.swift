@@ -67,7 +67,7 @@ package struct Migrator {
       $0.kind != .nodeLocal && from.apiServers(behind: $0).count < from.apiServers.count
     }.map(\.name)
     return names.isEmpty
-      ? [] : ["make \(Wording.listed(names)) route to every API server; `haplan check` shows how"]
+      ? [] : ["make \(Words.listed(names)) route to every API server; `haplan check` shows how"]
   }
 
   private func endpointChanges(_ from: Cluster, _ to: Cluster) -> [String] {
@@ -95,7 +95,7 @@ package struct Migrator {
     }
     guard !moved.isEmpty else { return notices }
     return notices + [
-      "These steps replace \(Wording.listed(moved)). A virtual machine that can keep its address "
+      "These steps replace \(Words.listed(moved)). A virtual machine that can keep its address "
         + "needs no replacement: move it, one at a time, and update its failure domain in the config."
     ]
   }
@@ -200,7 +200,7 @@ package struct Migrator {
     let members = MigrationWords.members(voters: voters, learners: learners)
     let servers = cluster.isControlPlaneComplete ? cluster.apiServers.count : 0
     return members + (topology.map { " (\($0))" } ?? "")
-      + (servers == 0 ? "" : " and \(Wording.counted(servers, "API server"))")
+      + (servers == 0 ? "" : " and \(Words.counted(servers, "API server"))")
   }
 }
 

@@ -167,7 +167,7 @@ extension MigrationContext {
   private func listed(_ voters: Int) -> Check {
     Check(
       "kubectl -n kube-system get pods -l component=kube-apiserver -o yaml | grep -e --etcd-servers=",
-      expect: "each line lists exactly the \(Wording.counted(voters, "voting member"))")
+      expect: "each line lists exactly the \(Words.counted(voters, "voting member"))")
   }
 
   // MARK: kOps

@@ -124,7 +124,7 @@ struct EmittedCluster {
     }
     return EmittedAddress(
       text: DocumentationNet.shared,
-      placeholderNote: "VIP of \(Wording.listed(balancers.map(\.name)))")
+      placeholderNote: "VIP of \(Words.listed(balancers.map(\.name)))")
   }
 
   private var endpointHost: String? { request.endpoint.flatMap { HostPort.parse($0)?.host } }

@@ -21,7 +21,7 @@ extension Plan {
       Self.distantLevels.contains(request.level) || used.contains(where: \.isWitness)
     else { return nil }
     let timings = request.timings(of: .etcd).map { "--\($0)=\($1)" }.joined(separator: " ")
-    return "Latency is not modeled, and etcd spans \(Wording.listed(used.map(\.name))). The plan "
+    return "Latency is not modeled, and etcd spans \(Words.listed(used.map(\.name))). The plan "
       + "and --emit use \(timings) (milliseconds). Measure the longest round trip between members; "
       + "the heartbeat should be about as long, and the election timeout at least 10 times as long."
   }
@@ -31,7 +31,7 @@ extension Plan {
     guard used.count > 1,
       Self.distantLevels.contains(request.level) || request.zones.contains(where: \.isWitness)
     else { return nil }
-    return "Assumed that clients fail over between the load balancers in \(Wording.listed(used)). "
+    return "Assumed that clients fail over between the load balancers in \(Words.listed(used)). "
       + "VRRP moves a VIP only within one layer 2 network; between networks, use BGP or DNS."
   }
 
@@ -48,6 +48,6 @@ extension Plan {
     let omitted =
       cluster.overrides.map(\.title)
       + (cluster.stated.otherDatastore.map { ["datastore \($0.value)"] } ?? [])
-    return omitted.isEmpty ? nil : "The plan does not include \(Wording.listed(omitted))."
+    return omitted.isEmpty ? nil : "The plan does not include \(Words.listed(omitted))."
   }
 }

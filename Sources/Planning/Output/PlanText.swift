@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
+internal import Syntax
 
 /// Renders a plan for the terminal: the placement, its fault tolerance and cost, and the
 /// alternatives.
@@ -92,7 +93,7 @@ package enum PlanText {
       }
       return best.changes == 0
         ? "no changes needed"
-        : "fewest possible changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
+        : "fewest possible changes: \(Words.counted(best.changes, "machine")) moved, added or removed"
     }
     let found = "best placement found before the search stopped at \(plan.steps) steps"
     guard let least = plan.costLowerBound, least < best.cost else {
@@ -103,10 +104,10 @@ package enum PlanText {
   }
 
   private static func contents(_ placement: Placement) -> String {
-    let nodes = Wording.counted(placement.controlPlane, "control-plane node")
-    let members = Wording.counted(placement.members, "etcd member")
+    let nodes = Words.counted(placement.controlPlane, "control-plane node")
+    let members = Words.counted(placement.members, "etcd member")
     let balancers =
-      placement.balancers > 0 ? ", \(Wording.counted(placement.balancers, "load balancer"))" : ""
+      placement.balancers > 0 ? ", \(Words.counted(placement.balancers, "load balancer"))" : ""
     return "\(nodes), \(members) (\(placement.layout))\(balancers)"
   }
 
@@ -161,7 +162,7 @@ package enum PlanText {
     let quorum = EtcdCluster.quorum(of: best.placement.members)
     lines.append(
       "etcd: quorum is \(quorum) of \(best.placement.members); it can lose "
-        + "\(Wording.counted(best.placement.members - quorum, "member")).")
+        + "\(Words.counted(best.placement.members - quorum, "member")).")
     if plan.request.survive.isEmpty, plan.request.unavailability == nil {
       lines.append(
         "No requirements were given, so this is the smallest cluster that runs. Add one, such as "
@@ -184,7 +185,7 @@ package enum PlanText {
       let names = kept.map { balancer in
         "\(balancer.name) (\(balancer.kind.rawValue)\(balancer.node.map { " on \($0)" } ?? ""))"
       }
-      lines.append("Load balancers without a machine of their own: \(Wording.listed(names)).")
+      lines.append("Load balancers without a machine of their own: \(Words.listed(names)).")
     } else if best.placement.balancers == 0 {
       lines.append("No load balancers were requested, so client access to the API is not covered.")
     }
@@ -229,7 +230,7 @@ package enum PlanText {
       return "costs \(more.description) more\(downtime(other, best))"
     }
     let nodes = other.placement.nodes - best.placement.nodes
-    if nodes > 0 { return "same cost, but \(Wording.counted(nodes, "more machine"))" }
+    if nodes > 0 { return "same cost, but \(Words.counted(nodes, "more machine"))" }
     if other.unavailability > best.unavailability {
       return "same cost\(downtime(other, best))"
     }

@@ -73,14 +73,14 @@ struct PlanComparison {
         narrowed.minMembers = size
         narrowed.maxMembers = size
         narrowed.layout = topology
-        return ("\(Wording.counted(size, "etcd member")) (\(topology.rawValue))", narrowed)
+        return ("\(Words.counted(size, "etcd member")) (\(topology.rawValue))", narrowed)
       }
     }
       + balancers.map { count in
         var narrowed = request
         narrowed.balancers.atLeast = count
         narrowed.balancers.atMost = count
-        return (count == 0 ? "no load balancer" : Wording.counted(count, "load balancer"), narrowed)
+        return (count == 0 ? "no load balancer" : Words.counted(count, "load balancer"), narrowed)
       }
   }
 

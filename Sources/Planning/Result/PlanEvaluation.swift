@@ -118,7 +118,7 @@ struct PlanEvaluation {
   }
 
   static func names(_ dependencies: [Dependency]) -> String {
-    Wording.listed(dependencies.map { "\($0.kind.noun) \($0.name)" })
+    Words.listed(dependencies.map { "\($0.kind.noun) \($0.name)" })
   }
 
   private static func remedy(_ causes: [Dependency]) -> String {

@@ -1,4 +1,5 @@
 package import Rules
+internal import Syntax
 
 /// Renders findings in rustc's style, followed by each cluster's summary.
 package enum CheckText {
@@ -106,7 +107,7 @@ package enum CheckText {
 
   /// `, 1 requirement not proven, 2 suppressed`, or nothing.
   static func caveats(_ report: CheckReport) -> String {
-    let unproven = ", \(Wording.counted(report.unprovenCount, "requirement")) not proven"
+    let unproven = ", \(Words.counted(report.unprovenCount, "requirement")) not proven"
     return (report.unprovenCount == 0 ? "" : unproven)
       + (report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) suppressed")
   }
@@ -116,8 +117,8 @@ package enum CheckText {
     let counts = [
       (report.problems.problems.count, "problem"), (report.count(.error), "error"),
       (report.count(.warning), "warning"), (report.count(.note), "note"),
-    ].filter { $0.0 > 0 }.map { Wording.counted($0, $1) }
+    ].filter { $0.0 > 0 }.map { Words.counted($0, $1) }
     return (counts.isEmpty ? "no findings" : counts.joined(separator: ", "))
-      + " in \(Wording.counted(report.fileCount, "file"))"
+      + " in \(Words.counted(report.fileCount, "file"))"
   }
 }

@@ -177,7 +177,7 @@ private struct DuplicateGroup {
     guard !others.isEmpty else { return first }
     var mergedFinding = first
     if !otherNames.isEmpty {
-      mergedFinding.message += " (also \(Wording.few(otherNames)))"
+      mergedFinding.message += " (also \(Words.few(otherNames)))"
     }
     mergedFinding.help = helpTexts.isEmpty ? nil : helpTexts.joined(separator: ", ")
     mergedFinding.related += others.map(\.span).filter { $0 != first.span }.map {

@@ -170,7 +170,7 @@ package struct DiffReport {
     // Findings about files have an entry too, but it is not a cluster.
     let isClusters = entries.allSatisfy { $0.before != nil || $0.after != nil }
     let parts = counts.enumerated().map { index, part in
-      "\(index == 0 && isClusters ? Wording.counted(part.0, "cluster") : String(part.0)) \(part.1)"
+      "\(index == 0 && isClusters ? Words.counted(part.0, "cluster") : String(part.0)) \(part.1)"
     }
     let isAccepted = entries.contains {
       !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// Renders the result of `improve` for a terminal.
 package enum ImproveText {
@@ -83,7 +84,7 @@ package enum ImproveText {
     let survival =
       "survive \(ImprovementWording.loss(of: failures))"
       + (goals.isRequirement && goals.unavailability == nil ? ", as required" : "")
-    return Wording.listed(
+    return Words.listed(
       (failures.isEmpty ? [] : [survival])
         + (goals.unavailability == nil ? [] : ["meet the required availability"]))
   }
@@ -94,7 +95,7 @@ package enum ImproveText {
   ) -> [String] {
     let words = ImprovementWording(improvement, best)
     let goal = purpose(entry, improvement.goals)
-    let count = Wording.counted(best.count, "change")
+    let count = Words.counted(best.count, "change")
     let verb = best.count == 1 ? "is" : "are"
     let title =
       best.count == 0
@@ -147,6 +148,6 @@ package enum ImproveText {
       improvement.best?.addsDomains == true && !option.addsDomains
       ? "Without a new \(improvement.level ?? "zone")" : "Alternative"
     return terminal.paragraph(
-      "\(kind) (\(Wording.counted(option.count, "change"))): \(words.advice).")
+      "\(kind) (\(Words.counted(option.count, "change"))): \(words.advice).")
   }
 }

@@ -65,7 +65,7 @@ package enum InputsText {
     if input.status == .readWith, let reason = input.reason { parts.append(reason) }
     for (noun, names) in [("machine", input.machines), ("cluster", input.clusters)]
     where !names.isEmpty {
-      parts.append("\(names.count == 1 ? noun : noun + "s") \(list(names))")
+      parts.append("\(Words.noun(noun, for: names.count)) \(Words.truncated(names, after: 4))")
     }
     return parts.joined(separator: ", ")
   }
@@ -76,7 +76,7 @@ package enum InputsText {
     let count = cluster.sources.count
     var lines = [
       "\(theme.paint("cluster \(Visible.text(cluster.name))", .strong)): "
-        + "\(count) \(count == 1 ? "file" : "files"), \(Visible.text(cluster.verdict))"
+        + "\(Words.counted(count, "file")), \(Visible.text(cluster.verdict))"
     ]
     lines += section("unknown", cluster.missing, files, theme, .note)
     return lines.joined(separator: "\n") + "\n"
@@ -92,11 +92,6 @@ package enum InputsText {
       return [line]
         + (gap.hint.map { ["    \(theme.paint("provide", .help)) \(Visible.text($0))"] } ?? [])
     }
-  }
-
-  private static func list(_ names: [String]) -> String {
-    let shown = names.prefix(4).joined(separator: ", ")
-    return names.count > 4 ? "\(shown) and \(names.count - 4) more" : shown
   }
 
   private static func truncated(_ text: String) -> String {

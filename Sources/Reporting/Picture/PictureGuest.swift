@@ -53,7 +53,7 @@ struct PictureGuest {
     }
     return own.uniqued(by: \.name).map { client in
       PictureGuest(
-        name: client.name, note: "client of \(Wording.few(client.servers.map(\.value)))",
+        name: client.name, note: "client of \(Words.few(client.servers.map(\.value)))",
         element: nil,
         domain: nil, isFatal: false)
     }

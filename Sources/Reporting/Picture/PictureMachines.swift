@@ -137,7 +137,7 @@ struct TierConnections {
           ? ["connect to the only \(own)", "use \(own)"]
           : ["connect to \(all)", "use \(all)", "all routes"]
       } else if isUniform {
-        ["no route to \(Wording.listed(missed.sorted().map(named)))", "routes missing"]
+        ["no route to \(Words.listed(missed.sorted().map(named)))", "routes missing"]
       } else {
         ["some routes missing", "routes missing"]
       }

@@ -32,7 +32,7 @@ struct PictureModel {
 
     /// Returns a title such as `zone a`.
     func title(_ level: String) -> String? {
-      name.map { isSpread ? "several \(Wording.plural(level))" : "\(level) \($0)" }
+      name.map { isSpread ? "several \(Words.plural(level))" : "\(level) \($0)" }
     }
   }
 
@@ -209,18 +209,18 @@ struct PictureModel {
     let servers = machines.all.count { $0.tiers.contains(.server) }
     let etcd = cluster.etcd
     let learners = etcd.members.count - etcd.voters.count
-    let more = learners > 0 ? "; \(Wording.counted(learners, "learner"))" : ""
+    let more = learners > 0 ? "; \(Words.counted(learners, "learner"))" : ""
     let seen = cluster.isControlPlaneComplete ? "" : " found"
-    let voters = Wording.counted(etcd.voters.count, learners > 0 ? "voting member" : "etcd member")
+    let voters = Words.counted(etcd.voters.count, learners > 0 ? "voting member" : "etcd member")
     return [
       .balancer: (
-        [Wording.counted(balancers, "load balancer"), Wording.counted(balancers, "LB")],
+        [Words.counted(balancers, "load balancer"), Words.counted(balancers, "LB")],
         connections[.server]?.rule ?? []
       ),
       .server: (
         [
-          "\(Wording.counted(servers, "API server"))\(seen)",
-          Wording.counted(servers, "API server"),
+          "\(Words.counted(servers, "API server"))\(seen)",
+          Words.counted(servers, "API server"),
         ],
         connections[.member]?.rule ?? []
       ),
@@ -230,7 +230,7 @@ struct PictureModel {
           ["quorum \(etcd.quorum)\(more)", "quorum \(etcd.quorum)"]
         )
         : (
-          ["\(Wording.counted(max(1, etcd.members.count), "etcd member")) found", "etcd"],
+          ["\(Words.counted(max(1, etcd.members.count), "etcd member")) found", "etcd"],
           ["member count unknown", "count unknown"]
         ),
     ]
@@ -241,7 +241,7 @@ struct PictureModel {
     if let node = cluster.endpointNode { return "points only to \(cluster.nodes[node].name)" }
     let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfHosted }.map(\.name)
     if holders.count > 1, holders.count < 4 {
-      return "VIP held by \(Wording.listed(holders, "or"))"
+      return "VIP held by \(Words.listed(holders, "or"))"
     }
     if !holders.isEmpty { return "VIP held by a load balancer" }
     let shared = machines.unplacedBalancers.filter { $0.kind != .nodeLocal }
@@ -257,8 +257,8 @@ struct PictureModel {
   ) -> [String] {
     let missingConnections = [Tier.server, .member].compactMap { connections[$0] }.flatMap { way in
       way.missingConnections.map { sources, targets in
-        "\(Wording.few(sources.map { machines.all[$0].name })) \(sources.count == 1 ? "does" : "do") not "
-          + "connect to \(Wording.few(targets.map(way.named)))."
+        "\(Words.few(sources.map { machines.all[$0].name })) \(sources.count == 1 ? "does" : "do") not "
+          + "connect to \(Words.few(targets.map(way.named)))."
       }
     }
     let balancers = cluster.balancers.compactMap { balancer -> List? in
@@ -287,7 +287,7 @@ struct PictureModel {
       if let same { groups[same].names += list.names } else { groups.append(list) }
     }
     return groups.map { names, _, stale in
-      "\(Wording.few(names)) \(names.count == 1 ? "lists" : "list") \(Wording.few(stale)), which "
+      "\(Words.few(names)) \(names.count == 1 ? "lists" : "list") \(Words.few(stale)), which "
         + "\(stale.count == 1 ? "matches" : "match") no \(noun)."
     }
   }
@@ -324,7 +324,7 @@ struct PictureModel {
         place(machines[$0])?.names.joined(separator: " + ") == name
       }
       if let names = places[name], names.count > 1 {
-        let gap = "Down only if \(Wording.listed(names)) are all lost."
+        let gap = "Down only if \(Words.listed(names)) are all lost."
         return Band(name: name, machines: own, gap: gap, isSpread: true)
       }
       let aftermath = assessment.aftermath(of: [Element(.domain(level ?? ""), name)])
@@ -371,7 +371,7 @@ struct PictureModel {
   }
 
   private static func answer(_ aftermath: Aftermath) -> Answer {
-    let why = Wording.left(aftermath)
+    let why = Words.left(aftermath)
     switch aftermath.status {
     case .works:
       return Answer(works: true, title: "Stays up", count: aftermath.count, why: why)

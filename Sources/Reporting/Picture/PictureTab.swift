@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The label at the left of a failure domain in a wide picture.
 struct PictureTab {
@@ -18,7 +19,7 @@ struct PictureTab {
   }
 
   private static func words(of band: PictureModel.Band, _ level: String) -> (String, String) {
-    band.isSpread ? ("several", Wording.plural(level)) : (level, band.name ?? "unknown")
+    band.isSpread ? ("several", Words.plural(level)) : (level, band.name ?? "unknown")
   }
 
   /// Returns the width of the longest text in the labels of a picture.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Syntax
 
 extension Assessment {
   /// Returns the summary's assumptions and unknowns that an answer about named failures depends on.
@@ -15,7 +16,7 @@ extension Assessment {
       summary.assumed.filter { assumption in
         !stated.map(\.assumption).contains(assumption)
           && !enclosingDomains.contains {
-            assumption.hasPrefix("\(Wording.nameWithType($0)) stays up")
+            assumption.hasPrefix("\(Words.nameWithType($0)) stays up")
           }
       },
       summary.unknown.filter { !unrelated.contains(where: $0.hasPrefix) }

@@ -51,7 +51,7 @@ package struct DrainReport {
   /// The evidence for each remaining component that a yes counts on.
   private var evidence: [String] {
     guard status == .yes, let decision, let cluster = controlPlane?.cluster else { return [] }
-    let reached = "load balancer: routes to \(Wording.listed(decision.reached))"
+    let reached = "load balancer: routes to \(Words.listed(decision.reached))"
     return cluster.components(without: decision.query.machines).evidenceLines
       + (decision.reached.isEmpty ? [] : [reached])
   }

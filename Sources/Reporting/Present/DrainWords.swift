@@ -5,7 +5,7 @@ internal import Syntax
 extension DrainVerdict {
   /// Returns the answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
   func sentence(_ machines: [String], _ assessment: Assessment?) -> String {
-    let names = Wording.listed(machines)
+    let names = Words.listed(machines)
     let cluster = assessment?.cluster
     let (missing, first) = cluster?.outageClauses(besides: machines) ?? ("", "")
     // The counts of a no include the members that are only not known to be down.
@@ -25,7 +25,7 @@ extension DrainVerdict {
         + (cluster?.leaderElectionClause(machines) ?? "")
     case .no(let outcome): return "no: without \(names), \(why(outcome))\(missing)\(first)"
     case .leavesLess(let left):
-      let spare = left == 0 ? "no other machine" : "only \(Wording.counted(left, "more machine"))"
+      let spare = left == 0 ? "no other machine" : "only \(Words.counted(left, "more machine"))"
       return "no: without \(names), \(spare) can fail\(missing)\(first)"
     case .isDown(let outcome):
       return "no: \(outcome.service.rawValue) is already down: \(why(outcome))\(missing)"
@@ -54,7 +54,7 @@ extension Cluster {
     guard !outages.isEmpty else { return (missing, "") }
     let verb = others.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
     return (
-      "\(missing); \(Wording.listed(outages))",
+      "\(missing); \(Words.listed(outages))",
       ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
     )
   }

@@ -45,11 +45,11 @@ extension [ComponentHealth] {
     let members = filter { $0.failureClass == .etcdMember }
     let servers = filter { $0.failureClass == .apiServer }.map(\.name)
     let serverPhrase =
-      "the API server\(servers.count == 1 ? "" : "s") on \(Wording.listed(servers))"
+      "the \(Words.noun("API server", for: servers.count)) on \(Words.listed(servers))"
     if members.isEmpty { return serverPhrase }
     if members.map(\.machine) == servers { return "etcd and \(serverPhrase)" }
     let memberPhrase =
-      "etcd member\(members.count == 1 ? "" : "s") \(Wording.listed(members.map(\.name)))"
+      "\(Words.noun("etcd member", for: members.count)) \(Words.listed(members.map(\.name)))"
     return servers.isEmpty ? memberPhrase : "\(memberPhrase), plus \(serverPhrase),"
   }
 

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import FaultTolerance
+internal import Syntax
 
 extension Assessment {
   /// A sentence on the current outages and the remaining fault tolerance, or `nil` if no outage is
@@ -14,7 +15,7 @@ extension Assessment {
     }
     let told = cluster.spoken(outages) + cluster.nonVoters.map(\.clause)
     return
-      "\(Wording.listed(told)): \(confirmedMargin.spoken(cluster.nonVoters.isEmpty ? told.count : nil))"
+      "\(Words.listed(told)): \(confirmedMargin.spoken(cluster.nonVoters.isEmpty ? told.count : nil))"
   }
 }
 
@@ -58,7 +59,7 @@ extension Outage {
     case (_, .silentStore(let store)): "the \(store) etcd member on \(name) is not responding"
     case (.etcdMember, .behind): "etcd member \(name) lags far behind the leader"
     case (.etcdMember, _): "etcd member \(name) is not responding"
-    default: "the \(Wording.noun(of: failureClass)) on \(name) is not responding"
+    default: "the \(Words.noun(of: failureClass)) on \(name) is not responding"
     }
   }
 
@@ -83,11 +84,11 @@ extension Margin {
     switch self {
     case .machines(0): return "\(until)no other machine can fail"
     case .machines(let count):
-      return "\(until)\(Wording.counted(count, "more machine")) can fail"
+      return "\(until)\(Words.counted(count, "more machine")) can fail"
     case .members(0): return "\(until)no other etcd member can fail"
     case .members(let count):
-      return "\(until)\(Wording.counted(count, "more etcd member")) can fail"
-    case .down(let service): return Wording.stopped(service)
+      return "\(until)\(Words.counted(count, "more etcd member")) can fail"
+    case .down(let service): return Words.stopped(service)
     case .unknown: return "the remaining fault tolerance is unknown"
     }
   }

@@ -157,7 +157,7 @@ extension Assessment {
     guard now != nil else { return nil }
     if let presentSentence { return presentSentence }
     let clauses = cluster.nonVoters.map(\.clause)
-    return clauses.isEmpty ? nil : "\(Wording.listed(clauses)): \(confirmedMargin.spoken(nil))"
+    return clauses.isEmpty ? nil : "\(Words.listed(clauses)): \(confirmedMargin.spoken(nil))"
   }
 }
 

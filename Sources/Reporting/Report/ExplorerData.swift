@@ -66,7 +66,7 @@ enum ExplorerData {
     return [
       "label": .text(element.label),
       "name": .text(
-        Visible.text(isMachine ? element.name : "\(Wording.noun(of: type)) \(element.name)")),
+        Visible.text(isMachine ? element.name : "\(Words.noun(of: type)) \(element.name)")),
       "argument": .text(ShellWord.quoted("\(type.name)=\(element.name)")),
       "kind": isMachine ? "machine" : isComponent ? "component" : "other",
       "event": .integer(part.event), "down": .integer(part.down),

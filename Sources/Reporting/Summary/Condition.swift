@@ -40,7 +40,7 @@ extension Cluster {
           + declareCountStep)
     case .assumed:
       if stated.declaration?.machines?.value.zones.count == count { return nil }
-      let nodes = Wording.counted(count, "control-plane node")
+      let nodes = Words.counted(count, "control-plane node")
       return Condition(
         assuming:
           "there \(count == 1 ? "is" : "are") \(nodes) (from --control-planes or Terraform)",

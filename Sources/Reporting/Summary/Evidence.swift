@@ -49,13 +49,13 @@ struct Evidence {
     addClientAccess(working)
     addDomains(working)
     assumed += working.enclosingDomains.map {
-      "\(Wording.nameWithType($0)) stays up; it holds the whole control plane"
+      "\(Words.nameWithType($0)) stays up; it holds the whole control plane"
     }
     let unplaced = working.unplacedDependencies.map(\.name)
     guard !unplaced.isEmpty else { return }
-    unknown.append("where \(Wording.few(unplaced)) \(unplaced.count == 1 ? "runs" : "run")")
+    unknown.append("where \(Words.few(unplaced)) \(unplaced.count == 1 ? "runs" : "run")")
     steps.append(
-      "set `nodes` or `domains` for \(Wording.few(unplaced)) under `dependencies` in a haplan spec")
+      "set `nodes` or `domains` for \(Words.few(unplaced)) under `dependencies` in a haplan spec")
   }
 
   private mutating func addStep(for gap: MissingFact?) {
@@ -124,7 +124,7 @@ struct Evidence {
       unknown.append("how clients reach the API (no load balancer or VIP was found)")
       if cluster.canDeclareInConfig { return steps.append(clientAccessStep) }
     } else {
-      let count = Wording.counted(found.count, "load balancer")
+      let count = Words.counted(found.count, "load balancer")
       unknown.append("how clients reach the API (found \(count), but there may be more)")
       steps.append(
         cluster.canDeclareInConfig
@@ -163,7 +163,7 @@ struct Evidence {
     let names = working.unplaced(at: level).map(\.name)
     let reason =
       names.isEmpty
-      ? row?.reason : "\(Wording.few(names)) \(names.count == 1 ? "has" : "have") no \(level)"
+      ? row?.reason : "\(Words.few(names)) \(names.count == 1 ? "has" : "have") no \(level)"
     unknown.append("\(level) tolerance" + (reason.map { " (\($0))" } ?? ""))
     if !names.isEmpty { steps.append(MissingFactHints.step(toSet: level, in: cluster)) }
   }

@@ -61,7 +61,7 @@ struct Headline {
     let count = cluster.controlPlaneNodes.count
     return count == 0
       ? "no file gives the number of control-plane nodes"
-      : "found only \(Wording.counted(count, "control-plane node"))"
+      : "found only \(Words.counted(count, "control-plane node"))"
   }
 
   // MARK: A complete control plane
@@ -84,11 +84,11 @@ struct Headline {
       let names = singlePoints(.machine, rest: "more")
       let verb = isConditional ? "would be" : names.count > 1 ? "are" : "is"
       return (isConditional ? "" : "not highly available: ")
-        + "\(Wording.listed(names)) \(verb) \(names.count > 1 ? "each " : "")"
+        + "\(Words.listed(names)) \(verb) \(names.count > 1 ? "each " : "")"
         + "a single point of failure"
     }
     return "\(survives(isConditional: isConditional)) the loss of any "
-      + Wording.counted(count, "machine") + domainOutcome
+      + Words.counted(count, "machine") + domainOutcome
   }
 
   /// The subject and verb, narrowed to the components that the input covers.
@@ -113,12 +113,12 @@ struct Headline {
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
-    return (proven.map { " or any \(Wording.counted($0, main))" } ?? "")
+    return (proven.map { " or any \(Words.counted($0, main))" } ?? "")
       + (fatal.map(notSurvivedClause) ?? "")
   }
 
   private func notSurvivedClause(_ level: String) -> String {
-    ", but not of \(level) \(Wording.listed(singlePoints(.domain(level), rest: "others"), "or"))"
+    ", but not of \(level) \(Words.listed(singlePoints(.domain(level), rest: "others"), "or"))"
   }
 
   /// Returns the names of the single points of failure of one type; of many, only the first two.
@@ -137,7 +137,7 @@ struct Headline {
   private var outageCause: String {
     if let cause = assessment.dependencies(stopping: .controlPlane).first { return cause.failure }
     return componentFailingToStart.map { "\($0) will not start" }
-      ?? Wording.stopped(firstServiceDown ?? .controlPlane)
+      ?? Words.stopped(firstServiceDown ?? .controlPlane)
   }
 
   /// The component that rejects its configuration, if that is why the control plane is down.
@@ -170,7 +170,7 @@ struct Headline {
     let etcd = cluster.etcd
     guard etcd.isComplete else {
       return
-        "fault tolerance unknown: found only \(Wording.counted(etcd.members.count, "etcd member"))"
+        "fault tolerance unknown: found only \(Words.counted(etcd.members.count, "etcd member"))"
     }
     guard hasQuorum else {
       return "down: etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "

@@ -46,8 +46,8 @@ package struct Summary: Hashable, Sendable {
       texts.compactMap(\.self).map { Line(label: label, text: $0) }
     }
     let reported =
-      "`haplan check` reports \(Wording.counted(errors.count, "error")): "
-      + Wording.few(errors.uniqued)
+      "`haplan check` reports \(Words.counted(errors.count, "error")): "
+      + Words.few(errors.uniqued)
     var lines =
       labelled("Not met", unmet) + labelled("Errors", errors.count > unmet.count ? [reported] : [])
     lines += labelled("Source", [source]) + labelled("Now", [now])

@@ -23,7 +23,7 @@ enum ChangeSentence {
       return assessment.onceStarted == nil ? advice.text : "fix the errors, then \(advice.text)"
     }
     let machines = outages.filter { $0.cause != .cordoned }.map(cluster.machine).uniqued
-    return machines.isEmpty ? advice.text : "restore \(Wording.few(machines)), then \(advice.text)"
+    return machines.isEmpty ? advice.text : "restore \(Words.few(machines)), then \(advice.text)"
   }
 }
 

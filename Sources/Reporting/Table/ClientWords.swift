@@ -12,7 +12,7 @@ package enum ClientWords {
 
   /// Returns the sentence about the clients that are cut off, or `nil` if there are none.
   package static func sentence(cutOff names: [String]) -> String? {
-    names.isEmpty ? nil : "Cut off from the API: \(Wording.few(names))."
+    names.isEmpty ? nil : "Cut off from the API: \(Words.few(names))."
   }
 
   /// Returns the note for a drain that cuts off clients, or `nil` if it cuts off none.
@@ -21,7 +21,7 @@ package enum ClientWords {
     let gone = Array(assessment.now?.gone ?? [])
     let already = cutOff(assessment, afterFailing: gone)
     let names = cutOff(assessment, afterFailing: gone + elements).filter { !already.contains($0) }
-    return names.isEmpty ? nil : "this cuts off \(Wording.few(names)) from the API"
+    return names.isEmpty ? nil : "this cuts off \(Words.few(names)) from the API"
   }
 
   /// Returns a topology line for each machine whose loss cuts off clients.
@@ -34,7 +34,7 @@ package enum ClientWords {
     let clauses = assessment.elements(of: .machine).filter { machines.contains($0.name) }
       .compactMap { machine -> String? in
         let names = cutOff(assessment, afterFailing: [machine])
-        return names.isEmpty ? nil : "losing \(machine.name) cuts off \(Wording.few(names))"
+        return names.isEmpty ? nil : "losing \(machine.name) cuts off \(Words.few(names))"
       }
     return clauses.isEmpty ? [] : [("Other clients", clauses.joined(separator: "; "))]
   }

@@ -12,7 +12,7 @@ enum ConnectionNotes {
     let cause =
       found.count <= maxClauses
       ? found.map(\.clause).joined(separator: "; ")
-      : "\(Wording.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
+      : "\(Words.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
         + "failed API servers for lack of a /readyz health check"
     return "A share of new connections fails until the API server is back: \(cause)."
   }
@@ -28,7 +28,7 @@ enum ConnectionNotes {
       balancers.contains { $0.format == .haproxy }
       ? " In HAProxy, set on-marked-down shutdown-sessions." : ""
     return
-      "\(Wording.listed(names)) \(names.count == 1 ? "leaves" : "leave") connections to a dead "
+      "\(Words.listed(names)) \(names.count == 1 ? "leaves" : "leave") connections to a dead "
       + "node open, so connected clients hang for up to \(Assessment.clientPingSeconds) s"
       + "\(takeover ?? "").\(fix)"
   }

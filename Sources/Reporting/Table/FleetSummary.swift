@@ -46,7 +46,7 @@ package struct FleetSummary {
       [
         name.replacing(" (\(path))", with: ""), path, profile.rawValue, requirementCounts,
         summary.headline
-          + (summary.errors.isEmpty ? "" : " (\(Wording.counted(summary.errors.count, "error")))"),
+          + (summary.errors.isEmpty ? "" : " (\(Words.counted(summary.errors.count, "error")))"),
       ]
     }
   }

@@ -66,7 +66,7 @@ struct RequirementResult {
   }
 
   private static func words(for failures: [Requirements.Failures]) -> String {
-    failures.map { Wording.counted($0.count, Wording.noun(of: $0.failureClass)) }
+    failures.map { Words.counted($0.count, Words.noun(of: $0.failureClass)) }
       .joined(separator: " plus ")
   }
 
@@ -75,7 +75,7 @@ struct RequirementResult {
     case .survives: return nil
     case .unknown(let reason): return reason
     case .fails(let witness):
-      let losses = witness.map(Wording.nameWithType).joined(separator: " plus ")
+      let losses = witness.map(Words.nameWithType).joined(separator: " plus ")
       return witness.isEmpty ? "down even with no failure" : "down after losing \(losses)"
     }
   }

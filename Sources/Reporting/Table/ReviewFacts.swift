@@ -45,8 +45,8 @@ enum ReviewFacts {
 
   /// Returns a clause naming the components that the availability figure assumes never fail.
   private static func neverFailingClause(_ assessment: Assessment) -> String {
-    let nouns = assessment.classesWithoutFailureRate(by: .apiWrite).map { Wording.noun(of: $0) }
-    return nouns.isEmpty ? "" : "; assumes that no \(Wording.listed(nouns, "or")) fails"
+    let nouns = assessment.classesWithoutFailureRate(by: .apiWrite).map { Words.noun(of: $0) }
+    return nouns.isEmpty ? "" : "; assumes that no \(Words.listed(nouns, "or")) fails"
   }
 
   /// Returns a sentence on the first fatal failure domain, or else on the domains whose loss leaves
@@ -58,7 +58,7 @@ enum ReviewFacts {
     guard (2...FailureMatrix.maxDomainRows).contains(domains.count) else { return nil }
     if let first = domains.first(where: { assessment.afterFailing([$0])[.controlPlane] == .down }) {
       let down = assessment.outcomes(afterFailing: [first]).first { $0.status == .down }
-      return "After the loss of \(Wording.spoken(first)): \(down?.why ?? "")."
+      return "After the loss of \(Words.spoken(first)): \(down?.why ?? "")."
     }
     // This adds nothing if no machine failure is tolerated to begin with.
     let machines = assessment.tolerance(of: .controlPlane, against: .machine)?.figures
@@ -67,7 +67,7 @@ enum ReviewFacts {
       assessment.left(of: .controlPlane, among: nodes, afterFailing: [$0]) == 0
     }
     guard (machines?.guaranteed ?? 1) > 0, !bare.isEmpty else { return nil }
-    let names = Wording.listed(bare.map(\.name), "or")
+    let names = Words.listed(bare.map(\.name), "or")
     let which = bare.count == domains.count ? "any \(level)" : "\(level) \(names)"
     return "After the loss of \(which), one more machine failure can cause an outage."
   }
@@ -98,9 +98,9 @@ enum ReviewFacts {
     }
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters
-    let more = learners > 0 ? " and \(Wording.counted(learners, "learner"))" : ""
+    let more = learners > 0 ? " and \(Words.counted(learners, "learner"))" : ""
     return
-      "\(Wording.counted(voters, learners > 0 ? "voting member" : "member"))\(more)\(kind), "
+      "\(Words.counted(voters, learners > 0 ? "voting member" : "member"))\(more)\(kind), "
       + "quorum \(etcd.quorum), can lose \(etcd.tolerance)"
   }
 
@@ -130,7 +130,7 @@ enum ReviewFacts {
     if listed == 1, isLocal { return ", each uses its local etcd member" }
     if listed == total {
       let all = total == 1 ? "the only" : total == 2 ? "both" : "all \(total)"
-      return ", each lists \(all) etcd \(total == 1 ? "member" : "members")"
+      return ", each lists \(all) etcd \(Words.noun("member", for: total))"
     }
     return ", each lists \(listed) of \(total) etcd members"
   }

@@ -201,14 +201,14 @@ struct ScenarioTable {
 
   private static func contents(_ failure: FailureMatrix.Failure) -> String {
     guard case .each(_, let contents) = failure, !contents.isEmpty else { return "" }
-    return "loses \(Wording.listed(contents.map { Wording.counted([$0]) }))"
+    return "loses \(Words.listed(contents.map { Words.counted([$0]) }))"
   }
 
   /// Returns the cause of the outage, or the further failures that can be tolerated.
   private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
     if row.outcomes.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
-      let reasons = Set(elements.map { Wording.left(assessment.aftermath(of: [$0])) })
+      let reasons = Set(elements.map { Words.left(assessment.aftermath(of: [$0])) })
       return reasons.count == 1 ? reasons.first { $0 != "\(title(row.failure)) is down" } ?? "" : ""
     }
     let spare = row.left.filter { $0.count > 0 }
@@ -220,24 +220,24 @@ struct ScenarioTable {
       case .together(let failures): failures.count > 1 && !row.left.isEmpty
       }
     guard isSaid else { return "" }
-    let more = spare.map { Wording.counted($0.count, "more \(Wording.noun(of: $0.kind))") }
-    return spare.isEmpty ? "no redundancy left" : "can then lose \(Wording.listed(more, "or"))"
+    let more = spare.map { Words.counted($0.count, "more \(Words.noun(of: $0.kind))") }
+    return spare.isEmpty ? "no redundancy left" : "can then lose \(Words.listed(more, "or"))"
   }
 
   private static func title(_ failure: FailureMatrix.Failure) -> String {
     switch failure {
     case .any(let count, let group): return title(count, group)
     case .each(let elements, _):
-      let names = Wording.listed(elements.map(\.name), "or")
+      let names = Words.listed(elements.map(\.name), "or")
       if case .domain(let level)? = elements.first?.failureClass { return "\(level) \(names)" }
       if case .dependency(let kind)? = elements.first?.failureClass {
         return "\(kind.noun) \(names)"
       }
       return names
     case .maintenance(let kind):
-      return "1 \(Wording.noun(of: kind)) while another is in maintenance"
+      return "1 \(Words.noun(of: kind)) while another is in maintenance"
     case .together(let failures):
-      let counts = failures.map { Wording.counted($0.count, Wording.noun(of: $0.failureClass)) }
+      let counts = failures.map { Words.counted($0.count, Words.noun(of: $0.failureClass)) }
       return "any \(counts.joined(separator: " plus "))"
     }
   }
@@ -246,13 +246,13 @@ struct ScenarioTable {
   /// is named.
   private static func title(_ count: Int, _ group: ReviewGroup) -> String {
     let total = group.elements.count
-    let noun = Wording.noun(of: group.kind)
+    let noun = Words.noun(of: group.kind)
     if total == 1, let name = group.elements.first?.name {
       // Do not say "the only": other members may run on control-plane nodes.
       return group.kind == .etcdMachine ? name : "\(name), the only \(noun)"
     }
-    guard count == total else { return "any \(Wording.counted(count, noun))" }
-    return "\(count == 2 ? "both" : "all \(count)") \(Wording.plural(noun))"
+    guard count == total else { return "any \(Words.counted(count, noun))" }
+    return "\(count == 2 ? "both" : "all \(count)") \(Words.plural(noun))"
   }
 }
 

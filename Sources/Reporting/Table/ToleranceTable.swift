@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The "failures tolerated" table: the failures of each type that services always survive, and the
 /// smallest outage.
@@ -68,7 +69,7 @@ struct ToleranceTable {
     func add(_ failureClass: FailureClass) {
       let count = assessment.elements(of: failureClass).count
       guard count > 0 else { return }
-      let title = Wording.counted(count, Wording.noun(of: failureClass))
+      let title = Words.counted(count, Words.noun(of: failureClass))
       kinds.append(Kind(title: title, failureClass: failureClass))
     }
     if assessment.elements(of: .machine).count > (groups.first?.elements.count ?? 0) {
@@ -77,7 +78,7 @@ struct ToleranceTable {
     if groups.count > 1 { add(.etcdMember) }
     kinds += groups.filter { $0.kind == .controlPlaneNode }.map {
       Kind(
-        title: Wording.counted($0.elements.count, Wording.noun(of: .controlPlaneNode)),
+        title: Words.counted($0.elements.count, Words.noun(of: .controlPlaneNode)),
         failureClass: .node,
         elements: $0.elements)
     }
@@ -121,6 +122,6 @@ struct ToleranceTable {
     case .works: break
     }
     guard let least = cuts.min(by: { $0.count < $1.count }) else { return Cell(text: "–") }
-    return Cell(text: least.map(Wording.spoken).joined(separator: " + "))
+    return Cell(text: least.map(Words.spoken).joined(separator: " + "))
   }
 }

@@ -26,7 +26,7 @@ struct FixDiff {
       let areAlike = others.values.allSatisfy {
         Self.lines($0, files: files, theme: theme, indent: indent, width: width) == own
       }
-      let count = Wording.counted(others.count, "more file")
+      let count = Words.counted(others.count, "more file")
       return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
     let diff = FixDiff(files: files, theme: theme, availableWidth: width - indent.count - 2)

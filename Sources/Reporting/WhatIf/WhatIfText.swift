@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// Renders the result of `what-if` for a terminal, where `grep ^x` finds the outages, or as Markdown.
 package enum WhatIfText {
@@ -84,10 +85,10 @@ package enum WhatIfText {
   private static func heading(_ entry: WhatIfReport.Entry) -> String {
     let failed = entry.failed.filter { !entry.maintained.contains($0) }
     let parts = [
-      failed.isEmpty ? nil : "without " + Wording.listed(failed.map(Wording.nameWithType)),
+      failed.isEmpty ? nil : "without " + Words.listed(failed.map(Words.nameWithType)),
       entry.maintained.isEmpty
         ? nil
-        : "with " + Wording.listed(entry.maintained.map(Wording.nameWithType))
+        : "with " + Words.listed(entry.maintained.map(Words.nameWithType))
           + " in maintenance",
     ].compactMap(\.self)
     return ([entry.name] + parts).joined(separator: " ")
@@ -116,13 +117,13 @@ package enum WhatIfText {
   {
     guard !left.isEmpty else { return [] }
     let spare = left.filter { $0.count > 0 }.map {
-      Wording.counted($0.count, "more \(Wording.noun(of: $0.failureClass))")
+      Words.counted($0.count, "more \(Words.noun(of: $0.failureClass))")
     }
-    let none = left.filter { $0.count == 0 }.map { Wording.noun(of: $0.failureClass) }
-    let outage = "more \(Wording.listed(none, "or")) failure can cause an outage."
+    let none = left.filter { $0.count == 0 }.map { Words.noun(of: $0.failureClass) }
+    let outage = "more \(Words.listed(none, "or")) failure can cause an outage."
     guard !spare.isEmpty else { return terminal.paragraph("No redundancy left: one \(outage)") }
     return terminal.paragraph(
-      "Can still lose \(Wording.listed(spare, "or"))." + (none.isEmpty ? "" : " One \(outage)"))
+      "Can still lose \(Words.listed(spare, "or"))." + (none.isEmpty ? "" : " One \(outage)"))
   }
 
   private static func lines(
@@ -148,10 +149,10 @@ package enum WhatIfText {
     guard !shared.isEmpty else {
       return "Each side is shown as if it kept the datastore, whose failover is not modeled."
     }
-    let (names, verb) = (Wording.listed(shared), shared.count == 1 ? "is" : "are")
+    let (names, verb) = (Words.listed(shared), shared.count == 1 ? "is" : "are")
     return "At most one side can write: the one that keeps or elects the etcd leader, which cannot "
       + "be predicted. \(names) \(verb) reachable from several sides and can vote for any of them. "
-      + "Several sides are served only while \(Wording.listed(shared, "or")) is the leader. For a "
+      + "Several sides are served only while \(Words.listed(shared, "or")) is the leader. For a "
       + "definite result, add \(names) to one side of --partition."
   }
 
@@ -172,12 +173,12 @@ package enum WhatIfText {
     let cause = bad.count == 1 ? "causes" : "cause"
     let alone = isPairs ? " that neither failure causes alone" : ""
     let counted =
-      "\(bad.count) of \(Wording.counted(scenarios.count, kind)) \(cause) an outage\(alone)"
+      "\(bad.count) of \(Words.counted(scenarios.count, kind)) \(cause) an outage\(alone)"
     let open = entry.gap.map { "; there may be more (\($0))" } ?? ""
     var lines = terminal.paragraph("\(heading(entry)): \(counted)\(open)", .strong)
     lines += ground(of: entry, terminal)
     for scenario in bad.prefix(maxScenarios) {
-      let names = scenario.failed.map(Wording.nameWithType).joined(separator: " plus ")
+      let names = scenario.failed.map(Words.nameWithType).joined(separator: " plus ")
       // As in `table`, `x` marks a single point of failure.
       lines += terminal.paragraph(
         "losing \(names) takes down \(listed(scenario.stopped))", first: isPairs ? "  " : "x ",
@@ -195,6 +196,6 @@ package enum WhatIfText {
 
   private static func listed(_ services: [Service]) -> String {
     services.count == Service.allCases.count
-      ? "every service" : Wording.listed(services.map(\.spoken))
+      ? "every service" : Words.listed(services.map(\.spoken))
   }
 }

@@ -91,11 +91,7 @@ extension Grade {
 
 extension [LoadBalancerCheck] {
   /// The load balancer names for a message: `lb-1`, `lb-1 and lb-2` or `lb-1, lb-2 and 3 more`.
-  var names: String {
-    let names = map(\.name).uniqued
-    return Words.listed(
-      names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names)
-  }
+  var names: String { Words.few(map(\.name).uniqued, limit: 3) }
 
   /// Whether any of the checks is a keepalived script.
   var areScripts: Bool { contains(where: \.isScript) }

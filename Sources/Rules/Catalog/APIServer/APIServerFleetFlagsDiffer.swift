@@ -114,7 +114,7 @@ struct APIServerFleetFlagsDiffer: Rule {
       return ReplicaFlag(
         name: server.name, invocation: server.invocation, flag: flag.name,
         fact: fact.map {
-          flag.kind == .count ? count == 1 ? "1 file" : "\(count) files" : normalized($0, flag.kind)
+          flag.kind == .count ? Words.counted(count, "file") : normalized($0, flag.kind)
         })
     }
     guard let drift = ReplicaDrift(replicas) else { return nil }

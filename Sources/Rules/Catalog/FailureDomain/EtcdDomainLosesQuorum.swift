@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+internal import Syntax
 
 struct EtcdDomainLosesQuorum: Rule {
   private static let requiredLevelGrade = Grade(

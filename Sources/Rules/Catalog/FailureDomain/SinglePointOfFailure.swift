@@ -72,12 +72,10 @@ struct SinglePointOfFailure: Rule {
     .flatMap(\.points)
     guard let first = open.first, !(isMachine && isDueToRefusal(view)) else { return nil }
     let names = open.map(\.name)
-    let shown = names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names
-    let subject =
-      isMachine ? "" : "\(open.count == 1 ? failureClass.name : Words.plural(failureClass.name)) "
+    let subject = isMachine ? "" : "\(Words.noun(failureClass.name, for: open.count)) "
     let balancers = ofEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
     var violation = Violation(
-      "\(subject)\(Words.listed(shown)) \(open.count == 1 ? "is" : "are each") a single point of "
+      "\(subject)\(Words.few(names, limit: 3)) \(open.count == 1 ? "is" : "are each") a single point of "
         + "failure", at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
     violation.label = "losing \(first.name) \(effect(ofLosing: first, view.assessment))"
     violation.help = help(first, view)

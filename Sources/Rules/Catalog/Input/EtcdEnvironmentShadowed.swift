@@ -58,9 +58,8 @@ struct EtcdEnvironmentShadowed: Rule {
     let marks = view.marks.filter { $0.kind == .overruledFlag }
     guard let first = marks.first else { return [] }
     let names = marks.map(\.text).uniqued
-    let rest = names.count > 3 ? " and \(names.count - 3) more" : ""
     var violation = Violation(
-      "etcd ignores \(names.prefix(3).map { "--\($0)" }.joined(separator: ", "))\(rest) because "
+      "etcd ignores \(Words.truncated(names.map { "--\($0)" }, after: 3)) because "
         + "a config file overrides all flags and environment variables",
       at: first.span)
     violation.related = marks.dropFirst().prefix(8).map { .init("also ignored", at: $0.span) }
@@ -100,13 +99,12 @@ struct EtcdEnvironmentShadowed: Rule {
       }
     }.sorted { $0.place < $1.place }
     guard let first = duplicates.first else { return [] }
-    let names = duplicates.prefix(3).map { "--\($0.flag.name)" }.joined(separator: ", ")
-    let rest = duplicates.count > 3 ? " and \(duplicates.count - 3) more" : ""
+    let names = Words.truncated(duplicates.map { "--\($0.flag.name)" }, after: 3)
     let isSingle = duplicates.count == 1
     let clash =
       isSingle ? "is also set by an environment variable" : "are also set in the environment"
     var violation = Violation(
-      "\(names)\(rest) \(clash), so etcd 3.4 and later will not start",
+      "\(names) \(clash), so etcd 3.4 and later will not start",
       of: view.title(ofFlagSet: first.set), at: first.place)
     violation.related = duplicates.prefix(8).map {
       .init(

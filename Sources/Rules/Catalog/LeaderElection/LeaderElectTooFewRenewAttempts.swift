@@ -36,7 +36,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
       renewDeadline < retryPeriod.saturatingMultiply(5)
     else { return nil }
     let tries = renewDeadline / retryPeriod
-    let room = "\(tries) retry \(tries == 1 ? "period" : "periods")"
+    let room = Words.counted(Int(tries), "retry period")
     guard
       var violation = elector.violation(
         [.retryPeriod, .renewDeadline],

@@ -64,12 +64,11 @@ struct KubeVIPOnWrongNodes: Rule {
       let nodes = cluster.controlPlaneNodes
       var violation: Violation
       // With lb_enable, the holder forwards connections to the control-plane nodes.
-      if let worker = workers.first, balancer.kubeVIP?.isLoadBalancingEnabled.value == false {
+      if !workers.isEmpty, balancer.kubeVIP?.isLoadBalancingEnabled.value == false {
         violation = Violation(
           "kube-vip also runs on workers, so \(vip) can move to a node without an API server",
           at: placement.span)
-        violation.label =
-          "runs on \(worker)" + (workers.count > 1 ? " and \(workers.count - 1) more" : "")
+        violation.label = "runs on \(Words.truncated(workers, after: 1))"
       } else if cluster.controlPlaneBasis == .stated, !nodes.isEmpty, workers.isEmpty,
         nodes.allSatisfy({
           placement.selects(cluster.stated.nodeLabels[$0.name], isControlPlane: true) == false

@@ -126,7 +126,7 @@ struct LBBackendMissing: Rule {
     }.map { .init("not an API server", at: $0.text.span) }
     violation.help =
       disabled.count == missing.count
-      ? "enable the \(missing.count == 1 ? "backend" : "backends") for \(names)"
+      ? "enable the \(Words.noun("backend", for: missing.count)) for \(names)"
       : mistypedBackends.count == missing.count
         ? "correct the backend address for \(names)" : "add \(names) to the backends"
     return violation

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+internal import Syntax
 
 struct EtcdEvenMemberCount: Rule {
   private static let smallestReportedCount = 4

@@ -229,7 +229,7 @@ struct EtcdInitialClusterMismatch: Rule {
     guard isWaiting, let first = missing.first else { return nil }
     let names = missing.map(\.name).joined(separator: ", ")
     var violation = Violation(
-      "--initial-cluster omits existing \(missing.count == 1 ? "member" : "members") \(names), so "
+      "--initial-cluster omits existing \(Words.noun("member", for: missing.count)) \(names), so "
         + "the new member cannot join",
       of: configured.title, at: configured.list.span)
     violation.related = [.init("existing member", at: first.span)]

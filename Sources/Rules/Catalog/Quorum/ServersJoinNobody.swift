@@ -93,7 +93,7 @@ struct ServersJoinNobody: Rule {
       violation.notes = texts.map { "\($0) on \(names)" }
       violation.related = firsts.dropFirst().filter { $0.place != first.place }.prefix(4)
         .map { .init("also differs", at: $0.place) }
-      violation.help = "set the same \(texts.count == 1 ? "value" : "values") on all servers"
+      violation.help = "set the same \(Words.noun("value", for: texts.count)) on all servers"
       return violation
     }
   }
@@ -103,10 +103,8 @@ struct ServersJoinNobody: Rule {
     -> Violation?
   {
     guard all.count > 1 else { return nil }
-    let names =
-      all.count > 2
-      ? "\(all[0].machine), \(all[1].machine) and \(all.count - 2) more"
-      : "\(all[0].machine) and \(all[1].machine)"
+    let machines = all.map(\.machine)
+    let names = all.count > 2 ? Words.truncated(machines, after: 2) : Words.listed(machines)
     var violation = Violation(
       "\(names) each start a separate cluster: \(why)",
       at: all[0].place)

@@ -62,9 +62,9 @@ struct RequirementUnproven: Rule {
     let level = entry.failures.map(\.className).first { !assessment.unplaced(at: $0).isEmpty }
     if let level, assessment.status(of: entry.service) == .works {
       let names = assessment.unplaced(at: level).map(\.name)
-      let shown = names.count > 4 ? names.prefix(3) + ["\(names.count - 3) more"] : names
-      missing = "\(Words.listed(shown)) \(names.count == 1 ? "has" : "have") no \(level)"
-      help = "set the \(level) of \(Words.listed(shown)) (`domains.\(level)` in a spec)"
+      let shown = Words.few(names)
+      missing = "\(shown) \(names.count == 1 ? "has" : "have") no \(level)"
+      help = "set the \(level) of \(shown) (`domains.\(level)` in a spec)"
     }
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",

@@ -61,11 +61,10 @@ struct FlagNotInVersion: Rule {
   private static func upgradeViolation(_ flags: [(stated: StatedFlag, gone: Release)]) -> Violation
   {
     let names = flags.map { "--\($0.stated.name) (\($0.gone))" }.uniqued
-    let more = names.count > 5 ? " and \(names.count - 5) more" : ""
-    let noun = names.count == 1 ? "flag" : "flags"
+    let noun = Words.noun("flag", for: names.count)
     var violation = Violation(
       "an upgrade will fail on the removed \(noun) "
-        + names.prefix(5).joined(separator: ", ") + more, at: flags[0].stated.first.nameSpan)
+        + Words.truncated(names, after: 5), at: flags[0].stated.first.nameSpan)
     var seen: Set<Span> = [violation.span]
     violation.related = flags.filter { seen.insert($0.stated.first.nameSpan).inserted }.map {
       .init(

@@ -1,28 +1,9 @@
 package import ClusterModel
 internal import FaultTolerance
+package import Syntax
 
-/// Formats counts, lists and component names for messages.
-package enum Wording {
-  /// `1 node`, `2 nodes`.
-  package static func counted(_ count: Int, _ noun: String) -> String {
-    Words.counted(count, noun)
-  }
-
-  /// `nodes`, `facilities`.
-  static func plural(_ noun: String) -> String {
-    Words.plural(noun)
-  }
-
-  /// `a`, `a and b`, `a, b and c`.
-  package static func listed(_ words: [String], _ last: String = "and") -> String {
-    Words.listed(words, last)
-  }
-
-  /// `a, b, c and 4 more` where there are more than four.
-  static func few(_ words: [String]) -> String {
-    listed(words.count > 4 ? words.prefix(3) + ["\(words.count - 3) more"] : words)
-  }
-
+/// Names components, services and counts of them in messages.
+extension Words {
   /// Returns the symptom of a service being down.
   static func stopped(_ service: Service) -> String {
     switch service {

@@ -2,7 +2,12 @@
 package enum Words {
   /// Returns a count with its noun, as in `1 node` or `2 nodes`.
   package static func counted(_ count: Int, _ noun: String) -> String {
-    "\(count) \(count == 1 ? noun : plural(noun))"
+    "\(count) \(self.noun(noun, for: count))"
+  }
+
+  /// Returns the singular or the plural of a noun, without the count.
+  package static func noun(_ noun: String, for count: Int) -> String {
+    count == 1 ? noun : plural(noun)
   }
 
   /// Returns the plural of a noun, such as `nodes` or `facilities`.
@@ -17,5 +22,16 @@ package enum Words {
   package static func listed(_ words: [String], _ last: String = "and") -> String {
     guard words.count > 1, let end = words.last else { return words.first ?? "" }
     return words.dropLast().joined(separator: ", ") + " \(last) \(end)"
+  }
+
+  /// Like `listed`, but names at most `limit` items, counting the last: `a, b, c and 4 more`.
+  package static func few(_ words: [String], limit: Int = 4) -> String {
+    words.count > limit ? truncated(words, after: limit - 1) : listed(words)
+  }
+
+  /// Joins the first `count` words with commas and counts the rest: `a, b` or `a, b and 1 more`.
+  package static func truncated(_ words: [String], after count: Int) -> String {
+    let shown = words.prefix(count).joined(separator: ", ")
+    return words.count > count ? "\(shown) and \(words.count - count) more" : shown
   }
 }
