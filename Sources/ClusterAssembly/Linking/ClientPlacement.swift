@@ -28,7 +28,7 @@ package struct ClientPlacement {
       texts += [balancer.vip, balancer.address].compactMap(\.self) + balancer.listenAddresses
     }
     texts += cluster.stated.servingNames.flatMap { $0.additionalNames ?? [] }
-    let hosts = (texts.map(\.value) + cluster.nodes.map(\.name)).map(AddressRoles.key)
+    let hosts = (texts.map(\.value) + cluster.nodes.map(\.name)).map(HostName.addressKey)
     return Set(hosts.filter { $0 != "localhost" && !IPAddress.isLoopback($0) })
   }
 
@@ -39,7 +39,7 @@ package struct ClientPlacement {
     func isNear(_ index: Int) -> Bool { near.contains { $0 === clusters[index] } }
     var result: AssemblyRule?
     for client in clients {
-      let hosts = client.servers.map { AddressRoles.key($0.value) }
+      let hosts = client.servers.map { HostName.addressKey($0.value) }
       var found = clustersByHost.matching(hosts + hosts.compactMap(HostName.label))
       if isCertain || found.count > 1 { found = found.filter(isNear) }
       // Only a kubeconfig can have an address of its own for each of several clusters.
@@ -59,7 +59,7 @@ package struct ClientPlacement {
     // The other contexts of a kubeconfig are for other clusters. The current one may be an unknown
     // name for this cluster.
     let own = client.servers.filter { server in
-      let host = AddressRoles.key(server.value)
+      let host = HostName.addressKey(server.value)
       return clustersByHost[host]?.contains(index) ?? false
         || cluster.role(of: host, roles) != .unknown && roles[host] != .loopback
         || server == client.servers[0] && clustersByHost[host] == nil

@@ -158,7 +158,7 @@ struct BalancerDrafts {
   /// node-local, unless the VIP is the cluster's endpoint.
   private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
     guard all.contains(where: Self.onlyHoldsAddresses) else { return }
-    let endpointHost = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
+    let endpointHost = endpoint.map { HostName.addressKey($0.value) }
     var proxies: [String: [Int]] = [:]
     for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {
       if let host = draft.host { proxies[host, default: []].append(index) }
@@ -231,7 +231,7 @@ struct BalancerDrafts {
   ) -> Located<Value>? {
     guard let first, let second else { return first ?? second }
     func keys(_ fact: Located<Value>) -> Set<String> {
-      Set(hosts(fact.value).map { HostName.key(HostPort.parse($0)?.host ?? $0) })
+      Set(hosts(fact.value).map(HostName.addressKey))
     }
     guard keys(first) != keys(second) else { return first }
     func text(_ fact: Located<Value>) -> Located<String> {

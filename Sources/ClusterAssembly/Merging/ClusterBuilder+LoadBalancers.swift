@@ -118,17 +118,16 @@ extension ClusterBuilder {
   /// of load balancers. That requires the config of every control-plane node that is not a holder.
   func completeHolderListSpan(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
     guard number.basis != .unknown, !balancers.isEmpty else { return nil }
-    func key(_ address: Located<String>?) -> String? {
-      address.map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
-    }
-    let vips = balancers.compactMap { key($0.vip) }.uniqued
-    let stated = key(endpoint)
+    let vips = balancers.compactMap(\.vip).map { HostName.addressKey($0.value) }.uniqued
+    let stated = endpoint.map { HostName.addressKey($0.value) }
     // A DNS name is assumed to resolve to the only VIP, but only if that adds no outage.
     let isAssumed = !vips.contains { $0 == stated }
     guard !isAssumed || vips.count == 1 && stated.flatMap(IPAddress.parse) == nil else {
       return nil
     }
-    let holders = balancers.filter { key($0.vip) == (isAssumed ? vips[0] : stated) }
+    let holders = balancers.filter {
+      $0.vip.map { HostName.addressKey($0.value) } == (isAssumed ? vips[0] : stated)
+    }
     let controlPlane = Set(nodes.indices.filter { nodes[$0].isControlPlane })
     guard controlPlane.count > 1, !holders.isEmpty else { return nil }
     let others = controlPlane.subtracting(holders.compactMap(\.node))

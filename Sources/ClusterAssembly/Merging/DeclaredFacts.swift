@@ -101,7 +101,7 @@ extension ClusterBuilder {
   mutating func declaredEndpoint(overriding found: Located<String>?) -> Located<String>? {
     guard let declared = declaration?.endpoint else { return found }
     guard let found else { return declared }
-    let hosts = [found, declared].map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
+    let hosts = [found, declared].map { HostName.addressKey($0.value) }
     if hosts[0] == hosts[1] { return found }
     conflicts.append(
       Conflict(fact: "controlPlaneEndpoint", first: declared, second: found, changesCount: false))

@@ -49,7 +49,7 @@ struct InitialClusterLists {
 
   private static func areSameMember(_ left: MemberFact, _ right: MemberFact) -> Bool {
     if let name = left.name?.value, name == right.name?.value { return true }
-    let urls = Set(left.peerURLs.map { InitialCluster.key($0.value) })
-    return right.peerURLs.contains { urls.contains(InitialCluster.key($0.value)) }
+    let urls = Set(left.peerURLs.map { HostName.urlKey($0.value) })
+    return right.peerURLs.contains { urls.contains(HostName.urlKey($0.value)) }
   }
 }

@@ -111,7 +111,7 @@ extension ClusterBuilder {
           fact.node = Located(name, text.span)
           facts.append(fact)
         }
-      } else if seen.insert("\(HostName.key(url.host)):\(url.port)").inserted {
+      } else if seen.insert(HostName.endpointKey(url)).inserted {
         var fact = MemberFact(span: text.span)
         fact.name = Located(url.host, text.span)
         fact.clientURLs = [text]

@@ -15,7 +15,7 @@ extension K3sLayers {
   /// either lists it in `tls-san` or has a different `node-ip`.
   var advertisesSharedAddress: Bool {
     guard let advertised = values("advertise-address").first?.value,
-      values("server").first.map({ AddressRoles.key($0.value) }) == HostName.key(advertised)
+      values("server").first.map({ HostName.addressKey($0.value) }) == HostName.key(advertised)
     else { return false }
     let own = values("node-ip").map(\.value)
     return own.isEmpty

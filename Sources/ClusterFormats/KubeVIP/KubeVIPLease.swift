@@ -17,7 +17,8 @@ struct KubeVIPLease {
   var server: Located<KubeVIPFact.LeaseServer>? {
     guard let mount = kubeconfigMount else { return setting("KUBERNETES_SERVICE_HOST") }
     if let stated = setting("kubernetes_addr") {
-      return AddressRoles.key(stated.value.address ?? "") == "kubernetes" ? hostAliasServer : stated
+      return HostName.addressKey(stated.value.address ?? "") == "kubernetes"
+        ? hostAliasServer : stated
     }
     guard environment["k8s_config_file"] == nil else { return nil }
     if let version, let image = container["image"],

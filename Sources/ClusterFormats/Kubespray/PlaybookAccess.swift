@@ -104,10 +104,10 @@ extension KubesprayReader {
     if groups.tool == .other, groups.etcd.isEmpty, let place = access.stackedEtcd {
       part.setStacked(at: place)
     }
-    let stated = access.endpoints.uniqued { AddressRoles.key($0.value) }
+    let stated = access.endpoints.uniqued { HostName.addressKey($0.value) }
     // A server may join through any other, so only a shared join address is an endpoint.
     let joined = access.clients.filter(\.isJoining).flatMap(\.servers).filter { !isHost($0.value) }
-      .map { $0.map(AddressRoles.key) }.uniqued(by: \.value)
+      .map { $0.map(HostName.addressKey) }.uniqued(by: \.value)
     if part.endpoint == nil, stated.count == 1 { part.endpoint = stated[0] }
     if part.endpoint == nil, joined.count == 1 { part.endpoint = joined[0].withPort("6443") }
     guard controlPlane.count > 1, part.balancers.isEmpty else { return }
@@ -116,7 +116,7 @@ extension KubesprayReader {
 
   /// Returns whether an address or name is that of a control-plane node.
   private func isHost(_ address: String) -> Bool {
-    let host = AddressRoles.key(address)
+    let host = HostName.addressKey(address)
     return IPAddress.isLoopback(host)
       || part.nodes.contains { node in
         HostName.areEquivalent(node.name, host) || node.addresses.contains { $0.value == host }
@@ -126,7 +126,7 @@ extension KubesprayReader {
   /// Returns the IP address that the endpoint has, or else a variable that is named like the API's VIP.
   private func apiAddress(_ playbooks: Playbooks) -> String? {
     if let endpoint = part.endpoint {
-      return IPAddress.parse(AddressRoles.key(endpoint.value)).map(\.description)
+      return IPAddress.parse(HostName.addressKey(endpoint.value)).map(\.description)
     }
     let inPlays = playbooks.playVariables.flatMap(\.entries).map { ($0.key.text, $0.value.text) }
     let inInventory = inventory.variableNames(files).sorted().lazy.filter(Self.namesAPIAddress).map
@@ -146,12 +146,12 @@ extension KubesprayReader {
   /// Adds the holders of the clients' VIP, or else the proxy that has the endpoint's address. Returns
   /// whether there are any.
   private mutating func addInstalledBalancers(_ access: PlaybookAccess) -> Bool {
-    let endpoint = part.endpoint.map { AddressRoles.key($0.value) }
+    let endpoint = part.endpoint.map { HostName.addressKey($0.value) }
     func proxy(on host: String) -> LoadBalancerFact? {
       access.proxies.first { $0.hosts.contains(host) }?.fact
     }
     var holders = access.holders.filter {
-      $0.fact.vip.map { AddressRoles.key($0.value) } == endpoint
+      $0.fact.vip.map { HostName.addressKey($0.value) } == endpoint
     }
     if holders.isEmpty, endpoint.flatMap(IPAddress.parse) == nil {
       // keepalived also holds addresses for other services.

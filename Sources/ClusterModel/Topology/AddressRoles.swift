@@ -50,20 +50,14 @@ public struct AddressRoles: Sendable {
 
   /// Assigns a role, unless the address already has one.
   private mutating func add(_ address: String, _ role: AddressRole) {
-    let key = Self.key(address)
+    let key = HostName.addressKey(address)
     if let earlier = roles.updateValue(role, forKey: key) { roles[key] = earlier }
   }
 
   /// Returns the role of a host, which may have a scheme and a port.
   public subscript(address: String) -> AddressRole {
-    let key = Self.key(address)
+    let key = HostName.addressKey(address)
     return key == "localhost" || IPAddress.isLoopback(key) ? .loopback : roles[key] ?? .unknown
-  }
-
-  /// Returns the host of an address or URL in the form in which hosts are compared.
-  public static func key(_ address: String) -> String {
-    HostName.isNormalized(address)
-      ? address : HostName.key(EndpointURL.parse(address)?.host ?? address)
   }
 }
 
@@ -74,7 +68,7 @@ extension Cluster {
     guard let endpoint, endpointNode == nil, !stated.isEndpointShared, !balancers.isEmpty else {
       return []
     }
-    let host = AddressRoles.key(endpoint.value)
+    let host = HostName.addressKey(endpoint.value)
     // This is the usual case, and needs no table of roles.
     let isVIP = balancers.contains { $0.kind != .nodeLocal && $0.vip?.value == host }
     if isVIP, HostName.isNormalized(host), balancers.allSatisfy({ $0.vrrp.isEmpty }) { return [] }
@@ -84,7 +78,7 @@ extension Cluster {
     case .node(let node): return candidates.filter { balancers[$0].node == node }
     case .balancerMachine:
       let named = candidates.filter {
-        balancers[$0].address.map { AddressRoles.key($0.value) } == host
+        balancers[$0].address.map { HostName.addressKey($0.value) } == host
       }
       // Several machines can have the same address only if it is a VIP.
       return Set(named.map { balancers[$0].machineName }).count == 1 ? named : []
@@ -121,15 +115,15 @@ extension Cluster {
   /// Such an instance cannot take over the VIP from a failed holder.
   public func leaseLoop(of balancer: LoadBalancer) -> Located<KubeVIPFact.LeaseServer>? {
     guard let fact = balancer.kubeVIP, fact.electsLeader.value == true, !fact.isRefused,
-      let server = fact.leaseServer, let vip = balancer.vip.map({ AddressRoles.key($0.value) })
+      let server = fact.leaseServer, let vip = balancer.vip.map({ HostName.addressKey($0.value) })
     else { return nil }
-    let front = endpoint.map { AddressRoles.key($0.value) }
+    let front = endpoint.map { HostName.addressKey($0.value) }
     // An endpoint that is a DNS name is assumed to resolve to the VIP.
     let isFrontVIP = endpointNode == nil && (front == vip || front.flatMap(IPAddress.parse) == nil)
     switch server.value {
     case .adminConf: return isFrontVIP ? server : nil
     case .address(let address, _):
-      let host = AddressRoles.key(address)
+      let host = HostName.addressKey(address)
       return host == vip || host == front && isFrontVIP ? server : nil
     }
   }

@@ -17,7 +17,7 @@ extension Cluster {
   /// Returns the route for each of a client's addresses.
   public func routes(of client: APIClient, roles: AddressRoles) -> [ClientRoute] {
     client.servers.map { server in
-      let host = AddressRoles.key(server.value)
+      let host = HostName.addressKey(server.value)
       switch role(of: host, roles) {
       case .loopback: return .local
       case .unknown: return .unknown
@@ -33,7 +33,7 @@ extension Cluster {
         return apiServers.firstIndex { $0.node == node }.map { .apiServer($0) } ?? .unknown
       case .balancerMachine:
         let own = balancers.indices.filter {
-          balancers[$0].address.map { AddressRoles.key($0.value) } == host
+          balancers[$0].address.map { HostName.addressKey($0.value) } == host
         }
         // Several machines can have the same address only if it is a VIP.
         return Set(own.map { balancers[$0].machineName }).count == 1
@@ -44,7 +44,7 @@ extension Cluster {
             let balancer = balancers[index]
             let held = [balancer.vip, balancer.address].compactMap(\.self)
             return (held + balancer.vrrp.flatMap(\.addresses)).contains {
-              AddressRoles.key($0.value) == host
+              HostName.addressKey($0.value) == host
             }
           })
       }
@@ -66,13 +66,13 @@ extension Cluster {
 
   /// Returns whether a client uses only the endpoint, and so is up whenever the API is.
   public func usesEndpoint(_ client: APIClient) -> Bool {
-    guard let host = endpoint.map({ AddressRoles.key($0.value) }) else { return false }
-    return client.servers.allSatisfy { AddressRoles.key($0.value) == host }
+    guard let host = endpoint.map({ HostName.addressKey($0.value) }) else { return false }
+    return client.servers.allSatisfy { HostName.addressKey($0.value) == host }
   }
 
   /// Returns the role of a host. A node's name also matches with a domain.
   public func role(of host: String, _ roles: AddressRoles) -> AddressRole {
-    guard roles[host] == .unknown, let label = HostName.label(AddressRoles.key(host)),
+    guard roles[host] == .unknown, let label = HostName.label(HostName.addressKey(host)),
       case .node(let node) = roles[label]
     else { return roles[host] }
     return .node(node)

@@ -1,4 +1,4 @@
-import Syntax
+public import Syntax
 
 /// Functions that compare host names and IP addresses.
 public enum HostName {
@@ -13,6 +13,20 @@ public enum HostName {
     let name = host.lowercased()
     return name.utf8.contains(UInt8(ascii: "_"))
       ? String(name.map { $0 == "_" ? "-" : $0 }) : name
+  }
+
+  /// Returns the key of the host in an address or URL, which may have a scheme and a port.
+  public static func addressKey(_ address: String) -> String {
+    isNormalized(address) ? address : key(EndpointURL.parse(address)?.host ?? address)
+  }
+
+  /// Returns the form in which the host and port of endpoints are compared.
+  public static func endpointKey(_ url: EndpointURL) -> String { "\(key(url.host)) \(url.port)" }
+
+  /// Returns the form in which URLs are compared, including their scheme.
+  public static func urlKey(_ url: String) -> String {
+    guard let parsed = EndpointURL.parse(url) else { return url }
+    return "\(url.prefix { $0 != ":" }.lowercased()) \(endpointKey(parsed))"
   }
 
   /// Returns whether the text is a bare IPv4 address or lowercase name, and so is its own key.

@@ -45,14 +45,8 @@ public struct InitialCluster: Sendable {
   /// The normalized URLs of each member. etcd ignores their order.
   public var members: [String: Set<String>] {
     Dictionary(
-      entries.map { ($0.name.value, Set($0.urls.map { Self.key($0.value) })) },
+      entries.map { ($0.name.value, Set($0.urls.map { HostName.urlKey($0.value) })) },
       uniquingKeysWith: { $0.union($1) })
-  }
-
-  /// Returns a URL in a normalized form for comparison.
-  public static func key(_ url: String) -> String {
-    guard let parsed = EndpointURL.parse(url) else { return url }
-    return "\(url.prefix { $0 != ":" }.lowercased()) \(HostName.key(parsed.host)) \(parsed.port)"
   }
 
   /// Returns the ranges of an item's name and URL, if the item appears verbatim in the file.

@@ -32,8 +32,8 @@ extension SystemModel {
     else { return false }
     let known = indices.map { cluster.balancers[$0] }
     if known.allSatisfy({ $0.kind == .cloud && !$0.isGuessed }) { return true }
-    let vips = Set(known.map { $0.vip.map { AddressRoles.key($0.value) } })
-    let endpoint = cluster.endpoint.map { AddressRoles.key($0.value) }
+    let vips = Set(known.map { $0.vip.map { HostName.addressKey($0.value) } })
+    let endpoint = cluster.endpoint.map { HostName.addressKey($0.value) }
     guard vips.count == 1, let vip = vips.first ?? nil,
       endpoint == vip || endpoint.flatMap(IPAddress.parse) == nil,
       // The failure of an unplaced kube-vip's node is not in the model.

@@ -96,13 +96,11 @@ struct LiveComparison {
   }
 
   private func index(of entry: LiveMembers.Entry) -> Int? {
-    let hosts = Set((entry.fact.peerURLs + entry.fact.clientURLs).compactMap(Self.key))
+    let hosts = Set((entry.fact.peerURLs + entry.fact.clientURLs).map { LiveMembers.key($0.value) })
     let byPlace = context.sides.members.indices.first { index in
       let member = context.member(index)
       return member.hasAddress
-        && [member.peerURL, member.clientURL].contains { url in
-          Self.key(Located(url, entry.fact.span)).map(hosts.contains) ?? false
-        }
+        && [member.peerURL, member.clientURL].contains { hosts.contains(LiveMembers.key($0)) }
     }
     return byPlace
       ?? context.sides.members.indices.first { index in
@@ -112,10 +110,6 @@ struct LiveComparison {
             || context.isStackedByKubeadm(index)
               && context.member(index).node == name)
       }
-  }
-
-  private static func key(_ url: Located<String>) -> String? {
-    EndpointURL.parse(url.value).map { "\($0.host):\($0.port)" }
   }
 
   private func names(_ indices: [Int]) -> String {

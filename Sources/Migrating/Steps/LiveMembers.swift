@@ -43,7 +43,8 @@ struct LiveMembers {
     entries.filter { $0.didRespond == false && $0.fact.isStarted }.map(\.title)
   }
 
-  private static func key(_ url: String) -> String {
-    EndpointURL.parse(url).map { "\($0.host):\($0.port)" } ?? url
+  /// Returns the form in which member URLs are compared.
+  static func key(_ url: String) -> String {
+    EndpointURL.parse(url).map(HostName.endpointKey) ?? url
   }
 }

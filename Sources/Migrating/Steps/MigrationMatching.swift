@@ -105,6 +105,6 @@ struct MigrationMatching {
     let urls = (member.peerURLs + member.clientURLs).compactMap { EndpointURL.parse($0.value) }
     let own = urls.filter { !$0.isLoopback }
     // Ports distinguish members on the same machine.
-    return Set((own.isEmpty ? urls : own).map { "\($0.host):\($0.port)" })
+    return Set((own.isEmpty ? urls : own).map(HostName.endpointKey))
   }
 }

@@ -77,7 +77,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       violation.related.append(.init(label, at: advertiser.span))
     }
     violation.help = "set --advertise-address to each node's own address"
-    violation.subject = AddressRoles.key(first.address)
+    violation.subject = HostName.addressKey(first.address)
     if let owner = view.addressRoles[first.address].balancerOwner(in: view.cluster) {
       violation.related.append(owner.related)
     }

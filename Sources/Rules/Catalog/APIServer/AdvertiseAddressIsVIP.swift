@@ -48,7 +48,7 @@ struct AdvertiseAddressIsVIP: Rule {
           + "so connections meant for it can reach another node", at: address.span)
       violation.related = [related]
       violation.help = "advertise the node's own address, and use the \(noun) only as the endpoint"
-      violation.subject = AddressRoles.key(address.value)
+      violation.subject = HostName.addressKey(address.value)
       violation.cause = violation.subject
       return violation
     }

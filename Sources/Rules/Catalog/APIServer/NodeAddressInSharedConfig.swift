@@ -78,7 +78,7 @@ struct NodeAddressInSharedConfig: Rule {
     }
     guard Set(shared.compactMap { $0.flag(name)?.text }).count == 1 else { return nil }
     return view.items(of: flag).lazy.compactMap { item -> AddressFlag? in
-      let host = AddressRoles.key(item.value)
+      let host = HostName.addressKey(item.value)
       guard let address = IPAddress.parse(host), !address.isLoopback, !address.isUnspecified
       else { return nil }
       return AddressFlag(flag: name, host: host, span: item.span)
@@ -104,7 +104,7 @@ struct NodeAddressInSharedConfig: Rule {
     guard let first = uses.first else { return nil }
     let binds = Self.bindFlags.contains(first.flag)
     let role = AddressRoles(cluster)[first.host]
-    let isEndpoint = cluster.endpoint.map { AddressRoles.key($0.value) } == first.host
+    let isEndpoint = cluster.endpoint.map { HostName.addressKey($0.value) } == first.host
     var violation = Violation(
       "every node gets --\(first.flag) with \(first.host), so \(component.program) "
         + (binds ? "can bind it on only one node" : "advertises the same address on all of them"),

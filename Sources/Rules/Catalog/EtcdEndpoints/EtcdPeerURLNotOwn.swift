@@ -48,11 +48,11 @@ struct EtcdPeerURLNotOwn: Rule {
           return nil
         }
         var violation = Violation(
-          "\(member.name)'s peer URL uses the \(noun) \(AddressRoles.key(url.value)), so its peers "
+          "\(member.name)'s peer URL uses the \(noun) \(HostName.addressKey(url.value)), so its peers "
             + "can reach the wrong machine", of: etcd.title, at: url.span)
         violation.related = [related]
         violation.help = help(member, cluster)
-        violation.subject = InitialCluster.key(url.value)
+        violation.subject = HostName.urlKey(url.value)
         return violation
       }
     }
@@ -65,7 +65,7 @@ struct EtcdPeerURLNotOwn: Rule {
     let isAlone = etcd.members.count == 1
     let remote = (isAlone ? member.clientURLs : etcd.members.flatMap(\.peerURLs)).contains {
       roles[$0.value] != .loopback
-        && IPAddress.parse(AddressRoles.key($0.value))?.isUnspecified != true
+        && IPAddress.parse(HostName.addressKey($0.value))?.isUnspecified != true
     }
     // An etcd that is entirely on loopback is a local test setup.
     guard remote || isAlone && member.id != nil,
@@ -77,7 +77,7 @@ struct EtcdPeerURLNotOwn: Rule {
       of: etcd.title, at: url.span)
     violation.help = (isAlone ? "before adding members, " : "") + help(member, view.cluster)
     violation.grade = isAlone ? Self.singleMemberGrade : nil
-    violation.subject = InitialCluster.key(url.value)
+    violation.subject = HostName.urlKey(url.value)
     return violation
   }
 

@@ -58,7 +58,7 @@ struct ControlPlaneEndpointIsANode: Rule {
     violation.help =
       cluster.installer.flatMap { isBypassing ? nil : $0.sharedAddressStep }
       ?? "point the endpoint at a load balancer or VIP"
-    violation.subject = AddressRoles.key(endpoint.value)
+    violation.subject = HostName.addressKey(endpoint.value)
     let own = cluster.formats.contains(.haplan) ? nil : Self.withoutSpecGrade
     violation.grade = isBesides ? Self.nodeLocal : own
     return [violation]

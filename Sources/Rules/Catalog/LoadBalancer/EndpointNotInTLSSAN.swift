@@ -33,13 +33,13 @@ struct EndpointNotInTLSSAN: Rule {
     guard !servers.isEmpty, cluster.balancers.allSatisfy({ $0.endsTLS == nil }) else { return [] }
     let clientFacingAddresses = clientFacingAddresses(cluster)
     let lacking = servers.filter { server in
-      !clientFacingAddresses.contains { server.mayCover(AddressRoles.key($0.value)) }
+      !clientFacingAddresses.contains { server.mayCover(HostName.addressKey($0.value)) }
         && !(cluster.endpoint == nil && hasPossibleDNSAlias(server, cluster))
     }
     guard let front = clientFacingAddresses.first, let first = lacking.first,
       lacking.count == servers.count || !servers.allSatisfy(\.isShared)
     else { return [] }
-    let host = AddressRoles.key(front.value)
+    let host = HostName.addressKey(front.value)
     let noun = cluster.endpoint == nil ? "load balancer address" : "endpoint"
     var violation = Violation(
       "tls-san does not include the \(noun) \(host), so clients that use it reject the certificate",
@@ -73,7 +73,7 @@ struct EndpointNotInTLSSAN: Rule {
     let areNodesKnown =
       cluster.controlPlaneBasis == .stated && cluster.nodes.allSatisfy { $0.address != nil }
     return cluster.stated.clients.flatMap(\.servers).filter { server in
-      let host = AddressRoles.key(server.value)
+      let host = HostName.addressKey(server.value)
       switch roles[host] {
       case .loopback, .node: return false
       case .shared, .balancerMachine: return true

@@ -78,7 +78,7 @@ struct LBRouteNeverMatches: Rule {
         }
     }
     let endpoint = cluster.endpoint.flatMap { endpoint in
-      cluster.endpointNode == nil && IPAddress.parse(AddressRoles.key(endpoint.value)) != nil
+      cluster.endpointNode == nil && IPAddress.parse(HostName.addressKey(endpoint.value)) != nil
         ? endpoint : nil
     }
     guard let address = endpoint ?? agent?.servers.first else { return nil }

@@ -60,7 +60,7 @@ struct EtcdDuplicatePeerURL: Rule {
     /// address, and the member is named after the machine.
     let ownershipScore: Int
 
-    var key: String { "\(HostName.key(url.value.host)) \(url.value.port)" }
+    var key: String { HostName.endpointKey(url.value) }
 
     static func all(of invocation: Invocation, _ view: ClusterView) -> [Listener] {
       guard let machine = invocation.machine else { return [] }
@@ -171,7 +171,7 @@ struct EtcdDuplicatePeerURL: Rule {
       return etcd.members.flatMap { member in
         member.peerURLs.compactMap { text -> Violation? in
           guard EndpointURL.parse(text.value) != nil else { return nil }
-          let key = InitialCluster.key(text.value)
+          let key = HostName.urlKey(text.value)
           guard let (other, first) = owners[key], other !== member else {
             owners[key] = (member, text.span)
             return nil

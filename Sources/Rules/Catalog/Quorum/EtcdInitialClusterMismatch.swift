@@ -164,8 +164,8 @@ struct EtcdInitialClusterMismatch: Rule {
       case let advertised = view.items(of: flag), !advertised.isEmpty,
       advertised.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
       (advertised + own.urls).allSatisfy({ hasIPAddress($0.value) }),
-      Set(advertised.map { InitialCluster.key($0.value) })
-        != Set(own.urls.map { InitialCluster.key($0.value) })
+      Set(advertised.map { HostName.urlKey($0.value) })
+        != Set(own.urls.map { HostName.urlKey($0.value) })
     else { return nil }
     var violation = Violation(
       "\(own.name.value)'s advertised peer URL differs from --initial-cluster, so it "
@@ -174,8 +174,8 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
     violation.related = own.urls.map { .init("peer URL of \(own.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
-    violation.additionalSubjects = own.urls.map { InitialCluster.key($0.value) }
-    let keys = Set(advertised.map { InitialCluster.key($0.value) })
+    violation.additionalSubjects = own.urls.map { HostName.urlKey($0.value) }
+    let keys = Set(advertised.map { HostName.urlKey($0.value) })
     guard let right = configured.list.members.first(where: { $0.value == keys })?.key,
       let (name, set) = configured.invocation.flag("name")
     else { return violation }
@@ -219,11 +219,11 @@ struct EtcdInitialClusterMismatch: Rule {
     }
     let listed = Set(configured.list.members.values.joined())
     func isListed(_ member: Member) -> Bool {
-      member.peerURLs.contains { listed.contains(InitialCluster.key($0.value)) }
+      member.peerURLs.contains { listed.contains(HostName.urlKey($0.value)) }
     }
-    let keys = own.urls.map { InitialCluster.key($0.value) }
+    let keys = own.urls.map { HostName.urlKey($0.value) }
     let isWaiting = members.contains { member in
-      !member.isStarted && member.peerURLs.contains { keys.contains(InitialCluster.key($0.value)) }
+      !member.isStarted && member.peerURLs.contains { keys.contains(HostName.urlKey($0.value)) }
     }
     let missing = members.filter { !isListed($0) }
     guard isWaiting, let first = missing.first else { return nil }
@@ -246,7 +246,7 @@ struct EtcdInitialClusterMismatch: Rule {
   private func differingListsViolation(_ configured: [ConfiguredMember]) -> Violation? {
     let new = configured.filter { $0.bootstrapsNewCluster && $0.list.entries.count > 1 }
     let right = own(new)
-    let wanted = right.mapValues { Set($0.urls.map { InitialCluster.key($0.value) }) }
+    let wanted = right.mapValues { Set($0.urls.map { HostName.urlKey($0.value) }) }
     guard let first = new.first(where: { $0.list.members == wanted }) ?? new.first,
       let other = new.first(where: { $0.list.members != first.list.members })
     else { return tokenMismatchViolation(new) }
