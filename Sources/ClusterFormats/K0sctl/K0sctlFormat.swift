@@ -256,7 +256,9 @@ struct K0sctlReader {
     return true
   }
 
-  private var apiPort: String { config?["api"]?.located("port")?.value ?? "6443" }
+  private var apiPort: String {
+    config?["api"]?.located("port")?.value ?? String(StandardPort.apiServer)
+  }
 
   /// Adds keepalived on every controller, and returns the first VIP (pkg/apis/k0s/v1beta1/cplb.go).
   private mutating func readVirtualAddress(

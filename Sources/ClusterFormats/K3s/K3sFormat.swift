@@ -219,7 +219,7 @@ struct K3sReader {
       )
     }
     guard let server = fact("server") else { return nil }
-    let (port, other) = isK3s ? (6443, 9345) : (9345, 6443)
+    let (port, other) = isK3s ? (StandardPort.apiServer, 9345) : (9345, StandardPort.apiServer)
     var right = server.value
     let scheme = right.prefix(while: \.isLetter)
     let rest = right.dropFirst(["http", "https"].contains(scheme) ? scheme.count : 0)

@@ -113,7 +113,7 @@ struct KindReader {
     let host = "\(name)-external-load-balancer"
     part.balancers = [LoadBalancerFact(name: host, span: span)]
     part.stated.balancersStatedAt = span
-    part.endpoint = Located("\(host):6443", span)
+    part.endpoint = Located("\(host):\(StandardPort.apiServer)", span)
   }
 
   /// Applies `kubeadmConfigPatches`, which are strings that contain partial kubeadm documents.

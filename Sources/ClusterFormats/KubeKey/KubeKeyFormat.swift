@@ -68,7 +68,9 @@ struct KubeKeyConfig {
   }
 
   private func readAPIEndpoint(_ node: DataNode?, at span: Span, into part: inout ClusterFragment) {
-    let port = facts.known(node?["port"], "control_plane_endpoint.port")?.value ?? "6443"
+    let port =
+      facts.known(node?["port"], "control_plane_endpoint.port")?.value
+      ?? String(StandardPort.apiServer)
     switch facts.fact(node?["type"], "control_plane_endpoint.type")?.value {
     case "haproxy": part.balancers.append(LoadBalancerFact(.nodeLocal, "haproxy", at: span))
     case "kube-vip", "kube_vip":

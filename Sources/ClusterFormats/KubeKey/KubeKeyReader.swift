@@ -241,7 +241,9 @@ extension KubeKeyReader {
       settings?["internalLoadbalancer"], "controlPlaneEndpoint.internalLoadbalancer")
     let address = facts.fact(settings?["address"], "controlPlaneEndpoint.address")
     let domain = facts.fact(settings?["domain"], "controlPlaneEndpoint.domain")
-    let port = facts.fact(settings?["port"], "controlPlaneEndpoint.port")?.value ?? "6443"
+    let port =
+      facts.fact(settings?["port"], "controlPlaneEndpoint.port")?.value
+      ?? String(StandardPort.apiServer)
     if kind?.value == "haproxy", let kind {
       part.balancers.append(LoadBalancerFact(.nodeLocal, "haproxy", at: kind.span))
       return

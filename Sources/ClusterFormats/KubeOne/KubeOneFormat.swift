@@ -117,14 +117,17 @@ struct KubeOneReader {
       // SetDefaults_APIEndpoints).
       let first = root["controlPlane"]?["hosts"]?.item(0)
       let key = first?.located("publicAddress") == nil ? "privateAddress" : "publicAddress"
-      if let address = first?.known(key) { part.endpoint = address.withPort("6443") }
+      if let address = first?.known(key) {
+        part.endpoint = address.withPort(String(StandardPort.apiServer))
+      }
       facts.addMissingFact(
         "endpoint",
         "apiEndpoint is not set, so KubeOne uses the first host's address unless the Terraform "
           + "output defines a load balancer", part.anchor)
       return
     }
-    let port = facts.fact(endpoint?["port"], "apiEndpoint.port")?.value ?? "6443"
+    let port =
+      facts.fact(endpoint?["port"], "apiEndpoint.port")?.value ?? String(StandardPort.apiServer)
     part.endpoint = host.withPort(port)
   }
 

@@ -232,6 +232,6 @@ extension KubeadmReader {
   /// Returns the identity that links a joining node to its cluster, based on their shared endpoint.
   private static func identity(of endpoint: Located<String>) -> String? {
     guard let parsed = HostPort.parse(endpoint.value) else { return nil }
-    return "kubeadm/\(parsed.host.lowercased()):\(parsed.port ?? 6443)"
+    return "kubeadm/\(parsed.host.lowercased()):\(parsed.port ?? StandardPort.apiServer)"
   }
 }

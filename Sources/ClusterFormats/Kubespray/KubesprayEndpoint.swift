@@ -6,7 +6,7 @@ extension KubesprayReader {
   mutating func readServersEndpoint() {
     let address = fact("apiserver_endpoint") ?? fact("api_endpoint") ?? fact("rke2_api_ip")
     guard let address else { return }
-    part.endpoint = Located("\(address.value):6443", address.span)
+    part.endpoint = Located("\(address.value):\(StandardPort.apiServer)", address.span)
     let isNode = part.hasNode(at: address) || part.nodes.contains { $0.name == address.value }
     if clusterVariable("api_endpoint") != nil { part.stated.installer = .k3sAnsible }
     if clusterVariable("rke2_api_ip") != nil { part.stated.installer = .rke2Ansible }
@@ -68,7 +68,7 @@ extension KubesprayReader {
   private mutating func readFirstNode() {
     guard part.nodes.count > 1, let first = part.nodes.first, part.balancers.isEmpty else { return }
     let place = clusterVariable("loadbalancer_apiserver_localhost")?.nameSpan ?? first.span
-    let port = fact("kube_apiserver_port")?.value ?? "6443"
+    let port = fact("kube_apiserver_port")?.value ?? String(StandardPort.apiServer)
     part.stated.kubeletPath = Located(.machine(first.name), place)
     part.endpoint = Located(first.address?.value ?? first.name, place).withPort(port)
   }
@@ -83,7 +83,7 @@ extension KubesprayReader {
     guard let host = part.hasNode(at: address) ? address : domain ?? address else { return }
     let port =
       mapping.located("port").flatMap { resolvedValue($0, "loadbalancer_apiserver.port") }?.value
-      ?? fact("kube_apiserver_port")?.value ?? "6443"
+      ?? fact("kube_apiserver_port")?.value ?? String(StandardPort.apiServer)
     part.endpoint = host.withPort(port)
   }
 

@@ -109,7 +109,9 @@ extension KubesprayReader {
     let joined = access.clients.filter(\.isJoining).flatMap(\.servers).filter { !isHost($0.value) }
       .map { $0.map(HostName.addressKey) }.uniqued(by: \.value)
     if part.endpoint == nil, stated.count == 1 { part.endpoint = stated[0] }
-    if part.endpoint == nil, joined.count == 1 { part.endpoint = joined[0].withPort("6443") }
+    if part.endpoint == nil, joined.count == 1 {
+      part.endpoint = joined[0].withPort(String(StandardPort.apiServer))
+    }
     guard controlPlane.count > 1, part.balancers.isEmpty else { return }
     if !addInstalledBalancers(access) { readBalancers(apiAddress: apiAddress(playbooks)) }
   }

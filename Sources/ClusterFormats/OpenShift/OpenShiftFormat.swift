@@ -124,7 +124,8 @@ struct InstallConfigReader {
 
   private mutating func readAPIEndpoint() {
     if let name = part.name, let domain = facts.fact(document["baseDomain"], "baseDomain") {
-      part.endpoint = Located("api.\(name.value).\(domain.value):6443", name.span)
+      part.endpoint = Located(
+        "api.\(name.value).\(domain.value):\(StandardPort.apiServer)", name.span)
     }
     for platform in document["platform"]?.mergedEntries ?? [] {
       let kind = platform.key.text

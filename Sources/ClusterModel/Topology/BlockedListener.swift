@@ -17,7 +17,7 @@ extension Cluster {
     let server = apiServers[apiServer]
     guard hasKnownListener(apiServer) else { return nil }
     // kube-apiserver's default (cmd/kube-apiserver/app/options).
-    let secure = server.invocation.value("secure-port", default: 6443) { Int($0) }
+    let secure = server.invocation.value("secure-port", default: StandardPort.apiServer) { Int($0) }
     guard let wanted = secure.value, !isForwarded(port, by: server, asked: host) else {
       return nil
     }

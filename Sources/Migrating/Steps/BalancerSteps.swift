@@ -130,7 +130,8 @@ extension MigrationContext {
     var step = step(action, server.name, state, state)
     let change =
       action == .addBackend
-      ? "add backend \(server.host):6443 to" : "remove backend \(server.host):6443 from"
+      ? "add backend \(server.host):\(StandardPort.apiServer) to"
+      : "remove backend \(server.host):\(StandardPort.apiServer) from"
     step.run = Shell.manual(
       "\(change) the config of \(Words.listed(sites.map(\.title)))",
       until: "every config is changed")

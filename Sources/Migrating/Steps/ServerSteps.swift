@@ -59,12 +59,13 @@ extension MigrationContext {
   }
 
   func readyz(_ server: MigrationElement) -> Check {
-    Check(on(server.host, "curl -sk https://127.0.0.1:6443/readyz"), expect: "ok")
+    Check(
+      on(server.host, "curl -sk https://127.0.0.1:\(StandardPort.apiServer)/readyz"), expect: "ok")
   }
 
   /// Returns a command that fails unless an API server is ready.
   private func requireReady(_ server: MigrationElement) -> String {
-    on(server.host, "curl -fsSk https://127.0.0.1:6443/readyz")
+    on(server.host, "curl -fsSk https://127.0.0.1:\(StandardPort.apiServer)/readyz")
   }
 
   // MARK: Machines
