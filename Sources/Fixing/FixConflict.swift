@@ -6,24 +6,22 @@ internal import Syntax
 
 /// Groups the files of clusters that share a file. A fix can affect only the files in its group.
 struct FileGroups {
-  private var parents: [String: String] = [:]
+  private let paths: [String]
+  private let indices: [String: Int]
+  private var sets: DisjointSets
 
   init(_ reading: Reading) {
+    paths = reading.files.map(\.path)
+    let indices = Dictionary(zip(paths, paths.indices)) { first, _ in first }
+    (self.indices, sets) = (indices, DisjointSets(count: paths.count))
     for cluster in reading.models {
-      let paths = cluster.files.compactMap { reading.file($0)?.path }
-      for path in paths {
-        let (first, other) = (group(of: paths[0]), group(of: path))
-        if first != other { parents[other] = first }
-      }
+      let files = cluster.files.compactMap { reading.file($0).flatMap { indices[$0.path] } }
+      for file in files { sets.join(files[0], file) }
     }
   }
 
   /// Returns the path that represents a file's group. A file in no cluster is its own group.
-  func group(of path: String) -> String {
-    var top = path
-    while let parent = parents[top] { top = parent }
-    return top
-  }
+  func group(of path: String) -> String { indices[path].map { paths[sets.leader(of: $0)] } ?? path }
 }
 
 /// A harmful or useless effect of a batch of fixes, found by comparing the reports before and after

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Applies links to candidates, strongest first, as a union-find with constraints.
+/// Applies links to candidates, strongest first.
 ///
 /// A link is accepted if all its targets have become one cluster and its rule allows the union.
 /// If the targets are different clusters, the link is a tie and joins nothing.
@@ -14,10 +14,10 @@ struct Resolver {
   }
 
   private var candidates: [Candidate]
-  /// By candidate: the candidate that absorbed it, or itself.
-  private var parents: [Int]
-  /// The candidates that were attached or superseded, rather than united with an equal.
-  private var attached: Set<Int> = []
+  /// The candidates that were united as equals.
+  private var united: DisjointSets
+  /// By attached or superseded candidate: the candidate that absorbed it.
+  private var absorbers: [Int: Int] = [:]
   private var tiesBySource: [Int: Tie] = [:]
   private let currentDirectory: String
   private(set) var exclusions: [Exclusion] = []
@@ -27,14 +27,15 @@ struct Resolver {
 
   /// The ties of the sources that no weaker link placed either.
   var ties: [Tie] {
-    tiesBySource.filter { parents[$0.key] == $0.key }.sorted { $0.key < $1.key }.map(\.value)
+    tiesBySource.filter { unattachedRoot(of: $0.key) == $0.key }.sorted { $0.key < $1.key }.map(
+      \.value)
   }
 
   /// `currentDirectory` names a cluster whose directories meet only in the current directory.
   init(_ candidates: [Candidate], rules: [any LinkRule.Type], currentDirectory: String) {
     self.candidates = candidates
     self.currentDirectory = currentDirectory
-    parents = Array(candidates.indices)
+    united = DisjointSets(count: candidates.count)
     guard candidates.count > 1 else { return }
     let index = CandidateIndex(candidates)
     for rule in rules.sorted(by: { $0.strength > $1.strength }) {
@@ -47,19 +48,15 @@ struct Resolver {
 
   /// Returns the candidate that now holds the documents of `index`.
   private func root(of index: Int) -> Int {
-    var index = index
-    while parents[index] != index { index = parents[index] }
+    var index = united.leader(of: index)
+    while let absorber = absorbers[index] { index = united.leader(of: absorber) }
     return index
   }
 
   /// Returns the candidate that acts for a link's source, or `nil` if it is already attached.
   private func unattachedRoot(of index: Int) -> Int? {
-    var index = index
-    while !attached.contains(index) {
-      if parents[index] == index { return index }
-      index = parents[index]
-    }
-    return nil
+    let leader = united.leader(of: index)
+    return absorbers[leader] == nil ? leader : nil
   }
 
   private func uncontested(_ links: [Link]) -> [Link] {
@@ -115,15 +112,14 @@ struct Resolver {
 
   private mutating func absorb(_ source: Int, into target: Int) {
     candidates[source].documents = []
-    parents[source] = target
-    attached.insert(source)
+    absorbers[source] = target
   }
 
   /// United directories are named after the directory that contains them all.
   private mutating func unite(_ first: Int, _ second: Int, _ rule: AssemblyRule) {
     candidates[first].documents += candidates[second].documents.linked(by: rule)
     candidates[second].documents = []
-    parents[second] = first
+    united.join(first, second)
     guard candidates[first].kind != .explicit else { return }
     let directory = PathName.common([candidates[first].path, candidates[second].path])
     candidates[first].documents = candidates[first].documents.inSourceOrder
