@@ -82,14 +82,5 @@ package enum MigrationMarkdown {
       .joined(separator: "**")
   }
 
-  /// Escapes Markdown syntax, except for code between paired backticks.
-  private static func escaped(_ text: String) -> String {
-    let pieces = Visible.text(text).split(separator: "`", omittingEmptySubsequences: false)
-    guard pieces.count % 2 == 1 else { return pieces.map { plain($0) }.joined(separator: "\\`") }
-    return pieces.enumerated().map { $0 % 2 == 0 ? plain($1) : String($1) }.joined(separator: "`")
-  }
-
-  private static func plain(_ text: Substring) -> String {
-    text.map { "\\*_[]<>|".contains($0) ? "\\\($0)" : String($0) }.joined()
-  }
+  private static func escaped(_ text: String) -> String { Markdown.prose(text) }
 }

@@ -11,7 +11,7 @@ package enum DiffMarkdown {
   }
 
   private static func block(_ entry: DiffReport.Entry) -> [String] {
-    let escaped = TableMarkdown.escaped
+    let escaped = Markdown.escaped
     var lines = ["### \(escaped(entry.name))\(entry.mark)", ""]
     for (side, summary) in entry.shownSummaries {
       lines += ["\(side.capitalizedFirst): \(escaped(summary.headline))", ""]
@@ -37,7 +37,7 @@ package enum DiffMarkdown {
   }
 
   private static func list(_ title: String, _ notices: [DiffReport.LocatedFinding]) -> [String] {
-    let escaped = TableMarkdown.escaped
+    let escaped = Markdown.escaped
     guard !notices.isEmpty else { return [] }
     return ["\(title):", ""]
       + notices.map { remark in

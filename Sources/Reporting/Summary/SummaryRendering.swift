@@ -32,7 +32,7 @@ extension Summary {
 
   /// Returns the labelled lines as the items of a Markdown list.
   package func markdownItems(indent: String = "") -> [String] {
-    lines.map { "\(indent)- **\($0.label):** \(TableMarkdown.escaped($0.text))" }
+    lines.map { "\(indent)- **\($0.label):** \(Markdown.escaped($0.text))" }
   }
 
   /// The JSON form that all reports use.

@@ -87,12 +87,12 @@ package struct FleetSummary {
   /// Returns a Markdown table in which failing results are bold.
   package func markdown() -> [UInt8] {
     Self.bytes(
-      TableMarkdown.grid(
+      Markdown.grid(
         Self.header,
         rows.map { row in
-          var cells = row.cells.map(TableMarkdown.escaped)
-          if row.count(.notMet) > 0 { cells[3] = TableMarkdown.strong(cells[3]) }
-          if row.summary.standing == .fatal { cells[4] = TableMarkdown.strong(cells[4]) }
+          var cells = row.cells.map(Markdown.escaped)
+          if row.count(.notMet) > 0 { cells[3] = Markdown.strong(cells[3]) }
+          if row.summary.standing == .fatal { cells[4] = Markdown.strong(cells[4]) }
           return cells
         }))
   }

@@ -25,52 +25,60 @@ package enum TableMarkdown {
 
   /// Returns the table with one row per cluster that precedes the tables of several clusters.
   static func overview(_ report: TableReport) -> [String] {
-    grid(
+    Markdown.grid(
       ["Cluster", "etcd members", "Fault tolerance"],
       report.clusters.map { assessment in
         let etcd = assessment.cluster.etcd
         let voters =
           etcd.isComplete ? String(etcd.voters.count) : "at least \(max(1, etcd.voters.count))"
-        let verdict = escaped(assessment.verdict)
+        let verdict = Markdown.escaped(assessment.verdict)
         return [
-          escaped(assessment.cluster.name), voters,
-          assessment.standing == .fatal ? strong(verdict) : verdict,
+          Markdown.escaped(assessment.cluster.name), voters,
+          assessment.standing == .fatal ? Markdown.strong(verdict) : verdict,
         ]
       })
   }
 
   private static func text(_ table: ReviewTable) -> String {
     var parts = [
-      ["## \(escaped(table.title))"], [strong(escaped(table.summary.headline.sentence))],
+      ["## \(Markdown.escaped(table.title))"],
+      [Markdown.strong(Markdown.escaped(table.summary.headline.sentence))],
     ]
     if !table.requirements.isEmpty { parts.append(requirements(table.requirements)) }
     if !table.summary.lines.isEmpty {
-      parts.append(table.summary.lines.map { "- \(strong($0.label + ":")) \(prose($0.text))" })
+      parts.append(
+        table.summary.lines.map {
+          "- \(Markdown.strong($0.label + ":")) \(Markdown.prose($0.text))"
+        })
     }
-    if let detail = table.detail { parts.append([escaped(detail)]) }
-    if let ground = table.ground { parts.append([strong(ground.capitalizedFirst + ":")]) }
+    if let detail = table.detail { parts.append([Markdown.escaped(detail)]) }
+    if let ground = table.ground { parts.append([Markdown.strong(ground.capitalizedFirst + ":")]) }
     if !table.scenarios.groups.isEmpty { parts.append(scenarios(table.scenarios)) }
     if !table.scenarios.footnotes.isEmpty {
       // Two trailing spaces make a line break, which the last line does not need.
-      let notes = table.scenarios.footnotes.map(escaped)
+      let notes = table.scenarios.footnotes.map(Markdown.escaped)
       parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
     }
     if let tolerances = table.tolerances { parts.append(self.tolerances(tolerances)) }
-    parts.append([escaped(table.topologyText)])
+    parts.append([Markdown.escaped(table.topologyText)])
     if !table.conditions.isEmpty {
       parts += [
-        [strong(ReviewTable.conditionsTitle + ":")], table.conditions.map { "- \(prose($0))" },
+        [Markdown.strong(ReviewTable.conditionsTitle + ":")],
+        table.conditions.map { "- \(Markdown.prose($0))" },
       ]
     }
     return parts.joined(separator: [""]).joined(separator: "\n") + "\n"
   }
 
   private static func requirements(_ results: [RequirementResult]) -> [String] {
-    grid(
+    Markdown.grid(
       ["Requirement", "Result"],
       results.map { result in
-        let word = result.status == .met ? result.status.word : strong(result.status.word)
-        return [escaped(result.text), word + (result.detail.map { " (\(escaped($0)))" } ?? "")]
+        let word = result.status == .met ? result.status.word : Markdown.strong(result.status.word)
+        return [
+          Markdown.escaped(result.text),
+          word + (result.detail.map { " (\(Markdown.escaped($0)))" } ?? ""),
+        ]
       })
   }
 
@@ -79,48 +87,28 @@ package enum TableMarkdown {
     let rows = table.groups.flatMap { group, rows -> [[String]] in
       [["*\(group.title)*"] + table.columnHeadings.map { _ in "" }]
         + rows.map { row in
-          let title = escaped(row.title)
-          let details = row.details.isEmpty ? "" : ": " + escaped(row.details)
-          return [(group == .fatal ? strong(title) : title) + details]
+          let title = Markdown.escaped(row.title)
+          let details = row.details.isEmpty ? "" : ": " + Markdown.escaped(row.details)
+          return [(group == .fatal ? Markdown.strong(title) : title) + details]
             + row.answers.map { answer in
-              let text = escaped(answer.word + answer.footnoteMarker)
-              return group == .fatal && answer.outcome.needsHighlight ? strong(text) : text
+              let text = Markdown.escaped(answer.word + answer.footnoteMarker)
+              return group == .fatal && answer.outcome.needsHighlight ? Markdown.strong(text) : text
             }
         }
     }
-    return grid(["Failure"] + table.columnHeadings, rows)
+    return Markdown.grid(["Failure"] + table.columnHeadings, rows)
   }
 
   private static func tolerances(_ table: ToleranceTable) -> [String] {
     func cell(_ cell: ToleranceTable.Cell) -> String {
-      cell.isFatal ? strong(escaped(cell.text)) : escaped(cell.text)
+      cell.isFatal ? Markdown.strong(Markdown.escaped(cell.text)) : Markdown.escaped(cell.text)
     }
-    return grid(
+    return Markdown.grid(
       ["Failures tolerated"] + table.columns.map(\.title),
       table.rows.enumerated().map { index, title in
-        [escaped(title)] + table.columns.map { cell($0.cells[index]) }
+        [Markdown.escaped(title)] + table.columns.map { cell($0.cells[index]) }
       } + [[ToleranceTable.weakest] + table.columns.map { cell($0.weakest) }])
   }
-
-  /// Escapes a sentence but keeps its code spans.
-  private static func prose(_ text: String) -> String {
-    text.withCodeSpans(plain: escaped) { "`\(Visible.text($0))`" }
-  }
-
-  static func strong(_ text: String) -> String { "**\(text)**" }
-
-  static func grid(_ header: [String], _ rows: [[String]]) -> [String] {
-    func line(_ cells: [String]) -> String { "| \(cells.joined(separator: " | ")) |" }
-    return [line(header), "|\(String(repeating: "---|", count: header.count))"] + rows.map(line)
-  }
-
-  /// Escapes all Markdown syntax. It works on scalars, because a `|` followed by a combining mark
-  /// still ends a cell.
-  static func escaped(_ text: String) -> String {
-    Visible.text(text).escaped { markupScalars.contains($0) ? "\\\($0)" : nil }
-  }
-
-  private static let markupScalars = Set("\\`*_{}[]<>|#~&".unicodeScalars)
 }
 
 extension String {

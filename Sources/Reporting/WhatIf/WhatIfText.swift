@@ -16,7 +16,7 @@ package enum WhatIfText {
   /// Returns the report as Markdown, with a table of the services in each scenario or side.
   package static func markdown(_ report: WhatIfReport) -> [UInt8] {
     // Every other line is one unwrapped sentence of the text report.
-    let (terminal, escaped) = (Terminal(width: .max / 2), TableMarkdown.escaped)
+    let (terminal, escaped) = (Terminal(width: .max / 2), Markdown.escaped)
     func sentences(_ lines: [String]) -> [String] {
       lines.filter { !$0.isEmpty }.map { line in
         let text = line.hasPrefix("x ") || line.hasPrefix("? ") ? line.dropFirst(2) : line[...]
@@ -26,10 +26,10 @@ package enum WhatIfText {
     func table(_ outcomes: [Outcome], adding cause: String? = nil) -> [String] {
       let rows = zip(outcomes, outcomes.distinctReasons(adding: cause)).map { outcome, reason in
         let status = outcome.status == .works ? "up" : outcome.status.name
-        let shown = outcome.status == .down ? TableMarkdown.strong(status) : status
+        let shown = outcome.status == .down ? Markdown.strong(status) : status
         return [outcome.service.spoken.sentenceCased, shown, escaped(reason)]
       }
-      return TableMarkdown.grid(["Service", "Status", "Reason"], rows)
+      return Markdown.grid(["Service", "Status", "Reason"], rows)
     }
     let blocks = report.clusters.flatMap { entry -> [[String]] in
       let all = lines(of: entry, terminal, showsServices: false)

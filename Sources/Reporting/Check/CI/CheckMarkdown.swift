@@ -4,7 +4,7 @@ internal import Rules
 package enum CheckMarkdown {
   /// The report as UTF-8: what each cluster survives, then the findings in a table.
   package static func render(_ report: CheckReport) -> [UInt8] {
-    let escaped = TableMarkdown.escaped
+    let escaped = Markdown.escaped
     var lines = ["## haplan: \(CheckText.summary(report))\(CheckText.caveats(report))", ""]
     lines += report.summaries.flatMap { cluster, summary in
       var summary = summary

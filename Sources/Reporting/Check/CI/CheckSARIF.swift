@@ -48,7 +48,7 @@ package struct CheckSARIF {
   }
 
   private static func rule(_ about: RuleMetadata) -> JSONValue {
-    let escaped = TableMarkdown.escaped
+    let escaped = Markdown.escaped
     let sources = about.sources.map { "- \(escaped($0))" }.joined(separator: "\n")
     let grade = about.grades.first
     return [
