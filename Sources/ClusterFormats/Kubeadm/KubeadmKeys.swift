@@ -11,8 +11,6 @@ struct KubeadmKeys {
     let path: String
     /// The valid keys of the value, if they are known.
     let children: [Key]?
-    /// Whether `checkValue` has a check of its own for this key.
-    let hasOwnCheck: Bool
     let move: (since: KubeadmVersion, place: String)?
     let since: KubeadmVersion?
     let isRemoved: Bool
@@ -22,7 +20,6 @@ struct KubeadmKeys {
       self.name = name
       path = "\(parent).\(name)"
       children = keys(at: path)
-      hasOwnCheck = ["kubeletExtraArgs", "endpoints", "featureGates"].contains(name)
       move = movedKeys[name]
       since = introducingVersions[name]
       isRemoved = removedKeys.contains(name)
@@ -207,9 +204,6 @@ struct KubeadmKeys {
   }
 
   private func checkValue(_ entry: (key: DataNode, value: DataNode), _ known: Key) {
-    guard known.hasOwnCheck else {
-      return mark(known.values.faults(in: entry.value), at: entry.key)
-    }
     let key = known.name
     if key == "kubeletExtraArgs", [.mapping, .sequence].contains(entry.value.kind),
       (entry.value.kind == .sequence) != (version >= .v1beta4)

@@ -187,12 +187,6 @@ struct KubeadmValues {
   /// (cmd/kubeadm/app/util/version.go).
   private static func isVersion(_ text: String) -> Bool {
     if text.contains("://") { return true }
-    // This is the usual form, `v1.33.2`.
-    if let own = KubernetesVersion.parse(text), let patch = own.patch,
-      text == "v\(own.major).\(own.minor).\(patch)"
-    {
-      return true
-    }
     func isOfNumbers(_ text: Substring) -> Bool {
       text.fields(at: ".", keepsEmpty: true).allSatisfy { part in
         !part.isEmpty && part.utf8.allSatisfy(\.isDigit) && (part == "0" || !part.hasPrefix("0"))

@@ -18,9 +18,6 @@ package enum MachineLimit {
 
   /// Returns a rejection if the parts of one file exceed the limit, in one list or as one part each.
   static func rejection(of parts: [ClusterFragment]) -> ReadResult? {
-    let mayExceed =
-      parts.count > most || parts.contains { $0.nodes.count > most || $0.members.count > most }
-    guard mayExceed else { return nil }
     var counts: [Set<String>: Int] = [:]
     for part in parts {
       if part.nodes.count > most {

@@ -69,9 +69,6 @@ extension Cluster {
       return []
     }
     let host = HostName.addressKey(endpoint.value)
-    // This is the usual case, and needs no table of roles.
-    let isVIP = balancers.contains { $0.kind != .nodeLocal && $0.vip?.value == host }
-    if isVIP, HostName.isNormalized(host), balancers.allSatisfy({ $0.vrrp.isEmpty }) { return [] }
     let candidates = balancers.indices.filter { balancers[$0].kind.isSelfHosted }
     switch AddressRoles(self)[host] {
     case .loopback, .shared: return []

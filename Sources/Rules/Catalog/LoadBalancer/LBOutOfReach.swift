@@ -4,7 +4,6 @@ import Syntax
 struct LBOutOfReach: Rule {
   private static let unknownHolderGrade = Grade.warning.only(
     "if no known machine holds the endpoint's address")
-  private static let standardPortSuffix = ":\(StandardPort.apiServer)"
   private static let closed = Grade.warning.only("if only some backends are wrong")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
@@ -87,10 +86,6 @@ struct LBOutOfReach: Rule {
 
   /// Finds the only backend whose port differs from the standard port that all others use.
   private func portTypos(_ view: ClusterView) -> [Violation] {
-    let areAllStandard = view.cluster.balancers.allSatisfy { balancer in
-      balancer.listedBackends.allSatisfy { $0.text.value.hasSuffix(Self.standardPortSuffix) }
-    }
-    if areAllStandard { return [] }
     let all = view.cluster.balancers.flatMap { balancer in
       balancer.listedBackends.compactMap { backend in
         HostPort.parse(backend.text.value)?.port.map { (balancer.name, backend: backend, port: $0) }
@@ -121,16 +116,11 @@ struct LBOutOfReach: Rule {
   /// Finds backends whose API server listens on another port or address, grouped by cause.
   private func closed(_ view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let isAnyBlocked = cluster.balancers.contains { balancer in
-      balancer.listedBackends.contains { cluster.blockedListener(of: $0) != nil }
-    }
-    guard isAnyBlocked else { return [] }
-    let all = cluster.balancers.flatMap { balancer in
-      balancer.listedBackends.filter { !$0.fact.isDisabled && $0.apiServer != nil }
-        .map { (balancer, $0, cluster.blockedListener(of: $0)) }
-    }
-    let shut = all.compactMap { balancer, backend, listener in
-      listener.map { (balancer, backend, $0) }
+    let shut = cluster.balancers.flatMap { balancer in
+      balancer.listedBackends.compactMap { backend in
+        backend.fact.isDisabled
+          ? nil : cluster.blockedListener(of: backend).map { (balancer, backend, $0) }
+      }
     }
     let causes = shut.map {
       [$1.text.value.split(separator: ":").last.map(String.init), $2.address]
@@ -149,10 +139,12 @@ struct LBOutOfReach: Rule {
       violation.related = same.dropFirst().map { .init("also here", at: $0.1.text.span) }
       violation.related +=
         listener.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
+      let all = cluster.balancers.flatMap(\.listedBackends)
+        .filter { !$0.fact.isDisabled && $0.apiServer != nil }
       let isSome = shut.count < all.count
       if isSome { violation.grade = Self.closed }
       // If all backends use the same port, the API server is the one to change.
-      let isOdd = isSome && Set(all.map { HostPort.parse($0.1.text.value)?.port }).count == 1
+      let isOdd = isSome && Set(all.map { HostPort.parse($0.text.value)?.port }).count == 1
       violation.help =
         listener.address != nil
         ? "set --bind-address=0.0.0.0 on kube-apiserver"
