@@ -44,7 +44,7 @@ struct Acceptance {
   private func explains(_ finding: Finding, _ fact: DiffReport.Fact) -> Bool {
     func explains(lossOf failureClass: FailureClass) -> Bool {
       OutageCause.canExplain(finding.rule, lossOf: failureClass)
-        || finding.rule == OutageCause.fallbackRule || finding.rule == "requirement-unmet"
+        || finding.rule == OutageCause.fallbackRule || finding.rule == Catalog.unmetRequirement.name
     }
     switch fact.name {
     case "tolerance", "domains":
@@ -52,9 +52,11 @@ struct Acceptance {
       // A finding about failure domains does not explain a smaller but still redundant cluster.
       let isRedundant = fact.after != "0" && !fact.after.hasSuffix(" 0") && fact.name != "domains"
       return isRedundant
-        ? finding.rule == "requirement-unmet" || OutageCause.canExplain(finding.rule, lossOf: .node)
+        ? finding.rule == Catalog.unmetRequirement.name
+          || OutageCause.canExplain(finding.rule, lossOf: .node)
         : explains(lossOf: failureClass)
-    case "etcdTolerates": return finding.category == .quorum || finding.rule == "requirement-unmet"
+    case "etcdTolerates":
+      return finding.category == .quorum || finding.rule == Catalog.unmetRequirement.name
     // These follow from the tolerances, each of which needs its own explanation.
     case "singlePointsOfFailure", "downtimeMinutesPerYear": return explains(lossOf: .domain(""))
     case "status", "missing": return finding.severity == .error

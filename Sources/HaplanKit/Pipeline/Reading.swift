@@ -2,7 +2,6 @@ internal import ClusterAssembly
 internal import ClusterFormats
 package import ClusterModel
 package import Discovery
-internal import FaultTolerance
 package import Reporting
 internal import Rules
 package import Settings
@@ -133,7 +132,7 @@ extension Reading {
     reading.applyPolicy(options)
     reading.fragments += reading.unplacedWebhooks
     reading.checkMaintenance(options)
-    reading.recordStartupFailures(options)
+    reading.checkStartup(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.notices.append("\(open.file.path): \(open.notes[0])")
     }
@@ -238,46 +237,6 @@ extension Reading {
       let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
       return "\(cluster.name): \(formats) from \(paths)"
     } + skipped.map { "\($0.path): skipped (\($0.reason))" }
-  }
-
-  /// Records in each cluster which components fail to start, so that every command accounts for
-  /// them.
-  private mutating func recordStartupFailures(_ options: Options) {
-    if isUnrendered { return }
-    let settings = RuleSettings(options, self)
-    let (clusters, files, named) = (models, files, namedFiles)
-    let misread = problems.compactMap(\.problem.misread)
-    @Sendable func check(
-      _ cluster: Cluster
-    ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
-      Self.checkStartup(of: cluster, files, named, settings, misread)
-    }
-    let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
-      let (refused, silent) = check(clusters[index])
-      guard !refused.isEmpty else { return (cluster: clusters[index], silent: silent) }
-      let cluster = clusters[index].with(
-        refused: refused, supposed: { $0.with(refused: check($0).refused) })
-      return (cluster, silent)
-    }
-    fragments = checked.suffix(fragments.count).map(\.cluster)
-    describedClusters = checked.dropLast(fragments.count).map(\.cluster)
-    silentRules = checked.map(\.silent)
-  }
-
-  private static func checkStartup(
-    of cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
-    _ misread: [Span]
-  ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
-    let view = ClusterView(
-      cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
-      namedFiles: named)
-    lazy var comments = SuppressionReview(files: cluster.files.compactMap { files[$0] }) {
-      CalendarDay(daysSince1970: System.daysSince1970)
-    }
-    return StartupFailures.check(view) { rule, place in
-      settings.isIgnored(rule, in: place.file) || comments.accepts(rule.name, at: place)
-        || misread.contains { $0.overlaps(place) }
-    }
   }
 
   /// Returns the contents of the input at a path, or `nil` if it was not read.

@@ -40,7 +40,8 @@ struct HiddenPolicies {
     _ settings: RuleSettings
   ) {
     let span = cluster.controlPlaneStatedAt ?? cluster.anchor
-    guard !names.isEmpty, let about = Catalog.rule(named: "requirement-unproven")?.about,
+    let about = Catalog.unprovenRequirement
+    guard !names.isEmpty,
       let severity = settings.severity(of: about, in: span.file, graded: .warning)
     else { return }
     let subject = Words.noun("requirement", for: names.count)

@@ -79,7 +79,7 @@ package struct Plan: Sendable {
     let searched = (requirements?.survive ?? []).map(\.span) + [requirements?.unavailability?.span]
     for finding in evaluation.findings(in: stated.profile?.value ?? .standard)
     where finding.severity == .error || finding.category == .requirements {
-      let isUnmet = finding.rule == "requirement-unmet"
+      let isUnmet = finding.rule == Catalog.unmetRequirement.name
       if PlanSuppressions.covers(finding.rule)
         || isUnmet && shortfall != nil && searched.contains(finding.span)
       {

@@ -183,7 +183,7 @@ package struct DiffReport {
   var help: String? {
     guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
     let rules = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }.map(\.rule)
-    if rules.contains("requirement-unmet") {
+    if rules.contains(Catalog.unmetRequirement.name) {
       return "A requirement is no longer met. Undo the change, or agree on another requirement."
     }
     guard rules.isEmpty else {

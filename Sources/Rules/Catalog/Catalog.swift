@@ -139,6 +139,11 @@ package enum Catalog {
     WorkersOnOneAPIServer.self,
   ]
 
+  /// The rule that reports a requirement that is not met.
+  package static var unmetRequirement: RuleMetadata { RequirementUnmet.about }
+  /// The rule that reports a requirement that cannot be checked.
+  package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
+
   /// Returns the rule with this name, if any.
   package static func rule(named name: String) -> (any Rule.Type)? { byName[name] }
 

@@ -14,6 +14,9 @@ extension Rule {
   static func mergedViolations(in view: ClusterView) -> [Violation] {
     let found = Self().violations(in: view)
     if found.isEmpty { return found }
+    assert(
+      about.stopsComponent || found.allSatisfy(\.failingInvocations.isEmpty),
+      "\(about.name) sets failingInvocations, so its metadata needs `stopsComponent: true`")
     let merged = found.mergedByCause(usesDqlite: view.cluster.usesDqlite)
     guard about.usesReleaseTables, let release = view.cluster.uncoveredRelease else {
       return merged

@@ -41,6 +41,11 @@ package struct RuleMetadata: Sendable {
     }
   }
 
+  /// A property of a topology that `plan` may choose on purpose.
+  package enum Tradeoff: Sendable {
+    case singleInstance, fewDomains, manyMembers
+  }
+
   /// The rule's name in kebab-case, at most 56 characters.
   package let name: String
   package let category: Category
@@ -58,12 +63,20 @@ package struct RuleMetadata: Sendable {
   package let supersedes: [String]
   /// Whether the rule looks flags or values up in the tables of the known releases.
   package let usesReleaseTables: Bool
+  /// Whether a violation can have `failingInvocations`. Such a rule runs before the assessment.
+  package let stopsComponent: Bool
+  /// The outages that the rule's findings account for, so that `single-point-of-failure` does not
+  /// report them again.
+  package let outages: [OutageCause]
+  /// The choice that leads to the rule's findings, which are then suppressed in a planned spec.
+  package let tradeoff: Tradeoff?
   /// Builds the examples on demand, because `check` does not need them.
   private let makeExamples: @Sendable () -> [Example]
 
   package init(
     name: String, category: Category, grades: [Grade], summary: String, rationale: String,
     remedy: String, sources: [String], supersedes: [String] = [], usesReleaseTables: Bool = false,
+    stopsComponent: Bool = false, outages: [OutageCause] = [], tradeoff: Tradeoff? = nil,
     examples: @autoclosure @escaping @Sendable () -> [Example]
   ) {
     self.name = name
@@ -75,6 +88,9 @@ package struct RuleMetadata: Sendable {
     self.sources = sources
     self.supersedes = supersedes
     self.usesReleaseTables = usesReleaseTables
+    self.stopsComponent = stopsComponent
+    self.outages = outages
+    self.tradeoff = tradeoff
     makeExamples = examples
   }
 

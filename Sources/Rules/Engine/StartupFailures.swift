@@ -5,21 +5,7 @@ package import Syntax
 /// treats them as down.
 package enum StartupFailures {
   /// The rules that can detect a startup failure.
-  package static let rules: [any Rule.Type] = [
-    APIServerPortClosed.self, ArgumentRefused.self, ConfigurationVersionRefused.self,
-    EndpointReconcilerTypeUnknown.self,
-    EtcdAdvertiseClientURLsMissing.self,
-    EtcdClientCertIncomplete.self, EtcdDuplicatePeerURL.self,
-    EtcdElectionHeartbeatRatio.self, EtcdElectionTimeoutRange.self, EtcdEnvironmentShadowed.self,
-    EtcdServersLocalhostNoMember.self, EtcdServersSchemeMismatch.self,
-    FeatureGateRefused.self, FlagNotInVersion.self, FlagPartnerRefused.self, FlagUnknown.self,
-    FlagValueInvalid.self,
-    LeaderElectFractionalLease.self, LeaderElectLeaseNotGreaterThanRenew.self,
-    LeaderElectLockType.self, LeaderElectNonpositive.self,
-    LeaderElectRenewNotGreaterThanJitteredRetry.self, NodeAddressInSharedConfig.self,
-    UnitCommandEndsEarly.self,
-    UnitDoubledBackslash.self,
-  ]
+  package static let rules = Catalog.rules.filter { $0.about.stopsComponent }
 
   /// Returns the invocations that fail to start, and the rules that found nothing and need not run
   /// again. Suppressed findings are treated as false positives, because a patched component may

@@ -50,7 +50,7 @@ package struct Violation: Sendable {
   package var additionalSubjects: [String] = []
   /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
-  /// The invocations that this problem stops from starting. Only `StartupFailures.rules` may set it.
+  /// The invocations that this problem stops from starting. It requires `stopsComponent`.
   package var failingInvocations: [Invocation] = []
 
   package init(_ message: String, of componentTitle: String? = nil, at span: Span) {

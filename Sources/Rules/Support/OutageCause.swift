@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The rules whose findings account for a single point of failure.
+/// A kind of single point of failure, which the findings of some rules account for.
 package enum OutageCause: CaseIterable, Sendable {
   /// Losing one machine loses etcd quorum.
   case etcdMachine
@@ -14,27 +14,6 @@ package enum OutageCause: CaseIterable, Sendable {
   /// The name of the rule that reports whatever no other rule accounts for.
   package static var fallbackRule: String { SinglePointOfFailure.about.name }
 
-  /// The rules that name this cause at any severity.
-  private var rules: Set<String> {
-    switch self {
-    case .etcdMachine:
-      [
-        "etcd-single-member", "etcd-stale-member", "etcd-learner-counted", "servers-join-nobody",
-        "duplicate-host-identity", "kops-instance-group-multi-zone",
-      ]
-    case .otherMachine:
-      [
-        "apiserver-single", "workers-on-one-api-server", "controllers-on-one-api-server",
-        "control-plane-endpoint-is-a-node", "lb-backend-missing", "duplicate-host-identity",
-        "control-plane-endpoint-is-one-lb", "kube-vip-lease-through-vip",
-        // The API servers also need the etcd clusters of --etcd-servers-overrides.
-        "etcd-single-member", "etcd-two-members",
-      ]
-    case .etcdDomain: ["two-zone-control-plane", "etcd-domain-loses-quorum"]
-    case .otherDomain: ["apiserver-domain-concentration"]
-    }
-  }
-
   /// The categories in which any error is assumed to explain this cause.
   private var categories: Set<Category> {
     switch self {
@@ -47,7 +26,7 @@ package enum OutageCause: CaseIterable, Sendable {
   /// Returns whether a rule's finding can name this cause. `isError` is whether the finding is an
   /// error in the prod profile.
   func isNamed(by about: RuleMetadata, isError: Bool) -> Bool {
-    rules.contains(about.name) || isError && categories.contains(about.category)
+    about.outages.contains(self) || isError && categories.contains(about.category)
   }
 
   /// Returns whether a finding of this rule can account for a lower tolerance of these failures.

@@ -15,6 +15,7 @@ struct APIServerPortClosed: Rule {
       "kubernetes cmd/kube-apiserver/app/options: --secure-port, --bind-address",
       "kubernetes/kubernetes#95856: no plain HTTP from 1.20 on",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.unit(

@@ -16,6 +16,8 @@ struct APIServerSingle: Rule {
     remedy:
       "Run at least 2 API servers behind a load balancer. Two are enough to survive 1 failure.",
     sources: ["AWS EKS best practices: at least two API servers and three etcd members"],
+    outages: [.otherMachine],
+    tradeoff: .singleInstance,
     examples: [
       .bad(
         ExampleCluster.spec("controlPlane: {count: ⟦1⟧}", "etcd: {topology: external, count: 3}")),

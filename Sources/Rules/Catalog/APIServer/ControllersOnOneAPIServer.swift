@@ -13,6 +13,7 @@ struct ControllersOnOneAPIServer: Rule {
     remedy:
       "Point each replica at its local API server, or at a load balancer for all API servers.",
     sources: ["kubeadm app/phases/kubeconfig: scheduler.conf has the machine's own address"],
+    outages: [.otherMachine],
     examples: [
       .bad(
         ExampleCluster.spec(

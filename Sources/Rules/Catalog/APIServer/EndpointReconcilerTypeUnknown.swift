@@ -19,6 +19,7 @@ struct EndpointReconcilerTypeUnknown: Rule {
       "cmd/kube-apiserver/app/options/validation.go",
     ],
     supersedes: ["endpoint-reconciler-mixed"],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.apiServer("endpoint-reconciler-type: ⟦Lease⟧", "profiling: false"),

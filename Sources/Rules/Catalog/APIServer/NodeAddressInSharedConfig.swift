@@ -26,6 +26,7 @@ struct NodeAddressInSharedConfig: Rule {
       "kubernetes cmd/kubeadm/app/phases/etcd/local.go getEtcdCommand",
     ],
     supersedes: ["etcd-servers-incomplete"],
+    stopsComponent: true,
     examples: [
       .bad(kubeadm("apiServer:", "advertise-address", "⟦10.0.0.1⟧"), file: "kubeadm.yaml"),
       .bad(ExampleText.etcd("listen-peer-urls: ⟦https://10.0.0.1:2380⟧")),

@@ -19,6 +19,7 @@ struct WorkersOnOneAPIServer: Rule {
       "kubekey builtin/core/roles/defaults: control_plane_endpoint.type local",
     ],
     supersedes: ["lb-backend-missing"],
+    outages: [.otherMachine],
     examples: [
       .bad(
         k0sExample(

@@ -18,6 +18,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     sources: [
       "etcd server/embed/config.go ErrUnsetAdvertiseClientURLsFlag; seen with 3.4.23"
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.unit(

@@ -11,6 +11,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     sources: [
       "kops nodeup/pkg/model/kube_apiserver.go: rewrites 127.0.0.1 for API servers without a member"
     ],
+    stopsComponent: true,
     examples: [
       .bad(ExampleCluster.external("etcd-servers: ⟦https://127.0.0.1:2379⟧")),
       .good(

@@ -11,6 +11,7 @@ struct EtcdServersSchemeMismatch: Rule {
       """,
     remedy: "Use the same scheme in each endpoint as in the member's client URL.",
     sources: ["kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go ValidateEtcd"],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleCluster.external(

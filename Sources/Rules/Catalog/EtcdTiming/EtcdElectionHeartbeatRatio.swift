@@ -17,6 +17,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
     sources: [
       "etcd server/embed/config.go Validate", "etcd.io docs, Tuning: Time parameters",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.etcd("heartbeat-interval: 250", "election-timeout: ⟦1000⟧"), becomes: "2500"),

@@ -15,6 +15,7 @@ struct EtcdElectionTimeoutRange: Rule {
       """,
     sources: ["etcd server/embed/config.go Validate, maxElectionMs"],
     supersedes: ["etcd-election-heartbeat-ratio"],
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.etcd("election-timeout: ⟦50001⟧"), becomes: "1000"),
       .bad(ExampleText.etcd("heartbeat-interval: ⟦0⟧", "election-timeout: 2000"), becomes: "200"),

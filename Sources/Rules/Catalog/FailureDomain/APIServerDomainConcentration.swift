@@ -11,6 +11,8 @@ struct APIServerDomainConcentration: Rule {
       """,
     remedy: "Move at least one API server to another failure domain.",
     sources: ["kubernetes.io, Running in multiple zones"],
+    outages: [.otherDomain],
+    tradeoff: .fewDomains,
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -25,6 +25,7 @@ struct DuplicateHostIdentity: Rule {
       "rancher/rke cluster/validation.go, validateDuplicateNodes",
       "ansible/ansible lib/ansible/inventory/data.py, add_host",
     ],
+    outages: [.etcdMachine, .otherMachine],
     examples: [
       .bad(
         """

@@ -19,6 +19,8 @@ struct EtcdDomainLosesQuorum: Rule {
       a learner there, promote it, then remove the old member.
       """,
     sources: ["kOps documentation on high availability", "AWS EKS: 3 members over 3 zones"],
+    outages: [.etcdDomain],
+    tradeoff: .fewDomains,
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {zones: {⟦a: 3⟧, b: 1, c: 1}}", "etcd: stacked")),
       .good(ExampleCluster.spec("controlPlane: {zones: {a: 2, b: 2, c: 1}}", "etcd: stacked")),

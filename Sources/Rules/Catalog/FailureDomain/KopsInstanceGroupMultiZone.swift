@@ -23,6 +23,7 @@ struct KopsInstanceGroupMultiZone: Rule {
     supersedes: [
       "apiserver-single", "failure-domain-unset", "etcd-multi-cluster-members-inconsistent",
     ],
+    outages: [.etcdMachine],
     examples: [
       .bad(
         ExampleKops.cluster(

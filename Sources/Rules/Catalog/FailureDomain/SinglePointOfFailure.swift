@@ -17,6 +17,7 @@ struct SinglePointOfFailure: Rule {
       and give the reason.
       """,
     sources: ["kubernetes.io, Running in multiple zones"],
+    tradeoff: .fewDomains,
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {zones: {⟦a: 3⟧}}", "etcd: stacked")),
       .bad(

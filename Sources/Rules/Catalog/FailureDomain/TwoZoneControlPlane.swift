@@ -19,6 +19,8 @@ struct TwoZoneControlPlane: Rule {
       """,
     sources: ["kubernetes/kops#2064, kubernetes/kops#3088, kubernetes/kops#6641"],
     supersedes: ["etcd-domain-loses-quorum"],
+    outages: [.etcdDomain],
+    tradeoff: .fewDomains,
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {zones: {⟦a: 2⟧, b: 1}}", "etcd: stacked")),
       .good(ExampleCluster.spec("controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked")),

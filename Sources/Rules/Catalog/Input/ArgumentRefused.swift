@@ -16,6 +16,7 @@ struct ArgumentRefused: Rule {
       "spf13/pflag flag.go: parseShortArg", "etcd server/etcdmain/config.go: is not a valid flag",
     ],
     supersedes: ["flag-unknown", "flag-value-invalid", "etcd-servers-incomplete"],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.pod("kube-scheduler", "⟦--leader-elect-lease-duration 30s⟧"),

@@ -20,6 +20,7 @@ struct EtcdEnvironmentShadowed: Rule {
     sources: [
       "etcd pkg/flags/flag.go verifyEnv; pkg/flags: fatal on conflicting environment variable (3.4)"
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         unit("--name=⟦e1⟧", "--heartbeat-interval=100"), file: "etcd.service",

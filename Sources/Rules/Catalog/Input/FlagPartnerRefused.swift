@@ -17,6 +17,7 @@ struct FlagPartnerRefused: Rule {
       "etcd client/pkg/transport/listener.go: KeyFile and CertFile must both be present",
     ],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.apiServer("oidc-issuer-url: ⟦https://id.example⟧")),
       .bad(ExampleText.apiServer("authorization-mode: \"Node,RBAC,⟦Webhook⟧\"")),

@@ -18,6 +18,7 @@ struct FlagUnknown: Rule {
       "kubernetes cmd/*/app/options, 1.24 to 1.37; etcd server/embed, 3.4 to 3.7",
     ],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.controllerManager("⟦leader-elect-lease-duraton⟧: 30s"),

@@ -27,6 +27,7 @@ struct FlagValueInvalid: Rule {
     ],
     supersedes: ["apiserver-count-deprecated"],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.controllerManager("leader-elect-lease-duration: ⟦15⟧"), becomes: "15s"),
       .bad(ExampleText.etcd("heartbeat-interval: ⟦100ms⟧"), becomes: "100"),

@@ -15,6 +15,7 @@ struct UnitCommandEndsEarly: Rule {
       End each continued line with a backslash, then run `systemd-analyze verify` to check the unit.
       """,
     sources: ["systemd.syntax(7): line continuation"],
+    stopsComponent: true,
     examples: [
       .bad(unit(#"⟦\ ⟧"#), file: "kube-scheduler.service", fixed: unit(#"\"#)),
       .bad(

@@ -16,6 +16,7 @@ struct UnitDoubledBackslash: Rule {
       the unit.
       """,
     sources: ["systemd.syntax(7): line continuation"],
+    stopsComponent: true,
     examples: [
       .bad(
         unit(#"⟦\\⟧"#, #"\\"#),

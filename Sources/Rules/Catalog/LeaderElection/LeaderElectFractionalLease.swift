@@ -17,6 +17,7 @@ struct LeaderElectFractionalLease: Rule {
       "client-go tools/leaderelection/leaderelection.go tryAcquireOrRenew",
       "pkg/apis/coordination/validation/validation.go ValidateLeaseSpec",
     ],
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.scheduler("leader-elect-lease-duration: ⟦15900ms⟧"), becomes: "16s"),
       .bad(

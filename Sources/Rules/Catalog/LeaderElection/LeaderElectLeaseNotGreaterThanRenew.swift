@@ -23,6 +23,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       "leader-elect-fractional-lease", "leader-elect-overlap-possible",
       "etcd-election-vs-leader-lease",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.controllerManager(

@@ -22,6 +22,7 @@ struct LeaderElectLockType: Rule {
       "k8s.io/controller-manager options/generic.go v0.27.0",
       "kubernetes/kubernetes#106852, #114055",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.controllerManager("leader-elect-resource-lock: ⟦endpoints⟧"), becomes: "leases"),

@@ -21,6 +21,7 @@ struct LeaderElectNonpositive: Rule {
       "leader-elect-lease-not-greater-than-renew", "leader-elect-overlap-possible",
       "leader-elect-renew-not-greater-than-jittered-retry", "leader-elect-too-few-renew-attempts",
     ],
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.controllerManager("leader-elect-retry-period: ⟦0s⟧"), becomes: "2s"),
       .bad(

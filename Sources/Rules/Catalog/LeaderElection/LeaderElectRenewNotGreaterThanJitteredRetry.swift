@@ -18,6 +18,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
       "leader-elect-too-few-renew-attempts", "leader-elect-overlap-possible",
       "etcd-election-vs-leader-lease",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.scheduler(

@@ -17,6 +17,7 @@ struct ControlPlaneEndpointIsANode: Rule {
     sources: [
       "kubespray docs/operations/ha-mode.md", "rancher/rke#381", "kubernetes/kubernetes#75765",
     ],
+    outages: [.otherMachine],
     examples: [
       .bad(nodes(endpoint: "⟦10.0.0.1:6443⟧")),
       .bad(

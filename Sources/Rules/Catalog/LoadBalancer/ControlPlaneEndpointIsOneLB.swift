@@ -12,6 +12,7 @@ struct ControlPlaneEndpointIsOneLB: Rule {
       """,
     remedy: "Point the endpoint at a VIP that the load balancers share, or at a DNS name for it.",
     sources: ["kubeadm docs/ha-considerations.md"],
+    outages: [.otherMachine],
     examples: [.bad(spec("⟦10.0.0.5:6443⟧")), .good(spec("10.0.0.9:6443"))])
 
   private static func spec(_ endpoint: String) -> String {

@@ -16,6 +16,7 @@ struct KubeVIPLeaseThroughVIP: Rule {
       from v1.2.2.
       """,
     sources: ["kube-vip pkg/manager/manager.go New", "kube-vip/kube-vip#1658"],
+    outages: [.otherMachine],
     examples: [
       .bad(
         ExampleAddresses.kubeVIP(alias: "⟦10.0.0.9⟧"), file: "kube-vip.yaml", becomes: "127.0.0.1"),

@@ -18,6 +18,7 @@ struct LBBackendMissing: Rule {
       "kubespray docs/operations/nodes.md: node-local lists are not refreshed by themselves"
     ],
     supersedes: ["lb-backend-stale"],
+    outages: [.otherMachine],
     examples: [
       .bad(
         balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\"]", marked: true),

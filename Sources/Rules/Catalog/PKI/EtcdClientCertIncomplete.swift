@@ -24,6 +24,7 @@ struct EtcdClientCertIncomplete: Rule {
       "etcd client/pkg/transport/listener.go ClientConfig: both certificate and key",
       "cmd/kubeadm/app/apis/kubeadm/validation/validation.go ValidateEtcd",
     ],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.apiServer(

@@ -11,6 +11,7 @@ struct EtcdDuplicatePeerURL: Rule {
       """,
     remedy: "Use each member's own address in its peer URL and listen URLs.",
     sources: ["etcd server/etcdserver/api/membership/cluster.go ErrPeerURLexists"],
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleCluster.spec(

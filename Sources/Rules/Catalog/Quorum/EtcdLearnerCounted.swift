@@ -25,6 +25,7 @@ struct EtcdLearnerCounted: Rule {
       "etcd server/etcdserver/server.go isLearnerReady: 90% of the leader's index",
     ],
     supersedes: ["etcd-two-members", "etcd-even-member-count"],
+    outages: [.etcdMachine],
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -23,6 +23,9 @@ struct EtcdSingleMember: Rule {
       "etcd documentation, op-guide/runtime-configuration",
     ],
     supersedes: ["apiserver-single"],
+    // The API servers also need the etcd clusters of --etcd-servers-overrides.
+    outages: [.etcdMachine, .otherMachine],
+    tradeoff: .singleInstance,
     examples: [
       .bad(
         ExampleCluster.spec("controlPlane: {count: 3}", "etcd: {topology: external, count: ⟦1⟧}")),

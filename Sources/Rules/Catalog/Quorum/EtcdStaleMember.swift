@@ -23,6 +23,7 @@ struct EtcdStaleMember: Rule {
     supersedes: [
       "etcd-even-member-count", "etcd-domain-loses-quorum", "conflicting-facts",
     ],
+    outages: [.etcdMachine],
     examples: [
       .bad(
         """

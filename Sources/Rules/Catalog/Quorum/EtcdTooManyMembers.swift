@@ -17,6 +17,7 @@ struct EtcdTooManyMembers: Rule {
     sources: [
       "etcd documentation, FAQ: maximum cluster size", "kubernetes.io, Operating etcd clusters",
     ],
+    tradeoff: .manyMembers,
     examples: [
       .bad(
         ExampleCluster.spec("controlPlane: {count: 3}", "etcd: {topology: external, count: ⟦9⟧}")),

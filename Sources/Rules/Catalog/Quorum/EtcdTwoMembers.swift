@@ -18,6 +18,8 @@ struct EtcdTwoMembers: Rule {
       "etcd-even-member-count", "etcd-single-member", "two-zone-control-plane",
       "etcd-domain-loses-quorum", "etcd-multi-cluster-members-inconsistent",
     ],
+    // The API servers also need the etcd clusters of --etcd-servers-overrides.
+    outages: [.otherMachine],
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {count: ⟦2⟧}", "etcd: stacked")),
       .bad(

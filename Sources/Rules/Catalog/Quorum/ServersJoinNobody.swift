@@ -23,6 +23,7 @@ struct ServersJoinNobody: Rule {
     sources: [
       "docs.k3s.io, High availability embedded etcd", "docs.rke2.io, High availability",
     ],
+    outages: [.etcdMachine],
     examples: [
       .bad(
         "⟦cluster-init⟧: true\n", file: "m1/config.yaml",

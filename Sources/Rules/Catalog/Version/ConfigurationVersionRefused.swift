@@ -23,6 +23,7 @@ struct ConfigurationVersionRefused: Rule {
       "k8s.io/apiserver pkg/apis/audit, pkg/apis/apiserver, 1.22 to 1.37",
     ],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(
         """

@@ -19,6 +19,7 @@ struct FeatureGateRefused: Rule {
       "kubernetes pkg/features, 1.24 to 1.37",
     ],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(
         ExampleText.apiServer(

@@ -20,6 +20,7 @@ struct FlagNotInVersion: Rule {
       "etcd server/embed/config.go, 3.4 to 3.7; cmd/kubeadm/app/constants for the etcd of kubeadm",
     ],
     usesReleaseTables: true,
+    stopsComponent: true,
     examples: [
       .bad(ExampleText.apiServer(version: "v1.33.1", "⟦cloud-provider⟧: aws")),
       .bad(
