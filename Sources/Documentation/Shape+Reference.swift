@@ -26,7 +26,9 @@ extension Shape {
     case .either(let shapes):
       // A comma keeps "list of strings or mappings, or mapping" unambiguous.
       let names = shapes.map { $0.typeName(isPlural: isPlural) }
-      let isNested = names.dropLast().contains { $0.contains(" or ") || $0.contains(" to ") }
+      let isNested = names.dropLast().contains {
+        $0.hasSubstring(" or ") || $0.hasSubstring(" to ")
+      }
       return names.joined(separator: isNested ? ", or " : " or ")
     }
   }

@@ -22,9 +22,9 @@ struct KeyHelp {
     let text = String(decoding: bytes, as: UTF8.self)
     if ConfigurationFinder.isName(PathName.base(path)) {
       shape = ConfigurationShape.document
-    } else if text.contains(ClusterSchema.apiVersion) {
+    } else if text.hasSubstring(ClusterSchema.apiVersion) {
       shape =
-        text.contains("kind: PlanRequest") ? PlanRequestSchema.document : ClusterSchema.document
+        text.hasSubstring("kind: PlanRequest") ? PlanRequestSchema.document : ClusterSchema.document
     } else {
       return nil
     }

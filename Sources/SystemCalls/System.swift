@@ -226,8 +226,8 @@ package enum System {
   /// Whether the locale uses UTF-8. This is assumed if no locale is set.
   package static var isLocaleUTF8: Bool {
     let names = ["LC_ALL", "LC_CTYPE", "LANG"].compactMap { environment($0) }
-    guard let name = names.first(where: { !$0.isEmpty })?.lowercased() else { return true }
-    return name.hasSuffix("utf-8") || name.hasSuffix("utf8") || name.contains("utf-8@")
+    guard let name = names.first(where: { !$0.isEmpty })?.inLowercase else { return true }
+    return name.hasSuffix("utf-8") || name.hasSuffix("utf8") || name.hasSubstring("utf-8@")
   }
 
   /// Creates a directory and any missing parents, like `mkdir -p`.

@@ -27,7 +27,7 @@ struct TableDocument {
   func matchesExactly(_ expected: [UInt8]?) -> Bool {
     guard TableCheck.hasOtherLayout(text) else {
       let output = expected ?? regenerated ?? TableMarkdown.render(report)
-      let isIn = text.contains(String(decoding: output, as: UTF8.self))
+      let isIn = text.hasSubstring(String(decoding: output, as: UTF8.self))
       return reportDifferences(isIn ? [] : ["the text differs from the current output"])
     }
     var stale = staleFacts()
@@ -64,7 +64,7 @@ struct TableDocument {
     case .report:
       ReportHTML.render(
         report, Checking.report(of: reading, options: options).mergingDuplicates,
-        arguments: text.contains("<script") ? options.whatIfArguments : nil)
+        arguments: text.hasSubstring("<script") ? options.whatIfArguments : nil)
     }
   }
 

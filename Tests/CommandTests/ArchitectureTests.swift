@@ -119,6 +119,24 @@ import Testing
     }
   }
 
+  /// With such a method, an import would decide which of the two implementations runs.
+  @Test func `no extension of a string type shadows the standard library`() {
+    let names = """
+      contains firstRange ranges firstIndex lastIndex lowercased uppercased hasPrefix hasSuffix \
+      starts split replacing prefix suffix dropFirst dropLast trimmingPrefix elementsEqual count
+      """.split(separator: " ")
+    for file in Sources.all {
+      var isInExtension = false
+      for line in file.lines where !line.isEmpty {
+        if !line.hasPrefix(" ") {
+          isInExtension = line.contains(/extension (String|Substring|StringProtocol)\b/)
+        } else if isInExtension, let match = line.firstMatch(of: /^  (\w+ )*(func|var) (\w+)/) {
+          #expect(!names.contains(match.3), "\(file.path): \(line)")
+        }
+      }
+    }
+  }
+
   /// Initializers, stored properties without a default, and protocol witnesses are exempt, because
   /// their properties, type or protocol document them.
   @Test func `package declarations have doc comments`() {

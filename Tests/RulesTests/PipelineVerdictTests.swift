@@ -217,6 +217,6 @@ import Testing
       "/usr/bin/kube-apiserver --etcd-servers=http://10.0.0.1:2379,https://10.0.0.2:2379")
     let found = try Self.findings(["kube-apiserver.service": text])
       .first { $0.rule == "etcd-client-cert-incomplete" }
-    #expect(found?.message.contains(": https://10.0.0.2:2379 uses TLS, but no CA") == true)
+    #expect(found?.message.hasSubstring(": https://10.0.0.2:2379 uses TLS, but no CA") == true)
   }
 }

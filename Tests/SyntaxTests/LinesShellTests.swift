@@ -49,7 +49,7 @@ struct LinesShellTests {
       ShellScript(shellSource(script)).commands.last { $0.program == "args" })
     guard command.words.allSatisfy(\.isKnown) else {
       // Command output cannot be compared, but it must be marked as unknown.
-      return #expect(text.contains("`"))
+      return #expect(text.hasSubstring("`"))
     }
     // No other test compares output that is redirected to a file.
     guard !output.isEmpty else { return #expect(command.words.count == 1) }

@@ -97,7 +97,7 @@ struct LinesSystemdTests {
       #expect(try read == Systemd.unquote(line), "\(entry.value.string)")
     }
     let ignored = output.error.split(separator: "\n").count {
-      $0.contains("Missing '='") || $0.contains("Unknown key")
+      $0.hasSubstring("Missing '='") || $0.hasSubstring("Unknown key")
     }
     #expect(ignored == unit.orphanLines.count)
   }

@@ -19,10 +19,10 @@ struct TextSearchTests {
     for text in Self.words(upTo: 6) {
       for word in Self.words(upTo: 3) {
         let place = text.indices.first { text[$0...].hasPrefix(word) }
-        let found = text.firstRange(of: word)
+        let found = text.rangeOfSubstring(word)
         #expect(found?.lowerBound == (word.isEmpty ? text.startIndex : place), "\(word) in \(text)")
         #expect(found.map { String(text[$0]) } ?? word == word)
-        #expect(text.contains(word) == (found != nil))
+        #expect(text.hasSubstring(word) == (found != nil))
       }
     }
   }
@@ -30,9 +30,9 @@ struct TextSearchTests {
   @Test("finds matches after non-ASCII letters and within a range")
   func otherLetters() {
     let text = "Steuerebene für 主节点: master"
-    #expect(text.firstRange(of: "主节点").map { text[$0.upperBound...] } == ": master")
-    #expect(text.dropFirst(4).firstRange(of: "ebene").map { text[..<$0.lowerBound] } == "Steuer")
-    #expect(!text.dropFirst(4).contains("Steuer"))
+    #expect(text.rangeOfSubstring("主节点").map { text[$0.upperBound...] } == ": master")
+    #expect(text.dropFirst(4).rangeOfSubstring("ebene").map { text[..<$0.lowerBound] } == "Steuer")
+    #expect(!text.dropFirst(4).hasSubstring("Steuer"))
   }
 
   @Test("computes the edit distance between two words")

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func `lowercasing matches that of each character`() {
-    for text in Self.texts { #expect(text.lowercased() == text.map { $0.lowercased() }.joined()) }
+    for text in Self.texts { #expect(text.inLowercase == text.map { $0.lowercased() }.joined()) }
   }
 
   @Test(arguments: [0, 1, 2, 16, 17, 40]) func `the first of equal elements is kept`(count: Int) {

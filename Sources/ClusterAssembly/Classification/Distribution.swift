@@ -52,6 +52,6 @@ struct Distribution: Hashable {
   /// The innermost directory that is named after k3s or RKE2 decides.
   private static func variant(inPathOf document: Document) -> String? {
     let names = ["k3s": "k3s", "rke2": "RKE2"]
-    return document.relativeDirectory.fields(at: "/").compactMap { names[$0.lowercased()] }.last
+    return document.relativeDirectory.fields(at: "/").compactMap { names[$0.inLowercase] }.last
   }
 }

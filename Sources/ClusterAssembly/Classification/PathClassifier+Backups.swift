@@ -23,9 +23,9 @@ extension PathClassifier {
   /// generated it. By contrast, `prod-backup.yaml` may describe another cluster.
   package static func isCertainBackup(_ name: String) -> Bool {
     let ending = name.fields(at: ".").last.map(String.init) ?? ""
-    let words = name.lowercased().split { " .()_".contains($0) }.map(String.init)
+    let words = name.inLowercase.split { " .()_".contains($0) }.map(String.init)
     return !["yaml", "yml", "json", "ini", "toml", "cfg", "conf", "service"].contains(ending)
-      || name.contains("(") || !localizedCopyWords.isDisjoint(with: words)
+      || name.hasSubstring("(") || !localizedCopyWords.isDisjoint(with: words)
   }
 
   /// Suffixes that mark a file or directory as disabled.
@@ -39,7 +39,7 @@ extension PathClassifier {
   /// loads every other file.
   package static func isDisabled(_ name: String, in directory: String, isDirectory: Bool) -> Bool {
     if name.hasPrefix(".") { return !isDirectory }
-    let words = name.lowercased().words(separatedBy: separatorBytes)
+    let words = name.inLowercase.words(separatedBy: separatorBytes)
     return words.count > 1 && words.last.map(disabledSuffixes.contains) ?? false
       && (isDirectory || isCertainBackup(name) && !directory.hasSuffix("manifests"))
   }
@@ -61,7 +61,7 @@ extension PathClassifier {
     return separatorOffsets(in: name).contains { place in
       let (head, tail) = (name.slice(to: place), name.slice(from: place + 1))
       let isOriginal =
-        names.contains(head) && head.dropFirst().contains(".")
+        names.contains(head) && head.dropFirst().hasSubstring(".")
         && !companionExtensions.contains(tail) && !TemplateScan.isName(name)
       return isOriginal
         // `old-haproxy.cfg`, `2026-01-31-haproxy.cfg`
@@ -96,8 +96,8 @@ extension PathClassifier {
   /// earlier state (`before`).
   private static func isOfTwo(_ text: Substring) -> Bool {
     let words = text.split { "_.".contains($0) }
-    return text.lowercased().contains("conflict")
-      || text.dropFirst().lowercased().hasPrefix("before")
+    return text.inLowercase.hasSubstring("conflict")
+      || text.dropFirst().inLowercase.hasPrefix("before")
       || words.count == 2 && ["BASE", "LOCAL", "REMOTE"].contains(words[0])
         && words[1].allSatisfy(\.isNumber)
   }
@@ -123,7 +123,7 @@ extension PathClassifier {
     }
     // `Copy of hosts.ini`, `Copia de hosts.ini`, `Копия hosts.ini`
     let words = text.fields(at: " ")
-    if words.count > 1, localizedCopyWords.contains(words[0].lowercased()) {
+    if words.count > 1, localizedCopyWords.contains(words[0].inLowercase) {
       let isOf = words.count > 2 && ["of", "von", "de", "di", "van", "av", "af"].contains(words[1])
       text = text[words[isOf ? 2 : 1].startIndex...]
     }
@@ -138,7 +138,7 @@ extension PathClassifier {
   /// Returns a directory name without dates and markers: `old` for `_old`, and `backup` for
   /// `backup-2026-01-31`.
   static func removingDatesAndMarkers(_ directory: String) -> String {
-    let name = (original(of: directory) ?? directory).lowercased()
+    let name = (original(of: directory) ?? directory).inLowercase
     return String(name.drop(while: separators.contains))
   }
 
@@ -225,7 +225,7 @@ extension PathClassifier {
   /// Returns whether a directory name marks even a separate cluster as decommissioned. A cluster in
   /// `legacy` may still be running.
   static func isDecommissioned(_ name: String) -> Bool {
-    name.lowercased().split(whereSeparator: separators.contains).contains(
+    name.inLowercase.split(whereSeparator: separators.contains).contains(
       where: outdatedWords.contains)
   }
 
@@ -245,7 +245,7 @@ extension PathClassifier {
   /// Returns whether a file's path below `root` marks it as an example or as vendored. Such a file
   /// is used only as a fallback. Every copy of kubespray includes an inventory for localhost.
   package static func isSample(_ path: String, below root: String) -> Bool {
-    let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased()
+    let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).inLowercase
       .words(separatedBy: "/")
     // `inventory-sample.yml`, `hosts.ini.example`
     let words = steps.last?.words(separatedBy: separatorBytes) ?? []
@@ -279,7 +279,7 @@ extension PathClassifier {
     let places = word.utf8.indices.reversed().lazy.filter { " ._-".utf8.contains(word.utf8[$0]) }
       .prefix(2)
     let place = places.first { place in
-      let mark = word[word.index(after: place)...].lowercased()
+      let mark = word[word.index(after: place)...].inLowercase
       return backupSuffixes.contains(mark) || localizedCopyWords.contains(mark)
     }
     guard let place else { return nil }
@@ -306,7 +306,7 @@ extension PathClassifier {
 
   /// Removes a trailing date and optional time, with the separator before it.
   private static func withoutDate(_ name: Substring) -> Substring? {
-    guard name.contains("20") else { return nil }
+    guard name.hasSubstring("20") else { return nil }
     let tail = name.reversed().prefix { $0.isNumber || dateTimeSeparators.contains($0) }.count
     var date = name.suffix(tail)
     while date.count >= 6 {
@@ -330,8 +330,8 @@ extension PathClassifier {
     let isPlain = name.withUTF8 { bytes in
       bytes.allSatisfy { $0.isNamePart || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-") }
     }
-    guard isPlain, !name.contains("20"), !name.hasPrefix(".") else { return true }
-    return name.lowercased().words(separatedBy: "._-0123456789").contains { word in
+    guard isPlain, !name.hasSubstring("20"), !name.hasPrefix(".") else { return true }
+    return name.inLowercase.words(separatedBy: "._-0123456789").contains { word in
       backupSuffixes.contains(word) || localizedCopyWords.contains(word)
     }
   }

@@ -77,8 +77,8 @@ package enum PathClassifier {
   /// Whether a file is named like personal notes.
   package static func isNote(_ name: String) -> Bool {
     if fileExtension(of: name).map(markupExtensions.contains) == true { return true }
-    guard name.lowercased().contains("txt") else { return false }
-    let words = name.lowercased().split { !$0.isLetter }
+    guard name.inLowercase.hasSubstring("txt") else { return false }
+    let words = name.inLowercase.split { !$0.isLetter }
     return words.count > 1 && words.last == "txt"
       && (isDated(name) || words.contains(where: noteWords.contains))
   }
@@ -92,7 +92,7 @@ package enum PathClassifier {
 
   /// Whether a file is in a directory of templates.
   package static func isInTemplateDirectory(_ path: String) -> Bool {
-    path.contains("template")
+    path.hasSubstring("template")
       && path.fields(at: "/").contains { $0 == "templates" || $0 == "template" }
   }
 
@@ -147,7 +147,7 @@ package enum PathClassifier {
   }
 
   private static func words(in text: String) -> [Substring] {
-    text.lowercased().split { !$0.isLetter && !$0.isNumber }
+    text.inLowercase.split { !$0.isLetter && !$0.isNumber }
   }
 
   // MARK: Machines
@@ -183,12 +183,12 @@ package enum PathClassifier {
   /// Whether a directory is named after a part of a machine or a step (`04-etcd`), not a machine.
   static func isNodeSubdirectory(_ name: String) -> Bool {
     nodeSubdirectories.contains(name) || name.hasSuffix(".d")
-      || name.hasPrefix("0") && name.contains("-")
+      || name.hasPrefix("0") && name.hasSubstring("-")
   }
 
   /// Whether a directory holds files for all machines, as `_common` and `00-base` do.
   static func isCommonDirectory(_ name: String) -> Bool {
-    let words = name.lowercased().split { !$0.isLetter }
+    let words = name.inLowercase.split { !$0.isLetter }
     return words.count == 1 && commonNames.contains(words[0])
   }
 

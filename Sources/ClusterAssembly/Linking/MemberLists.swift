@@ -117,7 +117,7 @@ struct MemberLists {
 
   /// The IPv4 addresses. IPv6 is excluded, because it may be a second address of the same node.
   private var addresses: Set<String> {
-    hosts.filter { $0.contains(".") && IPAddress.parse($0) != nil }
+    hosts.filter { $0.hasSubstring(".") && IPAddress.parse($0) != nil }
   }
 
   private mutating func add(_ hosts: Set<String>, isOfEtcd: Bool, least: Int) {
@@ -133,11 +133,11 @@ struct MemberLists {
     Set(
       texts.compactMap { text in
         let host =
-          text.contains("://") ? EndpointURL.parse(text)?.host : HostPort.parse(text)?.host
+          text.hasSubstring("://") ? EndpointURL.parse(text)?.host : HostPort.parse(text)?.host
         guard let host, !host.isEmpty, host != "localhost", !IPAddress.isLoopback(host),
           IPAddress.parse(host)?.isUnspecified != true, !Placeholder.isUnknown(host)
         else { return nil }
-        return host.lowercased()
+        return host.inLowercase
       })
   }
 }

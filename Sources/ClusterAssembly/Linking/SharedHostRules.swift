@@ -144,7 +144,7 @@ enum BackendsRule: LinkRule {
     namingServersOf documents: [Document], in index: CandidateIndex
   ) -> [Int] {
     let labels = documents.flatMap(\.part.balancers).flatMap { $0.backends?.value ?? [] }
-      .compactMap { $0.label?.value.lowercased() }
+      .compactMap { $0.label?.value.inLowercase }
     let found = index.clustersByHost.matching(labels) + index.outputsByHost.matching(labels)
     return found.filter { index[$0].flatMap(\.hosts).allSatisfy { IPAddress.parse($0) == nil } }
   }
@@ -154,7 +154,7 @@ enum BackendsRule: LinkRule {
     func clusters(of balancer: LoadBalancerFact) -> [Int] {
       let backends = balancer.backends?.value ?? []
       return byHost.matching(
-        backends.compactMap { HostPort.parse($0.text.value)?.host.lowercased() })
+        backends.compactMap { HostPort.parse($0.text.value)?.host.inLowercase })
     }
     let found = documents.flatMap(\.part.balancers).map(clusters)
     let targets = Set(found.joined()).sorted()

@@ -63,7 +63,7 @@ enum SpecMachinesRule: LinkRule {
 
   /// Returns the name and the address of the machine that a file configures.
   private static func identities(of document: Document) -> [String] {
-    [document.machine, document.machineHintName].compactMap { $0?.lowercased() }
+    [document.machine, document.machineHintName].compactMap { $0?.inLowercase }
   }
 
   /// Returns the names and addresses that a spec gives its machines.
@@ -74,7 +74,7 @@ enum SpecMachinesRule: LinkRule {
     var names = nodes.flatMap { [$0.name] + $0.addresses.map(\.value) }
     names += part.balancers.flatMap { [$0.name, $0.address?.value].compactMap(\.self) }
     names += part.members.flatMap { [$0.name?.value, $0.node?.value].compactMap(\.self) }
-    return Set(names.map { $0.lowercased() })
+    return Set(names.map { $0.inLowercase })
   }
 }
 

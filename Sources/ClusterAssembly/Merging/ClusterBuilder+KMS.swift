@@ -61,7 +61,8 @@ extension ClusterBuilder {
     let backends = balancer.listedBackends.filter { !$0.fact.isDisabled }
     let checks = backends.isEmpty ? [balancer.check] : backends.map(balancer.check(of:))
     return checks.map { check in
-      guard let check, !check.failsOpen, let path = check.path?.value, !path.contains("exclude=kms")
+      guard let check, !check.failsOpen, let path = check.path?.value,
+        !path.hasSubstring("exclude=kms")
       else { return "" }
       return String(path.prefix { $0 != "?" })
     }

@@ -313,7 +313,7 @@ extension ClusterBuilder {
       && documents.map(\.part).contains { part in
         part.format == .etcdctl
           && (part.members.contains(where: \.isLearner)
-            || part.stated.outages?.contains { $0.name.contains("://") } == true)
+            || part.stated.outages?.contains { $0.name.hasSubstring("://") } == true)
       }
   }
 

@@ -20,7 +20,7 @@ struct OverrideFlags {
       else { continue }
       for entry in entries {
         let halves = entry.value.split(separator: "#", omittingEmptySubsequences: false)
-        guard halves.count == 2, halves[0].contains("/") else { continue }
+        guard halves.count == 2, halves[0].hasSubstring("/") else { continue }
         let urls = halves[1].split(separator: ";").map { Located(String($0), entry.span) }
         add(Located(String(halves[0]), entry.span), urls.map { ($0, set.machines.name) })
       }
@@ -61,7 +61,9 @@ extension ClusterBuilder {
   ) -> [EtcdCluster] {
     let stores = OverrideFlags(flagSets, file: file).stores
     if stores.isEmpty { return [] }
-    func key(_ resource: String) -> String { resource.contains("/") ? resource : "/\(resource)" }
+    func key(_ resource: String) -> String {
+      resource.hasSubstring("/") ? resource : "/\(resource)"
+    }
     let known = Set(described.flatMap(\.resources).map { key($0.value) })
     let urls = main.members.flatMap { $0.clientURLs + $0.listenURLs } + lists.flatMap(\.endpoints)
     let own = Set(urls.compactMap { EndpointURL.parse($0.value) }.map(EndpointKey.init))

@@ -7,7 +7,7 @@ extension Requirements {
   package func normalizingClassNames(_ levels: [String]) -> Requirements {
     let names = levels + FailureClass.names
     func bare(_ name: String) -> String {
-      let name = name.lowercased()
+      let name = name.inLowercase
       return name.hasSuffix("s") ? String(name.dropLast()) : name
     }
     func called(_ failures: [Failures]) -> [Failures] {

@@ -50,7 +50,7 @@ enum UnrelatedEtcd {
           || ByteSearch.contains("apisix", in: file.bytes)
       else { return false }
       let text = String(decoding: file.bytes, as: UTF8.self)
-      return !hosts.isEmpty && hosts.allSatisfy { text.contains($0) }
+      return !hosts.isEmpty && hosts.allSatisfy { text.hasSubstring($0) }
     }
   }
 

@@ -116,7 +116,7 @@ enum HelperScripts {
 
   /// Whether a node name is a variable, as in cloud-init text that Terraform renders.
   private static func isUnresolved(_ name: Located<String>) -> Bool {
-    name.value.contains("${") || name.value.contains("{{")
+    name.value.hasSubstring("${") || name.value.hasSubstring("{{")
   }
 
   private static func describesControlPlane(_ document: Document) -> Bool {

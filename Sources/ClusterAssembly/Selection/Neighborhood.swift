@@ -86,7 +86,7 @@ final class Neighborhood {
 
   /// Counted machines have generated names, which are the same in every cluster.
   private static func identities(of document: Document) -> Set<String> {
-    let generated = document.part.nodes.filter(\.hasGeneratedName).map { $0.name.lowercased() }
+    let generated = document.part.nodes.filter(\.hasGeneratedName).map { $0.name.inLowercase }
     return document.hosts.subtracting(generated).union(document.distinctName.map { [$0] } ?? [])
   }
 

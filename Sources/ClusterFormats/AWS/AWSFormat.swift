@@ -82,7 +82,7 @@ struct AWSReader {
     let all = balancers.filter { $0.kind == .mapping }
     for item in all {
       guard let name = facts.scalar(item["LoadBalancerName"], "LoadBalancerName"),
-        all.count == 1 || APIPorts.isName(name.value) || name.value.lowercased().contains("api")
+        all.count == 1 || APIPorts.isName(name.value) || name.value.inLowercase.hasSubstring("api")
       else { continue }
       var fact = LoadBalancerFact(.cloud, name.value, at: name.span)
       fact.address = facts.scalar(item["DNSName"], "DNSName")

@@ -45,7 +45,7 @@ package enum ClientReader {
 
   /// Returns a host or URL as `host` or `host:port`, or `nil` if it is not a literal address.
   private static func address(_ text: Located<String>?) -> Located<String>? {
-    guard let text, !Placeholder.isUnknown(text.value), !text.value.contains("@"),
+    guard let text, !Placeholder.isUnknown(text.value), !text.value.hasSubstring("@"),
       let url = EndpointURL.parse(text.value), url.host != "auto"
     else { return nil }
     return url.scheme == nil
@@ -59,7 +59,7 @@ package enum ClientReader {
     let word = "\(name)"
     return file.lines.compactMap { line in
       let text = file.text(line).prefix { $0 != "#" }
-      guard let range = text.firstRange(of: word) else { return nil }
+      guard let range = text.rangeOfSubstring(word) else { return nil }
       let rest = file.bytes[line].dropFirst(text[..<range.upperBound].utf8.count)
         .drop(while: \.isQuote)
       guard rest.first == UInt8(ascii: ":") || rest.first == UInt8(ascii: "=") else { return nil }
@@ -107,7 +107,7 @@ package enum ClientReader {
   private static func agents(in spec: DataNode?, named name: String) -> [APIClient] {
     let variables = (spec?["containers"]?.children ?? []).flatMap { $0["env"]?.children ?? [] }
     let entry = variables.first { $0["name"]?.text == serviceHost }
-    guard !name.contains("kube-vip"), let server = address(entry?.located("value")) else {
+    guard !name.hasSubstring("kube-vip"), let server = address(entry?.located("value")) else {
       return []
     }
     // A pod that uses its own node's API server fails only with that node.
@@ -122,7 +122,7 @@ package enum ClientReader {
   private static func kubeconfig(_ root: DataNode, in input: FormatInput) -> APIClient? {
     let users = (root["users"]?.children ?? []).compactMap { $0["name"]?.text }
     func belongs(to program: String) -> Bool {
-      input.file.name.contains(program) || users.contains { $0.hasSuffix(program) }
+      input.file.name.hasSubstring(program) || users.contains { $0.hasSuffix(program) }
     }
     guard !Kubeconfig.isOfKubelet(input), !belongs(to: "scheduler"),
       !belongs(to: "controller-manager"), let current = address(Kubeconfig.server(in: root))
@@ -136,7 +136,7 @@ package enum ClientReader {
     let name = input.file.name
     return APIClient(
       .kubeconfig,
-      name: name.contains("kubeconfig") ? name : "kubeconfig \(name)",
+      name: name.hasSubstring("kubeconfig") ? name : "kubeconfig \(name)",
       setting: "server", servers: ([current] + all).uniqued(by: \.value))
   }
 }

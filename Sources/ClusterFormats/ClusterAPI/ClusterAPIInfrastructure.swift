@@ -47,7 +47,7 @@ enum ClusterAPIInfrastructure {
       let host = facts.fact(endpoint["host"], "controlPlaneEndpoint.host")
     else { return nil }
     let port = facts.fact(endpoint["port"], "controlPlaneEndpoint.port")
-    let isVersion6 = host.value.contains(":") && !host.value.hasPrefix("[")
+    let isVersion6 = host.value.hasSubstring(":") && !host.value.hasPrefix("[")
     let text = isVersion6 ? "[\(host.value)]" : host.value
     return Located(port.map { "\(text):\($0.value)" } ?? text, host.span)
   }

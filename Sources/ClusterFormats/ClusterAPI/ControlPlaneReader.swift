@@ -106,7 +106,7 @@ struct ControlPlaneReader {
     let version = listsArguments ? KubeadmVersion.v1beta4 : .v1beta3
     let keys = KubeadmKeys(facts: facts, version: version, isReadByKubeadm: false)
     for kind in ["Cluster", "Init", "Join"] {
-      let node = config?["\(kind.lowercased())Configuration"]
+      let node = config?["\(kind.inLowercase)Configuration"]
       if let node { keys.check(node, "\(kind)Configuration") }
     }
     KubeadmClusterReader.read(
@@ -208,7 +208,7 @@ extension ControlPlaneReader {
       if part.flagSets.contains(where: { $0.flags.contains { $0.text == path } }) {
         for document in documents { ConfigurationVersions.mark(document, facts) }
       }
-      guard path.contains("kube-vip") else { continue }
+      guard path.hasSubstring("kube-vip") else { continue }
       let own = FactReader(facts.input, isRunnable: true)
       let parts = documents.flatMap { KubeVIPReader.read($0, own) ?? [] }
       // Syntax errors are ignored, because the manifest may be a template that the node renders.

@@ -53,8 +53,8 @@ package enum CloudInitFormat: Format {
   /// labs.
   private static func kubeadmInitCommands(in node: DataNode) -> [DataNode] {
     let own = node.entries.map(\.value).filter {
-      $0.kind == .scalar && $0.text.hasPrefix("kubeadm init") && $0.text.contains("-address")
-        && !$0.text.contains("{{")
+      $0.kind == .scalar && $0.text.hasPrefix("kubeadm init") && $0.text.hasSubstring("-address")
+        && !$0.text.hasSubstring("{{")
     }
     return own + (node.entries.map(\.value) + node.items).flatMap(kubeadmInitCommands)
   }
@@ -67,11 +67,13 @@ package enum CloudInitFormat: Format {
     var command = MappedText(anchor: unit.span)
     guard let text = unit["contents"]?.mappedText else { return command }
     let address = "get.k3s.io"
-    let fetched = files.filter { $0["contents"]?["remote"]?["url"]?.text.contains(address) == true }
+    let fetched = files.filter {
+      $0["contents"]?["remote"]?["url"]?.text.hasSubstring(address) == true
+    }
     let names = [address] + fetched.compactMap { $0["path"]?.text }
     let lines = text.bytes.lines().map { (range: $0, words: text.string($0)) }
     let start = lines.first { line in
-      line.words.hasPrefix("ExecStart=") && names.contains(where: line.words.contains)
+      line.words.hasPrefix("ExecStart=") && names.contains(where: line.words.hasSubstring)
     }
     guard let start else { return command }
     command.append("curl https://\(address) | ".utf8, from: text.span(of: start.range))
@@ -93,7 +95,7 @@ package enum CloudInitFormat: Format {
     for item in started + kubeadmInitCommands(in: root) {
       for word in item.kind == .sequence ? Array(item.items) : [item] where word.kind == .scalar {
         // A list holds the words of a command, and the last word may be a shell script.
-        let mark = word.text.contains(" ") ? "\n" : " "
+        let mark = word.text.hasSubstring(" ") ? "\n" : " "
         commands.append(mark.utf8, from: word.span)
         commands.append(word.mappedText)
       }
@@ -153,7 +155,7 @@ package enum CloudInitFormat: Format {
       // Ansible renders the `{{ }}` expressions in the files that a playbook writes.
       guard document.kind == .sequence else { continue }
       result.parts[index].stated.marks.removeAll {
-        $0.kind == .placeholder && $0.text.contains("{{")
+        $0.kind == .placeholder && $0.text.hasSubstring("{{")
       }
     }
     result.isRecognized =

@@ -36,7 +36,9 @@ struct EtcdPeers {
     } else if let id = record["remote-peer-id"]?.text {
       if ["peer became active", "established TCP"].contains(where: message.hasPrefix) {
         unreachablePeerURLs[id] = nil
-      } else if ["unhealthy", "lost the TCP", "became inactive"].contains(where: message.contains) {
+      } else if ["unhealthy", "lost the TCP", "became inactive"].contains(
+        where: message.hasSubstring)
+      {
         let words = record["error"]?.text.split(separator: " ").map(String.init) ?? []
         let address = words.firstIndex(of: "tcp").flatMap { place in
           words.dropFirst(place + 1).first?.dropLast()

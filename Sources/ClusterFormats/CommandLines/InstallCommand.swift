@@ -44,7 +44,7 @@ struct InstallCommand {
   /// Adds the machines that the command creates.
   private func add(to list: inout HostList) {
     func add(_ hosts: [Located<String>], runsControlPlane: Bool) {
-      for host in hosts where !Placeholder.isUnknown(host.value) && !host.value.contains("$") {
+      for host in hosts where !Placeholder.isUnknown(host.value) && !host.value.hasSubstring("$") {
         var entry = HostEntry(place: host.span)
         entry.label = host
         entry.add(address: host)
@@ -61,8 +61,8 @@ struct InstallCommand {
     case "talosctl":
       let file = values("--file", "-f").first?.value ?? ""
       let nodes = values("--nodes", "-n")
-      if file.contains("control") { add(nodes, runsControlPlane: true) }
-      if file.contains("worker") { add(nodes, runsControlPlane: false) }
+      if file.hasSubstring("control") { add(nodes, runsControlPlane: true) }
+      if file.hasSubstring("worker") { add(nodes, runsControlPlane: false) }
     default:
       let zones = values("--control-plane-zones", "--master-zones")
       let count =
@@ -71,7 +71,7 @@ struct InstallCommand {
         ?? zones.first.map { Located(zones.count, $0.span) }
       // A single k3d server is a development cluster.
       guard let count, count.value > 1 else { return }
-      let known = zones.allSatisfy { !$0.value.contains("$") } ? zones : []
+      let known = zones.allSatisfy { !$0.value.hasSubstring("$") } ? zones : []
       var number = 0
       _ = list.add(count, named: "server") { entry in
         (entry.isControlPlane, entry.isEtcd) = (true, true)

@@ -50,7 +50,7 @@ struct MachineCaption {
   }
 
   private mutating func read(_ line: String) {
-    let text = line.lowercased().replacing("(", with: " which ")
+    let text = line.inLowercase.replacing("(", with: " which ")
     // Drop list item numbers.
     let all = Self.joiningMachineNumbers(
       text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "." }
@@ -168,7 +168,7 @@ struct MachineCaption {
     !machines.isEmpty
       && (!ordinalMachinePositions.isEmpty
         || words.allSatisfy { Self.isMachineName($0) || Self.further.contains($0) })
-      && !machines.contains { $0.contains(".") || $0.last?.isNumber != true }
+      && !machines.contains { $0.hasSubstring(".") || $0.last?.isNumber != true }
   }
 
   /// Whether the line refers to any machine.

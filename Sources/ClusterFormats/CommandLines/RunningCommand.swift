@@ -86,13 +86,13 @@ enum RunningCommand {
     let isK0s = text == "Role: controller" && !file.bytes.contains("SingleNode: true")
     guard
       isK0s || text.prefix(while: \.isHexDigit).count > 11
-        || ["users:((", "LISTEN ", "loaded active running"].contains(where: text.contains)
+        || ["users:((", "LISTEN ", "loaded active running"].contains(where: text.hasSubstring)
     else { return nil }
     let names = text.split { " \t(\"/,".contains($0) }.map { $0.prefix { $0 != "." } }
     let program = Component.allCases.first { component in
       if isK0s { return component == .apiServer }
       let program = component.program
-      return !text.contains("\(program)-")
+      return !text.hasSubstring("\(program)-")
         && names.contains { $0 == program || $0.count > 9 && program.hasPrefix($0) }
     }
     return program.map { program in
@@ -155,7 +155,9 @@ enum RunningCommand {
     let isTime = ["-duration", "-deadline", "-period"].contains(where: flag.name.hasSuffix)
     if isTime { return text.last?.isNumber == true }
     let urls = text.split(separator: ",", omittingEmptySubsequences: false)
-    guard let first = urls.first, first.contains("://"), let last = urls.last else { return false }
+    guard let first = urls.first, first.hasSubstring("://"), let last = urls.last else {
+      return false
+    }
     let port = port(last)
     return port.isEmpty || port != self.port(first) && self.port(first).hasPrefix(port)
   }

@@ -48,7 +48,7 @@ final class ScriptFiles: Companions {
   /// Returns whether the script writes a k3s or RKE2 config on the current host.
   func writesConfig(_ program: String) -> Bool {
     files.contains {
-      $0.host == host && $0.path?.contains("rancher/\(program)/config.yaml") == true
+      $0.host == host && $0.path?.hasSubstring("rancher/\(program)/config.yaml") == true
     }
   }
 
@@ -57,10 +57,10 @@ final class ScriptFiles: Companions {
   func mayJoin(_ program: String) -> Bool {
     files.indices.contains { index in
       guard files[index].host == host, let path = files[index].path else { return false }
-      if path.contains("rancher/\(program)/config.yaml") {
+      if path.hasSubstring("rancher/\(program)/config.yaml") {
         return text(of: index).map { ByteSearch.contains("server:", in: $0.bytes) } != false
       }
-      return ["default/", "sysconfig/", "system/"].contains { path.contains($0 + program) }
+      return ["default/", "sysconfig/", "system/"].contains { path.hasSubstring($0 + program) }
         && text(of: index).map { ByteSearch.contains("_URL", in: $0.bytes) } != false
     }
   }
@@ -73,7 +73,8 @@ final class ScriptFiles: Companions {
     }
     if PathName.isPage(script.name) { return nil }
     let isNamed =
-      isMentioned[name] ?? (script.name == "user-data" || script.text(script.span).contains(name))
+      isMentioned[name]
+      ?? (script.name == "user-data" || script.text(script.span).hasSubstring(name))
     isMentioned[name] = isNamed
     return isNamed ? beside.companion(path) : nil
   }
@@ -91,7 +92,7 @@ final class ScriptFiles: Companions {
     if let file = sourceFileCache[index] { return file }
     let item = files[index]
     var text = item.places.isEmpty ? nil : embedded.file(of: item)
-    if text == nil, let source = item.source, !source.contains(":") {
+    if text == nil, let source = item.source, !source.hasSubstring(":") {
       let directory = PathName.directory(of: script.path).map { $0 + "/" } ?? ""
       text = beside.companion(directory + source)
     }

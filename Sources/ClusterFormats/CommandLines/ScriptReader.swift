@@ -114,7 +114,7 @@ struct ScriptReader {
     let name = PathName.stem(file.path)
     guard file.bytes.starts(with: "#!".utf8), name.first?.isLetter == true,
       name.last?.isNumber == true,
-      !name.contains("."), !MachineCaption.steps.contains(where: name.lowercased().hasPrefix)
+      !name.hasSubstring("."), !MachineCaption.steps.contains(where: name.inLowercase.hasPrefix)
     else { return nil }
     return Located(name, Span(file.id, 0, 0))
   }
@@ -233,7 +233,7 @@ struct ScriptReader {
     let hasAgents = Self.agentMarkers.contains { ByteSearch.contains($0, in: text.bytes) }
     for item in WrittenFile.joined(texts) {
       guard item.text != nil, let place = item.places.first,
-        !hasAgents || item.path?.contains("etc/rancher/") != true
+        !hasAgents || item.path?.hasSubstring("etc/rancher/") != true
       else { continue }
       let found = documents.read(item)
       problems += found.problems

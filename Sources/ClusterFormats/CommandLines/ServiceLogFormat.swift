@@ -49,7 +49,7 @@ package enum ServiceLogFormat: Format {
       let text = file.text(line)
       guard
         let mark = [etcdStartMessage, etcdArgumentsMarker, componentStartMarker, "--", " = "].first(
-          where: text.contains)
+          where: text.hasSubstring)
       else { continue }
       let host = host(of: line, file)
       func add(_ words: [Word], to program: Component, isAll: Bool) {
@@ -78,7 +78,7 @@ package enum ServiceLogFormat: Format {
         let program = words.first.flatMap { Component(rawValue: $0.text.string) }
         if let program { add(words, to: program, isAll: true) }
       default:
-        guard let mark = flagValuePrefixes.first(where: { text.contains($0.text) }) else {
+        guard let mark = flagValuePrefixes.first(where: { text.hasSubstring($0.text) }) else {
           continue
         }
         guard let start = end(of: mark.text, in: line, file) else { continue }

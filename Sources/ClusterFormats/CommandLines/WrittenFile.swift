@@ -37,7 +37,7 @@ struct WrittenFile {
 
   /// Returns the fragment, assigned to the host that the file is written to.
   func assigningHost(_ part: ClusterFragment) -> ClusterFragment {
-    guard part.machineHint == nil, let host, !host.contains("$") else { return part }
+    guard part.machineHint == nil, let host, !host.hasSubstring("$") else { return part }
     var part = part
     part.machineHint = Located(host, part.anchor)
     return part

@@ -21,7 +21,7 @@ struct ArgumentReader {
       }
       if word.text == "--" { return }
       // This is the tail of an unexpanded `$(hostname -s)`.
-      if word.unknown == nil, word.text.hasSuffix(")"), !word.text.contains("(") {
+      if word.unknown == nil, word.text.hasSuffix(")"), !word.text.hasSubstring("(") {
         recordRejectedArgument(word, .noFlag)
         continue
       }
@@ -48,7 +48,7 @@ struct ArgumentReader {
     _ word: CommandWord, _ rest: inout ArraySlice<CommandWord>
   ) -> Bool {
     guard facts.input.isPage, !word.isHeading else { return false }
-    let hasValue = word.text.contains("=")
+    let hasValue = word.text.hasSubstring("=")
     let isPair = word.isFlag && !hasValue
     guard !(isPair && Self.isBoolean(word.name)), let first = isPair ? rest.first : word else {
       return false
@@ -56,10 +56,10 @@ struct ArgumentReader {
     let text =
       word.isFlag && hasValue ? first.text.drop { $0 != "=" }.dropFirst() : first.text[...]
     // An IPv6 address in brackets is a real value.
-    guard text.hasPrefix("["), !word.isFlag || !text.contains(":") else { return false }
+    guard text.hasPrefix("["), !word.isFlag || !text.hasSubstring(":") else { return false }
     let others = isPair ? rest.dropFirst() : rest
-    let closing = others.prefix(Self.maxPlaceholderWords).firstIndex { $0.text.contains("]") }
-    guard let end = text.contains("]") ? others.startIndex : closing.map({ $0 + 1 }) else {
+    let closing = others.prefix(Self.maxPlaceholderWords).firstIndex { $0.text.hasSubstring("]") }
+    guard let end = text.hasSubstring("]") ? others.startIndex : closing.map({ $0 + 1 }) else {
       return false
     }
     let last = end > others.startIndex ? others[end - 1] : first
@@ -102,8 +102,8 @@ struct ArgumentReader {
     guard word.unknown == nil else { return nil }
     let name = word.text.prefix { $0 != "=" }
     if name.hasPrefix("---"), name.contains(where: \.isLetter) { return .extraDashes }
-    if name.contains(" ") { return .blankForEquals }
-    if component == .etcd { return name.contains("_") ? .underscores : nil }
+    if name.hasSubstring(" ") { return .blankForEquals }
+    if component == .etcd { return name.hasSubstring("_") ? .underscores : nil }
     return name.hasPrefix("--") || name.hasPrefix("-v") || name == "-h" ? nil : .oneDash
   }
 

@@ -28,7 +28,7 @@ extension FactReader {
     let start = Int(span.start) + text.utf8.count - bare.utf8.count
     // Offsets into the string are valid only if it appears verbatim in the file.
     let isVerbatim = file.text(span) == text
-    let blank = bare.contains("=") ? nil : bare.firstIndex(of: " ")
+    let blank = bare.hasSubstring("=") ? nil : bare.firstIndex(of: " ")
     if blank != nil {
       mark(Located(text, span), .refusedArgument(component, .blankForEquals))
     } else if text.hasPrefix("---") {

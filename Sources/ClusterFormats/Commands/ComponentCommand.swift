@@ -56,7 +56,7 @@ struct ComponentCommand {
       }
       guard mayFollow else { continue }
       // The program's directory may be a variable, but its name is literal.
-      if word.isFlag || word.text.contains("=") { continue }
+      if word.isFlag || word.text.hasSubstring("=") { continue }
       let rest = Array(words[(index + 1)...])
       let name = String(word.baseName.prefix { $0 != ":" })
       // A path to data, such as `/var/lib/etcd`, may follow a runner's flag.
@@ -124,13 +124,13 @@ enum ContainerCommand {
   static func inner(
     of words: [CommandWord]
   ) -> (image: CommandWord, command: ArraySlice<CommandWord>)? {
-    let program = words.drop { $0.baseName == "sudo" || $0.text.contains("=") && !$0.isFlag }
+    let program = words.drop { $0.baseName == "sudo" || $0.text.hasSubstring("=") && !$0.isFlag }
     guard let runtime = program.first, containerRuntimes.contains(String(runtime.baseName)),
       let run = program.dropFirst().firstIndex(where: { ["run", "create"].contains($0.text) })
     else { return nil }
     var rest = words[(run + 1)...]
     while let word = rest.first, word.isFlag {
-      let isWhole = word.text.contains("=") || isValuelessOption(word.text)
+      let isWhole = word.text.hasSubstring("=") || isValuelessOption(word.text)
       rest = rest.dropFirst(isWhole ? 1 : 2)
     }
     guard let image = rest.first else { return nil }

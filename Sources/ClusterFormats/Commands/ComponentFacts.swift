@@ -61,7 +61,7 @@ enum ComponentFacts {
   private static func addLocalAPIConnection(_ set: FlagSet, to part: inout ClusterFragment) {
     guard let text = located(set.flag("master")),
       let host = host(of: text.value),
-      host.lowercased() == "localhost" || IPAddress.isLoopback(host)
+      host.inLowercase == "localhost" || IPAddress.isLoopback(host)
     else { return }
     part.connections[set.component] = Located(.local, text.span)
   }
@@ -75,7 +75,8 @@ enum ComponentFacts {
     guard let flag, let initial = InitialCluster(flag, in: file) else {
       // The number of members can be known even if their addresses are not.
       let open = flag.map { file?.text($0.valueSpan).split(separator: ",") ?? [] } ?? []
-      let isList = Set(open).count > 1 && open.allSatisfy { $0.contains("=") && $0.contains("://") }
+      let isList =
+        Set(open).count > 1 && open.allSatisfy { $0.hasSubstring("=") && $0.hasSubstring("://") }
       part.members += isList ? open.map { _ in MemberFact(at: set.anchor) } : [own]
       if isList, set.flag("initial-cluster-state")?.text != "existing" {
         part.memberList = .complete(set.anchor)
@@ -145,7 +146,7 @@ enum ComponentFacts {
   /// Returns the host with its exact span if the URL appears verbatim, or else with the URL's span.
   private static func place(of host: String, in url: Located<String>) -> Located<String> {
     let text = url.value
-    guard url.span.range.count == text.utf8.count, let range = text.firstRange(of: host) else {
+    guard url.span.range.count == text.utf8.count, let range = text.rangeOfSubstring(host) else {
       return Located(host, url.span)
     }
     let start = Int(url.span.start) + text[..<range.lowerBound].utf8.count
@@ -158,6 +159,6 @@ enum ComponentFacts {
   }
 
   private static func host(of text: String) -> String? {
-    text.contains("://") ? EndpointURL.parse(text)?.host : HostPort.parse(text)?.host
+    text.hasSubstring("://") ? EndpointURL.parse(text)?.host : HostPort.parse(text)?.host
   }
 }

@@ -16,7 +16,7 @@ enum ConfigurationVersions {
       for name in files {
         guard let file = set.flag(name)?.text.flatMap(input.environmentFile) else { continue }
         let own = FactReader(FormatInput(file), isRunnable: true)
-        let takesOldKMS = set.flag("feature-gates")?.text?.contains("KMSv1=true") ?? false
+        let takesOldKMS = set.flag("feature-gates")?.text?.hasSubstring("KMSv1=true") ?? false
         for document in own.input.documents.documents {
           mark(document.root, own)
           for plugin in document.root["plugins"]?.children ?? [] {

@@ -88,7 +88,7 @@ struct ComponentConfigReader {
   func read(_ root: DataNode) -> FlagSet {
     ConfigurationVersions.mark(root, facts)
     let version = root["apiVersion"]?.text ?? ""
-    if version.contains("/v1beta") || version.hasSuffix("/v1") {
+    if version.hasSubstring("/v1beta") || version.hasSuffix("/v1") {
       facts.check(root, by: .scheduler)
       for entry in ["healthzBindAddress", "metricsBindAddress"].compactMap(root.entry)
       where version.hasSuffix("/v1") {

@@ -47,8 +47,8 @@ package enum DqliteFormat: Format {
   private static func status(_ file: SourceFile) -> [(address: Located<String>, isVoter: Bool)] {
     file.lines.flatMap { line -> [(address: Located<String>, isVoter: Bool)] in
       let text = file.text(line)
-      let isVoter = text.contains("datastore master nodes:")
-      guard isVoter || text.contains("datastore standby nodes:") else { return [] }
+      let isVoter = text.hasSubstring("datastore master nodes:")
+      guard isVoter || text.hasSubstring("datastore standby nodes:") else { return [] }
       return RunningCommand.words(line, file).dropFirst(3).compactMap { range in
         let word = file.located(range)
         // Skip `none`, and the rest of a script line that searches for this text.

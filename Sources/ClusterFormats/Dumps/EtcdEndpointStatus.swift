@@ -96,7 +96,7 @@ enum RedactedName {
   /// Returns the name or URL, made unique with its row number if the host is redacted.
   static func told(_ text: Located<String>, _ number: Int) -> Located<String> {
     text.map { text in
-      let start = text.firstRange(of: "://")?.upperBound ?? text.startIndex
+      let start = text.rangeOfSubstring("://")?.upperBound ?? text.startIndex
       let end = text[start...].lastIndex(of: ":") ?? text.endIndex
       guard isRedacted(text[start..<end]) else { return text }
       return start == text.startIndex && end == text.endIndex
@@ -108,7 +108,7 @@ enum RedactedName {
   static func isRedacted(_ name: Substring) -> Bool {
     let labels = name.split(separator: ".")
     let isWord = name.first.map { "<[(".contains($0) } ?? false
-    return isWord && words.contains(where: name.lowercased().contains)
+    return isWord && words.contains(where: name.inLowercase.hasSubstring)
       || labels.contains { label in
         (label.count > 1 || labels.count > 2) && label.allSatisfy { "xX*#•█".contains($0) }
       }

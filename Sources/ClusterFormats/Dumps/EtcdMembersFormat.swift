@@ -187,7 +187,7 @@ struct EtcdV2MembersText {
   private mutating func readHealth(_ words: [Located<String>]) {
     let url = words.lazy.map { word in
       word.map { $0.trimmingPrefix("[").prefix { $0 != "]" && $0 != "," }.description }
-    }.first { $0.value.contains("://") }
+    }.first { $0.value.hasSubstring("://") }
     let known = members.firstIndex { $0.id == words[1].value }
     if known == nil {
       members.append(

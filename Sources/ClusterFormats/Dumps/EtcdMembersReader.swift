@@ -176,12 +176,14 @@ enum EtcdWriteOutage {
   /// alarm:NOSPACE`, and `endpoint health` prints `Active Alarm(s): NOSPACE`.
   static func alarm(in text: Located<String>) -> Located<String>? {
     ["NOSPACE", "CORRUPT"].first { name in
-      ["alarm:\(name)", "Alarm(s): \(name)"].contains(where: text.value.contains)
+      ["alarm:\(name)", "Alarm(s): \(name)"].contains(where: text.value.hasSubstring)
     }.map { name in text.map { _ in name } }
   }
 
   /// Returns whether an error in `endpoint status` says that the member has no leader.
-  static func isLeaderless(_ error: Located<String>) -> Bool { error.value.contains("no leader") }
+  static func isLeaderless(_ error: Located<String>) -> Bool {
+    error.value.hasSubstring("no leader")
+  }
 
   /// Returns the resulting outages. `isAll` is true if no responding member has a leader.
   static func outages(

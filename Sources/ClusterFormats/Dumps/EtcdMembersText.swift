@@ -191,7 +191,8 @@ struct EtcdMembersText {
     }
     guard columnSeparators.contains(where: { bytes.starts(with: $0) }) else { return nil }
     let fields = fields(line, file)
-    guard (3...5).contains(fields.count), fields[0].value.contains(":"), isBoolean(fields[1]) else {
+    guard (3...5).contains(fields.count), fields[0].value.hasSubstring(":"), isBoolean(fields[1])
+    else {
       return nil
     }
     return (fields[0], fields[1].value == "true")
@@ -214,7 +215,8 @@ struct EtcdMembersText {
     if isNewList || isNewStatus { begin() }
     // A prompt or a title separates two lists. A wrapped line's remainder has no space or final
     // colon.
-    let isText = fields.count == 1 && (fields[0].value.contains(" ") || fields[0].value.last == ":")
+    let isText =
+      fields.count == 1 && (fields[0].value.hasSubstring(" ") || fields[0].value.last == ":")
     defer { isInterrupted = isText || isInterrupted && !Self.isMemberRow(fields) }
     if Self.isMemberRow(fields) {
       let isRepeated = members.contains { $0.id == fields[0].value }
@@ -263,7 +265,7 @@ struct EtcdMembersText {
 
   /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
   private static func isStatusRow(_ fields: [Located<String>]) -> Bool {
-    fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.contains(":")
+    fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.hasSubstring(":")
       && fields[3...].contains(where: isBoolean)
   }
 
@@ -271,7 +273,7 @@ struct EtcdMembersText {
   private static func malformedID(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
     let matches =
-      fields.count >= 6 && fields[0].value.contains("://")
+      fields.count >= 6 && fields[0].value.hasSubstring("://")
       && fields[3...].contains(where: isBoolean)
     return matches ? fields[1] : nil
   }

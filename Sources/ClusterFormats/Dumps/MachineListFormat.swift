@@ -35,7 +35,7 @@ package enum MachineListFormat: Format {
     let marks = "|;,".utf8.filter(file.bytes[line].contains)
     return (marks + [nil]).lazy.map { mark in
       let cells = TextTable.cells(of: line, in: file, by: mark).map(\.value)
-      return (cells.map { columns[$0.lowercased()] ?? "" }, cells.contains("NAME") ? 0 : mark)
+      return (cells.map { columns[$0.inLowercase] ?? "" }, cells.contains("NAME") ? 0 : mark)
     }.first { names, mark in
       // In a sentence, most words are not column names.
       mark != 0 && (names.contains("NAME") || names.contains("COUNT")) && names.contains("ROLES")
@@ -67,13 +67,13 @@ package enum MachineListFormat: Format {
   /// skipped.
   private static func nodes(_ cells: some Sequence<(String, Located<String>)>) -> [NodeRecord] {
     let told = cells.filter { !$1.value.isEmpty }.map { ($0, $1) }
-    let words = told.filter { $0.0 == "ROLES" }.map { $1.value.lowercased() }.joined(separator: " ")
+    let words = told.filter { $0.0 == "ROLES" }.map { $1.value.inLowercase }.joined(separator: " ")
     var row = Dictionary(told) { first, _ in first }
-    let found = roles.filter { $1.contains(where: words.contains) }.map(\.0)
+    let found = roles.filter { $1.contains(where: words.hasSubstring) }.map(\.0)
     row["ROLES"] = row["ROLES"]?.map { _ in found.joined(separator: ",") }
     // `object({…})` is a Terraform type.
     guard let role = found.first, let cell = row["NAME"] ?? row["COUNT"],
-      !["sql", "({"].contains(where: words.contains)
+      !["sql", "({"].contains(where: words.hasSubstring)
     else { return [] }
     let count = row["COUNT"].flatMap { Int($0.value) }.map { min($0, NodeTableFormat.maxReplicas) }
     let base = (row["NAME"] ?? row["ZONE"])?.value ?? role

@@ -105,8 +105,8 @@ struct NodeRecord {
   fileprivate var inferredManagedService: Located<String>? {
     let version = kubelet?.value ?? ""
     let service =
-      Self.managedServiceMarkers.first { version.contains($0.key) }?.value
-      ?? (name.value.hasPrefix("aks-") && name.value.contains("-vmss") ? "AKS" : nil)
+      Self.managedServiceMarkers.first { version.hasSubstring($0.key) }?.value
+      ?? (name.value.hasPrefix("aks-") && name.value.hasSubstring("-vmss") ? "AKS" : nil)
     return service.map { Located($0, (kubelet ?? name).span) }
   }
 
@@ -115,7 +115,7 @@ struct NodeRecord {
   fileprivate var anonymousAuthDisabledBy: Located<String>? {
     let distributionsByMarker = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
     let build = kubelet.flatMap { kubelet in
-      distributionsByMarker.first { kubelet.value.contains($0.key) }.map {
+      distributionsByMarker.first { kubelet.value.hasSubstring($0.key) }.map {
         Located($0.value, kubelet.span)
       }
     }
@@ -198,7 +198,7 @@ extension ClusterFragment {
       guard let version = record.kubelet else { continue }
       stated.versions.append(RunningVersion(.kubelet, of: record.name.value, version))
       // These distributions ship the kubelet and the API server in one binary.
-      let isOne = ["+k3s", "+rke2", "+k0s"].contains { version.value.contains($0) }
+      let isOne = ["+k3s", "+rke2", "+k0s"].contains { version.value.hasSubstring($0) }
       if record.isControlPlane, isOne {
         stated.versions.append(RunningVersion(.apiServer, of: record.name.value, version))
       }
@@ -222,7 +222,7 @@ extension ClusterFragment {
     }
     // Several k3s servers without the etcd role must share an external datastore.
     if let first = controlPlaneNodes.first, controlPlaneNodes.count > 1, members.isEmpty,
-      controlPlaneNodes.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
+      controlPlaneNodes.allSatisfy({ $0.kubelet?.value.hasSubstring("+k3s") == true })
     {
       stated.otherDatastore = Located("an external datastore", first.name.span)
     }

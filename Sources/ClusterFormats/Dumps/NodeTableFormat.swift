@@ -131,7 +131,7 @@ package enum NodeTableFormat: Format {
 
   /// Infers the missing header for a row of nodes, pods or API server endpoints.
   private static func headings(above cells: [String]) -> [String]? {
-    if cells.count == 3, cells[0] == "kubernetes", cells[1].contains(":6443") {
+    if cells.count == 3, cells[0] == "kubernetes", cells[1].hasSubstring(":6443") {
       return ["NAME", "ENDPOINTS", "AGE"]
     }
     if cells.count == 1, cells[0].hasPrefix("pod/") { return ["POD"] }
@@ -149,7 +149,7 @@ package enum NodeTableFormat: Format {
     }
     let pod = ["NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE"]
     for (place, headings) in [pod, ["NAMESPACE"] + pod].enumerated() {
-      guard cells.count >= place + 5, cells[place + 1].contains("/"),
+      guard cells.count >= place + 5, cells[place + 1].hasSubstring("/"),
         cells[place + 1].utf8.allSatisfy({ $0.isDigit || $0 == UInt8(ascii: "/") }),
         Component.allCases.contains(where: { cells[place].hasPrefix($0.program + "-") })
       else { continue }
@@ -248,7 +248,7 @@ extension NodeTableFormat {
       guard let name = row["NAME"], let last = words.last else { return [] }
       let count = last == "Machines..." ? words.first.flatMap { Int($0) } : nil
       guard count != nil || last.hasPrefix("Machine/") else {
-        if last.contains("/") || last == "Workers" { isBelow = words[0] == "ControlPlane" }
+        if last.hasSubstring("/") || last == "Workers" { isBelow = words[0] == "ControlPlane" }
         return []
       }
       let isDown =
@@ -274,15 +274,15 @@ extension NodeTableFormat {
       guard let name = row["HOSTNAME"] ?? row["NAME"] ?? row["NAMES"],
         let told = row["MACHINE TYPE"] ?? row["ROLE"] ?? (isOfKind ? name : nil)
       else { return [] }
-      let role = told.value.lowercased()
+      let role = told.value.inLowercase
       let count = row["MIN"].flatMap { Int($0.value) } ?? 1
       return (0..<min(max(count, 0), maxReplicas)).map { number in
         var record = NodeRecord(name: count == 1 ? name : name.map { "\($0)-\(number + 1)" })
         record.isControlPlane =
-          ["controlplane", "master", "server"].contains(role) || role.contains("control-plane")
+          ["controlplane", "master", "server"].contains(role) || role.hasSubstring("control-plane")
         record.system = row["OPERATING SYSTEM"]
         // k3d prints `exited`, and Docker prints `Exited (0) 2 hours ago`.
-        let isStopped = row["STATUS"]?.value.lowercased().hasPrefix("exited") == true
+        let isStopped = row["STATUS"]?.value.inLowercase.hasPrefix("exited") == true
         record.isReady = row["READY"]?.value == "True"
         if isStopped || row["READY"]?.value == "False" { record.outage = .notReady(since: nil) }
         return record
@@ -294,7 +294,8 @@ extension NodeTableFormat {
   static func machine(_ row: TextTable.Row) -> NodeRecord? {
     guard let name = row["NAME"] else { return nil }
     var record = NodeRecord(name: row["NODENAME"] ?? row["NODE NAME"] ?? name)
-    record.isControlPlane = name.value.contains("control-plane") || name.value.contains("master")
+    record.isControlPlane =
+      name.value.hasSubstring("control-plane") || name.value.hasSubstring("master")
     let isRunning = row["PHASE"].map { $0.value == "Running" } ?? true
     let isUnready = ["READY", "AVAILABLE"].contains {
       ["False", "Unknown"].contains(row[$0]?.value)

@@ -30,7 +30,7 @@ package enum ShellListFormat: Format {
         }
         guard let place else { continue }
         let name = words[place].prefix(while: \.isNamePart)
-        open = file.text(name.startIndex..<name.endIndex).lowercased().filter { !$0.isNumber }
+        open = file.text(name.startIndex..<name.endIndex).inLowercase.filter { !$0.isNumber }
         words[place] = words[place][(name.endIndex + 1)...]
         words = words[place...]
         isArray = words[place].first == UInt8(ascii: "(")

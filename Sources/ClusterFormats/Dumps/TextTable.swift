@@ -88,10 +88,10 @@ struct TextTable {
   /// Returns `workers` if the line says that workers were omitted, an empty string for any other
   /// omission, and `nil` for an ordinary row.
   private static func omission(_ cells: [String]) -> String? {
-    let text = cells.joined(separator: " ").lowercased()
+    let text = cells.joined(separator: " ").inLowercase
     guard cells.count < 5, text.utf8.count < 60 else { return nil }
     let words = text.split { !$0.isLetter }
-    let isMark = words.isEmpty && ["...", "…", "⋮"].contains(where: text.contains)
+    let isMark = words.isEmpty && ["...", "…", "⋮"].contains(where: text.hasSubstring)
     guard isMark || !omissionWords.isDisjoint(with: words) else { return nil }
     return words.contains { $0.hasPrefix("worker") } ? "workers" : ""
   }
@@ -202,7 +202,7 @@ struct TextTable {
 
   /// Returns whether the text has an unclosed parenthesis.
   private static func hasUnclosedParenthesis(_ text: String) -> Bool {
-    text.contains("(") && !text.contains(")")
+    text.hasSubstring("(") && !text.hasSubstring(")")
   }
 
   /// Adds a row. Aligned cells are matched to headings by column, because some may be empty.

@@ -86,7 +86,7 @@ package enum FlagEditing {
 
   /// `--leader-elect` becomes `--leader-elect=false`.
   private static func valuelessFlagEdits(_ flag: Flag, _ value: String) -> [TextEdit]? {
-    guard ShellText.isSafe(value), !value.contains(",") else { return nil }
+    guard ShellText.isSafe(value), !value.hasSubstring(",") else { return nil }
     let end = Int(flag.nameSpan.end)
     return [TextEdit(Span(flag.nameSpan.file, end, end), "=\(value)")]
   }
@@ -102,7 +102,7 @@ package enum FlagEditing {
     // A comma in the old plain value proves that it is not in a flow collection.
     let isBlock =
       !text.isJSON
-      && (text.file.text(flag.valueSpan).contains(",") || text.isBlockMapping(set))
+      && (text.file.text(flag.valueSpan).hasSubstring(",") || text.isBlockMapping(set))
     let written = ScalarText.write(value, mustBeText: mustBeText, isFlow: !isBlock, quote: nil)
     let needsBlank = range.isEmpty && text.bytes[safe: range.lowerBound - 1] == UInt8(ascii: ":")
     return [TextEdit(flag.valueSpan, needsBlank ? " \(written)" : written)]

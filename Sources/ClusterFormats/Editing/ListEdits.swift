@@ -78,7 +78,7 @@ struct ListEdits {
       let own = text.quote(besides: set.flags, for: value)
       return [item("--\(name)", quote), item(value, own)]
     }
-    let hasDashes = flag.map { text.file.text($0.entrySpan).contains("--") } ?? false
+    let hasDashes = flag.map { text.file.text($0.entrySpan).hasSubstring("--") } ?? false
     let dashes = set.style == .assignmentList && !hasDashes ? "" : "--"
     return [item("\(dashes)\(name)=\(value)", quote)]
   }

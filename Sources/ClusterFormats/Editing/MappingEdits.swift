@@ -58,8 +58,8 @@ struct FieldEdits {
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard let field = names[name], let last = last else { return nil }
     let between = text.file.text(Int(last.nameSpan.end)..<Int(last.valueSpan.start))
-    if between.contains("=") { return addLine("\(field)=\(value)", after: last) }
-    guard between.contains(":") else { return nil }
+    if between.hasSubstring("=") { return addLine("\(field)=\(value)", after: last) }
+    guard between.hasSubstring(":") else { return nil }
     let own = FlagSet(
       component: set.component, flags: [last], style: .mapping(stringsOnly: false),
       anchor: set.anchor.file == text.file.id ? set.anchor : last.nameSpan, format: set.format)

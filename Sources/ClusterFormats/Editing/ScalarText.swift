@@ -34,7 +34,7 @@ enum ScalarText {
 
   /// Returns whether YAML 1.1 may resolve the plain text to a type other than string.
   static func mayResolveToNonString(_ text: String) -> Bool {
-    guard !YAMLText.words.contains(text.lowercased()), let first = text.utf8.first else {
+    guard !YAMLText.words.contains(text.inLowercase), let first = text.utf8.first else {
       return true
     }
     // Text with two dots is an address rather than a number.

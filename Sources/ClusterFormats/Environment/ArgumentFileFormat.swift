@@ -21,7 +21,7 @@ package enum ArgumentFileFormat: Format {
     let place = Span(input.file.id, input.file.byteOrderMarkLength, input.file.bytes.count)
     // A Unix socket means dqlite instead of etcd. Other files list its members.
     let socket = reader.flags.first {
-      $0.name == "etcd-servers" && input.file.text($0.valueSpan).contains("unix:")
+      $0.name == "etcd-servers" && input.file.text($0.valueSpan).hasSubstring("unix:")
     }
     let set = FlagSet(
       component: component, flags: reader.flags.filter { $0.entrySpan != socket?.entrySpan },

@@ -89,8 +89,8 @@ struct EnvironmentVariables {
   /// common guides. Returns `nil` for a shared variable, such as `KUBE_LOGTOSTDERR`.
   private static func component(of name: String) -> Component? {
     guard name.hasPrefix("KUBE_") else { return nil }
-    if name.contains("CONTROLLER") { return .controllerManager }
-    if name.contains("SCHEDULER") { return .scheduler }
+    if name.hasSubstring("CONTROLLER") { return .controllerManager }
+    if name.hasSubstring("SCHEDULER") { return .scheduler }
     let isServer =
       name.hasPrefix("KUBE_API") || name == "KUBE_ETCD_SERVERS" || name == "KUBE_SERVICE_ADDRESSES"
       || name == "KUBE_ADMISSION_CONTROL"

@@ -12,7 +12,7 @@ enum EtcdEnvironment {
     guard !name.isEmpty, name.utf8.allSatisfy({ $0 == 0x5F || (0x30...0x5A).contains($0) }) else {
       return nil
     }
-    return name.lowercased().replacing("_", with: "-")
+    return name.inLowercase.replacing("_", with: "-")
   }
 
   /// Returns the variable that sets a flag.

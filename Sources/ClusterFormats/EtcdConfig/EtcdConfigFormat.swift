@@ -56,7 +56,7 @@ struct EtcdConfigReader {
     }
     let anchor = top.first?.nameSpan ?? root.span
     // RKE2 and k3s regenerate this file for their embedded etcd at every start.
-    let isWritten = root["data-dir"]?.text.contains("/rancher/") == true
+    let isWritten = root["data-dir"]?.text.hasSubstring("/rancher/") == true
     if isWritten {
       // The distribution chose these timings, not the user.
       let timings = [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag]

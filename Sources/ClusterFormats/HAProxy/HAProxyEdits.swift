@@ -85,7 +85,7 @@ struct HAProxyEdits {
     let words = sibling.line.words
     let raw = text.file.text(words[2].span)
     let family = raw.firstIndex(of: "@").map { raw[...$0] } ?? ""
-    let isVersion6 = host.contains(":")
+    let isVersion6 = host.hasSubstring(":")
     guard family.isEmpty || family.hasSuffix("6@") == isVersion6 else { return nil }
     let bare = isVersion6 ? "[\(host)]" : host
     var line = ""

@@ -229,7 +229,7 @@ enum HAProxyKeywords {
 
   /// Reports a global keyword with an underscore, which only a few proxy keywords have.
   private static func underscoreProblem(_ word: ConfigWord) -> InputProblem? {
-    guard word.text.contains("_"), !lines.has(word.text),
+    guard word.text.hasSubstring("_"), !lines.has(word.text),
       !ValueConstraint.containsPlaceholder(word.text)
     else {
       return nil

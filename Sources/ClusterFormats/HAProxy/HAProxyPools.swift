@@ -106,7 +106,7 @@ struct HAProxyPool {
     let lines = config.sections.filter(\.isCoreSection).flatMap(\.lines)
     let targets = lines.filter { ["default_backend", "use_backend"].contains($0.keyword) }
       .compactMap(\.arguments.first)
-    let resolvers = lines.filter { $0.keyword.contains("server") }
+    let resolvers = lines.filter { $0.keyword.hasSubstring("server") }
       .compactMap { $0.words.word(behind: "resolvers") }.uniqued(by: \.text)
     return missing(targets, "backend", among: names("backend", "listen"))
       + missing(resolvers, "resolvers section", among: names("resolvers") + ["default"])
@@ -288,7 +288,7 @@ struct HAProxyPool {
   /// Returns the addresses on `bind` lines, and on the section header as old versions allowed.
   private static func binds(of section: HAProxyConfig.Section) -> [Located<String>] {
     let lines = section.lines.filter { $0.keyword == "bind" }.map(\.arguments)
-    let old = section.header.arguments.dropFirst().prefix(1).filter { $0.text.contains(":") }
+    let old = section.header.arguments.dropFirst().prefix(1).filter { $0.text.hasSubstring(":") }
     return (lines + [old[...]]).flatMap { words -> [Located<String>] in
       guard let word = words.first else { return [] }
       // Without `v6only`, `::` includes all IPv4 addresses.

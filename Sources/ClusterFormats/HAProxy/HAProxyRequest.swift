@@ -28,7 +28,7 @@ struct HAProxyRequest {
     rules = Array(steps.prefix(Self.maxSteps))
     httpchkLine = own
     hasAuthorizationHeader = (rules + [own].compactMap(\.self)).contains { line in
-      line.words.contains { $0.text.lowercased().contains("authorization") }
+      line.words.contains { $0.text.inLowercase.hasSubstring("authorization") }
     }
   }
 
@@ -110,7 +110,7 @@ enum HAProxyExpect {
       return Expectation(statuses: [400...599], matchesContent: true)
     // Only an error response has a longer body that could match.
     case "string"
-    where !isInverse && path.map(pathsRespondingOK.contains) == true && !"ok".contains(pattern):
+    where !isInverse && path.map(pathsRespondingOK.contains) == true && !"ok".hasSubstring(pattern):
       return Expectation(statuses: [400...599], matchesContent: true)
     default: return .unknown
     }

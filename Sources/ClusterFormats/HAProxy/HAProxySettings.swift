@@ -170,7 +170,7 @@ struct HAProxySettings {
     rules.contains { line in
       let words = line.words.map(\.text)
       return words.count == 4 && line.begins("tcp-check", "expect") && words[2] == "string"
-        && !Self.plaintextTLSErrorResponse.contains(words[3])
+        && !Self.plaintextTLSErrorResponse.hasSubstring(words[3])
     }
   }
 

@@ -256,7 +256,7 @@ enum HAProxyAddressCheck {
   }
 
   private static func problem(_ address: Substring, _ word: ConfigWord) -> InputProblem? {
-    if let scheme = address.firstRange(of: "://") {
+    if let scheme = address.rangeOfSubstring("://") {
       return InputProblem(
         "HAProxy expects an address, not a URL; remove `\(address[..<scheme.upperBound])`",
         word.span)

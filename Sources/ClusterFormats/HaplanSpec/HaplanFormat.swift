@@ -165,8 +165,8 @@ struct ClusterSpecReader {
 
   /// Returns an endpoint as `host:port`, even if it is written as a URL.
   private func endpoint(_ text: Located<String>) -> Located<String>? {
-    guard text.value.contains("/"), !Placeholder.isUnknown(text.value) else { return text }
-    guard let url = EndpointURL.parse(text.value), !url.host.contains("@") else {
+    guard text.value.hasSubstring("/"), !Placeholder.isUnknown(text.value) else { return text }
+    guard let url = EndpointURL.parse(text.value), !url.host.hasSubstring("@") else {
       facts.report("endpoint must be a host, host:port or URL, such as 10.0.0.9:6443", text.span)
       return nil
     }

@@ -71,7 +71,7 @@ package struct RequirementsReader {
   /// other text.
   package static func parseFailures(_ text: String) -> [Requirements.Failures]? {
     var failures: [Requirements.Failures] = []
-    let sum = text.contains(" and ") ? text.replacing(" and ", with: "+") : text
+    let sum = text.hasSubstring(" and ") ? text.replacing(" and ", with: "+") : text
     for term in sum.fields(at: "+", keepsEmpty: true) {
       var words = term.fields(at: " ").map(String.init)
       if words.count == 3, words[0] == "any" { words.removeFirst() }

@@ -135,7 +135,7 @@ struct HostEntry {
   /// Returns whether a host identifies one machine, that is, it is neither loopback nor
   /// unspecified.
   static func isSpecific(_ host: String) -> Bool {
-    guard let address = IPAddress.parse(host) else { return host.lowercased() != "localhost" }
+    guard let address = IPAddress.parse(host) else { return host.inLowercase != "localhost" }
     return !address.isLoopback && !address.isUnspecified
   }
 

@@ -117,6 +117,6 @@ extension [Located<Int>?] {
 extension Located<String> {
   /// Returns `host:port`, with an IPv6 address in brackets.
   func withPort(_ port: String) -> Located<String> {
-    map { $0.contains(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
+    map { $0.hasSubstring(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
   }
 }

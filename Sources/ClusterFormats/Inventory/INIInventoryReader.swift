@@ -206,7 +206,7 @@ struct INIInventoryReader {
 
   private func isHalfExpression(_ word: MappedText) -> Bool {
     let text = word.string
-    return text.contains("{{") != text.contains("}}") || text.hasPrefix("{%")
+    return text.hasSubstring("{{") != text.hasSubstring("}}") || text.hasPrefix("{%")
   }
 
   /// Reads a host's `name=value`. Returns false if the word is not an assignment.

@@ -130,7 +130,7 @@ struct Inventory {
     for (name, values, group) in Self.roleVariables {
       for host in hosts {
         guard let text = variables.variable(name, of: host.value)?.text,
-          values.contains(text.value.lowercased())
+          values.contains(text.value.inLowercase)
         else { continue }
         if self[group] == nil { roleVariableByGroup[group] = name }
         add(host: host, to: declare(group, at: host.span), port: nil)
@@ -182,7 +182,7 @@ struct Inventory {
     else { return nil }
     return zip(used, owners).uniqued(by: \.1).map { group, owner in
       let named = groups.filter {
-        $0.name.lowercased().words(separatedBy: "-_").filter(owner.contains) == owner
+        $0.name.inLowercase.words(separatedBy: "-_").filter(owner.contains) == owner
       }
       let hosts = Set(named.flatMap { self.hosts(of: $0.name) }.map(\.value))
       var own = self
@@ -205,8 +205,8 @@ struct Inventory {
   /// Whether a group may be one cluster: it is named so, or it is named after Kubernetes and has
   /// its own control-plane group, as `live_k8s` has `live_k8s_masters`. A zone's group is not one.
   private func isClusterGroup(_ name: String) -> Bool {
-    if name.contains("cluster") { return true }
-    let words = Set(name.lowercased().split { !$0.isLetter && !$0.isNumber })
+    if name.hasSubstring("cluster") { return true }
+    let words = Set(name.inLowercase.split { !$0.isLetter && !$0.isNumber })
     guard !words.isDisjoint(with: ["kube", "kubernetes", "k8s", "k3s", "rke2"]),
       !words.contains(where: Self.isLocationWord)
     else { return false }
@@ -257,13 +257,13 @@ struct InventoryVariable {
 
   /// Returns whether the text has a Jinja expression, which Ansible evaluates at run time.
   static func isExpression(_ text: String) -> Bool {
-    text.contains("{{") || text.contains("{%")
+    text.hasSubstring("{{") || text.hasSubstring("{%")
   }
 
   /// Parses a Boolean as Ansible's `bool` filter does (module_utils/parsing/convert_bool.py), or
   /// returns `nil` for any other text.
   static func bool(_ text: String) -> Bool? {
-    switch text.lowercased() {
+    switch text.inLowercase {
     case "true", "yes", "on", "1", "y", "t", "1.0": true
     case "false", "no", "off", "0", "n", "f", "0.0": false
     default: nil

@@ -37,7 +37,9 @@ struct PlainVariables {
   /// Evaluates a condition of the form `a`, `not a`, `a == b`, `a != b` or `a in groups['b']`, or
   /// several joined by `and`. Returns `nil` for any other.
   func holds(_ condition: Substring, for host: String) -> Bool? {
-    guard condition.utf8.count <= Self.maxLength, !condition.contains(" or ") else { return nil }
+    guard condition.utf8.count <= Self.maxLength, !condition.hasSubstring(" or ") else {
+      return nil
+    }
     let results = condition.split(separator: " and ").map { holds(term: $0.trimmed, host) }
     return results.contains(false) ? false : results.contains(nil) ? nil : true
   }
@@ -45,12 +47,12 @@ struct PlainVariables {
   private func holds(term: Substring, _ host: String) -> Bool? {
     if term.hasPrefix("not ") { return holds(term: term.dropFirst(4).trimmed, host).map(!) }
     for operation in ["==", "!=", " not in ", " in "] {
-      guard let range = term.firstRange(of: operation) else { continue }
+      guard let range = term.rangeOfSubstring(operation) else { continue }
       guard let left = value(of: term[..<range.lowerBound], for: host) else { return nil }
       let right = term[range.upperBound...]
       guard operation.hasSuffix("in ") else {
         return value(of: right, for: host).map {
-          ($0.lowercased() == left.lowercased()) == (operation == "==")
+          ($0.inLowercase == left.inLowercase) == (operation == "==")
         }
       }
       var budget = Self.maxLookups
@@ -61,13 +63,13 @@ struct PlainVariables {
   }
 
   private func substituting(_ written: Substring, _ host: String, _ budget: inout Int) -> String? {
-    guard written.utf8.count <= Self.maxLength, !written.contains("{%") else { return nil }
+    guard written.utf8.count <= Self.maxLength, !written.hasSubstring("{%") else { return nil }
     // In INI files, the spaces in an expression have been replaced to keep it one word.
     let restored = PlaceholderWords.written(String(written)).replacing("_|_", with: "|")
     var (rest, result) = (restored[...], "")
-    while let open = rest.firstRange(of: "{{") {
+    while let open = rest.rangeOfSubstring("{{") {
       let after = rest[open.upperBound...]
-      guard let close = after.firstRange(of: "}}"),
+      guard let close = after.rangeOfSubstring("}}"),
         let value = text(evaluate(after[..<close.lowerBound], host, &budget), host, &budget)
       else { return nil }
       result += rest[..<open.lowerBound] + value
@@ -126,7 +128,7 @@ struct PlainVariables {
       switch name {
       case "groups": .groups
       case "hostvars": .allHostVariables
-      case _ where first.isNumber || ["true", "false"].contains(name.lowercased()): .text(name)
+      case _ where first.isNumber || ["true", "false"].contains(name.inLowercase): .text(name)
       default: member(name, of: .variables(of: host), &budget)
       }
     while value != nil, rest.first == "." || rest.first == "[" {

@@ -87,7 +87,7 @@ final class VariableFiles {
     searchDirectories.flatMap { home -> [DataNode] in
       let directory = home == "." ? kind : "\(home)/\(kind)"
       guard exists(directory) else { return [] }
-      return names.filter { !$0.contains("/") }.flatMap { name -> [DataNode] in
+      return names.filter { !$0.hasSubstring("/") }.flatMap { name -> [DataNode] in
         let base = "\(directory)/\(name)"
         if let nodes = documentCache[base] { return nodes }
         let nodes = files(base).compactMap(read)
@@ -123,7 +123,7 @@ final class VariableFiles {
     return entries.sorted { ByteSearch.isOrdered($0.0, $1.0) }.flatMap { name, isDirectory in
       guard !name.hasPrefix("."), !name.hasSuffix("~") else { return [SourceFile]() }
       if isDirectory {
-        return name.contains(".") ? [] : filesBelow("\(path)/\(name)", depth: depth + 1)
+        return name.hasSubstring(".") ? [] : filesBelow("\(path)/\(name)", depth: depth + 1)
       }
       let ending = name.lastIndex(of: ".").map { String(name[$0...]) } ?? ""
       guard Self.fileExtensions.contains(ending) else { return [] }

@@ -36,7 +36,7 @@ struct K0sctlReader {
       return [controller(root["spec"], at: kind.valueSpan, single: nil, facts)]
     }
     guard version.hasPrefix(K0sctlFormat.group) else { return nil }
-    if root["kind"] != nil, kind.text.lowercased() != "cluster" {
+    if root["kind"] != nil, kind.text.inLowercase != "cluster" {
       guard root["spec"]?["hosts"] == nil else {
         facts.report("k0sctl accepts only `kind: Cluster`", kind.valueSpan)
         return []

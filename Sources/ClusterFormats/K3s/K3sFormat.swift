@@ -15,7 +15,7 @@ package enum K3sFormat: Format {
     else { return .none }
     let isOurs = keys.contains { K3sKeys.identifyingKeys.contains(K3sKeys.bare($0)) }
     if isOurs || isInPlace(input) { return .certain }
-    let hasToken = keys.contains("token") || input.file.path.contains("/config.yaml.d/")
+    let hasToken = keys.contains("token") || input.file.path.hasSubstring("/config.yaml.d/")
     // Keys with underscores could belong to any tool, so accept them only in `config.yaml`.
     let isNamed = PathName.base(input.file.path) == "config.yaml"
     let isServer = keys.contains { key in
@@ -59,7 +59,7 @@ package enum K3sFormat: Format {
     if var part = reader.part() {
       // A file such as `others.yaml`, or an Ansible template, covers an unknown number of servers.
       let name = PathName.stem(input.file.path)
-      let isTemplate = input.directory.contains("templates/") && input.contains("{{")
+      let isTemplate = input.directory.hasSubstring("templates/") && input.contains("{{")
       if document["server"] != nil, part.machineHint == nil,
         isTemplate
           || name.split(whereSeparator: { !$0.isLetter }).contains(
@@ -111,8 +111,9 @@ struct K3sReader {
   /// `nil` if the file may belong to any other agent.
   mutating func part() -> ClusterFragment? {
     // If the keys are inconclusive, a file name such as `k3s_agent.yml` decides.
-    let name = PathName.base(file.path).lowercased()
-    let isOfAgent = keys.contains("server") || ["agent", "worker"].contains(where: name.contains)
+    let name = PathName.base(file.path).inLowercase
+    let isOfAgent =
+      keys.contains("server") || ["agent", "worker"].contains(where: name.hasSubstring)
     let isServer = server != nil || !keys.isDisjoint(with: K3sKeys.server) || !isOfAgent
     let own = layers.layers.first { $0.file.id == file.id } ?? layers.layers.first
     let first = own?.document.entries.first { _ in true }
@@ -200,13 +201,13 @@ struct K3sReader {
       return nil
     }
     let shared = layers.entries("tls-san").flatMap(\.value.texts)
-    return shared.contains { $0.value.contains(host) } ? nil : server
+    return shared.contains { $0.value.hasSubstring(host) } ? nil : server
   }
 
   /// Returns how the server bootstraps or joins. RKE2 registers servers on port 9345, and k3s on
   /// the API port.
   private mutating func start(or anchor: Span) -> Located<ServerStart>? {
-    let isK3s = file.path.contains("k3s") || self.server != nil && !isKnownRKE2
+    let isK3s = file.path.hasSubstring("k3s") || self.server != nil && !isKnownRKE2
     guard layers.has("server") else {
       let switches = ["cluster-init", "disable-apiserver"].filter { layers.isOn($0) == true }
       let place = switches.first.flatMap { layers.entry($0) }?.key.span
@@ -225,7 +226,7 @@ struct K3sReader {
     let rest = right.dropFirst(["http", "https"].contains(scheme) ? scheme.count : 0)
     // k3sup takes a bare host, and Rancher's agent takes Rancher's URL.
     let isOfFile = self.server == nil
-    if isOfFile || right.contains(":") { right = "https://" + rest.drop { ":/".contains($0) } }
+    if isOfFile || right.hasSubstring(":") { right = "https://" + rest.drop { ":/".contains($0) } }
     // RKE2's registration port is not a URL default, so it must be explicit.
     if isOfFile, isRKE2, !isK3s, right.dropFirst(8).allSatisfy({ $0 != ":" && $0 != "/" }) {
       right += ":9345"
@@ -250,7 +251,7 @@ struct K3sReader {
 
   private var isRKE2: Bool {
     let server = layers.entry("server")?.value.text ?? ""
-    return isKnownRKE2 || file.path.contains("rke2") || server.hasSuffix(":9345")
+    return isKnownRKE2 || file.path.hasSubstring("rke2") || server.hasSuffix(":9345")
       || !keys.isDisjoint(with: K3sKeys.rke2)
   }
 
@@ -308,13 +309,13 @@ struct K3sReader {
       return
     }
     let place = text.value.split(separator: "@").last?.prefix { $0 != "/" } ?? ""
-    if text.value.hasPrefix("mysql://"), place.contains(":"), !place.contains("(") {
+    if text.value.hasPrefix("mysql://"), place.hasSubstring(":"), !place.hasSubstring("(") {
       readers[file.id]?.report(
         "k3s will not start: the MySQL driver requires the address as `tcp(\(place.prefix(60)))`",
         text.span)
     }
     let database = text.value.split(separator: ":").first.map(String.init) ?? text.value
-    let name = text.value.contains("://") ? database : "a database"
+    let name = text.value.hasSubstring("://") ? database : "a database"
     part.flagSets = K3sDefaults.elsewhere(at: text.span, "the datastore is \(name), not etcd")
     part.stated.otherDatastore = Located(name, text.span)
     addMissingFact("the datastore is \(name); its fault tolerance is unknown", text.span)

@@ -60,7 +60,7 @@ struct KeepalivedEdits {
     guard !host.isEmpty else { return text }
     var result = ""
     var rest = text[...]
-    while let range = rest.firstRange(of: host) {
+    while let range = rest.rangeOfSubstring(host) {
       let neighbours = [rest[..<range.lowerBound].last, rest[range.upperBound...].first]
       let isWhole = !neighbours.contains { $0.map { $0.isHexDigit || $0 == "." } ?? false }
       result += rest[..<range.lowerBound] + (isWhole ? new : host)

@@ -101,7 +101,7 @@ struct KeepalivedReader {
   private func misspelt(_ directive: BlockConfig.Directive, in block: String) -> InputProblem? {
     let name = directive.name
     let isOwn = !name.hasPrefix("$") && !name.hasPrefix("@")
-    guard isOwn, name.hasSuffix(":") || name.contains("=") else {
+    guard isOwn, name.hasSuffix(":") || name.hasSubstring("=") else {
       return KeepalivedKeywords.problem(directive, in: block) ?? undefinedTrackTarget(of: directive)
     }
     return InputProblem(
@@ -228,7 +228,7 @@ struct KeepalivedReader {
     let version =
       children.last { $0.name == "version" } ?? globalDirectives.last { $0.name == "vrrp_version" }
     return version?.argument?.text != "3"
-      && !instance.addresses.contains { $0.value.contains(":") }
+      && !instance.addresses.contains { $0.value.hasSubstring(":") }
   }
 
   /// Reads `auth_hmac` (keepalived 2.4+). Its two migration modes also accept unsigned adverts.
@@ -332,8 +332,8 @@ struct KeepalivedReader {
     if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
     if let word = block.last("rise")?.argument { script.rise = value(word) { Int($0) } }
     script.check = block.last("script").flatMap(Self.request)
-    if let word = block.last("script")?.arguments.first(where: { $0.text.contains("://") }),
-      let url = word.text.split(separator: " ").first(where: { $0.contains("://") })
+    if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
+      let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
     {
       script.asked = EndpointURL.parse(String(url)).map { Located($0.host, word.located.span) }
     }
@@ -383,7 +383,7 @@ struct KeepalivedReader {
   mutating func known(_ word: ConfigWord) -> Located<String>? {
     if let value = value(of: word) { return facts.isUnknown(value) ? nil : value }
     // Catch placeholders that start with dashes, such as `<--STATE-->`.
-    let isMarked = word.text.hasPrefix("<") && word.text.contains(">")
+    let isMarked = word.text.hasPrefix("<") && word.text.hasSubstring(">")
     if isMarked { facts.mark(word.located) }
     return isMarked || facts.isUnknown(word.located) ? nil : word.located
   }

@@ -200,8 +200,8 @@ enum KeepalivedKeywords {
     let addresses = (block.children ?? []).filter {
       $0.name.first?.isHexDigit == true || $0.name.hasPrefix(":")
     }
-    let isVersion6 = addresses.first?.name.contains(":")
-    if let other = addresses.first(where: { $0.name.contains(":") != isVersion6 }) {
+    let isVersion6 = addresses.first?.name.hasSubstring(":")
+    if let other = addresses.first(where: { $0.name.hasSubstring(":") != isVersion6 }) {
       return InputProblem(
         "keepalived ignores this address because its IP version differs from the first one; "
           + "move it to `virtual_ipaddress_excluded`", other.nameSpan)
@@ -214,7 +214,7 @@ enum KeepalivedKeywords {
     }
     return addresses.lazy.compactMap(\.argument).first { word in
       word.text.last?.isNumber == true
-        && (word.text.first?.isLetter == true || word.text.contains("."))
+        && (word.text.first?.isLetter == true || word.text.hasSubstring("."))
     }.map { word in
       let isAddress = word.text.first?.isNumber == true
       return InputProblem(
@@ -235,7 +235,7 @@ enum KeepalivedKeywords {
       else { return nil }
       let parts = word.text.split(separator: "/", omittingEmptySubsequences: false)
       let address = IPAddress.parse(String(parts[0]))
-      let most = parts[0].contains(":") ? 128 : 32
+      let most = parts[0].hasSubstring(":") ? 128 : 32
       let isRight = parts.count == 1 || parts.count == 2 && (0...most).contains(Int(parts[1]) ?? -1)
       guard address == nil || !isRight else { return nil }
       return InputProblem(

@@ -124,9 +124,9 @@ extension KeepalivedReader {
     ]
     guard let place = script.argument?.span,
       words.first?.split(separator: "/").last == "curl",
-      letters.contains("f") || words.contains("--fail"),
+      letters.hasSubstring("f") || words.contains("--fail"),
       !letters.contains(where: { "EHuIXd".contains($0) }), named.isDisjoint(with: words),
-      let text = words.first(where: { $0.contains("://") }),
+      let text = words.first(where: { $0.hasSubstring("://") }),
       let url = EndpointURL.parse(String(text)), url.port == StandardPort.apiServer,
       let scheme = url.scheme, ["http", "https"].contains(scheme)
     else { return nil }

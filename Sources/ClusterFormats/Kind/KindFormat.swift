@@ -23,7 +23,7 @@ package enum KindFormat: Format {
     input.outline.has(key: "metadata")
       && input.companionNames(inDirectory: PathName.directory(of: input.file.path) ?? ".").files
         .contains {
-          $0.lowercased().hasPrefix("kustomization")
+          $0.inLowercase.hasPrefix("kustomization")
         }
   }
 }

@@ -44,7 +44,7 @@ enum KopsFields {
     return words.dropFirst().reduce(words.first.map(String.init) ?? "") { result, word in
       result
         + acronyms.reduce(word.prefix(1).uppercased() + word.dropFirst()) {
-          $0.lowercased() == $1.lowercased() ? $1 : $0
+          $0.inLowercase == $1.inLowercase ? $1 : $0
         }
     }
   }

@@ -122,7 +122,8 @@ struct KubeKeyReader {
   /// Expands a range such as `node[1:3]`. KubeKey does not pad the numbers and drops any suffix
   /// (apis/kubekey/v1alpha2/cluster_types.go, getHostsRange).
   private mutating func expand(_ text: Located<String>) -> [String] {
-    guard text.value.contains("["), text.value.contains("]"), text.value.contains(":") else {
+    guard text.value.hasSubstring("["), text.value.hasSubstring("]"), text.value.hasSubstring(":")
+    else {
       return [text.value]
     }
     let pieces = text.value.split(separator: "[", maxSplits: 1, omittingEmptySubsequences: false)

@@ -41,7 +41,7 @@ struct KubeVIPReader {
   }
 
   private static func isKubeVIP(_ container: DataNode) -> Bool {
-    container["image"]?.text.contains("kube-vip") == true
+    container["image"]?.text.hasSubstring("kube-vip") == true
       || container["name"]?.text == "kube-vip"
   }
 
@@ -114,11 +114,11 @@ struct KubeVIPReader {
   private func validateVariables(_ name: DataNode, _ value: DataNode) {
     let text = value.text
     // Skip values such as `\"true\"`, which a shell unescapes first.
-    guard value.kind == .scalar, !text.isEmpty, !text.contains("\\"),
+    guard value.kind == .scalar, !text.isEmpty, !text.hasSubstring("\\"),
       !ValueConstraint.containsPlaceholder(text)
     else { return }
     let word = ConfigWord(text: name.text, span: name.valueSpan)
-    if name.text.contains("_"), let problem = Self.names.problem(word) {
+    if name.text.hasSubstring("_"), let problem = Self.names.problem(word) {
       facts.report(problem.message, name.valueSpan)
     } else if Self.numericVariables.contains(name.text), Int32(text) == nil {
       facts.report(
@@ -150,7 +150,7 @@ struct KubeVIPReader {
     of container: DataNode
   ) -> (lease: Int64, renewDeadline: Int64, retryPeriod: Int64)? {
     let arguments = ["command", "args"].compactMap { container[$0] }.flatMap(\.children)
-    let isSet = arguments.contains { $0.text.contains("-lease") }
+    let isSet = arguments.contains { $0.text.hasSubstring("-lease") }
     guard !isSet, let version = version(of: container) else { return nil }
     return version < KubernetesVersion(major: 1, minor: 1, patch: nil) ? (5, 3, 1) : (15, 10, 2)
   }
@@ -185,6 +185,6 @@ struct KubeVIPReader {
   /// Returns the path of the kubeconfig that is mounted from the host.
   private func kubeconfig(of spec: DataNode) -> Located<String>? {
     (facts.items(spec["volumes"], "volumes") ?? []).compactMap { $0["hostPath"]?.located("path") }
-      .first { $0.value.hasSuffix("admin.conf") || $0.value.contains("kubeconfig") }
+      .first { $0.value.hasSuffix("admin.conf") || $0.value.hasSubstring("kubeconfig") }
   }
 }

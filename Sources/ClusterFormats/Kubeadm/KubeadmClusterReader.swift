@@ -117,7 +117,7 @@ struct KubeadmClusterReader {
       // kubeadm passes flag names through unchanged, and etcd rejects underscores.
       for flag in part.flagSets.last?.flags ?? [] {
         let text = facts.file.text(flag.nameSpan)
-        guard text.contains("_"), !Placeholder.isUnknown(text) else { continue }
+        guard text.hasSubstring("_"), !Placeholder.isUnknown(text) else { continue }
         facts.mark(Located(text, flag.nameSpan), .refusedArgument(.etcd, .underscores))
       }
       addDefaultEtcdServers(entry.key.span)

@@ -72,7 +72,7 @@ struct KubeadmCommand {
   /// The name or address that identifies the command's node.
   private var machine: Located<String>? {
     [value("node-name"), value("apiserver-advertise-address"), host].lazy.compactMap(\.self)
-      .first { !Placeholder.isUnknown($0.value) && !$0.value.contains("$") }
+      .first { !Placeholder.isUnknown($0.value) && !$0.value.hasSubstring("$") }
   }
 
   /// Returns a fragment for each node that a script sets up. If the script only shows a generic

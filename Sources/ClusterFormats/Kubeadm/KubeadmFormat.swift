@@ -76,7 +76,7 @@ struct KubeadmReader {
       if kind == "KubeletConfiguration" { facts.markKubelet(configuration: document) }
       // Without strictARP, every node answers ARP requests for a kube-vip or MetalLB address.
       if kind == "KubeProxyConfiguration", let ipvs = document["ipvs"], ipvs["strictARP"] == nil {
-        for (key, _) in ipvs.entries where key.text.lowercased() == "strictarp" {
+        for (key, _) in ipvs.entries where key.text.inLowercase == "strictarp" {
           facts.mark(Located(key.text, key.valueSpan), .ignoredKey(meant: ["strictARP"]))
         }
       }
@@ -131,7 +131,7 @@ struct KubeadmReader {
     guard part.isWhole, part.endpoint == nil else { return nil }
     let etcd = part.flagSets.filter { $0.component == .etcd }
     guard
-      etcd.contains(where: { $0.flag(InitialCluster.flag)?.text?.contains(",") == true })
+      etcd.contains(where: { $0.flag(InitialCluster.flag)?.text?.hasSubstring(",") == true })
     else { return nil }
     return ComponentFacts.part(of: etcd, file: facts.file)
   }
@@ -209,7 +209,7 @@ extension KubeadmReader {
   private mutating func readJoin(_ document: DataNode) {
     let place = document["kind"]?.valueSpan ?? document.span
     // kubeadm ignores a miscapitalized key, but the intent is clear.
-    let misspelt = document.entries.first { $0.key.text.lowercased() == "controlplane" }
+    let misspelt = document.entries.first { $0.key.text.inLowercase == "controlplane" }
     // The same goes for keys that belong under `controlPlane`.
     let misplaced = document.entry("localAPIEndpoint") ?? document.entry("certificateKey")
     guard
@@ -232,6 +232,6 @@ extension KubeadmReader {
   /// Returns the identity that links a joining node to its cluster, based on their shared endpoint.
   private static func identity(of endpoint: Located<String>) -> String? {
     guard let parsed = HostPort.parse(endpoint.value) else { return nil }
-    return "kubeadm/\(parsed.host.lowercased()):\(parsed.port ?? StandardPort.apiServer)"
+    return "kubeadm/\(parsed.host.inLowercase):\(parsed.port ?? StandardPort.apiServer)"
   }
 }

@@ -33,7 +33,8 @@ struct KubeadmKeys {
 
   /// The keys of each kind of document.
   private static let documentKeys = Dictionary(
-    uniqueKeysWithValues: knownKeys.keys.filter { !$0.contains(".") }.map { ($0, keys(at: $0)) })
+    uniqueKeysWithValues: knownKeys.keys.filter { !$0.hasSubstring(".") }.map { ($0, keys(at: $0)) }
+  )
 
   private static let knownKeys: [String: String] = [
     "ClusterConfiguration": """
@@ -190,7 +191,7 @@ struct KubeadmKeys {
     guard let subnet = node["networking"]?["podSubnet"], subnet.kind == .scalar else { return }
     let isWrong = subnet.text.fields(at: ",").contains { network in
       IPAddress.hostBits(ofNetwork: String(network)).map { bits in
-        !(network.contains(":") ? 64...80 : 8...24).contains(bits)
+        !(network.hasSubstring(":") ? 64...80 : 8...24).contains(bits)
       } ?? false
     }
     guard isWrong else { return }

@@ -25,7 +25,7 @@ struct KubeadmValues {
     // kubeadm lowercases node names and API server SANs.
     let isLowered = key == "name" || key == "certSANs"
     return text.flatMap {
-      Self.matchesForm(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form)
+      Self.matchesForm(form, isLowered ? $0.inLowercase : $0) ? nil : .form(form)
     }
   }
 
@@ -34,11 +34,11 @@ struct KubeadmValues {
   ) -> RefusedValue? {
     switch key {
     case "controlPlaneEndpoint":
-      return text.flatMap { isHostPort($0) ? nil : .endpoint(hasScheme: $0.contains("://")) }
+      return text.flatMap { isHostPort($0) ? nil : .endpoint(hasScheme: $0.hasSubstring("://")) }
     case "apiServerEndpoint":
       return text.flatMap { text in
         isHostPort(text) && HostPort.parse(text)?.port != nil
-          ? nil : .endpoint(hasScheme: text.contains("://"))
+          ? nil : .endpoint(hasScheme: text.hasSubstring("://"))
       }
     case "taints": return node.kind == .scalar && !node.isNull ? .form(.taint) : nil
     case "advertiseAddress":
@@ -107,7 +107,7 @@ struct KubeadmValues {
     case .repository:
       let path = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).last
       return path.map { part in
-        !text.contains("://") && !text.contains(" ") && !text.hasSuffix("/")
+        !text.hasSubstring("://") && !text.hasSubstring(" ") && !text.hasSuffix("/")
           && (part.count == text.count
             || part.allSatisfy { !$0.isUppercase && $0 != ":" })
       } ?? true
@@ -119,7 +119,7 @@ struct KubeadmValues {
       return isHost(text.hasPrefix("*.") ? String(text.dropFirst(2)) : text)
     case .network, .serviceNetwork:
       let parts = text.fields(at: ",", keepsEmpty: true)
-      return parts.map { $0.contains(":") }.uniqued.count == parts.count
+      return parts.map { $0.hasSubstring(":") }.uniqued.count == parts.count
         && parts.allSatisfy { part in
           guard let bits = IPAddress.hostBits(ofNetwork: String(part)) else { return false }
           // The service subnet needs at least 10 addresses and at most 20 host bits.
@@ -153,11 +153,11 @@ struct KubeadmValues {
   static func faults(inEndpoints node: DataNode) -> [(DataNode, RefusedValue)] {
     node.children.compactMap { item in
       guard let text = item.located?.value, !Placeholder.isUnknown(text) else { return nil }
-      guard let scheme = text.firstRange(of: "://") else {
+      guard let scheme = text.rangeOfSubstring("://") else {
         let isAddress = HostPort.parse(text).map { IPAddress.parse($0.host) != nil } ?? false
         return isAddress ? (item, .noScheme) : nil
       }
-      if text.contains(" ") { return (item, .form(.oneURL)) }
+      if text.hasSubstring(" ") { return (item, .form(.oneURL)) }
       let rest = String(text[scheme.upperBound...])
       let authority = HostPort.parse(rest.slice(to: rest.offset(ofFirst: "/")))
       return authority != nil && authority?.port == nil ? (item, .noPort) : nil
@@ -186,7 +186,7 @@ struct KubeadmValues {
   /// Whether `text` is a release (`v1.34.3`) or a label (`stable-1.34`) that kubeadm accepts
   /// (cmd/kubeadm/app/util/version.go).
   private static func isVersion(_ text: String) -> Bool {
-    if text.contains("://") { return true }
+    if text.hasSubstring("://") { return true }
     func isOfNumbers(_ text: Substring) -> Bool {
       text.fields(at: ".", keepsEmpty: true).allSatisfy { part in
         !part.isEmpty && part.utf8.allSatisfy(\.isDigit) && (part == "0" || !part.hasPrefix("0"))

@@ -172,8 +172,8 @@ package enum AnsibleInventoryFormat: Format {
   /// Whether an INI file has a control-plane or etcd group plus a second sign of an inventory.
   /// Other programs also have an `[etcd]` section, but with `name = value` settings.
   private static func hasClusterSection(_ file: SourceFile) -> Bool {
-    let name = file.name.lowercased()
-    let isNamed = ["inventory", "hosts", ".ini"].contains { name.contains($0) }
+    let name = file.name.inLowercase
+    let isNamed = ["inventory", "hosts", ".ini"].contains { name.hasSubstring($0) }
     var signs = (isNamed ? 1 : 0) + (ByteSearch.contains("ansible_", in: file.bytes) ? 1 : 0)
     var hasClusterGroup = false
     var isBegun = false

@@ -17,9 +17,9 @@ package struct DeclaredGroups: Sendable {
   /// Returns whether a group that the user has not named may belong to the cluster.
   func covers(_ group: String) -> Bool {
     func padded(_ name: String) -> String {
-      "_" + name.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "_") + "_"
+      "_" + name.inLowercase.split { !$0.isLetter && !$0.isNumber }.joined(separator: "_") + "_"
     }
-    return scope.map { padded(group).contains(padded($0)) } ?? true
+    return scope.map { padded(group).hasSubstring(padded($0)) } ?? true
   }
 }
 

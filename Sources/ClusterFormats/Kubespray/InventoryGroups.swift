@@ -53,7 +53,7 @@ struct InventoryGroups {
 
   /// Returns a group name without its Kubernetes prefix, ordinal words and trailing numbers.
   private static func baseGroupName(_ name: String) -> String {
-    let name = name.lowercased()
+    let name = name.inLowercase
     // `k8s-masters`, `kubemaster`
     let mark = kubernetesPrefixes.first(where: name.hasPrefix) ?? ""
     let own = name.dropFirst(mark.count).split { $0 == "-" || $0 == "_" }
@@ -85,12 +85,12 @@ struct InventoryGroups {
 
   static func isWorkers(_ name: String) -> Bool {
     workers.contains(name) || customWorkerNames.contains(baseGroupName(name))
-      || name.contains("worker") && words(in: name).contains(where: kubernetesPrefixes.contains)
+      || name.hasSubstring("worker") && words(in: name).contains(where: kubernetesPrefixes.contains)
         && customWorkerNames.contains(words(in: name).last ?? "")
   }
 
   private static func words(in name: String) -> [String] {
-    name.lowercased().words(separatedBy: "-_")
+    name.inLowercase.words(separatedBy: "-_")
   }
 
   /// Returns the words before the role in a name such as `core_cp` or `lab_k8s_masters`, or `nil` for
@@ -101,7 +101,7 @@ struct InventoryGroups {
     for count in [3, 2, 1] where count < words.count {
       let role = words.suffix(count).joined(separator: "_")
       let isRole = customControlPlaneNames.contains(role) || role == "control"
-      guard isRole, isOfKubernetes || role.hasPrefix("cp") || role.contains("plane") else {
+      guard isRole, isOfKubernetes || role.hasPrefix("cp") || role.hasSubstring("plane") else {
         continue
       }
       return words.dropLast(count).filter { word in
@@ -114,12 +114,12 @@ struct InventoryGroups {
 
   /// Whether a group or variable name starts with `k3s` or `rke2`.
   private static func isOfK3s(_ name: String) -> Bool {
-    ["k3s", "rke2"].contains { name.lowercased().hasPrefix($0) }
+    ["k3s", "rke2"].contains { name.inLowercase.hasPrefix($0) }
   }
 
   /// Whether the first word after the prefix is in `kind`, like `server` in `rke2_server_agents`.
   private static func startsWithRoleWord(_ kind: Set<String>, _ name: String) -> Bool {
-    kind.contains(baseGroupName(name).prefix { $0 != "_" }.lowercased())
+    kind.contains(baseGroupName(name).prefix { $0 != "_" }.inLowercase)
   }
 
   let tool: Tool
@@ -238,7 +238,7 @@ struct InventoryGroups {
     let markers = ["kube", "k8s", "k3s", "rke2", "k0s", "control_plane", "controlplane"]
     let mentionsKubernetes =
       files.mayBeForKubernetes && !hosts.isEmpty
-      || words.contains { word in markers.contains { word.lowercased().contains($0) } }
+      || words.contains { word in markers.contains { word.inLowercase.hasSubstring($0) } }
     return !etcd.isEmpty || mentionsKubernetes || !hosts.isEmpty && files.isBesideInstaller
   }
 
@@ -247,7 +247,7 @@ struct InventoryGroups {
   func balancers(of inventory: Inventory) -> [String] {
     let nodes = Set(controlPlane.flatMap(inventory.hosts).map(\.value))
     let names = inventory.groups.map(\.name).filter { name in
-      let words = name.lowercased().split { !$0.isLetter }
+      let words = name.inLowercase.split { !$0.isLetter }
       // An `ha` group holds load balancers unless it contains control-plane nodes.
       let isApart =
         words == ["ha"] && !inventory.hosts(of: name).contains { nodes.contains($0.value) }
@@ -255,7 +255,7 @@ struct InventoryGroups {
         && Self.webWords.isDisjoint(with: words) && declared?.covers(name) != false
     }
     let own = names.filter { name in
-      (Self.kubernetesPrefixes + ["api", "master"]).contains { name.contains($0) }
+      (Self.kubernetesPrefixes + ["api", "master"]).contains { name.hasSubstring($0) }
     }
     return own.isEmpty ? names : own
   }

@@ -49,7 +49,7 @@ extension KubesprayReader {
     let texts = names.map { name in
       fact(name)?.map { text in
         String(
-          (text.split(separator: "/").dropFirst(text.contains("://") ? 1 : 0).first ?? "")[...])
+          (text.split(separator: "/").dropFirst(text.hasSubstring("://") ? 1 : 0).first ?? "")[...])
       }
     }
     part.endpoint = texts[0] ?? texts[1]

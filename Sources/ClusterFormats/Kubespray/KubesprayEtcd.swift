@@ -44,7 +44,7 @@ extension KubesprayReader {
     let settings = ["extra_server_args", "server_config_yaml", "k3s_server"].compactMap {
       clusterVariable($0)?.text
     }
-    if let store = settings.first(where: { $0.value.contains("datastore-endpoint") }) {
+    if let store = settings.first(where: { $0.value.hasSubstring("datastore-endpoint") }) {
       part.flagSets = K3sDefaults.elsewhere(
         at: store.span, "the datastore endpoint determines this")
       part.stated.otherDatastore = Located("another datastore", store.span)

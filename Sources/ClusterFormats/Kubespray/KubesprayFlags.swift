@@ -122,7 +122,7 @@ extension KubesprayReader {
     var flags: [Flag] = []
     for (key, node) in mapping.entries where key.kind == .scalar && key.text.hasPrefix("ETCD_") {
       guard var flag = argument(key, node) else { continue }
-      flag.name = FlagName.normalize(key.text.dropFirst("ETCD_".count).lowercased())
+      flag.name = FlagName.normalize(key.text.dropFirst("ETCD_".count).inLowercase)
       flags.append(flag)
     }
     if !flags.isEmpty { add(flags, .etcd, .namedFields([:]), at: variable.nameSpan) }

@@ -141,7 +141,7 @@ extension KubesprayReader {
   }
 
   private static func namesAPIAddress(_ variable: String) -> Bool {
-    let words = Set(variable.lowercased().split(separator: "_"))
+    let words = Set(variable.inLowercase.split(separator: "_"))
     return words.contains("vip") && !words.isDisjoint(with: ["api", "apiserver", "kube", "plane"])
   }
 

@@ -65,7 +65,7 @@ package enum CertificateReportFormat: Format {
     -> [Certificate]
   {
     func value(_ key: String, in node: DataNode) -> DataNode? {
-      node[key] ?? node[key.lowercased()]
+      node[key] ?? node[key.inLowercase]
     }
     problems += input.documents.problems
     var list = K3sCertificateList()
@@ -136,7 +136,7 @@ package enum CertificateReportFormat: Format {
     let numbers = words.dropFirst().flatMap { $0.split { ",:".contains($0) } }.compactMap {
       Int($0)
     }
-    guard let month = CronSchedule.months.firstIndex(of: words[0].lowercased()), numbers.count == 4
+    guard let month = CronSchedule.months.firstIndex(of: words[0].inLowercase), numbers.count == 4
     else { return nil }
     return Timestamp.seconds(
       year: numbers[1], month: month + 1, day: numbers[0], hour: numbers[2], minute: numbers[3])

@@ -90,7 +90,7 @@ enum DatabaseSizes {
     guard let scale = units[unit], let value = Double(figure), (0..<10_000).contains(value) else {
       return nil
     }
-    let error = figure.contains(".") ? 0.05 : 0.5
+    let error = figure.hasSubstring(".") ? 0.05 : 0.5
     return Int(max(0, value - error) * scale)...Int((value + error) * scale)
   }
 }

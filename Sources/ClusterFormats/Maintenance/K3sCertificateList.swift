@@ -33,8 +33,8 @@ struct K3sCertificateList {
       let subject = rest.first(where: { $0 != "certificate" })?.trimmingPrefix("CN=")
     else { return false }
     if head?.file != file || head?.machine != machine { head = (file, String(subject), machine) }
-    if role.isAuthority || head?.subject != String(subject) || subject.contains("-ca@")
-      || rest.contains(where: { $0.contains("CertSign") })
+    if role.isAuthority || head?.subject != String(subject) || subject.hasSubstring("-ca@")
+      || rest.contains(where: { $0.hasSubstring("CertSign") })
     {
       let isOfEtcd = [.etcdClient, .etcdPeer, .etcdServer, .etcdCA].contains(role)
       role = isOfEtcd || subject.hasPrefix("etcd-") ? .etcdCA : .ca

@@ -21,7 +21,7 @@ package enum MaintenanceObjects {
     let prefix = Array((sizeMetric + "{").utf8)
     let samples = text.lines().lazy.filter { text[$0].starts(with: prefix) }
       .map { String(decoding: text[$0], as: UTF8.self) }
-    guard let sample = samples.first(where: { $0.contains("\"etcd-0\"") }),
+    guard let sample = samples.first(where: { $0.hasSubstring("\"etcd-0\"") }),
       let size = sample.split(separator: " ").last.flatMap({ Double($0) }),
       (0..<1e15).contains(size)
     else { return nil }

@@ -121,7 +121,7 @@ enum NginxKeywords {
   /// Returns the problem with a directive's name, if any.
   static func misspelt(_ directive: BlockConfig.Directive) -> InputProblem? {
     guard let word = directive.words.first else { return nil }
-    if word.text.first?.isNumber == true, word.text.contains(":") {
+    if word.text.first?.isNumber == true, word.text.hasSubstring(":") {
       return InputProblem("missing `server` before `\(word.text.prefix(60))`", word.span)
     }
     return haproxyKeywords.contains(word.text)

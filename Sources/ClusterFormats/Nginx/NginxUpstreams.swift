@@ -125,7 +125,7 @@ struct NginxPools {
       !passes.isEmpty
       && passes.allSatisfy { pass in
         let target = pass.target.value
-        return names.contains(target) || target.contains(":") && !target.contains("$")
+        return names.contains(target) || target.hasSubstring(":") && !target.hasSubstring("$")
       }
     let pools = upstreams.map { upstream in
       let name = (upstream.argument ?? upstream.words[0]).located
@@ -151,7 +151,7 @@ struct NginxPools {
     let listeners = listenAddresses(of: passes)
     let isHidden =
       own.contains { $0.words.contains { $0.text == "resolve" } }
-      || children.contains { $0.name == "include" } || name.value.contains("$")
+      || children.contains { $0.name == "include" } || name.value.hasSubstring("$")
     let others = scope.filter { server in
       server.name == "server" && !passes.contains { $0.server.span == server.span }
     }

@@ -246,11 +246,11 @@ enum NginxValues {
     let text = word.text
     let host = text.split(separator: ":").first.map(String.init) ?? text
     if ValueConstraint.containsPlaceholder(text) || place.upstreams.contains(text) { return nil }
-    if place.upstreams.contains(host), !text.contains("://") {
+    if place.upstreams.contains(host), !text.hasSubstring("://") {
       return InputProblem(
         "upstream `\(host)` defines its own ports; write `\(host)` without a port", word.span)
     }
-    guard place.isWhole, !text.contains(":") else { return address(word, needsPort: false) }
+    guard place.isWhole, !text.hasSubstring(":") else { return address(word, needsPort: false) }
     let meant = Spelling.nearest(to: text, among: place.upstreams)
     return InputProblem(
       "upstream `\(text.prefix(60))` is not defined"
@@ -285,7 +285,7 @@ enum NginxValues {
   private static func address(_ word: ConfigWord, needsPort: Bool) -> InputProblem? {
     let text = word.text
     guard !ValueConstraint.containsPlaceholder(text), !text.hasPrefix("unix:") else { return nil }
-    if let scheme = text.firstRange(of: "://") {
+    if let scheme = text.rangeOfSubstring("://") {
       return InputProblem(
         "nginx expects an address, not a URL; remove `\(text[..<scheme.upperBound])`", word.span)
     }

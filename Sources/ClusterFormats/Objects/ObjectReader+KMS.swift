@@ -40,7 +40,7 @@ extension ObjectReader {
       containers.flatMap { ($0["command"]?.texts ?? []) + ($0["args"]?.texts ?? []) }.map(\.value)
       + variables.compactMap { $0.located("value")?.value }
     guard !host.hostPaths.isEmpty,
-      !host.words.contains(where: { $0.contains("--encryption-provider-config") })
+      !host.words.contains(where: { $0.hasSubstring("--encryption-provider-config") })
     else { return }
     let projected = volumes.flatMap { $0["projected"]?["sources"]?.children ?? [] }
     let references =

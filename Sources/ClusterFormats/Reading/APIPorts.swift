@@ -33,22 +33,22 @@ enum APIPorts {
       !ports.isDisjoint(with: [9345, 50000]) || ports.isSuperset(of: [8132, 9443])
     if hasDistributionPorts { return .closed }
     let distributions = ["k3s", "rke2", "talos", "k0s", "microk8s"]
-    return names.contains { name in distributions.contains { name.lowercased().contains($0) } }
+    return names.contains { name in distributions.contains { name.inLowercase.hasSubstring($0) } }
       ? .either : nil
   }
 
   /// Whether a name refers to the API, like `kube-apiserver-https`, `k8s_api` or `control-plane`.
   /// Names like `kubernetes-ingress` and `kubernetes_https` refer to other services.
   static func isName(_ name: String) -> Bool {
-    let name = name.lowercased().filter { $0 != "-" && $0 != "_" && $0 != "." }
+    let name = name.inLowercase.filter { $0 != "-" && $0 != "_" && $0 != "." }
     let isPlain =
       [
         "apiserver", "kubeapi", "k8sapi", "kubernetesapi", "controlplane", "kubemaster",
         "k8smaster",
       ]
-      .contains { name.contains($0) }
+      .contains { name.hasSubstring($0) }
     if isPlain || ["k8s", "api", "apik8s", "masters", "master"].contains(name) { return true }
-    return name.contains("kubernetes")
-      && !["ingress", "dashboard", "http"].contains { name.contains($0) }
+    return name.hasSubstring("kubernetes")
+      && !["ingress", "dashboard", "http"].contains { name.hasSubstring($0) }
   }
 }

@@ -101,7 +101,7 @@ package final class FormatInput {
   private(set) lazy var ending: String = {
     let name = file.name.utf8
     guard let dot = name.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex else { return "" }
-    return String(file.name[file.name.utf8.index(after: dot)...]).lowercased()
+    return String(file.name[file.name.utf8.index(after: dot)...]).inLowercase
   }()
 
   /// Whether the extension is that of a documentation page, whose code is indented or fenced.

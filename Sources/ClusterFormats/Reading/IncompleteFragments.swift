@@ -16,7 +16,7 @@ extension ClusterFragment {
     part.flagSets = flagSets.map { set in
       FlagSet(
         component: set.component, machines: set.machines,
-        flags: set.flags.filter { $0.text?.contains("{%") != true },
+        flags: set.flags.filter { $0.text?.hasSubstring("{%") != true },
         absence: .isUnknown("the template may add more flags"), style: set.style,
         anchor: set.anchor, format: set.format, version: set.version)
     }

@@ -15,7 +15,7 @@ enum KindSpelling {
       "Cluster", "InstanceGroup", "KubeOneCluster", "HostedCluster", "KubeadmControlPlane",
       "MachineDeployment", "ClusterClass", "ClusterConfiguration", "InitConfiguration",
       "JoinConfiguration", "Pod", "PodList", "Node", "NodeList", "List",
-    ].map { ($0.lowercased(), $0) })
+    ].map { ($0.inLowercase, $0) })
 
   /// Returns the problems with the `kind` and `apiVersion` of a file's documents.
   static func problems(in input: FormatInput) -> [InputProblem] {
@@ -55,7 +55,7 @@ enum KindSpelling {
   }
 
   private static func isSupportedGroup(_ version: String) -> Bool {
-    groups.contains { $0.contains("/") && version.hasPrefix($0) }
+    groups.contains { $0.hasSubstring("/") && version.hasPrefix($0) }
   }
 
   /// Whether a document has a known kind, and a known API group on a malformed `apiVersion` line.
@@ -66,19 +66,19 @@ enum KindSpelling {
       input.file.bytes.starts(with: "apiVersion".utf8)
     else { return false }
     let line = String(decoding: input.file.bytes.prefix(80).prefix { $0 != 0x0A }, as: UTF8.self)
-    return (groups + ["haplan.dev/"]).contains { $0.contains("/") && line.contains($0) }
+    return (groups + ["haplan.dev/"]).contains { $0.hasSubstring("/") && line.hasSubstring($0) }
   }
 
   private static func intendedKind(by kind: String, _ version: String) -> String? {
-    guard kind.utf8.count < 64, kinds[kind.lowercased()] != kind else { return nil }
+    guard kind.utf8.count < 64, kinds[kind.inLowercase] != kind else { return nil }
     // k0sctl compares kinds case-insensitively.
-    if version.hasPrefix(K0sctlFormat.group), kinds[kind.lowercased()] != nil { return nil }
+    if version.hasPrefix(K0sctlFormat.group), kinds[kind.inLowercase] != nil { return nil }
     let letters = kind.unicodeScalars.compactMap { scalar -> Character? in
       // Map full-width letters to ASCII.
       let value = (0xFF01...0xFF5E).contains(scalar.value) ? scalar.value - 0xFEE0 : scalar.value
       return UnicodeScalar(value).flatMap { $0.properties.isAlphabetic ? Character($0) : nil }
     }
-    guard let intendedKind = kinds[String(letters).lowercased()], intendedKind != kind,
+    guard let intendedKind = kinds[String(letters).inLowercase], intendedKind != kind,
       groups.contains(where: version.hasPrefix)
     else { return nil }
     return intendedKind

@@ -56,11 +56,11 @@ struct MachineHeadings {
     guard file.bytes[line].count(where: { $0 == 0x20 }) < 6 else { return nil }
     let text = file.text(line)
     let words = text.split { " #=*<>~_:`,".contains($0) }.filter { $0.contains { $0 != "-" } }
-      .drop { MachineCaption.further.contains($0.lowercased()[...]) }
+      .drop { MachineCaption.further.contains($0.inLowercase[...]) }
     guard let name = words.first, name.count < text.count, !text.hasPrefix("- "), words.count < 3,
-      words.dropFirst().allSatisfy({ $0.contains(".") && $0.contains(where: \.isLetter) }),
+      words.dropFirst().allSatisfy({ $0.hasSubstring(".") && $0.contains(where: \.isLetter) }),
       name.allSatisfy({ $0.isLetter || $0.isNumber || "-.".contains($0) }),
-      !MachineCaption.steps.contains(where: name.lowercased().hasPrefix)
+      !MachineCaption.steps.contains(where: name.inLowercase.hasPrefix)
     else { return nil }
     // Names share a stem if they differ only in digits or the last letter (`lb-a`, `lb-b`).
     let bare = name.filter { !$0.isNumber }

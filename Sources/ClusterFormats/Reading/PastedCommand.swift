@@ -39,7 +39,7 @@ struct PastedCommand {
         !command.names.isDisjoint(with: shown)
         || command.lines.map { $0 <= shown.count + 1 } == true
       if let selector = command.selector,
-        ["control-plane", "master"].contains(where: selector.contains)
+        ["control-plane", "master"].contains(where: selector.hasSubstring)
       {
         // The selector hides other nodes, which may host etcd members.
         parts[index].stated.isPartialView = true

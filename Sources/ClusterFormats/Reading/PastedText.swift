@@ -149,16 +149,17 @@ enum PastedText {
     let bare = text.first?.isLetter == true ? text : text.drop { "-=>*• ".contains($0) }
     let name = bare.hasSuffix(":") ? bare.dropLast() : bare
     guard bare.count < text.count || bare.hasSuffix(":"), !next.starts(with: "- ".utf8),
-      !["#", ";", "!", "{", "//", "/*"].contains(where: name.hasPrefix), !name.contains(": "),
-      !name.contains("=")
+      !["#", ";", "!", "{", "//", "/*"].contains(where: name.hasPrefix), !name.hasSubstring(": "),
+      !name.hasSubstring("=")
     else { return false }
     // A path with a block below it is a key.
     let isPath =
-      !name.contains(" ") && next.first != 0x20 && name.dropFirst().contains { "./".contains($0) }
+      !name.hasSubstring(" ") && next.first != 0x20
+      && name.dropFirst().contains { "./".contains($0) }
     let isObject = ["apiVersion:", "---", "["].contains { next.starts(with: $0.utf8) }
     // The fish prompt looks like `> cat hosts.ini`.
     let isReading = fileViewerCommands.contains(String(name.prefix { $0 != " " }))
-    return isPath || isReading || bare.hasSuffix(":") && (isObject || name.contains(" "))
+    return isPath || isReading || bare.hasSuffix(":") && (isObject || name.hasSubstring(" "))
   }
 
   /// Returns the offset of a closing fence that was typed at the end of a content line.
@@ -217,7 +218,7 @@ enum PastedText {
       let isInfo =
         info != "{" && info.allSatisfy { $0.isLetter || $0.isNumber || "`~+-_.{}".contains($0) }
       let length = line.utf8.count - line.drop(while: \.isWhitespace).utf8.count + 3
-      return Separator(length: isInfo && !text.contains("  ") ? nil : length)
+      return Separator(length: isInfo && !text.hasSubstring("  ") ? nil : length)
     }
     if isHeading(text) { return Separator() }
     if let command = command(in: text) {
@@ -225,7 +226,7 @@ enum PastedText {
       let isReading = words.contains { fileViewerCommands.contains($0) }
       return Separator(
         continues: command.hasSuffix("\\"),
-        file: isReading ? words.last { !$0.hasPrefix("-") && $0.contains("/") } : nil,
+        file: isReading ? words.last { !$0.hasPrefix("-") && $0.hasSubstring("/") } : nil,
         command: String(command))
     }
     // An indented line belongs to a document.
@@ -245,15 +246,15 @@ enum PastedText {
       let rest = text[text.index(after: end)...]
       let isOfWindows = head.dropFirst().hasPrefix(":\\")
       let isPrompt =
-        head.contains("@") || head.hasPrefix("PS ") || head.hasPrefix("bash-")
+        head.hasSubstring("@") || head.hasPrefix("PS ") || head.hasPrefix("bash-")
         || head.hasPrefix("sh-")
         || head.trimmed.hasSuffix("~") || head == "/ " || isOfWindows
         // Match the macOS prompt in `mini:lb jo$ cat nginx.conf`, with or without a command.
-        || text[end] == "$" && head.last?.isWhitespace == false && !head.contains("^")
+        || text[end] == "$" && head.last?.isWhitespace == false && !head.hasSubstring("^")
           && head.split(separator: " ").count == 2
           && (rest.trimmed.isEmpty
             || promptlessCommands.contains(String(rest.split(separator: " ").first ?? "")))
-      if isPrompt, !head.contains(": "), !head.contains("="),
+      if isPrompt, !head.hasSubstring(": "), !head.hasSubstring("="),
         rest.isEmpty || rest.hasPrefix(" ") || isOfWindows
       {
         return rest.trimmed
@@ -271,15 +272,15 @@ enum PastedText {
   /// `==> m1/etcd.service <==`, `m1 | CHANGED | rc=0 >>`, `{code:yaml}`.
   private static func isHeading(_ text: Substring) -> Bool {
     if text.hasPrefix("{"), text.hasSuffix("}") {
-      return text.dropFirst().first?.isLetter == true && !text.contains("\"")
-        && !text.contains(": ")
+      return text.dropFirst().first?.isLetter == true && !text.hasSubstring("\"")
+        && !text.hasSubstring(": ")
     }
     // `kubectl describe configmap` prints such rules below its keys.
     if text.utf8.count > 3, text.allSatisfy({ $0 == "-" }) || text.allSatisfy({ $0 == "=" }) {
       return true
     }
     return text.hasPrefix("==") && text.hasSuffix("==") && text.contains(where: \.isLetter)
-      || text.hasSuffix(" >>") && text.contains(" | ")
+      || text.hasSuffix(" >>") && text.hasSubstring(" | ")
   }
 
   /// Whether the line is a prose title like `Output:` or `Nodes of the old cluster`. Table rows and
@@ -287,13 +288,13 @@ enum PastedText {
   private static func isTitle(_ text: Substring) -> Bool {
     let bare = text.hasSuffix(":") ? text.dropLast() : text
     let isPlain = bare.allSatisfy { $0.isLetter || $0.isNumber || " ,.()'/-".contains($0) }
-    let isOutput = ["output", "result", "stdout", "response"].contains(bare.lowercased())
-    let isTable = bare.contains("  ") || !bare.contains(where: \.isLowercase)
+    let isOutput = ["output", "result", "stdout", "response"].contains(bare.inLowercase)
+    let isTable = bare.hasSubstring("  ") || !bare.contains(where: \.isLowercase)
     let looksLikeMistypedKey =
       bare.contains { !$0.isLetter && $0 != " " }
       && PastedDocument.looksLikeMistypedKey(String(bare))
     return isOutput
-      || !looksLikeMistypedKey && isPlain && bare.first?.isLetter == true && bare.contains(" ")
+      || !looksLikeMistypedKey && isPlain && bare.first?.isLetter == true && bare.hasSubstring(" ")
         && !isTable
   }
 

@@ -51,8 +51,8 @@ struct ValueConstraint: Sendable {
 extension InputProblem {
   /// Creates a problem if `host` is numeric but not a valid IP address, such as `10.0.1.312`.
   init?(noAddress host: Substring, _ span: Span) {
-    guard host.contains("."), host.utf8.allSatisfy({ $0.isDigit || ".,".utf8.contains($0) }),
-      !host.contains(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,
+    guard host.hasSubstring("."), host.utf8.allSatisfy({ $0.isDigit || ".,".utf8.contains($0) }),
+      !host.hasSubstring(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,
       IPAddress.parse(String(host)) == nil
     else { return nil }
     self.init("`\(host.prefix(60))` is not a valid IP address", span)

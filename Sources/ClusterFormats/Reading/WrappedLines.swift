@@ -32,6 +32,6 @@ enum WrappedLines {
   private static func canContinueLine(_ line: Range<Int>, _ file: SourceFile) -> Bool {
     let text = file.text(line)
     return text.contains { !$0.isWhitespace }
-      && !["# ", "$ ", "% ", "> "].contains { text.prefix(60).contains($0) }
+      && !["# ", "$ ", "% ", "> "].contains { text.prefix(60).hasSubstring($0) }
   }
 }

@@ -48,7 +48,7 @@ package enum StaticPodFormat: Format {
     let name = input.file.name
     return input.companionNames(inDirectory: directory).files.filter { other in
       guard other != name, !other.hasPrefix("."), other.utf8.count > name.utf8.count,
-        other.contains(PathName.stem(name)), let file = input.companion("\(directory)/\(other)")
+        other.hasSubstring(PathName.stem(name)), let file = input.companion("\(directory)/\(other)")
       else { return false }
       return input.with(file).outline.has(kind: "Pod", of: "v1")
     }
@@ -114,7 +114,7 @@ enum StaticPodReader {
     }
     let name = pod["metadata"]?["name"]?.text ?? ""
     if part.roles == [Component.scheduler.program], name.hasSuffix("-scheduler"),
-      !name.contains(Component.scheduler.program)
+      !name.hasSubstring(Component.scheduler.program)
     {
       return facts.skipDocument("this is an additional scheduler, not the default one")
     }

@@ -65,7 +65,7 @@ struct TalosDocument {
     let node = kind == "KubeletConfig" ? root["image"] : kubelet?["image"]
     guard let image = facts.fact(node, "machine.kubelet.image"),
       let tag = image.value.split(separator: "@").first?.split(separator: ":").last,
-      tag.hasPrefix("v"), tag.contains(".")
+      tag.hasPrefix("v"), tag.hasSubstring(".")
     else { return nil }
     return Located(String(tag), image.span)
   }
@@ -190,7 +190,7 @@ enum TalosMachineReader {
     if !controlPlaneTypes.contains(type.value) {
       facts.report(
         "Talos does not recognize the machine type `\(type.value.prefix(60))`", type.span)
-      let isMeant = ["control", "master"].contains(where: type.value.lowercased().contains)
+      let isMeant = ["control", "master"].contains(where: type.value.inLowercase.hasSubstring)
       guard isMeant else { return nil }
     }
     let etcd = main["cluster"]?.entry("etcd")?.key.span

@@ -135,7 +135,7 @@ extension TerraformReader {
     // The default is `2??` and `3??`.
     if let codes = http.body["status_codes"] {
       let texts = codes.items.compactMap(\.text?.value)
-      let list = texts.map { $0.contains("?") ? Self.range($0) : $0 }.joined(separator: ",")
+      let list = texts.map { $0.hasSubstring("?") ? Self.range($0) : $0 }.joined(separator: ",")
       result.expectation =
         Expectation.statuses(list).map { Expectation(statuses: $0) } ?? .unknown
     }

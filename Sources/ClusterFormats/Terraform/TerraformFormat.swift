@@ -10,7 +10,7 @@ package enum TerraformFormat: Format {
     }
     if TerraformState.isCandidate(input) { return .possible }
     // `kube.tf.example` is read too, but only load balancers are recognized under any other name.
-    let isNamed = [".tf", ".tofu"].contains(where: input.file.name.contains)
+    let isNamed = [".tf", ".tofu"].contains(where: input.file.name.hasSubstring)
     guard input.mayBeConfiguration, isNamed || input.contains("resource \""),
       !input.file.bytes.starts(with: "#!".utf8), !input.contains("```")
     else { return .none }

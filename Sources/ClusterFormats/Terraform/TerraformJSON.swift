@@ -55,7 +55,7 @@ enum TerraformJSON {
       return node.bool().map { .bool(Located($0, scalar.span)) } ?? .number(scalar)
     }
     if let address = references[scalar.value] { return .reference(Located(address, scalar.span)) }
-    guard scalar.value.contains("${") else { return .string(scalar) }
+    guard scalar.value.hasSubstring("${") else { return .string(scalar) }
     let inner = scalar.value.dropFirst(2).dropLast()
     let isReference =
       scalar.value.hasPrefix("${") && scalar.value.hasSuffix("}")

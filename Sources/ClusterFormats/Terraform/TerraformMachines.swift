@@ -45,7 +45,7 @@ struct TerraformMachines {
       .uniqued(by: \.value)
     hasBalancerMachines = names.contains { name in
       let rest = kind(of: name.value, for: .balancer) ?? ""
-      return ["memory", "ram", "config"].contains(where: rest.contains)
+      return ["memory", "ram", "config"].contains(where: rest.hasSubstring)
     }
     let descriptions = Dictionary(
       variables.map { ($0.labels.first?.value, $0.body["description"]?.text) }
@@ -99,7 +99,7 @@ struct TerraformMachines {
   func namesPartOfCluster(_ name: String) -> Bool {
     let words = Self.bootstrapOrderWords + ["bootstrap", "master"]
     return namesRole(name) || Self.namesMachines(name) || ["zone", "zones", "az"].contains(name)
-      || words.contains(where: name.contains)
+      || words.contains(where: name.hasSubstring)
   }
 
   /// Returns whether a name is a word for machines of any role, such as `nodes` or `vm`.
@@ -123,7 +123,7 @@ struct TerraformMachines {
     let isOne =
       controlPlaneNodes.entries.count == 1
       && (label.contains(where: \.isNumber)
-        || Self.bootstrapOrderWords.contains(where: label.contains))
+        || Self.bootstrapOrderWords.contains(where: label.hasSubstring))
     return isCountUnknown || isOne || etcd.isCountUnknown
       ? marker(at: first.place)
       : part(
@@ -140,11 +140,12 @@ struct TerraformMachines {
     for resource in resources where resource.labels.count == 2 {
       let (label, body) = (resource.labels[1], resource.body)
       guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
-        !["db", "rds"].contains(where: resource.labels[0].value.contains),
+        !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring),
         let rest = kind(of: label.value, for: role)?.filter(\.isLetter)
       else { continue }
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
-      guard Self.refersToMachines(rest) || Self.bootstrapOrderWords.contains(where: rest.contains)
+      guard
+        Self.refersToMachines(rest) || Self.bootstrapOrderWords.contains(where: rest.hasSubstring)
       else {
         isCountUnknown = true
         continue
@@ -329,7 +330,7 @@ struct TerraformMachines {
 
   /// Returns `name` without the role and distribution words, or `nil` if it lacks the role.
   private func kind(of name: String, for role: Role = .controlPlane) -> String? {
-    let name = name.lowercased().filter { $0 != "_" && $0 != "-" }
+    let name = name.inLowercase.filter { $0 != "_" && $0 != "-" }
     let roles =
       switch role {
       case .controlPlane:
@@ -337,7 +338,7 @@ struct TerraformMachines {
       case .etcd: ["etcd"]
       case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
       }
-    guard let role = roles.first(where: name.contains) else { return nil }
+    guard let role = roles.first(where: name.hasSubstring) else { return nil }
     return [role, "kubernetes", "talos", "k8s", "k3s", "rke2"].reduce(name) {
       $0.replacing($1, with: "")
     }

@@ -21,7 +21,9 @@ struct TerraformModule {
         self = .variables(rank: plain == name ? 0 : 1)
       } else if plain.hasSuffix(".auto.tfvars") {
         self = .variables(rank: 2)
-      } else if plain.hasSuffix(".tfvars"), !["example", "sample"].contains(where: name.contains) {
+      } else if plain.hasSuffix(".tfvars"),
+        !["example", "sample"].contains(where: name.hasSubstring)
+      {
         self = .environment
       } else {
         return nil
@@ -50,7 +52,8 @@ struct TerraformModule {
   init(directory: String, files: [SourceFile]) {
     self.directory = directory
     // OpenTofu ignores x.tf when x.tofu exists.
-    let tofu = Set(files.filter { $0.name.contains(".tofu") }.map { FileKind.stem(of: $0.name) })
+    let tofu = Set(
+      files.filter { $0.name.hasSubstring(".tofu") }.map { FileKind.stem(of: $0.name) })
     self.files = files
     var blocks: [HCLBody.Block] = []
     var overrides: [HCLBody.Block] = []
@@ -58,7 +61,7 @@ struct TerraformModule {
     for file in files {
       let kind = FileKind(name: file.name) ?? .configuration
       let isShadowed =
-        !file.name.contains(".tofu") && !file.name.contains(".tfvars")
+        !file.name.hasSubstring(".tofu") && !file.name.hasSubstring(".tfvars")
         && tofu.contains(FileKind.stem(of: file.name))
       guard !isShadowed else { continue }
       let body = parse(file)
@@ -80,7 +83,7 @@ struct TerraformModule {
       let parsed = JSONParser.parse(file)
       problems[file.id] = parsed.problems
       guard let root = parsed.documents.first?.root else { return HCLBody() }
-      return file.name.contains(".tfvars")
+      return file.name.hasSubstring(".tfvars")
         ? TerraformJSON.body(of: root) : TerraformJSON.configuration(root)
     }
     let parsed = HCLFile(file)

@@ -22,7 +22,7 @@ final class TerraformRoot {
   }
 
   /// The defaults of a shared module that no input calls describe no particular cluster.
-  private var usesDefaults: Bool { !"/\(module.directory)/".contains("/modules/") }
+  private var usesDefaults: Bool { !"/\(module.directory)/".hasSubstring("/modules/") }
 
   /// Returns the clusters: one for each `-var-file` that changes them, or else the root's own.
   func clusters() -> [ClusterFragment] {

@@ -72,7 +72,7 @@ struct TerraformScope {
   /// Returns the value of `{ for m in var.nodes : m.name => m }`, which has an entry for each item
   /// unless it filters or groups them.
   private func map(from text: String, depth: Int) -> HCLValue? {
-    guard text.hasPrefix("{"), text.hasSuffix("}"), !text.contains("...") else { return nil }
+    guard text.hasPrefix("{"), text.hasSuffix("}"), !text.hasSubstring("...") else { return nil }
     let words = text.replacing("=>", with: " => ").dropFirst().dropLast()
       .split { $0.isWhitespace || $0 == "," || $0 == ":" }
     guard words.first == "for", !words.contains("if"), let keyword = words.firstIndex(of: "in"),

@@ -65,7 +65,7 @@ struct UnitFaults {
         "systemd does not run `ExecStart=` in a shell, and `\(program)` is not an "
           + "executable; remove it",
         words[0].span)
-    } else if words.count == 1, program.contains(" ") {
+    } else if words.count == 1, program.hasSubstring(" ") {
       add("systemd treats this whole quoted string as the executable name", words[0].span)
     } else if Self.isRelativePath(program) {
       add(
@@ -149,7 +149,7 @@ struct UnitFaults {
       || unit.count < text.count && ["", "K", "M", "G", "T", "%"].contains(String(unit))
   }
   private static let units = ValueConstraint("unit names such as etcd.service") { text in
-    !text.contains(",") && text.split(separator: " ").allSatisfy { $0.contains(".") }
+    !text.hasSubstring(",") && text.split(separator: " ").allSatisfy { $0.hasSubstring(".") }
   }
 
   /// The valid values of each key. systemd ignores any other (systemd.service(5), systemd.exec(5)).
@@ -178,7 +178,7 @@ struct UnitFaults {
       if let place = Self.keys.keys.sorted().first(where: { Self.keys[$0]?.has(key) == true }) {
         // If a stray backslash joined the section header to a command, report only that mistake.
         if unit.sections.flatMap(\.entries).contains(where: {
-          $0.value.string.contains("[\(place)]")
+          $0.value.string.hasSubstring("[\(place)]")
         }) {
           return
         }
@@ -196,7 +196,7 @@ struct UnitFaults {
         "ignores this value because `Restart=` must be one of "
           + "\(Self.restartPolicies.joined(separator: ", "))",
         entry.value.span)
-    case "User" where value.contains(":"), "Group" where value.contains(":"):
+    case "User" where value.hasSubstring(":"), "Group" where value.hasSubstring(":"):
       add("systemd rejects the unit because `\(key)=` must be a single name", entry.value.span)
     case "WorkingDirectory" where value.first.map { $0.isLetter || $0 == "." } == true:
       add("systemd rejects the unit because `\(key)=` must be an absolute path", entry.value.span)
@@ -245,7 +245,7 @@ struct UnitFaults {
 
   private mutating func readVariables(_ entry: UnitFile.Entry) {
     let text = entry.value.string
-    guard !text.contains("\""), !text.contains("'") else {
+    guard !text.hasSubstring("\""), !text.hasSubstring("'") else {
       if text.count(where: { $0 == "\"" }) == 1 {
         ignore(
           "ignores this line because a quote is never closed", entry.value.span,
@@ -337,6 +337,6 @@ struct UnitFaults {
   /// Whether the executable is a relative path such as `./etcd`, `~/bin/etcd` or `$BIN/etcd`.
   private static func isRelativePath(_ program: String) -> Bool {
     // `{{ bin }}/etcd` and `<bin>/etcd` are substituted before systemd sees them.
-    program.contains("/") && !["/", "%", "{{", "<", "@"].contains(where: program.hasPrefix)
+    program.hasSubstring("/") && !["/", "%", "{{", "<", "@"].contains(where: program.hasPrefix)
   }
 }

@@ -163,7 +163,7 @@ struct UnitReader {
   /// Expands the unit name specifiers in a path. `%i` stays unresolved in a template unit
   /// (systemd.unit(5), SPECIFIERS).
   private func expandingSpecifiers(_ path: String) -> String {
-    guard path.contains("%"), file.name.hasSuffix(".service") else { return path }
+    guard path.hasSubstring("%"), file.name.hasSuffix(".service") else { return path }
     let halves = PathName.stem(file.name).split(
       separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     let instance = halves.count > 1 && !halves[1].isEmpty ? String(halves[1]) : nil

@@ -96,9 +96,9 @@ public struct Certificate: Sendable {
   public func mayCover(_ host: String) -> Bool {
     guard let names else { return true }
     if let address = IPAddress.parse(host) { return names.contains(address.description) }
-    let host = host.lowercased().split(separator: ".")
+    let host = host.inLowercase.split(separator: ".")
     return names.contains { name in
-      let labels = name.lowercased().split(separator: ".")
+      let labels = name.inLowercase.split(separator: ".")
       return labels == host || labels.first == "*" && labels.dropFirst() == host.dropFirst()
     }
   }

@@ -58,7 +58,7 @@ public final class Invocation: Sendable {
           && ![.staticPod, .nodeDump].contains(set.format)
       }
       && flag("initial-advertise-peer-urls") != nil
-      && flag("initial-cluster")?.flag.text?.contains(",") != true
+      && flag("initial-cluster")?.flag.text?.hasSubstring(",") != true
       && flag("initial-cluster-state")?.flag.text != "existing"
       && ![
         "discovery", "discovery-srv",

@@ -80,7 +80,7 @@ public struct BackendFact: Sendable {
 
   /// Whether this is OpenShift's bootstrap machine, which is removed after installation.
   public var isBootstrap: Bool {
-    [label?.value ?? "", host].contains { $0.lowercased().contains("bootstrap") }
+    [label?.value ?? "", host].contains { $0.inLowercase.hasSubstring("bootstrap") }
   }
 
   /// The usual plain HTTP ports of an API server (`--insecure-port`, removed in 1.24).

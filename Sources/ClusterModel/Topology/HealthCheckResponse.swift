@@ -44,13 +44,13 @@ public enum AnonymousAccess: Hashable, Sendable, CaseIterable {
 
   private static func open(_ method: String?, _ path: String?, _ isOpenShift: Bool) -> [Int] {
     guard let method, let path else { return [200, 403] }
-    guard method.lowercased() == "get" else { return [403] }
+    guard method.inLowercase == "get" else { return [403] }
     let bare = String(path.prefix { $0 != "?" })
     if publicPaths.contains(bare) { return [200] }
     // Go's server refuses a target that is neither a path nor a URL.
     if !bare.hasPrefix("/"), !bare.contains(where: { "%:*$".contains($0) }) { return [400] }
     let isCertain =
-      bare.hasPrefix("/") && !bare.contains("%") && bare != "/version/"
+      bare.hasPrefix("/") && !bare.hasSubstring("%") && bare != "/version/"
       && !(isOpenShift && discoveryPaths.contains(where: bare.hasPrefix))
     return isCertain ? [403] : [200, 403]
   }
@@ -216,8 +216,8 @@ extension Cluster {
   private func access(_ invocation: Invocation) -> AnonymousAccess {
     if let modes = invocation.flag("authorization-mode")?.flag {
       guard let text = modes.text else { return .unknown }
-      if text.contains("AlwaysAllow") { return .closed }
-      if !text.contains("RBAC") { return .unknown }
+      if text.hasSubstring("AlwaysAllow") { return .closed }
+      if !text.hasSubstring("RBAC") { return .unknown }
     }
     let hasConfiguration = invocation.flag("authentication-config") != nil
     guard let (flag, set) = invocation.flag("anonymous-auth") else {

@@ -10,7 +10,7 @@ public enum HostName {
     if host.utf8.contains(UInt8(ascii: ":")), let address = IPAddress.parse(host) {
       return address.description
     }
-    let name = host.lowercased()
+    let name = host.inLowercase
     return name.utf8.contains(UInt8(ascii: "_"))
       ? String(name.map { $0 == "_" ? "-" : $0 }) : name
   }
@@ -26,7 +26,7 @@ public enum HostName {
   /// Returns the form in which URLs are compared, including their scheme.
   public static func urlKey(_ url: String) -> String {
     guard let parsed = EndpointURL.parse(url) else { return url }
-    return "\(url.prefix { $0 != ":" }.lowercased()) \(endpointKey(parsed))"
+    return "\(url.prefix { $0 != ":" }.inLowercase) \(endpointKey(parsed))"
   }
 
   /// Returns whether the text is a bare IPv4 address or lowercase name, and so is its own key.

@@ -15,7 +15,7 @@ package enum Compression {
   /// Returns a file name without its compression extension, or `nil` if it has none.
   package static func uncompressedName(_ name: String) -> String? {
     guard let dot = name.lastIndex(of: "."),
-      fileExtensions.contains(name[name.index(after: dot)...].lowercased()[...])
+      fileExtensions.contains(name[name.index(after: dot)...].inLowercase[...])
     else { return nil }
     return String(name[..<dot])
   }

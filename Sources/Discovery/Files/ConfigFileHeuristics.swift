@@ -13,7 +13,7 @@ package enum ConfigFileHeuristics {
 
   /// Returns whether a file name suggests control-plane config.
   package static func isName(_ name: String) -> Bool {
-    let steps = name.lowercased().words(separatedBy: ".")
+    let steps = name.inLowercase.words(separatedBy: ".")
     guard steps.count > 1, let last = steps.last else { return false }
     return fileExtensions.contains(last) && controlPlaneKeywords.contains(where: steps[0].hasPrefix)
       && !["kubeconfig", "clusterissuer", "clusterrole"].contains(where: steps[0].hasPrefix)

@@ -146,7 +146,7 @@ extension InputGatherer {
     // An ignored directory may be a huge cache.
     var budget = Self.maxIgnoredFilesRead
     let name = PathName.base(path)
-    let isBackup = !isDirectory && name.contains(".") && PathClassifier.isCertainBackup(name)
+    let isBackup = !isDirectory && name.hasSubstring(".") && PathClassifier.isCertainBackup(name)
     if !isBackup, containsConfig(path, budget: &budget) {
       list.notices.append(
         "skipped \(path): listed in .gitignore; pass the path explicitly to check it")

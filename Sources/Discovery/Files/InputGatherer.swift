@@ -210,7 +210,7 @@ package struct InputGatherer {
     let priorities = Set(inUse.compactMap { Self.priority($0.bytes) })
     let machines = Set(
       found.compactMap { file -> String? in
-        guard let copy = file.copy, PathName.stem(copy.path).lowercased().hasSuffix("backup"),
+        guard let copy = file.copy, PathName.stem(copy.path).inLowercase.hasSuffix("backup"),
           let priority = Self.priority(file.bytes), !priorities.contains(priority)
         else { return nil }
         return copy.path

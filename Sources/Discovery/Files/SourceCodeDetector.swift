@@ -30,7 +30,7 @@ package enum SourceCodeDetector {
     let parts = name.fields(at: ".", keepsEmpty: true)
     return extensionlessNames.contains(parts[0])
       || parts.count > 1 && fileExtensions.contains(parts[parts.count - 1][...])
-      || parts.count > 1 && fileExtensions.contains(Substring(parts[parts.count - 1].lowercased()))
+      || parts.count > 1 && fileExtensions.contains(Substring(parts[parts.count - 1].inLowercase))
   }
 
   /// The file extensions of config, documentation and shell scripts.
@@ -48,7 +48,7 @@ package enum SourceCodeDetector {
   /// shell, a code generator's notice, or a multiline string literal.
   package static func isSourceCode(_ name: String, _ bytes: [UInt8]) -> Bool {
     if bytes.starts(with: "#!".utf8) { return isScript(bytes) }
-    let fileExtension = name.fields(at: ".").dropFirst().last?.lowercased()
+    let fileExtension = name.fields(at: ".").dropFirst().last?.inLowercase
     guard let fileExtension, !textExtensions.contains(fileExtension) else { return false }
     return isGeneratedCode(bytes) && fileExtension != "tfvars"
       || multilineStringOpeners.contains { ByteSearch.contains($0, in: bytes) }
@@ -68,7 +68,7 @@ package enum SourceCodeDetector {
       decoding: bytes.prefix(200).prefix { $0 != 0x0A && $0 != 0x0D }, as: UTF8.self)
     let words = line.dropFirst(2).fields(at: " ")
     let programs = words.lazy.map { PathName.base(String($0)) }
-      .filter { $0 != "env" && !$0.hasPrefix("-") && !$0.contains("=") }
+      .filter { $0 != "env" && !$0.hasPrefix("-") && !$0.hasSubstring("=") }
     return programs.first.map { !$0.hasSuffix("sh") && $0 != "busybox" } ?? false
   }
 }

@@ -28,7 +28,7 @@ struct Kubectl {
       "view", "--output=jsonpath={range .clusters[*]}{.cluster.server},{end}",
     ])
     return ([server] + all.words(separatedBy: ",")).filter {
-      $0.hasPrefix("https://") && !$0.contains("@")
+      $0.hasPrefix("https://") && !$0.hasSubstring("@")
     }
   }
 
@@ -51,7 +51,7 @@ struct Kubectl {
   /// Returns whether a request was sent and got no response in time.
   static func isTimeout(_ failure: System.Failure) -> Bool {
     ["timed out", "timeout", "deadline exceeded"].contains(
-      where: failure.message.lowercased().contains)
+      where: failure.message.inLowercase.hasSubstring)
   }
 
   /// Returns the timeout, shortened to the deadline if there is one.

@@ -103,7 +103,7 @@ struct LiveCluster {
     for (request, response) in zip(requests, kubectl.get(requests)) {
       if request.isMaintenance, case .failure(let failure) = response {
         let isExpected = ["forbidden", "(notfound)"].contains(
-          where: failure.message.lowercased().contains)
+          where: failure.message.inLowercase.hasSubstring)
         if !isExpected { notices.append("could not read \(request.subject): \(failure.message)") }
       } else {
         add(objects(in: response, to: request))
@@ -180,8 +180,8 @@ struct LiveCluster {
   /// kubectl reports a built-in type as unknown if discovery failed.
   private mutating func record(_ error: String, of request: LiveRequest) {
     let isAbsent =
-      error.contains("(NotFound)")
-      || error.contains("doesn't have a resource type") && request.resource.contains(".")
+      error.hasSubstring("(NotFound)")
+      || error.hasSubstring("doesn't have a resource type") && request.resource.hasSubstring(".")
     if !isAbsent { failures.append((request, error)) }
   }
 
@@ -203,7 +203,7 @@ struct LiveCluster {
   private func record(watch: LiveQuery.Watch?) -> JSONValue {
     var (failed, omitted): ([JSONValue], [JSONValue]) = ([], [])
     for (index, (request, error)) in failures.enumerated() {
-      let isForbidden = error.lowercased().contains("forbidden")
+      let isForbidden = error.inLowercase.hasSubstring("forbidden")
       let (affects, isOmitted): ([FailureClass], Bool) =
         switch request.role {
         case .topology(let classes), .health(let classes): (classes, false)

@@ -82,7 +82,7 @@ struct LiveObject {
         ["command", "args"].flatMap { container[$0]?.children ?? [] }
       }.flatMap { $0.text.split(whereSeparator: \.isWhitespace) }
       fields.etcdHosts = words.filter { $0.hasPrefix("--etcd-servers") }
-        .flatMap { $0.split { "=,;#".contains($0) } }.filter { $0.contains("://") }
+        .flatMap { $0.split { "=,;#".contains($0) } }.filter { $0.hasSubstring("://") }
         .compactMap { EndpointURL.parse(String($0)) }.filter { !$0.isLoopback }.map(\.host)
     case "APIVersions":
       let address = root["serverAddressByClientCIDRs"]?.children.first?["serverAddress"]?.text

@@ -58,7 +58,7 @@ package struct ImprovementWording {
   /// Lists phrases, with a comma before the last one if a phrase is itself a list.
   static func joined(_ phrases: [String]) -> String {
     guard phrases.count > 1, let last = phrases.last,
-      phrases.contains(where: { $0.contains(" and ") })
+      phrases.contains(where: { $0.hasSubstring(" and ") })
     else { return Words.listed(phrases) }
     return phrases.dropLast().joined(separator: ", ") + ", and \(last)"
   }

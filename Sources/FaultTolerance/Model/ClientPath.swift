@@ -109,6 +109,6 @@ enum ClientPath {
   private static func host(of endpoint: String) -> String {
     let host = EndpointURL.parse(endpoint)?.host ?? endpoint
     // An IPv4 address has only one spelling.
-    return (host.contains(":") ? IPAddress.parse(host)?.description : nil) ?? host.lowercased()
+    return (host.hasSubstring(":") ? IPAddress.parse(host)?.description : nil) ?? host.inLowercase
   }
 }

@@ -9,7 +9,7 @@ package enum Revision {
   /// Resolves `A..B`, `A...B` (whose base is the merge base) or `A` to commits. For `A` alone,
   /// `head` is `nil`, which means the work tree.
   package static func ends(of range: String) throws(Refusal) -> (base: String, head: String?) {
-    guard let dots = range.firstRange(of: "..") else {
+    guard let dots = range.rangeOfSubstring("..") else {
       return (try commit(range), nil)
     }
     let isThree = range[dots.upperBound...].hasPrefix(".")

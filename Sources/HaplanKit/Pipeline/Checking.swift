@@ -165,7 +165,7 @@ package enum Checking {
       let isOnRefusedLine = refused.contains { place in
         let both = place.union(finding.span)
         return place.file == finding.span.file && both.range.count < 200
-          && reading.file(place.file)?.text(both).contains("\n") == false
+          && reading.file(place.file)?.text(both).hasSubstring("\n") == false
       }
       return !isOnRefusedLine
         && (finding.cluster != nil

@@ -80,9 +80,9 @@ extension FileReading {
   /// Returns whether a file is probably meant to be YAML or JSON, based on its name or an
   /// `apiVersion` key.
   private static func looksLikeDocument(_ input: FormatInput) -> Bool {
-    let name = input.file.name.lowercased()
+    let name = input.file.name.inLowercase
     if SourceCodeDetector.isName(input.file.name) { return false }
     return [".yaml", ".yml", ".json"].contains { name.hasSuffix($0) }
-      || input.contains("apiVersion") || !name.contains(".")
+      || input.contains("apiVersion") || !name.hasSubstring(".")
   }
 }

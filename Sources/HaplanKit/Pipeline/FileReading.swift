@@ -78,7 +78,7 @@ struct FileReading: Sendable {
   private static func readTopLevelReadme(_ readings: inout [FileReading], cache: FileCache) {
     if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
     let index = readings.firstIndex { reading in
-      reading.file.name.lowercased() == "readme.md"
+      reading.file.name.inLowercase == "readme.md"
         && reading.origin.root.map { $0 == PathName.directory(of: reading.file.path) ?? "." }
           ?? false
     }
@@ -283,7 +283,7 @@ struct FileReading: Sendable {
 
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
   private static func hasCommands(_ file: SourceFile) -> Bool {
-    !file.name.contains(".") && !file.bytes.starts(with: "#!".utf8)
+    !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
       && file.lines.contains { line in
         commands.contains { file.bytes[line].starts(with: $0.utf8) }
       }

@@ -36,7 +36,7 @@ extension Reading {
     }
     let example = readings.first { reading in
       let isPage =
-        reading.file.name.hasSuffix(".md") && reading.file.name.lowercased() != "readme.md"
+        reading.file.name.hasSuffix(".md") && reading.file.name.inLowercase != "readme.md"
       return reading.origin.root.map {
         isPage || PathClassifier.isInGuide(reading.file.path, below: $0)
       } == true

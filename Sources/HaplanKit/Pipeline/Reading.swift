@@ -174,7 +174,7 @@ extension Reading {
       }
       return !ConfigFileHeuristics.isName(name)
         && (isList || directories.contains { isAbove($0, own) || isAbove(own, $0) })
-        && (reading.isWellFormed || TemplateScan.isName(name) || !name.contains("."))
+        && (reading.isWellFormed || TemplateScan.isName(name) || !name.hasSubstring("."))
     }
     guard !others.isEmpty else { return }
     notices.append(

@@ -61,7 +61,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
       .compactMap { $0.flag("client-ca-file")?.flag.text }
     let builds = [("+k3s", "k3s"), ("-k3s", "k3s"), ("rke2", "RKE2"), ("k0s", "k0s")]
     let versions = clusters.compactMap(\.kubernetesVersion?.value)
-    let built = builds.first { build in versions.contains { $0.contains(build.0) } }?.1
+    let built = builds.first { build in versions.contains { $0.hasSubstring(build.0) } }?.1
     return told ?? built ?? (files.contains { $0.hasPrefix("/system/secrets/") } ? "Talos" : nil)
   }
 

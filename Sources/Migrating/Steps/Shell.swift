@@ -20,7 +20,7 @@ enum Shell {
     return commands.enumerated().map { index, command in
       if index == last || isComment(command) { return command }
       let mark = command.ranges(of: "  # replace: ").last?.lowerBound
-      let hasComment = mark.map { !command[$0...].contains("'") } ?? false
+      let hasComment = mark.map { !command[$0...].hasSubstring("'") } ?? false
       let end = command.firstIndex(of: "\n") ?? (hasComment ? mark : nil) ?? command.endIndex
       return command[..<end] + " &&" + command[end...]
     }

@@ -8,7 +8,7 @@ struct EmittedAddress: Hashable {
   let placeholderNote: String?
 
   /// The form to use in a URL or before a port, with an IPv6 address in brackets.
-  var host: String { text.contains(":") ? "[\(text)]" : text }
+  var host: String { text.hasSubstring(":") ? "[\(text)]" : text }
 
   /// Returns the client URL of an etcd member at the address.
   static func clientURL(_ address: String) -> String {

@@ -98,7 +98,7 @@ struct EmittedCluster {
   /// Returns whether a string is an IP address or a DNS name. `10.0.0.300` is neither.
   private static func isHost(_ text: String) -> Bool {
     if IPAddress.parse(text) != nil { return true }
-    return isHostName(text) && !text.contains("..")
+    return isHostName(text) && !text.hasSubstring("..")
       && text.split(separator: ".").last?.allSatisfy(\.isNumber) == false
   }
 

@@ -48,7 +48,7 @@ struct KeptBalancers: Sendable {
     }
     for ((balancer, old), home) in zip(hosted, homes) {
       guard let node = home ?? free.popFirst() else { continue }
-      let isOutdated = node != old && old.map(balancer.name.contains) ?? true
+      let isOutdated = node != old && old.map(balancer.name.hasSubstring) ?? true
       add(balancer, named: isOutdated ? nil : balancer.name, on: node)
     }
     if isOnEveryNode, let like = hosted.first?.balancer {

@@ -166,7 +166,8 @@ private struct DuplicateGroup {
         $0.span.file != $1.span.file || $0.span.end <= $1.span.start && $0.span != $1.span
       }
       guard fix.safety == further.safety, isApart else { return nil }
-      let title = fix.title.contains(further.title) ? fix.title : "\(fix.title), \(further.title)"
+      let title =
+        fix.title.hasSubstring(further.title) ? fix.title : "\(fix.title), \(further.title)"
       merged.append(.init(title: title, safety: fix.safety, edits: edits))
     }
     return merged

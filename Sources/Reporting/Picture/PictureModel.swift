@@ -158,7 +158,7 @@ struct PictureModel {
 
   /// Returns the DNS suffix that all names share, or an empty string.
   private static func sharedDNSSuffix(_ names: [String]) -> String {
-    let tails = Set(names.filter { $0.contains(".") }.map { String($0.drop { $0 != "." }) })
+    let tails = Set(names.filter { $0.hasSubstring(".") }.map { String($0.drop { $0 != "." }) })
     guard tails.count == 1, let commonDNSSuffix = tails.first,
       names.allSatisfy({
         $0.hasSuffix(commonDNSSuffix)

@@ -125,7 +125,7 @@ extension Assessment {
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
     let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
-    let webhooks = failedWebhooks.filter { !design.headline.contains($0.failure) }
+    let webhooks = failedWebhooks.filter { !design.headline.hasSubstring($0.failure) }
     let clauses =
       [webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence].compactMap(\.self)
       + cluster.maintenanceClauses

@@ -97,7 +97,7 @@ extension FileTexts {
       var start = range.lowerBound
       var rest = edit.replacement[...]
       for secret in secrets(id).secretsTouching(range).map({ $0.clamped(to: range) }) {
-        guard !secret.isEmpty, let kept = rest.firstRange(of: file.text(secret)) else { continue }
+        guard !secret.isEmpty, let kept = rest.rangeOfSubstring(file.text(secret)) else { continue }
         pieces.append(
           TextEdit(Span(id, start, secret.lowerBound), String(rest[..<kept.lowerBound])))
         (start, rest) = (secret.upperBound, rest[kept.upperBound...])

@@ -93,12 +93,12 @@ extension ArraySlice<UInt8> {
   fileprivate var isKeyword: Bool {
     let first = prefix(8).prefix { $0 != UInt8(ascii: ",") }
     return ["true", "false", "yes", "no", "null", "none", "~", "[]", "{}", "simple", "jwt"]
-      .contains(String(decoding: first, as: UTF8.self).lowercased())
+      .contains(String(decoding: first, as: UTF8.self).inLowercase)
   }
 
   /// Whether the value only names a secret that is stored elsewhere.
   fileprivate var isReference: Bool {
-    if begins("{{") { return !String(decoding: self, as: UTF8.self).contains("default") }
+    if begins("{{") { return !String(decoding: self, as: UTF8.self).hasSubstring("default") }
     if begins("<") { return ends(">") || begins("<<") || !dropFirst().looksGenerated }
     if begins("${") {
       return ends("}") && !contains(UInt8(ascii: ":")) || ends(":-}") || ends(":?}")

@@ -71,11 +71,11 @@ extension SecretScanner {
     let stop = end(from: offset, while: \.isLetter)
     let next = end(from: stop) { $0.isBlank || $0.isOne(of: "\\=") }
     guard next > stop else { return }
-    switch String(decoding: bytes[offset..<stop], as: UTF8.self).lowercased() {
+    switch String(decoding: bytes[offset..<stop], as: UTF8.self).inLowercase {
     case "bearer", "basic":
-      let before = String(decoding: line(before: offset).suffix(40), as: UTF8.self).lowercased()
+      let before = String(decoding: line(before: offset).suffix(40), as: UTF8.self).inLowercase
       let value = next..<end(from: next) { !$0.isWhitespace && !$0.isOne(of: "\"'\\") }
-      let name: SecretName = before.contains("authorization") ? .certain : .possible
+      let name: SecretName = before.hasSubstring("authorization") ? .certain : .possible
       if name.holdsSecret(bytes[value]) { add(value) }
       cursor = max(cursor, value.upperBound - Self.maxSearchDistance)
     case "auth" where hasText("stats", at: start(before: offset, while: \.isBlank) - 5),
@@ -92,11 +92,11 @@ extension SecretScanner {
     if self[first - 2] == .backslash { first = max(0, offset - Self.maxSearchDistance) }
     let command = String(decoding: bytes[first..<offset], as: UTF8.self)
     let isToken =
-      hasText("-t", at: offset) && ["k3s", "rke2"].contains { command.contains($0) }
-      && [" server", " agent"].contains { command.contains($0) }
+      hasText("-t", at: offset) && ["k3s", "rke2"].contains { command.hasSubstring($0) }
+      && [" server", " agent"].contains { command.hasSubstring($0) }
     if isToken || hasText("-p", at: offset) && command.hasSuffix("sshpass ") {
       addValue(at: next, of: .certain, notation: .word)
-    } else if hasText("-u", at: offset), command.contains("curl") {
+    } else if hasText("-u", at: offset), command.hasSubstring("curl") {
       addPassword(inLoginAt: next)
     }
   }

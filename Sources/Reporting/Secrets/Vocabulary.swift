@@ -21,7 +21,7 @@ enum Vocabulary {
 
   /// Returns whether a word is a keyword of a format, or another word with a fixed meaning.
   static func isKeyword(_ word: some Collection<UInt8>) -> Bool {
-    let text = String(decoding: word, as: UTF8.self).lowercased()[...]
+    let text = String(decoding: word, as: UTF8.self).inLowercase[...]
     return keywords.contains(text) || directives[text] != nil
   }
 
@@ -31,7 +31,7 @@ enum Vocabulary {
   }
 
   private static func normalized(_ key: some Collection<UInt8>) -> String {
-    String(decoding: key.filter { !$0.isOne(of: "-_") }, as: UTF8.self).lowercased()
+    String(decoding: key.filter { !$0.isOne(of: "-_") }, as: UTF8.self).inLowercase
   }
 
   private static func words(_ text: String) -> [Substring] {

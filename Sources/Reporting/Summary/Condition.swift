@@ -84,7 +84,8 @@ extension Cluster {
   var confirmationStep: String? {
     stated.countSource.map { source in
       // The key cannot select a group of an inventory that is quoted on a page.
-      let isGroup = source.subject?.hasPrefix("group ") == true && !source.location.contains(".md:")
+      let isGroup =
+        source.subject?.hasPrefix("group ") == true && !source.location.hasSubstring(".md:")
       return "to confirm, "
         + MissingFactHints.declare(isGroup ? "`control-plane-group`" : "`control-planes`")
     }

@@ -74,7 +74,7 @@ struct Evidence {
     guard !cluster.isControlPlaneComplete else { return }
     if assessment.isEtcdOnly {
       unknown.append("the API servers (only etcd's config was found)")
-    } else if !headline.contains("control-plane node") {
+    } else if !headline.hasSubstring("control-plane node") {
       unknown.append("the number of control-plane nodes")
     }
     if steps.isEmpty {
@@ -88,7 +88,7 @@ struct Evidence {
     let missingFacts = cluster.missingFacts.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered = gap.fact == "etcd" && cluster.datastoreName != nil || gap.fact == "dqlite"
-      return !isCovered && gap.fact != "kubernetesVersion" && !headline.contains(gap.message)
+      return !isCovered && gap.fact != "kubernetesVersion" && !headline.hasSubstring(gap.message)
     }
     let messages = missingFacts.map(\.message).uniqued
     let isLong = messages.count > Self.maxMissingFacts + 1

@@ -123,7 +123,7 @@ struct FactChanges {
     }
     // A component type that cannot cause an outage has no recorded figure.
     var (before, after) = (old ?? "any", new ?? "any")
-    if let total = before.firstRange(of: " of "),
+    if let total = before.rangeOfSubstring(" of "),
       before[total.lowerBound...]
         == after.suffix(
           before.distance(from: total.lowerBound, to: before.endIndex))

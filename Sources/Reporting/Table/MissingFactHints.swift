@@ -11,7 +11,8 @@ package enum MissingFactHints {
     switch gap.fact {
     case "count"
     where cluster?.missingFacts.contains { $0.fact == MissingFact.hiddenControlPlane } == true:
-      let isK0s = cluster?.stated.versions.contains { $0.version.value.contains("+k0s") } == true
+      let isK0s =
+        cluster?.stated.versions.contains { $0.version.value.hasSubstring("+k0s") } == true
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")
         + ", or a haplan spec with `controlPlane.nodes`"
     case "count" where cluster?.formats.contains(.terraform) == true:
@@ -42,7 +43,7 @@ package enum MissingFactHints {
   /// Returns the steps, with one that creates the cluster's entry before the first that needs it.
   static func creatingEntry(for steps: [String], of cluster: Cluster) -> [String] {
     guard cluster.stated.declaration == nil,
-      let first = steps.firstIndex(where: { $0.contains(inEntry) })
+      let first = steps.firstIndex(where: { $0.hasSubstring(inEntry) })
     else { return steps }
     return steps[..<first] + ["run `haplan init --clusters` to list this cluster in .haplan.yaml"]
       + steps[first...]

@@ -59,7 +59,7 @@ struct ReviewTable {
         summary.next.append("provide \(hint)")
       }
     }
-    if cluster.levels.isEmpty, summary.unknown.contains(where: { $0.contains("zones") }) {
+    if cluster.levels.isEmpty, summary.unknown.contains(where: { $0.hasSubstring("zones") }) {
       summary.next.append(MissingFactHints.step(toSet: "zone", in: cluster))
     } else {
       conditions += ReviewFacts.unmentionedDomainCaveats(assessment)
@@ -92,7 +92,7 @@ struct ReviewTable {
       default: gap.message
       }
     return ([summary.headline] + summary.assumed + summary.unknown).contains {
-      $0.contains(gap.message) || $0.contains(topic)
+      $0.hasSubstring(gap.message) || $0.hasSubstring(topic)
     }
   }
 }

@@ -143,7 +143,7 @@ package struct UnifiedDiff {
   }
 
   /// Returns the tab that must follow a name with a space, so that tools do not truncate it.
-  private static func trailingTab(_ name: String) -> String { name.contains(" ") ? "\t" : "" }
+  private static func trailingTab(_ name: String) -> String { name.hasSubstring(" ") ? "\t" : "" }
 
   /// Quotes a name with special characters as Git does.
   private static func quoted(_ name: String) -> String {

@@ -61,7 +61,7 @@ struct FlagKind: Sendable {
         guesses: { [$0, repairedMilliseconds($0)] }
       ) { EtcdTiming.milliseconds($0) != nil }
     case "initial-cluster-state":
-      FlagKind(expectedValues: "new or existing", guesses: { [$0, $0.lowercased()] }) {
+      FlagKind(expectedValues: "new or existing", guesses: { [$0, $0.inLowercase] }) {
         $0 == "new" || $0 == "existing"
       }
     case "listen-client-urls", "listen-peer-urls", "listen-metrics-urls":
@@ -77,7 +77,7 @@ struct FlagKind: Sendable {
         expectedValues:
           "simple, or jwt with options, such as jwt,pub-key=a,priv-key=b,sign-method=RS256"
       ) {
-        $0.isEmpty || $0.hasPrefix("simple") || $0.contains("sign-method=")
+        $0.isEmpty || $0.hasPrefix("simple") || $0.hasSubstring("sign-method=")
       }
     case "auto-compaction-retention":
       FlagKind(expectedValues: "a number of hours or a duration, such as 8h") {
@@ -86,9 +86,9 @@ struct FlagKind: Sendable {
     case "log-level":
       FlagKind(
         expectedValues: "debug, info, warn, error, dpanic, panic or fatal",
-        guesses: { [$0, $0.lowercased() == "warning" ? "warn" : nil] }
+        guesses: { [$0, $0.inLowercase == "warning" ? "warn" : nil] }
       ) {
-        ["", "debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains($0.lowercased())
+        ["", "debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains($0.inLowercase)
       }
     default: nil
     }
@@ -111,7 +111,7 @@ struct FlagKind: Sendable {
         accepts: isServersOverride)
     case "service-account-issuer":
       FlagKind(expectedValues: "a single issuer (repeat the flag for more)") {
-        !$0.isEmpty && !($0.contains(":") && $0.contains(" "))
+        !$0.isEmpty && !($0.hasSubstring(":") && $0.hasSubstring(" "))
       }
     case "service-node-port-range":
       FlagKind(
@@ -125,13 +125,13 @@ struct FlagKind: Sendable {
       list("resource#size, such as pods#1000", accepts: isWatchCacheSize)
     case "oidc-issuer-url", "service-account-jwks-uri":
       FlagKind(expectedValues: "a URL that begins with https://") {
-        $0.isEmpty || $0.lowercased().hasPrefix("https://")
+        $0.isEmpty || $0.inLowercase.hasPrefix("https://")
       }
     case "oidc-required-claim":
       FlagKind(
         expectedValues: "a claim=value pair, such as groups=admins",
         guesses: { [$0.replacing(":", with: "=", maxReplacements: 1)] }
-      ) { $0.isEmpty || $0.contains("=") }
+      ) { $0.isEmpty || $0.hasSubstring("=") }
     case "service-cluster-ip-range":
       list("a CIDR with at least 8 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 >= 3 } ?? false
@@ -260,7 +260,7 @@ struct FlagKind: Sendable {
   /// Mirrors k8s.io/apimachinery pkg/util/net/port_range.go.
   private static func isPortRange(_ text: String) -> Bool {
     if text.isEmpty || UInt16(text) != nil { return true }
-    let isSum = text.contains("+")
+    let isSum = text.hasSubstring("+")
     let ends = text.split(separator: isSum ? "+" : "-", omittingEmptySubsequences: false)
       .map { UInt16($0) }
     guard ends.count == 2, let first = ends[0], let last = ends[1] else { return false }
@@ -276,7 +276,8 @@ struct FlagKind: Sendable {
   /// Mirrors k8s.io/apiserver pkg/server/options/server_run_options.go
   /// `validateCorsAllowedOriginList`.
   private static func isAnchoredRegex(_ text: String) -> Bool {
-    (text.contains("^") || text.contains("//")) && (text.contains("$") || text.contains(":"))
+    (text.hasSubstring("^") || text.hasSubstring("//"))
+      && (text.hasSubstring("$") || text.hasSubstring(":"))
   }
 
   /// Mirrors pflag, which trims whitespace and treats an empty value as no address.
@@ -288,7 +289,7 @@ struct FlagKind: Sendable {
   /// Accepts Unix sockets, which have no host, and values without a scheme, which another rule
   /// checks. A URL without a port fails with `missing port in address` (kube-apiserver 1.33).
   private static func isEndpoint(_ text: String) -> Bool {
-    guard let place = text.firstRange(of: "://"), !text.hasPrefix("unix") else { return true }
+    guard let place = text.rangeOfSubstring("://"), !text.hasPrefix("unix") else { return true }
     let hostPort = text[place.upperBound...].prefix { $0 != "/" }
     return EndpointURL.parse(text) != nil && HostPort.parse(String(hostPort))?.port != nil
   }
@@ -297,7 +298,7 @@ struct FlagKind: Sendable {
   /// `checkHostURLs`.
   static func isEtcdURL(_ text: String, isBound: Bool = false) -> Bool {
     let text = trimmed(text, of: " \t")
-    let scheme = text.prefix { $0 != ":" }.lowercased()
+    let scheme = text.prefix { $0 != ":" }.inLowercase
     if scheme.hasPrefix("unix") { return true }
     let rest = text.dropFirst(scheme.count)
     // Port 0 is valid and selects any free port.
@@ -331,7 +332,7 @@ struct FlagKind: Sendable {
     }
     let number = text.prefix { $0.isASCII && $0.isNumber }
     guard !number.isEmpty else { return nil }
-    let unit = trimmed(String(text.dropFirst(number.count))).lowercased()
+    let unit = trimmed(String(text.dropFirst(number.count))).inLowercase
     switch unit {
     case "s", "sec", "secs", "second", "seconds": return "\(number)s"
     case "ms", "msec", "millisecond", "milliseconds": return "\(number)ms"
@@ -342,7 +343,7 @@ struct FlagKind: Sendable {
   }
 
   private static func repairedBoolean(_ text: String) -> String? {
-    switch text.lowercased() {
+    switch text.inLowercase {
     case "true", "yes", "y", "on", "enabled", "enable": "true"
     case "false", "no", "n", "off", "disabled", "disable": "false"
     default: nil

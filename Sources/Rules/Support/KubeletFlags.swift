@@ -36,7 +36,7 @@ enum KubeletLabels {
     text.split(separator: ",").map { String($0.prefix { $0 != "=" }) }.first { label in
       let space = label.prefix { $0 != "/" }
       func isBelow(_ name: String) -> Bool { space == name || space.hasSuffix(".\(name)") }
-      return label.contains("/") && (isBelow("kubernetes.io") || isBelow("k8s.io"))
+      return label.hasSubstring("/") && (isBelow("kubernetes.io") || isBelow("k8s.io"))
         && !allowedLabels.contains(label) && !isBelow("kubelet.kubernetes.io")
         && !isBelow("node.kubernetes.io")
     }

@@ -22,7 +22,7 @@ enum LevelName {
 
   /// Returns the name that was probably meant.
   static func suggestion(for name: String, in cluster: Cluster) -> String? {
-    let lower = name.lowercased()
+    let lower = name.inLowercase
     if let meant = synonyms[lower] ?? synonyms[String(lower.dropLast(lower.hasSuffix("s") ? 1 : 0))]
     {
       return meant.first(where: cluster.levels.contains) ?? meant.first

@@ -49,7 +49,7 @@ extension ClusterView {
 
   /// Returns a change that replaces a URL's scheme, if the scheme appears verbatim at `span`.
   func change(_ scheme: String, at span: Span, to new: String) -> Change? {
-    guard file(span.file)?.text(span).lowercased().hasPrefix("\(scheme)://") == true else {
+    guard file(span.file)?.text(span).inLowercase.hasPrefix("\(scheme)://") == true else {
       return nil
     }
     let start = Int(span.start)

@@ -66,7 +66,7 @@ struct ValueFault {
   /// Finds a space after a comma, which components treat as part of the next item. In etcd's
   /// --initial-cluster, this matters only for the member's own name.
   private static func spaceFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
-    guard text.contains(" ") else { return nil }
+    guard text.hasSubstring(" ") else { return nil }
     let pieces = text.fields(at: ",")
     guard pieces.dropFirst().contains(where: { $0.hasPrefix(" ") }) else { return nil }
     let bare = pieces.map { $0.drop { $0 == " " } }
@@ -102,7 +102,7 @@ struct ValueFault {
         part.text.flatMap { emptyItemFault(in: part, $0, set) }
       }.first
     }
-    guard text.contains(",") else { return nil }
+    guard text.hasSubstring(",") else { return nil }
     let pieces = text.fields(at: ",", keepsEmpty: true)
     let filled = pieces.filter { !$0.allSatisfy { $0 == " " } }
     guard pieces.count > 1, filled.count < pieces.count,
@@ -175,7 +175,9 @@ struct ValueFault {
     _ part: Located<String>, _ table: ValueTable, _ release: Release?
   ) -> ValueFault? {
     // Vendor admission plugins are prefixed with the vendor's name and a slash.
-    if part.value.contains("/"), !table.words.contains(where: { $0.contains("/") }) { return nil }
+    if part.value.hasSubstring("/"), !table.words.contains(where: { $0.hasSubstring("/") }) {
+      return nil
+    }
     let isLeftOut = part.value.hasPrefix("-")
     let word = part.value.dropFirst(isLeftOut ? 1 : 0)
     let verdict = table.verdict(on: word, in: release)

@@ -28,7 +28,7 @@ struct SuppressionTypo {
     -> SuppressionTypo
   {
     let text = file.text(suppression.span)
-    let keyword = text.firstRange(of: "ignore-file") ?? text.firstRange(of: "ignore")
+    let keyword = text.rangeOfSubstring("ignore-file") ?? text.rangeOfSubstring("ignore")
     var rest = text[(keyword?.upperBound ?? text.endIndex)...]
     func isSeparator(_ character: Character) -> Bool { " \t,:=()[]{}".contains(character) }
     var rules: [String] = []

@@ -60,7 +60,7 @@ struct ValueTable {
 
   /// Returns the valid value that was probably meant by an unknown one.
   func nearest(to word: String) -> String? {
-    if let same = words.first(where: { $0.lowercased() == word.lowercased() }) { return same }
+    if let same = words.first(where: { $0.inLowercase == word.inLowercase }) { return same }
     return Spelling.nearest(to: word, among: words)
   }
 }

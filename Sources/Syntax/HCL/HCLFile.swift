@@ -195,7 +195,7 @@ private struct HCLParser {
     let isPlain = inner.utf8.allSatisfy { byte in
       byte.isNamePart || ".-[]*".utf8.contains(byte)
     }
-    return isPlain && inner.contains(".")
+    return isPlain && inner.hasSubstring(".")
       ? .reference(Located(String(inner), text.span)) : .unknown(span(token.range))
   }
 

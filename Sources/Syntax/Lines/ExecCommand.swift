@@ -11,7 +11,7 @@ public struct ExecCommand: Sendable {
 
   /// The arguments, excluding the process name that the `@` prefix introduces.
   public var arguments: [Word] {
-    Array(words.dropFirst(prefixes.contains("@") ? 2 : 1))
+    Array(words.dropFirst(prefixes.hasSubstring("@") ? 2 : 1))
   }
 
   /// Parses the commands in an entry's value.
@@ -50,7 +50,7 @@ public struct ExecCommand: Sendable {
     var program = first.slice(count..<first.text.count)
     program.span = first.span
     // The `:` prefix disables variable expansion. The program itself is never expanded.
-    let expands = !prefixes.contains(":")
+    let expands = !prefixes.hasSubstring(":")
     var expansion = ExecExpansion(
       environment: expands ? environment : [:], expandsVariables: expands)
     let arguments = words.dropFirst().flatMap { expansion.expand($0) }

@@ -40,7 +40,7 @@ package enum PathName {
   /// Returns whether the extension marks a documentation file, whose code is indented or fenced.
   package static func isPage(_ path: String) -> Bool {
     guard let dot = path.offset(ofLast: "."), path.utf8.count - dot <= 10 else { return false }
-    return documentationExtensions.contains(path.slice(from: dot + 1).lowercased())
+    return documentationExtensions.contains(path.slice(from: dot + 1).inLowercase)
   }
 
   /// Returns the last component.

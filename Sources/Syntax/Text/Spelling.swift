@@ -8,9 +8,9 @@ public enum Spelling {
     let limit = min(max(1, word.unicodeScalars.count / 3), most)
     guard word.unicodeScalars.count <= 64 else { return nil }
     var best: (word: String, distance: Int)?
-    let lowercased = word.lowercased()
+    let lowercased = word.inLowercase
     for candidate in candidates where passesPrefilter(within: limit, word, candidate) {
-      let distance = distance(lowercased, candidate.lowercased())
+      let distance = distance(lowercased, candidate.inLowercase)
       if distance <= limit, distance < best?.distance ?? .max { best = (candidate, distance) }
     }
     return best?.word

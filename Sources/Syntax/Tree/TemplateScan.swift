@@ -11,7 +11,7 @@ public enum TemplateScan {
   /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
     guard let dot = name.offset(ofLast: "."), dot > 0 else { return false }
-    return templateExtensions.contains(name.slice(from: dot + 1).lowercased())
+    return templateExtensions.contains(name.slice(from: dot + 1).inLowercase)
   }
 
   /// Returns the line that contains a span, if that line has a template expression.

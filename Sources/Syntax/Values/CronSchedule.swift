@@ -12,7 +12,7 @@ public enum CronSchedule {
 
   /// Returns the longest time between two runs in seconds; `nil` if the schedule is invalid or never runs.
   public static func longestGap(_ text: String) -> Int? {
-    let fields = (shorthands[text] ?? text).split(separator: " ").filter { !$0.contains("TZ=") }
+    let fields = (shorthands[text] ?? text).split(separator: " ").filter { !$0.hasSubstring("TZ=") }
     if fields.count == 2, fields[0] == "@every" {
       return (try? GoDuration.parse(String(fields[1])).get()).map {
         max(1, Int($0 / 1_000_000_000))
@@ -59,7 +59,7 @@ public enum CronSchedule {
     for term in field.split(separator: ",") {
       let parts = term.split(separator: "/", omittingEmptySubsequences: false)
       let ends = parts[0].split(separator: "-", omittingEmptySubsequences: false).map { text in
-        Int(text) ?? names.firstIndex(of: text.lowercased()).map { $0 + range.lowerBound }
+        Int(text) ?? names.firstIndex(of: text.inLowercase).map { $0 + range.lowerBound }
       }
       let isAll = parts[0] == "*" || parts[0] == "?"
       let isOpen = isAll || parts.count == 2 && ends.count == 1

@@ -26,7 +26,7 @@ public struct HostPort: Hashable, Sendable {
 
   /// The `host:port` form, with an IPv6 address in brackets.
   public var text: String {
-    let host = host.contains(":") ? "[\(host)]" : host
+    let host = host.hasSubstring(":") ? "[\(host)]" : host
     return port.map { "\(host):\($0)" } ?? host
   }
 
@@ -96,7 +96,7 @@ public struct EndpointURL: Hashable, Sendable {
       let name = bytes[..<colon]
       guard !name.isEmpty, name.allSatisfy(\.isLetter) else { return nil }
       let isHTTPS = ByteSearch.starts(with: "https:", at: 0, in: bytes, limit: bytes.count)
-      scheme = isHTTPS ? "https" : lowercased(String(decoding: name, as: UTF8.self), name)
+      scheme = isHTTPS ? "https" : String(decoding: name, as: UTF8.self).inLowercase
       start = colon + 3
     }
     var end = start
@@ -107,15 +107,8 @@ public struct EndpointURL: Hashable, Sendable {
     guard let hostPort = HostPort.parse(bytes[start..<end]) else { return nil }
     let standard = scheme == "https" ? 443 : scheme == "http" ? 80 : StandardPort.etcd
     return EndpointURL(
-      scheme: scheme, host: lowercased(hostPort.host, bytes[start..<end]),
+      scheme: scheme, host: hostPort.host.inLowercase,
       port: hostPort.port ?? standard)
-  }
-
-  /// Lowercases `text`, skipping the work if its source `bytes` are already lowercase ASCII.
-  private static func lowercased(
-    _ text: String, _ bytes: Slice<UnsafeBufferPointer<UInt8>>
-  ) -> String {
-    bytes.contains { $0.isUppercase || $0 >= 0x80 } ? text.lowercased() : text
   }
 
   private static func endsAuthority(_ byte: UInt8) -> Bool {

@@ -27,7 +27,7 @@ public enum GoInt {
     }
     guard let first = digits.utf8.first, first.isDigit else { return nil }
     var radix = 10
-    let lower = digits.prefix(2).lowercased()
+    let lower = digits.prefix(2).inLowercase
     if let base = ["0x": 16, "0o": 8, "0b": 2][lower] {
       radix = base
       digits = digits.dropFirst(2)
@@ -35,8 +35,8 @@ public enum GoInt {
       radix = 8
       digits = digits.dropFirst()
     }
-    if digits.contains("_") {
-      guard !digits.hasSuffix("_"), !digits.contains("__") else { return nil }
+    if digits.hasSubstring("_") {
+      guard !digits.hasSuffix("_"), !digits.hasSubstring("__") else { return nil }
     }
     let plain = digits.filter { $0 != "_" }
     guard let head = plain.first, head != "-", head != "+" else { return nil }

@@ -19,7 +19,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
     if let address = parseVersion4(text) { return IPAddress(storage: .version4(address)) }
-    return text.contains(":") ? parseVersion6(text) : nil
+    return text.hasSubstring(":") ? parseVersion6(text) : nil
   }
 
   /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
@@ -84,7 +84,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     var groups: [UInt16] = []
     let parts = text.fields(at: ":", keepsEmpty: true)
     for (index, part) in parts.enumerated() {
-      if isLast, index == parts.count - 1, part.contains(".") {
+      if isLast, index == parts.count - 1, part.hasSubstring(".") {
         guard let address = parseVersion4(String(part)) else { return nil }
         groups += [UInt16(address >> 16), UInt16(address & 0xFFFF)]
       } else {

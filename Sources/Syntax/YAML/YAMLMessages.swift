@@ -4,7 +4,7 @@ enum YAMLMessages {
   static func reader(_ problem: String, byte: UInt8) -> String {
     let digits = String(byte, radix: 16, uppercase: true)
     let hex = "0x" + (digits.count < 2 ? "0" : "") + digits
-    return problem.contains("control character")
+    return problem.hasSubstring("control character")
       ? "a control character (byte \(hex)) is not allowed in YAML"
       : "the byte \(hex) is not valid UTF-8"
   }
@@ -18,7 +18,7 @@ enum YAMLMessages {
     if problem == "found character that cannot start any token" {
       return (unexpected(byte), nil)
     }
-    if problem == "found unexpected end of stream", context.contains("quoted scalar") {
+    if problem == "found unexpected end of stream", context.hasSubstring("quoted scalar") {
       return ("unexpected end of input in a quoted string", "this quote is never closed")
     }
     let place = context.isEmpty ? "" : " \(context)"

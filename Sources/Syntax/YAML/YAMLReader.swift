@@ -140,7 +140,7 @@ final class YAMLReader {
   private func fault() -> Fault {
     var offset = min(range.lowerBound + Int(parser.pointee.problem_offset), range.upperBound)
     let problem = parser.pointee.problem.map { String(cString: $0) } ?? ""
-    if problem.contains("trailing") {
+    if problem.hasSubstring("trailing") {
       // libyaml points at the invalid continuation byte, so back up to the start of the sequence.
       while offset > range.lowerBound, bytes[offset - 1] & 0xC0 == 0x80 { offset -= 1 }
       if offset > range.lowerBound, bytes[offset - 1] >= 0xC0 { offset -= 1 }

@@ -13,7 +13,7 @@ public enum YAMLText {
         || "0123456789._/:+@%=-".unicodeScalars.contains(scalar) || scalar == "," && !inFlow
     }
     guard let first = text.unicodeScalars.first, isPlain, !text.hasSuffix(":"),
-      !words.contains(text.lowercased())
+      !words.contains(text.inLowercase)
     else { return quoted(text) }
     // If the text starts with a digit, only an IPv4 address cannot be a number, date or duration.
     let isAddress = text.split(separator: ".").count == 4 && first.properties.numericType != nil

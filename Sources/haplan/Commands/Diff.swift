@@ -39,7 +39,7 @@ struct Diff: ParsableCommand {
 
   func validate() throws {
     let isCollected = !live.collectors.isEmpty
-    if isCollected, rev?.contains("..") == true {
+    if isCollected, rev?.hasSubstring("..") == true {
       throw ValidationError(
         "--ssh and --from-command show the present; pass a single revision to --rev")
     }

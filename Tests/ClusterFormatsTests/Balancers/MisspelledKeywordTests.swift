@@ -111,7 +111,7 @@ import Testing
 
   private func problems(_ text: String, _ sample: Sample) -> [String] {
     Rendering(text, path: sample.path).result.problems.map(\.message)
-      .filter { $0.contains("does not recognize") }
+      .filter { $0.hasSubstring("does not recognize") }
   }
 
   @Test(arguments: samples) func `common typos are reported with a suggestion`(_ sample: Sample) {

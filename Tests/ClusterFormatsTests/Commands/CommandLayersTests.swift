@@ -50,7 +50,7 @@ import Testing
       "etcd.service": "[Service]\nExecStart=/usr/bin/etcd --config-file /x.yml --name=e1\n"
     ])
     #expect(machine.flag(.etcd, "name") == nil)
-    #expect(machine.invocation(.etcd)?.incompletenessReason?.contains("/x.yml") == true)
+    #expect(machine.invocation(.etcd)?.incompletenessReason?.hasSubstring("/x.yml") == true)
   }
 
   @Test func `a flag overrides its variable`() {

@@ -69,7 +69,7 @@ import Testing
     let result = try edited(.controllerManager) { set, file in
       FlagEditing.set(flag, to: "1", in: set, file: file)
     }
-    #expect(result.contains("nodeMonitorPeriod: 5s\n    \(field): 1\n"), "\(result)")
+    #expect(result.hasSubstring("nodeMonitorPeriod: 5s\n    \(field): 1\n"), "\(result)")
   }
 
   @Test func `etcd is configured through its environment`() throws {

@@ -14,7 +14,7 @@ struct MaterialTests {
       .appendingPathComponent("../../../examples").standardizedFileURL
     var files: [SourceFile] = []
     let paths = FileManager.default.enumerator(at: top, includingPropertiesForKeys: nil)
-    for case let url as URL in paths ?? .init() where !url.path.contains("/expected") {
+    for case let url as URL in paths ?? .init() where !url.path.hasSubstring("/expected") {
       guard let bytes = try? Data(contentsOf: url) else { continue }
       files.append(
         SourceFile(id: FileID(UInt32(files.count)), path: url.path, bytes: Array(bytes)))

@@ -23,7 +23,7 @@ final class InMemoryCompanions: Companions {
   func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
     let inside = files.map(\.path).filter { $0.hasPrefix("\(directory)/") }
       .map { $0.dropFirst(directory.count + 1) }
-    let names = inside.filter { !$0.contains("/") }.map(String.init)
+    let names = inside.filter { !$0.hasSubstring("/") }.map(String.init)
     let directories = inside.compactMap { path in
       path.firstIndex(of: "/").map { String(path[..<$0]) }
     }

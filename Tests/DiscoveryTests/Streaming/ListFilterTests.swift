@@ -29,7 +29,7 @@ import Testing
         let twin = try #require(
           expected[path]?.first { $0.node.span.start == start.offset }, "seed \(seed): \(path)")
         #expect(node.text == twin.node.text && start == lines.position(of: start.offset))
-        if node.text.contains("\n") { continue }
+        if node.text.hasSubstring("\n") { continue }
         let end = map.position(of: Int(node.span.end), in: keptLines, isEnd: true)
         #expect(end == lines.position(of: Int(twin.node.span.end)), "seed \(seed): \(path)")
       }
@@ -84,7 +84,7 @@ import Testing
     #expect(message(secrets + "]}", streamLimit: 500)?.hasSuffix("Kubernetes List") == true)
     #expect(message(secrets + ",\n{\"ki") == "is truncated: the list breaks off after line 21")
     #expect(message(secrets + "\n{}]}")?.hasPrefix("is not valid JSON") == true)
-    #expect(message(list(of: "Node") + "]}")?.contains("of objects that haplan uses") == true)
+    #expect(message(list(of: "Node") + "]}")?.hasSubstring("of objects that haplan uses") == true)
     #expect(message(String(repeating: "text\n", count: 99))?.hasPrefix("is larger than") == true)
   }
 

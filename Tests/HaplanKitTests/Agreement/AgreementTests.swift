@@ -80,7 +80,7 @@ import Testing
       case 1: " the loss of any 1 machine"
       case let count?: " the loss of any \(count) machines"
       }
-    #expect(verdict.contains(expected), "\(place): \(verdict)")
+    #expect(verdict.hasSubstring(expected), "\(place): \(verdict)")
   }
 
   /// Compares the outcome of up to three simultaneous failures of any type.

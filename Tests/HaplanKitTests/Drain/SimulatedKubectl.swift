@@ -57,7 +57,7 @@ final class SimulatedKubectl: @unchecked Sendable {
     if words.contains("current-context") { return output("simulated") }
     if words.contains("config") { return output("https://10.0.0.100:6443") }
     guard !routes.isEmpty else { return error("Unable to connect to the server: EOF") }
-    if let fault, words.joined(separator: " ").contains(fault.words) {
+    if let fault, words.joined(separator: " ").hasSubstring(fault.words) {
       return switch fault.kind {
       case .forbidden: error("Error from server (Forbidden): the request is forbidden")
       case .connectionLost: error("Unable to connect to the server: EOF")

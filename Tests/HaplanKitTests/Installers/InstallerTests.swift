@@ -88,8 +88,8 @@ import Testing
         "flannel-backend is none on s1, but host-gw on s2 and s3",
         "token is one value on s1, but another on s2 and s3",
       ])
-    #expect(found.first?.message.contains("token") == true)
-    #expect(found.first?.message.contains("hush") == false)
+    #expect(found.first?.message.hasSubstring("token") == true)
+    #expect(found.first?.message.hasSubstring("hush") == false)
   }
 
   // MARK: talhelper
@@ -203,7 +203,7 @@ import Testing
       """
     let finding = try #require(try findings("etcd-single-member", [("status.txt", status)]).first)
     #expect(finding.message.hasPrefix("dqlite: "))
-    #expect(finding.help?.contains("microk8s add-node") == true)
+    #expect(finding.help?.hasSubstring("microk8s add-node") == true)
   }
 
   @Test func `keepalived ignores an unknown scheduler`() throws {
@@ -223,7 +223,7 @@ import Testing
     let header =
       "NODE       ID                 HOSTNAME   PEER URLS               CLIENT URLS             LEARNER\n"
     let found = try findings("etcd-learner-counted", [("members.txt", header + rows.joined())])
-    #expect(found.map { $0.help?.contains("talosctl logs etcd") } == [true])
+    #expect(found.map { $0.help?.hasSubstring("talosctl logs etcd") } == [true])
   }
 
   // MARK: kOps

@@ -42,9 +42,9 @@ import Testing
       guard let cluster = item.cluster, let before = item.reading.evaluate([cluster]).first,
         let fix = before.summary.fix
       else { continue }
-      #expect(!fix.contains(" is down") && !fix.contains("across 1 "), "\(fix)")
+      #expect(!fix.hasSubstring(" is down") && !fix.hasSubstring("across 1 "), "\(fix)")
       var changed = cluster
-      let advice = before.advice.flatMap { fix.contains($0.text) ? $0 : nil }
+      let advice = before.advice.flatMap { fix.hasSubstring($0.text) ? $0 : nil }
       let remedies = before.requirements.compactMap(before.remedy)
       changed = remedies.reduce(advice?.cluster ?? cluster) { $1.applied(to: $0) }
       // Repairs of a command line are not part of the model. `check --fix` has its own tests.

@@ -96,15 +96,15 @@ import Testing
   @Test(.slow, arguments: steps) func `the step removes the unknown`(_ step: Step) throws {
     var count = 0
     for (item, cluster, summary) in Self.summaries
-    where summary.next.contains(where: { $0.contains(step.words) }) {
+    where summary.next.contains(where: { $0.hasSubstring(step.words) }) {
       guard let after = try step.take(item, cluster) else { continue }
       count += 1
       let left = after.reading.describedClusters.map { Assessment($0).summaryWithoutFix }
         .flatMap {
-          [$0.headline.contains("unknown") ? $0.headline : "", $0.source ?? ""] + $0.assumed
+          [$0.headline.hasSubstring("unknown") ? $0.headline : "", $0.source ?? ""] + $0.assumed
             + $0.unknown
         }
-        .filter { line in step.removes.contains { line.contains($0) } }
+        .filter { line in step.removes.contains { line.hasSubstring($0) } }
       let problems =
         after.reading.faults.flatMap(\.problems) + after.reading.problems.map(\.problem)
       #expect(
@@ -139,7 +139,7 @@ import Testing
   /// Saves a command's output beside the cluster's files.
   private static func adding(_ output: String, to item: LawCase) throws -> LawCase? {
     // In a tree of directories, made-up names might belong to another cluster.
-    guard !item.files.contains(where: { $0.path.contains("/") || $0.path == ".haplan.yaml" })
+    guard !item.files.contains(where: { $0.path.hasSubstring("/") || $0.path == ".haplan.yaml" })
     else { return nil }
     return try LawCase(item.name, item.files + [("output.txt", output)])
   }

@@ -105,7 +105,7 @@ extension Finding {
   /// Returns whether a change to `cluster` caused this error. Takeover is not evaluated for a single
   /// node, so more nodes only reveal that the lease was too long all along.
   func isNew(after earlier: [Finding], in cluster: Cluster) -> Bool {
-    let isRevealed = cluster.apiServers.count == 1 && message.contains("to fail over")
+    let isRevealed = cluster.apiServers.count == 1 && message.hasSubstring("to fail over")
     return !isRevealed && !earlier.contains { $0.rule == rule }
   }
 }

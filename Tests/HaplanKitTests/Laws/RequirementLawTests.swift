@@ -52,7 +52,7 @@ import Testing
         $0.severity == .error && $0.cluster == item.cluster?.name
       }
       if fails || unmet + unproven > 0 {
-        #expect(!page.contains("aria-label=\"healthy\""), item.comment)
+        #expect(!page.hasSubstring("aria-label=\"healthy\""), item.comment)
       }
 
       let status = StatusReport(reading.evaluate(reading.clusters), queries: [])
@@ -63,10 +63,10 @@ import Testing
       let improve = try Improving.report(of: reading, surviving: [])
       let text = String(
         decoding: ImproveText.render(improve, on: Terminal(width: 900)), as: UTF8.self)
-      if text.contains("No changes needed: all requirements are met") {
+      if text.hasSubstring("No changes needed: all requirements are met") {
         #expect(unmet + unproven == 0, item.comment)
       }
-      #expect(text.contains("Not met  ") == (unmet > 0), item.comment)
+      #expect(text.hasSubstring("Not met  ") == (unmet > 0), item.comment)
     }
     return (
       all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }

@@ -54,7 +54,7 @@ import Testing
     else { return }
     let isStacked =
       cluster.etcd.members.map(\.node) == cluster.apiServers.map(\.node)
-      && !start.spec.contains("http://")
+      && !start.spec.hasSubstring("http://")
     let before = try LawCase("start", spec: start.spec).check.findings.filter {
       $0.severity == .error
     }

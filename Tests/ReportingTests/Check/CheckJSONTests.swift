@@ -167,8 +167,8 @@ import Testing
   @Test func `file-level findings have no cluster`() {
     let input = file("a\n")
     let text = rendered(report([input], findings: [finding(at: input.span, cluster: nil)]))
-    #expect(text.contains("\"cluster\": null"))
-    #expect(text.contains("\"help\": null"))
+    #expect(text.hasSubstring("\"cluster\": null"))
+    #expect(text.hasSubstring("\"help\": null"))
   }
 
   /// Findings sort by path, offset and rule, regardless of file IDs.

@@ -131,7 +131,7 @@ import Testing
       if character == "m", !isPlain { isPlain = true }
     }
     #expect(plain == text(report))
-    #expect(coloured.contains("\u{1B}[1;31merror[a-rule]\u{1B}[0m"))
+    #expect(coloured.hasSubstring("\u{1B}[1;31merror[a-rule]\u{1B}[0m"))
   }
 
   /// Control characters in the input never reach the output.

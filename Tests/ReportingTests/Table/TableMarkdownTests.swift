@@ -29,7 +29,7 @@ import Testing
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     #expect(
-      text.contains("\netcd: 3 members, stacked, quorum 2, can lose 1. API servers: 3, each "))
+      text.hasSubstring("\netcd: 3 members, stacked, quorum 2, can lose 1. API servers: 3, each "))
     let stops = ["down", "down", "down"]
     let expected = [
       ["*Single points of failure*"],
@@ -51,22 +51,23 @@ import Testing
       ["smallest outage", "zone a", "zone a"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
-    #expect(text.contains("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
+    #expect(text.hasSubstring("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
     #expect(
-      text.contains(
+      text.hasSubstring(
         "\n| Failures tolerated | API writes, node heartbeats | scheduling, controllers, etcd quorum |\n"
       )
     )
-    #expect(text.contains("¹ A standby controller manager or scheduler takes over after 13–24 s"))
-    #expect(text.contains("\n³ Kubelets cannot reach the API"))
+    #expect(
+      text.hasSubstring("¹ A standby controller manager or scheduler takes over after 13–24 s"))
+    #expect(text.hasSubstring("\n³ Kubelets cannot reach the API"))
   }
 
   /// Five members are spread 2-2-1 and three nodes 1-1-1. Computed by hand.
   @Test func `external etcd in three zones is described`() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
-    #expect(text.contains("etcd: 5 members, external, quorum 3, can lose 2."))
-    #expect(text.contains("API servers: 3, each lists all 5 etcd members."))
+    #expect(text.hasSubstring("etcd: 5 members, external, quorum 3, can lose 2."))
+    #expect(text.hasSubstring("API servers: 3, each lists all 5 etcd members."))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
     let expected = [
@@ -84,7 +85,7 @@ import Testing
       ["smallest outage", "zone a + zone b", "zone a + zone b"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
-    #expect(!text.contains("*Single points of failure*"))
+    #expect(!text.hasSubstring("*Single points of failure*"))
   }
 
   /// Machines get separate rows when only some of them are single points of failure.
@@ -111,25 +112,25 @@ import Testing
     for (index, facts) in expected.enumerated() {
       let members = [String?](repeating: nil, count: index + 1)
       let cluster = SampleCluster.external(members: members, masters: [nil])
-      #expect(rendered(cluster).contains("\netcd: \(facts). API servers: 1"))
+      #expect(rendered(cluster).hasSubstring("\netcd: \(facts). API servers: 1"))
     }
   }
 
   @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
     #expect(row("2 zones", text)?.contains("≤ 1") == true)
-    #expect(text.contains("- **Unknown:** zone tolerance (master-3 has no zone)"))
+    #expect(text.hasSubstring("- **Unknown:** zone tolerance (master-3 has no zone)"))
   }
 
   /// The assumed topology is stated above the tables, and the recorded facts stay unknown.
   @Test func `a partial view is evaluated with a typical topology`() throws {
     let text = rendered(SampleCluster.lone())
-    #expect(text.contains("etcd: member count unknown (at least 1)"))
-    #expect(text.contains("- **Next:** pass --control-planes N"))
-    let ground = try #require(text.firstRange(of: "**With --control-planes 3:**"))
-    #expect(!text[..<ground.lowerBound].contains("|"))
+    #expect(text.hasSubstring("etcd: member count unknown (at least 1)"))
+    #expect(text.hasSubstring("- **Next:** pass --control-planes N"))
+    let ground = try #require(text.rangeOfSubstring("**With --control-planes 3:**"))
+    #expect(!text[..<ground.lowerBound].hasSubstring("|"))
     #expect(row("3 control-plane nodes", text)?.contains("1") == true)
-    #expect(text.contains("\ncontrol-plane unknown\n"))
+    #expect(text.hasSubstring("\ncontrol-plane unknown\n"))
   }
 
   /// A zone holds two of five members; with it and one more, three are gone.
@@ -153,7 +154,8 @@ import Testing
   @Test func `a combining mark does not prevent escaping`() {
     let text = rendered(SampleCluster.stacked(zones: ["a|\u{301}", "b", "c"]))
     #expect(
-      text.contains("| zone a\\|\u{301}, b or c: loses 1 control-plane node; no redundancy left |"))
+      text.hasSubstring(
+        "| zone a\\|\u{301}, b or c: loses 1 control-plane node; no redundancy left |"))
   }
 
   @Test func `markup in names is escaped`() {
@@ -164,7 +166,8 @@ import Testing
         "<!-- haplan table v3 -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
-      text.contains(#"| zone \<i\>\|, b or c: loses 1 control-plane node; no redundancy left |"#))
+      text.hasSubstring(
+        #"| zone \<i\>\|, b or c: loses 1 control-plane node; no redundancy left |"#))
   }
 }
 

@@ -77,22 +77,23 @@ import Testing
       text.hasPrefix(
         "x alone: not highly available: master-1 is a single point of failure\n"
           + "? one: etcd and the API servers survive the loss of any 1 machine\n\n? one: etcd"))
-    #expect(text.contains("\n\nx alone: not highly available"))
+    #expect(text.hasSubstring("\n\nx alone: not highly available"))
   }
 
   /// The `x` mark is not colored, so that `grep ^x` finds it.
   @Test func `color is used only when requested`() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))
-    #expect(text.contains("\u{1B}[1;31mDOWN\u{1B}[0m"))
-    #expect(text.contains("\nx \u{1B}[1;31mzone a\u{1B}[0m"))
+    #expect(text.hasSubstring("\u{1B}[1;31mDOWN\u{1B}[0m"))
+    #expect(text.hasSubstring("\nx \u{1B}[1;31mzone a\u{1B}[0m"))
   }
 
   @Test func `an ASCII terminal gets ASCII symbols`() {
     let cluster = SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"])
     let text = rendered(cluster, on: Terminal(isASCII: true))
     #expect(text.utf8.allSatisfy { $0 < 0x80 })
-    #expect(text.contains("up(1)") && text.contains("13-24 s") && text.contains("at most 1"))
+    #expect(
+      text.hasSubstring("up(1)") && text.hasSubstring("13-24 s") && text.hasSubstring("at most 1"))
   }
 
   @Test func twoDigitsOfAvailability() {
@@ -103,7 +104,7 @@ import Testing
     }
     // 0.00010194 × 525,960 = 53.6 minutes.
     #expect(
-      rendered(cluster, on: Terminal(width: 200)).contains(
+      rendered(cluster, on: Terminal(width: 200)).hasSubstring(
         "API writes down about 54 minutes a year (based on your assumptions and independent failures"
       ))
   }
@@ -111,7 +112,7 @@ import Testing
   @Test func `control characters in names are escaped`() {
     let text = rendered(SampleCluster.stacked(name: "x\u{1B}[2J\n", zones: ["\u{9B}\u{202E}"]))
     #expect(text.hasPrefix("x x\\u{1b}[2J\\u{a}: not highly"))
-    #expect(text.contains("zone \\u{9b}\\u{202e}"))
+    #expect(text.hasSubstring("zone \\u{9b}\\u{202e}"))
   }
 
   // MARK: CSV

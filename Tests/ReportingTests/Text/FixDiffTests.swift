@@ -56,7 +56,7 @@ import Testing
       String(repeating: "x", count: 2_000) + "OLD" + String(repeating: "y", count: 999))
     let lines = diff(input, TextEdit(place("OLD", in: input), "NEW"))
     #expect(lines.count == 2)
-    #expect(lines.first?.contains("xOLDy") == true && lines.last?.contains("xNEWy") == true)
+    #expect(lines.first?.hasSubstring("xOLDy") == true && lines.last?.hasSubstring("xNEWy") == true)
     #expect(lines.allSatisfy { $0.count <= 124 })
   }
 

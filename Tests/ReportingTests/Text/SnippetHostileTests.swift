@@ -42,7 +42,7 @@ import Testing
       related: (0..<3).map { .init("place \($0)", at: span()) },
       fixes: [.init(title: "f", safety: .safe, edits: [TextEdit(span(), "new\ntext")])])
     let printed = text(report([input], findings: [found]))
-    #expect(printed.contains("^"))
+    #expect(printed.hasSubstring("^"))
     for scalar in printed.unicodeScalars where scalar != "\n" {
       #expect(!Visible.isHidden(scalar))
     }

@@ -79,7 +79,7 @@ import Testing
       Snippet.Mark(span: place("abcdef", in: input), label: "", isPrimary: false),
     ]
     let lines = Snippet.lines(marks, files: FileTexts([input]), theme: .ansi, role: .error)
-    let signs = lines.first { $0.contains("^") }
-    #expect(signs?.contains("\u{1B}[34m--\u{1B}[0m\u{1B}[1;31m^^\u{1B}[0m") == true)
+    let signs = lines.first { $0.hasSubstring("^") }
+    #expect(signs?.hasSubstring("\u{1B}[34m--\u{1B}[0m\u{1B}[1;31m^^\u{1B}[0m") == true)
   }
 }

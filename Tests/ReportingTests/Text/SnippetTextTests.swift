@@ -60,7 +60,7 @@ import Testing
   @Test func `ranges outside the file are clamped`() {
     let input = file("a: 1")
     #expect(two(input, Span(FileID(0), 900, 950)) == ["1 | a: 1", "  |     ^"])
-    #expect(drawing(Span(FileID(7), 3, 4), in: input).contains("1 |"))
+    #expect(drawing(Span(FileID(7), 3, 4), in: input).hasSubstring("1 |"))
   }
 
   @Test func `a long line is cropped around the range`() throws {

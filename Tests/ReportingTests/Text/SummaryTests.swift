@@ -86,8 +86,8 @@ import Testing
   @Test func `a cluster without a load balancer is not marked healthy`() {
     let text = block("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked")
     #expect(text.hasPrefix("? test: etcd and the API servers survive"))
-    #expect(text.contains("Unknown     how clients reach the API (no load balancer or VIP"))
-    #expect(text.contains("Next        provide each load balancer's config"))
+    #expect(text.hasSubstring("Unknown     how clients reach the API (no load balancer or VIP"))
+    #expect(text.hasSubstring("Next        provide each load balancer's config"))
   }
 
   @Test func `machines without a zone are named`() {

@@ -23,7 +23,7 @@ import Testing
     let parsed = yaml(source)
     #expect(parsed.problems.map(\.message) == [message])
     let text = dump(parsed.documents.first?.root)
-    #expect(text.contains("null"))
+    #expect(text.hasSubstring("null"))
   }
 
   @Test func billionLaughsStopsAtTheBudget() throws {
@@ -33,7 +33,8 @@ import Testing
       text += "a\(level): &a\(level) [\(items)]\n"
     }
     let parsed = yaml(text)
-    #expect(parsed.problems.first?.message.contains("expand to more than 200000 values") == true)
+    #expect(
+      parsed.problems.first?.message.hasSubstring("expand to more than 200000 values") == true)
     #expect(dump(try #require(parsed.documents.first?.root)).utf8.count < 4_000_000)
   }
 
@@ -41,9 +42,9 @@ import Testing
     var text = "a0: &a0 [x]\n"
     for level in 1...200 { text += "a\(level): &a\(level) [*a\(level - 1)]\n" }
     let parsed = yaml(text)
-    #expect(parsed.problems.first?.message.contains("more than 128 levels deep") == true)
+    #expect(parsed.problems.first?.message.hasSubstring("more than 128 levels deep") == true)
     let dumped = dump(parsed.documents.first?.root, depth: 70)
-    #expect(!dumped.contains("nil"))
+    #expect(!dumped.hasSubstring("nil"))
   }
 
   @Test func mergeKeysSupplyMissingEntries() throws {

@@ -71,7 +71,7 @@ import Testing
 
   @Test(arguments: ["a: {{ x }}", "a: ${X}", "%{foo}", "{{ ending }}", "{ {% }", "{", "%", ""])
   func valuesAreNotControlFlow(_ text: String) {
-    let isExpected = text.contains("{%")
+    let isExpected = text.hasSubstring("{%")
     #expect((TemplateScan.firstControlFlow(in: source(text)) != nil) == isExpected)
   }
 

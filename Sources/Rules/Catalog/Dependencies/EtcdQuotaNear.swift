@@ -51,7 +51,11 @@ extension ClusterView {
   /// Returns a violation if etcd reports the alarm `name`, which it raises because of `reason`.
   func alarmViolation(_ name: String, _ reason: String) -> Violation? {
     let alarm = cluster.stated.outages?.first { outage in
-      if case .refusing(let words) = outage.cause { words.contains("alarm \(name)") } else { false }
+      if case .refusing(let words) = outage.cause {
+        words.hasSubstring("alarm \(name)")
+      } else {
+        false
+      }
     }
     return alarm.map {
       Violation("etcd rejects writes because \(reason) (alarm \(name))", at: $0.span)

@@ -32,7 +32,7 @@ struct EtcdServersPeerPort: Rule {
         // Skip URLs without a port, which another rule reports, and those on the client port.
         guard let url = EndpointURL.parse(endpoint.text.value),
           endpoint.member == nil || url.port != StandardPort.etcd,
-          endpoint.text.value.contains(":\(url.port)"), Self.isPeerPort(url, view.cluster)
+          endpoint.text.value.hasSubstring(":\(url.port)"), Self.isPeerPort(url, view.cluster)
         else { return nil }
         return violation(endpoint, url, server, view)
       }

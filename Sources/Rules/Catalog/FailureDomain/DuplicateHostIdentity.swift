@@ -169,7 +169,7 @@ struct DuplicateHostIdentity: Rule {
     lazy var listPositions = self.listPositions(hosts)
     for host in hosts {
       for address in host.addresses {
-        let key = IPAddress.parse(address.value)?.description ?? address.value.lowercased()
+        let key = IPAddress.parse(address.value)?.description ?? address.value.inLowercase
         guard let other = first[key] else {
           first[key] = (host, address)
           continue

@@ -67,7 +67,7 @@ struct FailureDomainLookalike: Rule {
   /// trailing dot and the choice of word separator, which is dropped between a letter and a digit.
   private static func normalized(_ name: String) -> String {
     if name.utf8.allSatisfy(\.isLowercase) { return name }
-    let words = name.lowercased().split { character in
+    let words = name.inLowercase.split { character in
       character.isWhitespace
         || character.asciiValue.map("\"'`-_".utf8.contains)
           ?? "“”„‘’‚«»\u{200B}".contains(character)

@@ -46,7 +46,8 @@ struct FailureDomainUnset: Rule {
   /// Returns whether some failure domains are unresolved template values rather than missing.
   private func hasUnresolvedDomains(_ cluster: Cluster) -> Bool {
     cluster.missingFacts.contains {
-      $0.fact.contains("zone") || $0.fact.contains("failureDomain") || $0.fact.contains("domains")
+      $0.fact.hasSubstring("zone") || $0.fact.hasSubstring("failureDomain")
+        || $0.fact.hasSubstring("domains")
     } || cluster.machineGroups.contains { !$0.unresolved.isEmpty }
   }
 

@@ -184,7 +184,7 @@ struct ArgumentRefused: Rule {
       return "replace the command substitution with its output; this command is not run by a shell"
     }
     let isSetting =
-      text.hasPrefix("[") || text.contains("=") && text.first?.isUppercase == true
+      text.hasPrefix("[") || text.hasSubstring("=") && text.first?.isUppercase == true
     return isSetting ? "remove the backslash at the end of the previous line" : nil
   }
 

@@ -179,10 +179,10 @@ struct FlagPartnerRefused: Rule {
       .filter { !modes.insert($0.value).inserted }
     var families: Set<Bool> = []
     let networks = view.list("service-cluster-ip-range", invocation)
-    let alike = networks.filter { !families.insert($0.value.contains(":")).inserted }
+    let alike = networks.filter { !families.insert($0.value.hasSubstring(":")).inserted }
     let own = invocation.flag("advertise-address")?.flag.text.flatMap(IPAddress.parse)
     let foreign = networks.prefix(1).filter { network in
-      own.map { ($0.bytes.count == 16) != network.value.contains(":") } ?? false
+      own.map { ($0.bytes.count == 16) != network.value.hasSubstring(":") } ?? false
     }
     let limits = ["max-requests-inflight", "max-mutating-requests-inflight"]
       .compactMap { invocation.flag($0)?.flag }.filter { $0.text == "0" }
@@ -223,7 +223,7 @@ struct FlagPartnerRefused: Rule {
   private static func sourceRange(
     of term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Span? {
-    if term.contains("=") {
+    if term.hasSubstring("=") {
       let halves = term.words(separatedBy: "=")
       return view.list(halves[0], invocation).first { $0.value == halves[1] }?.span
     }

@@ -77,7 +77,7 @@ struct KubeadmKeyIgnored: Rule {
       if first.hasSuffix(".\(mark.text)") {
         let places = meant.map { $0.dropLast(mark.text.count + 1) }
         violation.help = "move the key to \(places.joined(separator: " or "))"
-      } else if first.contains(".") {
+      } else if first.hasSubstring(".") {
         violation.help = "use \(first), which replaced this key"
       } else if isThere {
         violation.help = "remove the key; \(first) is already set"

@@ -75,7 +75,7 @@ struct PlaceholderLeft: Rule {
     // In documentation, `$(ADDRESS)` belongs to a unit or manifest, which no shell expands.
     guard
       isPage
-        ? !mark.text.contains("$(")
+        ? !mark.text.hasSubstring("$(")
         : file.name.hasSuffix(".sh") || file.bytes.starts(with: "#!".utf8)
     else { return false }
     let found = Placeholder.find(in: mark.text)

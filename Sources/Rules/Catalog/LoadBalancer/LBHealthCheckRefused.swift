@@ -144,7 +144,7 @@ struct LBHealthCheckRefused: Rule {
     guard check.kind.value == .https else { return nil }
     let path = check.path?.value ?? "/"
     if statuses == [401] { return .name(path) }
-    if let method = check.method.value, method.lowercased() != "get" { return .method(method) }
+    if let method = check.method.value, method.inLowercase != "get" { return .method(method) }
     return statuses.contains(403) || !path.hasPrefix("/")
       ? .path(path) : statuses.first.map { .answer($0) }
   }

@@ -139,7 +139,7 @@ struct LBTLSTerminating: Rule {
   }
 
   private func tlsTerminationPhrase(_ balancer: LoadBalancer) -> String {
-    let sign = balancer.endsTLS?.value.lowercased() ?? ""
+    let sign = balancer.endsTLS?.value.inLowercase ?? ""
     let isTLS = ["ssl", "tls", "https", "terminated_https"].contains(sign)
     return "\(isTLS ? "terminates TLS" : "proxies HTTP instead of passing TLS through")"
       + ", so client certificates do not reach the API servers"

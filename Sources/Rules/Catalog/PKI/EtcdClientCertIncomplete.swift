@@ -102,7 +102,7 @@ struct EtcdClientCertIncomplete: Rule {
     }
     guard view.isOnCommandLine(invocation), let anchor = invocation.anchor,
       let endpoint = view.list("etcd-servers", invocation)
-        .first(where: { $0.value.lowercased().hasPrefix("https://") })
+        .first(where: { $0.value.inLowercase.hasPrefix("https://") })
     else { return nil }
     var violation = Violation(
       "\(endpoint.value) uses TLS, but no CA, client certificate or key is set",

@@ -139,7 +139,7 @@ struct EtcdDuplicatePeerURL: Rule {
         let (flag, set) = invocation.flag("initial-advertise-peer-urls"),
         !view.isShared(flagSet: set), let url = view.urls(of: flag.name, invocation).first,
         IPAddress.parse(url.value.host) != nil, !url.value.isLoopback,
-        (invocation.flag(InitialCluster.flag)?.flag.text ?? "").contains(",")
+        (invocation.flag(InitialCluster.flag)?.flag.text ?? "").hasSubstring(",")
       else { return nil }
       return Copy(invocation: invocation, machine: machine, name: name, url: url)
     }

@@ -122,7 +122,7 @@ struct FeatureGateRefused: Rule {
       }
       let head = text.prefix { $0 != "=" }
       (name, value) = (trimmed(head), trimmed(text[head.endIndex...].dropFirst()))
-      if let colon = head.firstIndex(of: ":"), text.contains("=") {
+      if let colon = head.firstIndex(of: ":"), text.hasSubstring("=") {
         (component, name) = (trimmed(head[..<colon]), trimmed(head[colon...].dropFirst()))
       }
     }
@@ -154,7 +154,7 @@ struct FeatureGateRefused: Rule {
     let (name, value) = (gate.name, gate.value)
     guard !name.isEmpty else { return nil }
     if GoBool.parse(String(value)) == nil {
-      let isLong = value.contains("=")
+      let isLong = value.hasSubstring("=")
       return (
         "will not start: feature gate \(name) must be true or false, not `\(value)`",
         isLong ? "separate feature gates with commas" : "use \(name)=true or \(name)=false", true
