@@ -63,11 +63,11 @@ let package = Package(
       ]),
     module("Migrating", ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"]),
     module(
-      "Settings", ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"]),
+      "Settings", ["Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"]),
     module(
       "Discovery",
       [
-        "Settings", "Reporting", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
+        "Settings", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
         "Syntax",
       ]),
     module(

@@ -1,4 +1,3 @@
-internal import Reporting
 package import Syntax
 internal import SystemCalls
 

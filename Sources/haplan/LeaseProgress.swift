@@ -1,4 +1,5 @@
 import Reporting
+internal import Syntax
 import SystemCalls
 
 /// The progress line of a lease watch. It appears only if standard error is a terminal.

@@ -2,6 +2,7 @@ import ArgumentParser
 import HaplanKit
 import Planning
 import Reporting
+internal import Syntax
 
 /// The options of `plan` that generate config files for the tools that will run the cluster.
 struct PlanEmission: ParsableArguments {

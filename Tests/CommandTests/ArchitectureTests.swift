@@ -19,9 +19,9 @@ import Testing
       "Syntax",
     ],
     "Migrating": ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"],
-    "Settings": ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
+    "Settings": ["Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
     "Discovery": [
-      "Settings", "Reporting", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
+      "Settings", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
       "Syntax",
     ],
     "HaplanKit": [

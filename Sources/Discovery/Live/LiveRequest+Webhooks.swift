@@ -1,6 +1,5 @@
 internal import ClusterFormats
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 extension LiveRequest {

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import Reporting
+internal import Reporting
 package import Syntax
 
 extension Converting {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import Reporting
+internal import Syntax
 
 extension SpecBuilder {
   /// The value of `webhooks`.

@@ -1,4 +1,5 @@
 internal import Reporting
+internal import Syntax
 
 /// Renders a migration runbook as a Markdown checklist.
 package enum MigrationMarkdown {

@@ -1,4 +1,5 @@
 package import Reporting
+internal import Syntax
 
 /// Renders a migration runbook to fit the terminal width, keeping commands safe to paste.
 package enum MigrationText {

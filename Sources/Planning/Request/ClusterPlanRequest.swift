@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
-package import Reporting
-internal import Syntax
+internal import Reporting
+package import Syntax
 
 /// Derives a plan request from an existing cluster: the same zones, topology and requirements.
 package enum ClusterPlanRequest {

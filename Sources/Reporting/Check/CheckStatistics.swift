@@ -1,4 +1,5 @@
 internal import Rules
+internal import Syntax
 
 /// Renders the number of findings per rule, for `--statistics`.
 package enum CheckStatistics {

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Renders the diagram for Graphviz. Each failure domain is one table node, not a cluster subgraph,
 /// so that domains keep their order and arrows end at their borders.
 package enum DiagramDot {

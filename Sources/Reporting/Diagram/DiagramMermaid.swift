@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Renders the diagram as a Mermaid flowchart, using only syntax that GitHub and GitLab have long
 /// supported: subgraphs, quoted labels and classes. It runs left to right, so more machines make it
 /// taller, not wider.

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Computes Git blob IDs, which identify a file's content regardless of path or revision.
 enum GitBlobID {
   /// Returns the first ten hex digits of the blob ID, an abbreviation that Git accepts.

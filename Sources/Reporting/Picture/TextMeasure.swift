@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Measures text in the metric-compatible fonts Helvetica, Arial and Liberation Sans, so that a
 /// diagram can be laid out without loading a font.
 struct TextMeasure {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// Renders one CSV row per cluster, service and component type (RFC 4180, with CRLF line endings).
 package enum TableCSV {

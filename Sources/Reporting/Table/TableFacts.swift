@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Syntax
 
 /// The facts of a table without its wording. They are embedded in a comment, so that the table can
 /// be checked after a new release or a user rewords it.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The JSON report of `table`. Figures are exact, and `null` if unknown.
 package enum TableJSON {

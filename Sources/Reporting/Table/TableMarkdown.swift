@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The table as Markdown that GitHub and GitLab render.
 package enum TableMarkdown {

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The width, colors and character set of the output device.
 package struct Terminal: Sendable {
   /// The width in columns.

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// A source line prepared for a terminal. Tabs become four spaces, control characters and invalid
 /// UTF-8 are escaped, and a long line is cropped around a focus offset. Only the bytes near the
 /// focus are examined, however long the line is.

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Writes Markdown that GitHub and GitLab render alike.
 package enum Markdown {
   /// Escapes a sentence but keeps its code spans.

@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The underlines and labels below one source line. The rightmost mark has its label inline, and
 /// the other labels hang below their marks:
 ///

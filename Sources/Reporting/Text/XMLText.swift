@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// Escapes text for XML and HTML, including the characters that XML forbids.
 enum XMLText {
   /// Returns the text escaped for element content or a double-quoted attribute.

@@ -1,7 +1,8 @@
 /// Serializes JSON in key order, indented by two spaces or on one line. Numbers use their shortest
 /// round-trip form. Strings are valid UTF-8 with terminal control characters escaped.
-struct JSONWriter {
-  private(set) var bytes: [UInt8] = []
+package struct JSONWriter {
+  /// The document so far.
+  package private(set) var bytes: [UInt8] = []
   private let isCompact: Bool
   /// The number of open arrays and objects.
   private var depth = 0
@@ -9,14 +10,15 @@ struct JSONWriter {
   private var isEmpty = true
 
   /// Writes a whole document, ended by a line break.
-  init(isCompact: Bool, _ writeRoot: (inout JSONWriter) -> Void) {
+  package init(isCompact: Bool, _ writeRoot: (inout JSONWriter) -> Void) {
     self.isCompact = isCompact
     bytes.reserveCapacity(4096)
     writeRoot(&self)
     bytes.append(UInt8(ascii: "\n"))
   }
 
-  mutating func write(_ value: JSONValue) {
+  /// Writes any value.
+  package mutating func write(_ value: JSONValue) {
     switch value {
     case .text(let text): write(text: text)
     case .number(let decimals): bytes += Self.shortestDecimal(decimals).utf8
@@ -33,7 +35,9 @@ struct JSONWriter {
     }
   }
 
-  mutating func writeList<Item>(_ items: [Item], _ write: (inout JSONWriter, Item) -> Void) {
+  /// Writes an array, item by item.
+  package mutating func writeList<Item>(_ items: [Item], _ write: (inout JSONWriter, Item) -> Void)
+  {
     enclose("[", "]") { writer in
       for item in items {
         writer.beginItem()
@@ -43,11 +47,12 @@ struct JSONWriter {
   }
 
   /// Writes an object. `writeEntries` alternates between `write(key:)` and a value.
-  mutating func writeObject(_ writeEntries: (inout JSONWriter) -> Void) {
+  package mutating func writeObject(_ writeEntries: (inout JSONWriter) -> Void) {
     enclose("{", "}", writeEntries)
   }
 
-  mutating func write(key: String) {
+  /// Writes the key of the next entry.
+  package mutating func write(key: String) {
     beginItem()
     write(text: key)
     bytes.append(UInt8(ascii: ":"))
