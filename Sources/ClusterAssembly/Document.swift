@@ -50,7 +50,6 @@ package struct Document: Sendable {
   ) {
     var part = part
     part.provenance.medium = PathClassifier.medium(of: path)
-    part.provenance.isExplicit = root == nil
     if part.isLive, PathClassifier.isShellSource(path) { part.provenance.lower(to: .inferred) }
     content = Content(part, path, root, file ?? part.anchor.file)
     machine = part.explicitMachine?.value

@@ -29,8 +29,7 @@ extension ClusterBuilder {
       all.append(resolved(dependency, ownMachine: nil))
     }
     all += keyServices(in: stated, balancers: balancers)
-    var seen: Set<[String]> = []
-    stated.dependencies = all.filter { seen.insert([$0.kind.rawValue, $0.name]).inserted }
+    stated.dependencies = all.uniqued { [$0.kind.rawValue, $0.name] }
     let machines = (stated.dependencies + stated.presence.possibleWebhooks).flatMap(\.replicas)
       .compactMap(\.machine)
     stated.workerNames.formUnion(Set(machines).subtracting(nodes.map(\.name)))

@@ -7,7 +7,6 @@ struct EtcdMembersText {
   /// The maximum number of lines that are searched for etcdctl output.
   private static let maxLinesSearched = 40
 
-  private let file: SourceFile
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
   private var statuses: [MemberFact] = []
@@ -43,7 +42,6 @@ struct EtcdMembersText {
       return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
         || Self.isMemberRow(Self.fields(line, broken))
     }
-    self.file = file
     self.queriedAllMembers = queriedAllMembers
     let mayHaveAlarm = file.bytes.contains("larm")
     var isDisarmed = false

@@ -43,8 +43,6 @@ public struct Provenance: Sendable, Hashable {
   /// The highest authority that the facts can have, whatever their format.
   public private(set) var limit = Authority.observed
   public var medium = Medium.other
-  /// Whether the user passed the file by name, rather than a directory that contains it.
-  public var isExplicit = true
 
   public init() {}
 

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 extension Assessment {
   /// Returns the outcome of every service after the elements fail, in report order. Unknown
@@ -65,9 +66,7 @@ extension Assessment {
 
   /// Every element that can fail, once each, ordered by class and name.
   package var allElements: [Element] {
-    var seen: Set<Int> = []
-    return model.classes.flatMap(\.elements).filter { seen.insert($0.event).inserted }
-      .map(\.element)
+    model.classes.flatMap(\.elements).uniqued(by: \.event).map(\.element)
   }
 
   /// Returns the number of an element's event in the exported formulas, if the cluster has it.

@@ -32,12 +32,6 @@ extension ScenarioState {
 }
 
 extension Assessment {
-  /// Returns the dependencies that are down after these failures.
-  package func lostDependencies(afterFailing elements: [Element]) -> [Dependency] {
-    cluster.dependencies.isEmpty
-      ? [] : ScenarioState(model, failed: events(of: elements)).lostDependencies
-  }
-
   /// Returns the dependencies whose loss is the cause if a service is down after these failures.
   package func dependencies(
     stopping service: Service, afterFailing elements: [Element] = []

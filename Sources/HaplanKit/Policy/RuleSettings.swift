@@ -69,12 +69,11 @@ struct RuleSettings: Sendable {
   /// Returns the configs that cover a cluster's files, each with its policies for that cluster.
   func policies(for cluster: Cluster) -> [(configuration: Configuration, policies: [Policy])] {
     guard !isUniform else { return [] }
-    var seen: Set<String> = []
     let paths = paths(of: cluster)
     let declared = cluster.stated.declaration?.name
     let declaring = declared.flatMap { configurations[$0.span.file] }
     let all = [declaring].compactMap(\.self) + cluster.files.compactMap { configurations[$0] }
-    return all.filter { seen.insert($0.path).inserted }.map { configuration in
+    return all.uniqued(by: \.path).map { configuration in
       let entries = configuration.path == declaring?.path ? configuration.clusters : []
       let own = entries.filter { $0.name.value == declared?.value }.map(\.policy)
       return (configuration, configuration.policies(forFiles: paths) + own)

@@ -191,9 +191,8 @@ package enum TableHTML {
 
   /// Returns the footer with haplan's version and the Git blob ID of each input.
   private static func footer(_ report: TableReport) -> String {
-    var seen: Set<String> = []
     let files = report.clusters.flatMap(\.cluster.files).compactMap { report.files.file($0) }
-      .filter { seen.insert($0.path).inserted }
+      .uniqued(by: \.path)
     let names = files.prefix(maxFooterFiles).map { file in
       "\(XMLText.escaped(file.path)) (<span class=\"n\">\(GitBlobID.short(of: file.bytes))</span>)"
     }

@@ -140,8 +140,7 @@ extension [LoadBalancerCheck] {
 
   /// Returns one change for each load balancer, derived from its first check.
   func changes(_ change: (LoadBalancerCheck) -> BalancerChange) -> [Change] {
-    var seen: Set<Int> = []
-    return filter { seen.insert($0.balancer).inserted }.map {
+    uniqued(by: \.balancer).map {
       .changeBalancer($0.balancer, change($0))
     }
   }

@@ -88,8 +88,7 @@ struct LBDetectionTime: Rule {
         return (item.name, verb, value, span)
       }
     }
-    var seen: Set<Span> = []
-    return times.filter { seen.insert($0.3).inserted }.map { name, verb, value, span in
+    return times.uniqued { $0.3 }.map { name, verb, value, span in
       var violation = Violation("\(name) \(verb) \(value)ms", at: span)
       violation.setFix("change it to \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
       violation.label = "a number without a unit means milliseconds"
