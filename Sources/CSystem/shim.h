@@ -13,7 +13,7 @@ int removexattr(const char *path, const char *name);
 
 /// Lets what two absolute or relative paths name change places at once; 0 where that was done.
 static inline int exchange_paths(const char *one, const char *two) {
-  const int current_folder = -100, exchange = 2; // AT_FDCWD, RENAME_EXCHANGE
-  return (int)syscall(SYS_renameat2, current_folder, one, current_folder, two, exchange);
+  const int current_directory = -100, exchange = 2; // AT_FDCWD, RENAME_EXCHANGE
+  return (int)syscall(SYS_renameat2, current_directory, one, current_directory, two, exchange);
 }
 #endif

@@ -1,4 +1,3 @@
-internal import ClusterModel
 package import Syntax
 
 /// Messages for standard error that name the files without a verdict, and the rules responsible.

@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Rules
 internal import Syntax
 

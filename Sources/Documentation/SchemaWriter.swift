@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// Writes a shape as JSON Schema, draft 2020-12.

@@ -1,5 +1,4 @@
 internal import HaplanKit
-internal import Reporting
 internal import Syntax
 
 /// A Language Server Protocol 3.17 server that provides diagnostics, hover, completion, code

@@ -1,5 +1,4 @@
 import ClusterModel
-import FaultTolerance
 import HaplanKit
 import Migrating
 import Planning

@@ -1,6 +1,3 @@
-internal import ClusterModel
-internal import Syntax
-
 /// Documents that certainly belong together. A candidate becomes a cluster unless a link attaches
 /// it to another candidate.
 struct Candidate {

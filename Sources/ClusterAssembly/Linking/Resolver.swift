@@ -1,4 +1,3 @@
-internal import ClusterModel
 internal import Syntax
 
 /// Applies links to candidates, strongest first.
@@ -27,8 +26,8 @@ struct Resolver {
 
   /// The ties of the sources that no weaker link placed either.
   var ties: [Tie] {
-    tiesBySource.filter { unattachedRoot(of: $0.key) == $0.key }.sorted { $0.key < $1.key }.map(
-      \.value)
+    tiesBySource.filter { unattachedRoot(of: $0.key) == $0.key }
+      .sorted { $0.key < $1.key }.map(\.value)
   }
 
   /// `currentDirectory` names a cluster whose directories meet only in the current directory.

@@ -138,11 +138,9 @@ struct BalancerDrafts {
   /// Returns whether all backends are other load balancers that have backends.
   func routesToOtherBalancers(_ draft: Draft) -> Bool {
     guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
-    let balancerHosts = all.filter {
-      $0.name != draft.name && $0.fact.backends?.value.isEmpty == false
-    }
-    .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
-    return backends.allSatisfy { balancerHosts.contains(HostName.key($0.host)) }
+    let hosts = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
+      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
+    return backends.allSatisfy { hosts.contains(HostName.key($0.host)) }
   }
 
   /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Syntax
 
 /// Decides whether each API server and etcd member is up, down or unconfirmed.
 ///

@@ -1,4 +1,3 @@
-internal import ClusterModel
 internal import Syntax
 
 /// Separates the per-machine files of one directory by distribution. A file that shows no

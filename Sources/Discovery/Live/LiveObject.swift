@@ -1,5 +1,4 @@
 internal import ClusterFormats
-internal import ClusterModel
 internal import Syntax
 
 /// One Kubernetes object in kubectl's JSON output, kept as text.

@@ -1,6 +1,5 @@
 internal import ClusterModel
 internal import Reliability
-internal import Syntax
 
 extension SystemModel {
   /// Returns the condition under which the VIP is lost because no remaining kube-vip can reach the lease.

@@ -1,5 +1,4 @@
 package import ClusterModel
-internal import Reliability
 internal import Syntax
 
 /// A load balancer that keeps routing to an API server that is not serving, so some requests fail.

@@ -1,5 +1,4 @@
 package import ClusterModel
-internal import Syntax
 
 extension Assessment {
   /// Seconds until client-go abandons a silent connection: it pings after 30 s and waits 15 s for the

@@ -1,6 +1,5 @@
 internal import ClusterModel
 internal import Reporting
-internal import Syntax
 
 /// Detects kOps etcd members whose zone is edited in place. A member's volume stays in the old zone, so
 /// the new machine starts without etcd (kubernetes/kops#2069, kubernetes/kops#8311).

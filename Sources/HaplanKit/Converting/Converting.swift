@@ -1,5 +1,4 @@
 package import ClusterModel
-internal import Reporting
 package import Syntax
 
 /// Converts the clusters that were read to haplan specs.

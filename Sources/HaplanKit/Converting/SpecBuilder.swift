@@ -1,7 +1,6 @@
 internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
-internal import Reporting
 internal import Syntax
 
 /// Builds a `Cluster` spec that has the same fault tolerance as a cluster.

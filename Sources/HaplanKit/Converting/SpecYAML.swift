@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// An ordered mapping that omits missing and empty values.

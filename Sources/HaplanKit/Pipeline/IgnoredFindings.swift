@@ -1,5 +1,4 @@
 internal import ClusterAssembly
-internal import ClusterModel
 internal import FaultTolerance
 internal import Rules
 internal import Syntax

@@ -1,7 +1,5 @@
-internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
-internal import Syntax
 internal import SystemCalls
 
 /// Assesses the fault tolerance of the clusters that were read.

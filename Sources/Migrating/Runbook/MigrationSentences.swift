@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// The runbook text that all output formats share.

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// Steps that add and remove load balancers, and that change their backends.

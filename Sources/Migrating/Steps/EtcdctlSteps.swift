@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// Steps for manually managed etcd members, using etcdctl and systemd.

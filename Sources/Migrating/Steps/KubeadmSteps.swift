@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// Steps for kubeadm control-plane nodes, whose etcd member and API server change together.

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// The steps before etcd changes: new machines and settings.

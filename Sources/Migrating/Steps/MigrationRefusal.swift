@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// Explains why a migration is impossible, and the smallest change that would allow it.

@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// Converts a migration's moves into runbook steps.

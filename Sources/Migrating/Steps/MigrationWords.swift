@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// Phrases that several steps share.

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// Steps for clusters that kubespray, kOps or Cluster API manages declaratively.

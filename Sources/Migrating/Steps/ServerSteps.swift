@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// Steps for manually managed API servers.

@@ -1,4 +1,3 @@
-internal import Reporting
 internal import Syntax
 
 /// The shell functions of a runbook, and the chaining that makes its blocks safe to paste. They

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// Renders a plan as a haplan `Cluster` spec that `check` and `table` can read.

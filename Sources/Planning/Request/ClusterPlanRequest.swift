@@ -1,6 +1,5 @@
 package import ClusterModel
 internal import FaultTolerance
-internal import Reporting
 package import Syntax
 
 /// Derives a plan request from an existing cluster: the same zones, topology and requirements.

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// The parts of an existing cluster's spec that do not depend on its topology, such as dependencies,

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import Reporting
 internal import Syntax
 
 /// The best placements of other sizes, topologies and load balancer counts, and the cost of each

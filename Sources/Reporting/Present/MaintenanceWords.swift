@@ -1,6 +1,5 @@
 internal import ClusterModel
 internal import FaultTolerance
-internal import Syntax
 
 extension Assessment {
   /// The table's lines on certificates, etcd space and backups. They hold dates, never countdowns.

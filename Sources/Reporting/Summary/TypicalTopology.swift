@@ -1,6 +1,5 @@
 internal import ClusterModel
 package import FaultTolerance
-internal import Syntax
 
 extension Assessment {
   /// Whether the only server found keeps its state in a local file, so that no other can join it.

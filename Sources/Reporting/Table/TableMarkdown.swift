@@ -117,7 +117,7 @@ extension String {
   func withCodeSpans(plain: (String) -> String, code: (String) -> String) -> String {
     let parts = unicodeScalars.split(separator: "`", omittingEmptySubsequences: false)
       .map { String($0) }
-    guard !parts.count.isMultiple(of: 2), !contains("``") else { return plain(self) }
+    guard !parts.count.isMultiple(of: 2), !hasSubstring("``") else { return plain(self) }
     return parts.enumerated().map { $0.isMultiple(of: 2) ? plain($1) : code($1) }.joined()
   }
 

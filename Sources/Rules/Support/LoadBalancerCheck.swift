@@ -1,5 +1,4 @@
 import ClusterModel
-import FaultTolerance
 import Syntax
 
 /// A health check of one load balancer, with the backends that share it.
@@ -140,8 +139,6 @@ extension [LoadBalancerCheck] {
 
   /// Returns one change for each load balancer, derived from its first check.
   func changes(_ change: (LoadBalancerCheck) -> BalancerChange) -> [Change] {
-    uniqued(by: \.balancer).map {
-      .changeBalancer($0.balancer, change($0))
-    }
+    uniqued(by: \.balancer).map { .changeBalancer($0.balancer, change($0)) }
   }
 }

@@ -1,5 +1,4 @@
 import ClusterModel
-import FaultTolerance
 import Syntax
 
 /// A flag value, or list item, that its component rejects.

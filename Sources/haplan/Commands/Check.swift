@@ -4,7 +4,6 @@ import Discovery
 import Fixing
 import HaplanKit
 import Planning
-import Reporting
 import Rules
 import Settings
 import Syntax

@@ -1,5 +1,4 @@
 import ClusterModel
-import Syntax
 
 struct CertificateLacksEndpoint: Rule {
   private static let allServersGrade = Grade.refused.only("no API server has the name")

@@ -1,5 +1,4 @@
 import ClusterModel
-import Syntax
 
 struct WebhookBlocksControlPlane: Rule {
   private static let unrecoverableGrade = Grade.refused.only(

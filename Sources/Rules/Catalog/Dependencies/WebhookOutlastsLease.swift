@@ -1,5 +1,4 @@
 import ClusterModel
-import Syntax
 
 struct WebhookOutlastsLease: Rule {
   static let about = RuleMetadata(

@@ -1,5 +1,4 @@
 import ClusterModel
-import FaultTolerance
 import Syntax
 
 struct KopsInstanceGroupMultiZone: Rule {

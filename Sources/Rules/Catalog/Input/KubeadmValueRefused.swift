@@ -1,5 +1,4 @@
 import ClusterModel
-import Syntax
 
 struct KubeadmValueRefused: Rule {
   static let about = RuleMetadata(

@@ -1,5 +1,3 @@
-import ClusterModel
-
 /// Metadata only. The pipeline creates this finding, because it concerns the whole run.
 package struct NoClusterChecked: Rule {
   /// The grade when the run has a requirement that nothing was checked against.

@@ -1,5 +1,4 @@
 import ClusterModel
-import FaultTolerance
 internal import Syntax
 
 struct EtcdEvenMemberCount: Rule {

@@ -1,5 +1,3 @@
-import ClusterModel
-
 /// Metadata only. `SuppressionReview` creates these findings after all other rules have run.
 struct UnusedSuppression: Rule {
   static let about = RuleMetadata(
