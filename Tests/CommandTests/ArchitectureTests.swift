@@ -158,7 +158,7 @@ import Testing
       && text.wholeMatch(of: /package (private\(set\) )?(let|var) \w+:[^{]*/) == nil
       && text.wholeMatch(of: /package (let|var) \w+ = [^{]*/) == nil
       && text.wholeMatch(of: /package static func (==|<) .*/) == nil
-      && text.wholeMatch(of: /package static let (name|about|material)\b.*/) == nil
+      && text.wholeMatch(of: /package static let (name|about|signature)\b.*/) == nil
       && text.wholeMatch(of: /package static func (detect|read)\(_ input.*/) == nil
       && text.wholeMatch(of: /package (func violations\(|mutating func next\(|var description).*/)
         == nil

@@ -3,6 +3,8 @@ internal import Syntax
 
 /// The output of `aws elbv2 describe-target-health` and `describe-load-balancers`.
 package enum AWSFormat: Format {
+  package static let signature: Signature = .key("TargetHealthDescriptions", "LoadBalancers")
+
   package static func detect(_ input: FormatInput) -> Detection {
     input.looksLikeJSON
       && (input.outline.has(key: "TargetHealthDescriptions")

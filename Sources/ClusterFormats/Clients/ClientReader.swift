@@ -10,10 +10,14 @@ package enum ClientReader {
   /// Clients beyond this number in one file are skipped.
   private static let maxClients = 64
 
+  private static let objects: Signature = .any(
+    "KUBERNETES_SERVICE_HOST", "kubeconfigServers", .all("clusters", "server", "Config"))
+  static let signature: Signature = .any(objects, "k8sServiceHost", "K3S_URL", "RKE2_URL")
+
   /// Returns the distinct clients in a file. `startsServer` says whether the file configures a k3s or
   /// RKE2 server, so that a join address is not an agent's.
   package static func clients(in input: FormatInput, startsServer: Bool) -> [APIClient] {
-    guard !input.isPage else { return [] }
+    guard input.hasSignature, !input.isPage else { return [] }
     let kind: APIClient.Kind = startsServer ? .joiningServer : .joiningAgent
     var found = assigned("k8sServiceHost", in: input.file).map {
       APIClient(.networkAgent, name: "cilium", setting: "k8sServiceHost", servers: [$0])
@@ -21,12 +25,10 @@ package enum ClientReader {
     for variable: StaticString in ["K3S_URL", "RKE2_URL"] {
       found += assigned(variable, in: input.file).map { joining(kind, "\(variable)", $0) }
     }
-    if input.hasObjects,
-      input.contains(oneOf: "KUBERNETES_SERVICE_HOST", "clusters", "kubeconfigServers")
-    {
+    if input.matches(objects), input.hasObjects {
       let objects = input.documents.documents.flatMap(\.root.objects)
       found += objects.flatMap { clients(of: $0, in: input) }
-    } else if K3sFormat.detect(input) != .none,
+    } else if input.mayBe(K3sFormat.self),
       let server = address(input.documents.documents.first?.root.located("server"))
     {
       found.append(joining(kind, "server", server))

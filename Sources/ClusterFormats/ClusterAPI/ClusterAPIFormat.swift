@@ -4,6 +4,9 @@ internal import Syntax
 /// Cluster API objects, v1alpha3 to v1beta2: Clusters, control planes, infrastructure and workers.
 /// Objects that refer to each other form one cluster.
 package enum ClusterAPIFormat: Format {
+  package static let signature: Signature = .any(
+    .words([ClusterAPIObject.group]), Kustomization.signature)
+
   package static func detect(_ input: FormatInput) -> Detection {
     let outline = input.outline
     let isOurs = outline.contains { document in
@@ -11,14 +14,13 @@ package enum ClusterAPIFormat: Format {
         || document.apiVersion.hasPrefix(ClusterAPIObject.group)
     }
     if isOurs { return .certain }
-    if Kustomization.isKustomization(input) { return .possible }
-    return outline.has(kind: "List") && input.contains("cluster.x-k8s.io/") ? .possible : .none
+    return outline.has(kind: "List") || input.matches(Kustomization.signature) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let documents = input.documents.documents.map(\.root).flatMap { root in
       [root]
-        + (Kustomization.isKustomization(input)
+        + (input.matches(Kustomization.signature)
           ? Kustomization.patches(in: root, of: input.file) : [])
     }
     var result = ClusterAPIReader(documents, in: input.file).result
@@ -32,9 +34,8 @@ package enum ClusterAPIFormat: Format {
 /// Reads the inline patches of a Kustomization: partial objects, and JSON Patch operations on a
 /// control plane.
 enum Kustomization {
-  static func isKustomization(_ input: FormatInput) -> Bool {
-    input.file.name.hasPrefix("kustomization.") && input.contains("ControlPlane")
-  }
+  static let signature: Signature = .all(
+    "ControlPlane", .test { $0.file.name.hasPrefix("kustomization.") })
 
   /// Returns each patch as a partial object that holds only the patched fields.
   static func patches(in document: DataNode, of file: SourceFile) -> [DataNode] {

@@ -5,6 +5,13 @@ internal import Syntax
 /// `#cloud-config` (cloudinit/config/cc_write_files.py, cc_runcmd.py), as well as Butane and
 /// Ansible's `copy`, which write files the same way.
 package enum CloudInitFormat: Format {
+  /// A playbook that writes files or runs `kubeadm init`.
+  private static let playbook: Signature = .any(
+    .all("content: |", "dest:"), "block: |", .all("kubeadm init", "-address"))
+
+  package static let signature: Signature = .any(
+    "#cloud-config", .all(.key("variant"), .key("systemd", "storage")), playbook)
+
   package static func detect(_ input: FormatInput) -> Detection {
     // Other formats extract the configs that are embedded in documentation, scripts and Terraform.
     if input.isPage || input.isShellScript || ["tf", "tofu"].contains(input.ending) {
@@ -16,15 +23,8 @@ package enum CloudInitFormat: Format {
       input.outline.has(key: "variant")
       && ["systemd", "storage"].contains(where: input.outline.has(key:))
     let isCloudConfig = hasCloudInitKey && input.contains("#cloud-config")
-    return isCloudConfig || isButane || mayBePlaybook(input) ? .possible : .none
-  }
-
-  /// Returns whether the file may be a playbook that writes files or runs `kubeadm init`.
-  private static func mayBePlaybook(_ input: FormatInput) -> Bool {
-    guard ["yml", "yaml"].contains(input.ending) else { return false }
-    let writesFiles =
-      input.contains("content: |") && input.contains("dest:") || input.contains("block: |")
-    return writesFiles || input.contains("kubeadm init") && input.contains("-address")
+    let isPlaybook = ["yml", "yaml"].contains(input.ending) && input.matches(playbook)
+    return isCloudConfig || isButane || isPlaybook ? .possible : .none
   }
 
   /// Returns the files that the document writes, at any depth.
@@ -124,7 +124,7 @@ package enum CloudInitFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     let bytes = input.file.bytes
-    let isOurs = K3sCommand.appears(in: bytes) || ComponentNames.appear(in: bytes)
+    let isOurs = Signature.servers.appears(in: bytes)
     if isOurs || input.contains("kubeadm"), !input.documents.problems.isEmpty {
       result.isRecognized = true
       result.addSyntaxProblems(of: input, detect: .possible, documents: [])

@@ -3,31 +3,27 @@ internal import Syntax
 
 /// Component command lines in shell scripts and documentation, and the units that scripts write.
 package enum CommandLineFormat: Format {
+  private static let programs: Signature = .any(.servers, "kubeadm", InstallCommand.signature)
+  /// A script or a code block that runs a supported program or writes its config.
+  static let scripts: Signature = .any(programs, EmbeddedFiles.signature)
+
+  package static let signature: Signature = .any(
+    programs,
+    .all(
+      .any(EmbeddedFiles.signature, .key("kind")),
+      .test { !hasDataExtension($0) && $0.looksLikeScript }))
+
   package static func detect(_ input: FormatInput) -> Detection {
-    if CloudInitFormat.detect(input) != .none { return .none }
+    if input.mayBe(CloudInitFormat.self) { return .none }
     if !input.looksLikeScript {
-      guard !input.outline.hasObjects, !input.looksLikeJSON, !hasDataExtension(input),
+      guard !input.hasObjects, !input.looksLikeJSON, !hasDataExtension(input),
         input.isPage || !SystemdUnitFormat.hasSection(input.file)
       else { return .none }
     }
     // Scripts and documentation embed objects in blocks. Other formats read those of a data file.
     let hasBlocks = input.hasObjects && !hasDataExtension(input)
-    if !hasBlocks, ProcessListFormat.detect(input) != .none { return .none }
-    return hasBlocks || mentionsSupportedProgram(input.file.bytes)
-      || input.looksLikeScript && !hasDataExtension(input)
-        && EmbeddedFiles.mayDescribeControlPlane(input.file.bytes)
+    return hasBlocks || input.matches(scripts) && !input.mayBe(ProcessListFormat.self)
       ? .possible : .none
-  }
-
-  /// Returns whether the text mentions a supported program.
-  private static func mentionsSupportedProgram(_ bytes: [UInt8]) -> Bool {
-    ComponentNames.appear(in: bytes) || K3sCommand.appears(in: bytes) || bytes.contains("kubeadm")
-      || InstallCommand.appears(in: bytes)
-  }
-
-  /// Returns whether a code block may describe a control plane.
-  static func mayDescribeControlPlane(_ block: MappedText) -> Bool {
-    mentionsSupportedProgram(block.bytes) || EmbeddedFiles.mayDescribeControlPlane(block.bytes)
   }
 
   /// Returns whether the file extension indicates data or source code rather than shell commands.

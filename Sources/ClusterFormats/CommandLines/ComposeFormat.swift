@@ -3,10 +3,11 @@ internal import Syntax
 
 /// Compose files. Each service is read as the equivalent `docker run` command.
 package enum ComposeFormat: Format {
+  package static let signature: Signature = .all(
+    .key("services"), .any("rancher/k3s:", "kube-apiserver", "initial-cl", "INITIAL_CL"))
+
   package static func detect(_ input: FormatInput) -> Detection {
-    input.outline.has(key: "services") && !input.outline.has(key: "nodes")
-      && input.contains(oneOf: "rancher/k3s:", "kube-apiserver", "initial-cl", "INITIAL_CL")
-      ? .possible : .none
+    input.outline.has(key: "services") && !input.outline.has(key: "nodes") ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -72,33 +72,26 @@ struct EmbeddedFiles {
   /// problems.
   mutating func read(_ item: WrittenFile) -> ReadResult {
     var result = ReadResult()
-    guard Self.mayDescribeControlPlane(item.text?.bytes ?? []), let file = file(of: item) else {
+    guard Self.signature.appears(in: item.text?.bytes ?? []), let file = file(of: item) else {
       return result
     }
     let input = FormatInput(file)
-    for format in Formats.applicableFormats(about: input)
+    for format in Formats.detected(in: input)
     where !Self.excludedFormats.contains(where: { $0 == format })
       // In documentation, these formats are only examples. They count if a script writes them.
       && (item.path != nil || !Self.files.contains { $0 == format })
-      && format.detect(input) != .none
     {
       result.merge(format.read(input))
     }
     return result
   }
 
-  /// Returns whether the text contains a keyword of any supported format.
-  static func mayDescribeControlPlane(_ bytes: [UInt8]) -> Bool {
-    identifyingKeywords.contains { ByteSearch.contains($0, in: bytes) }
-  }
-
-  private static let identifyingKeywords: [StaticString] = [
+  /// The formats that are worth looking for inside another file.
+  static let signature: Signature = .any(
     "apiVersion", "initial-cluster", "listen-client-urls", "tls-san", "cluster-init",
     "datastore-endpoint", "backend ", "listen ", "upstream", "vrrp_instance", "cluster_init",
     "controlplane", "controlPlane:", "kube_control_plane", "kube-master", "[etcd", "[master",
-    "[server",
-    "ETCD_INITIAL_CLUSTER",
-  ]
+    "[server", "ETCD_INITIAL_CLUSTER")
 
   /// The line-based formats that are read separately or are never embedded in a script.
   private static let excludedFormats: [any Format.Type] = [

@@ -4,11 +4,12 @@ internal import Syntax
 /// A container's command in the output of `docker inspect`, `crictl inspect` or `ctr containers
 /// info`, or on its own as `kubectl -o jsonpath` prints it.
 package enum InspectFormat: Format {
+  private static let container: Signature = .all(
+    .components, .any("\"Args\"", "\"runtimeSpec\"", "\"ociVersion\""))
+  package static let signature: Signature = .any(container, "[\"etcd\",", "[\"kube-")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    let isContainer =
-      input.looksLikeJSON && ComponentNames.appear(in: input.file.bytes)
-      && input.contains(oneOf: "\"Args\"", "\"runtimeSpec\"", "\"ociVersion\"")
-    return isContainer || isCommand(input) ? .possible : .none
+    input.looksLikeJSON && input.matches(container) || isCommand(input) ? .possible : .none
   }
 
   private static func isCommand(_ input: FormatInput) -> Bool {

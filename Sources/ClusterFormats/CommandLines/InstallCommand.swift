@@ -13,12 +13,9 @@ struct InstallCommand {
   ]
 
   /// Returns whether the text may contain such a command.
-  static func appears(in bytes: [UInt8]) -> Bool {
-    bytes.contains("sealos run") || bytes.contains("sealos gen") || bytes.contains("kops create")
-      || bytes.contains("k3d cluster")
-      || bytes.contains("talosctl apply") || bytes.contains("talosctl gen config")
-      || bytes.contains("--controlplane")
-  }
+  static let signature: Signature = .any(
+    "sealos run", "sealos gen", "kops create", "k3d cluster", "talosctl apply",
+    "talosctl gen config", "--controlplane")
 
   /// Returns `nil` for any other command.
   init?(_ command: ShellCommand) {

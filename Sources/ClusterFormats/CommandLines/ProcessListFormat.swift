@@ -4,9 +4,10 @@ internal import Syntax
 /// Process listings: `ps aux`, `ps -ef` and `systemctl status`, as well as `ss -ltnp` and `docker
 /// ps`, which show no flags.
 package enum ProcessListFormat: Format {
+  package static let signature: Signature = .servers
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,
-      ComponentNames.appear(in: input.file.bytes) || K3sCommand.appears(in: input.file.bytes)
+    guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage
     else { return .none }
     return input.file.lines.prefix(maxLinesSearched).contains {
       RunningCommand.start(in: $0, of: input.file) != nil

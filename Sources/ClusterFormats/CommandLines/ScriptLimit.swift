@@ -13,7 +13,7 @@ package enum ScriptLimit {
   package static func isExceeded(by input: FormatInput) -> Bool {
     guard input.file.bytes.count > maxWords, !input.isPage,
       isScript(input) || !input.contains("```") && !isCommandOutput(input),
-      CommandLineFormat.detect(input) != .none || ArgumentFileFormat.detect(input) != .none
+      input.mayBe(CommandLineFormat.self) || input.mayBe(ArgumentFileFormat.self)
     else { return false }
     return wordCount(input.file.bytes) > maxWords
   }
@@ -43,7 +43,7 @@ package enum ScriptLimit {
     let formats: [any Format.Type] = [
       NodeTableFormat.self, DescribeFormat.self, ServiceLogFormat.self,
     ]
-    return input.hasObjects || formats.contains { $0.detect(input) != .none }
+    return input.hasObjects || formats.contains(where: input.mayBe)
   }
 
   /// Counts words, and stops just past the limit. Operators, variables and escapes also start a word.

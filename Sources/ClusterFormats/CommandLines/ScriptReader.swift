@@ -54,7 +54,7 @@ struct ScriptReader {
 
   /// Reads a code block as a unit or a config file if it is one, and otherwise as shell commands.
   mutating func readBlock(_ text: MappedText) {
-    guard CommandLineFormat.mayDescribeControlPlane(text) else {
+    guard CommandLineFormat.scripts.appears(in: text.bytes) else {
       skippedBlocks.append(text)
       return
     }

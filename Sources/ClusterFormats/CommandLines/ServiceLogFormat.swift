@@ -19,19 +19,20 @@ package enum ServiceLogFormat: Format {
     ("advertise client URLs = ", "advertise-client-urls", .etcd),
   ]
 
+  private static let messages: Signature = .any(
+    "\"starting an etcd server\"", "msg=\"Running kube-", .all("FLAG: --", "etcd-servers"),
+    "initial cluster = ", "\"added-peer-id\"", "remote-peer-id\"")
+  private static let flags: Signature = .any("--etcd-servers=", "--initial-cluster=")
+  package static let signature: Signature = .any(messages, flags)
+
   package static func detect(_ input: FormatInput) -> Detection {
-    let hasLogMarker =
-      input.contains("\"starting an etcd server\"") || input.contains("msg=\"Running kube-")
-      || input.contains("FLAG: --") && input.contains("etcd-servers")
-      || input.contains("initial cluster = ") || input.contains("\"added-peer-id\"")
-      || input.contains("remote-peer-id\"") || containsOnlyFlags(input)
-    return hasLogMarker && !input.isPage && !input.looksLikeScript
-      && ProcessListFormat.detect(input) == .none ? .possible : .none
+    (input.matches(messages) || containsOnlyFlags(input)) && !input.isPage && !input.looksLikeScript
+      && !input.mayBe(ProcessListFormat.self) ? .possible : .none
   }
 
   /// Returns whether the text contains only flags, as when `grep` extracts them from a manifest.
   private static func containsOnlyFlags(_ input: FormatInput) -> Bool {
-    input.contains(oneOf: "--etcd-servers=", "--initial-cluster=")
+    input.matches(flags)
       && Component(rawValue: input.file.name) == nil
       && input.file.lines.allSatisfy { line in
         let words = input.file.text(line).split { " \t\r\\".contains($0) }

@@ -5,6 +5,12 @@ internal import Syntax
 /// `KubeControllerManagerConfiguration` is skipped, because kube-controller-manager uses that type
 /// only internally and has no `--config` flag.
 package enum ComponentConfigFormat: Format {
+  package static let signature: Signature = .any(
+    .words(ComponentConfigReader.kinds), "system:node:",
+    .all(
+      "Config",
+      .any("kubelet.conf", "kubelet.kubeconfig", .test { $0.file.name.hasPrefix("kubelet.") })))
+
   package static func detect(_ input: FormatInput) -> Detection {
     let hasConfigKind = input.outline.contains { ComponentConfigReader.kinds.contains($0.kind) }
     if hasConfigKind && !input.looksLikeScript { return .certain }

@@ -4,14 +4,14 @@ internal import Syntax
 /// The output of `kubectl describe` for nodes, control-plane pods, and the `kubernetes` Service and
 /// its endpoints.
 package enum DescribeFormat: Format {
+  package static let signature: Signature = .all(
+    "Name:",
+    .any(
+      "Roles:", .all("Containers:", .components), .all("kubernetes", .any("Endpoints:", "Subsets:"))
+    ))
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard input.contains("Name:"), !input.looksLikeJSON, !input.looksLikeScript else {
-      return .none
-    }
-    let isPod = input.contains("Containers:") && ComponentNames.appear(in: input.file.bytes)
-    let isService =
-      input.contains("kubernetes") && (input.contains("Endpoints:") || input.contains("Subsets:"))
-    return input.contains("Roles:") || isPod || isService ? .possible : .none
+    input.looksLikeJSON || input.looksLikeScript ? .none : .possible
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -4,6 +4,9 @@ internal import Syntax
 /// The dqlite members of a MicroK8s cluster, from `cluster.yaml` or the output of `microk8s
 /// status`.
 package enum DqliteFormat: Format {
+  package static let signature: Signature = .any(
+    "datastore master nodes:", .all("- Address:", "Role:"), "role: voter")
+
   package static func detect(_ input: FormatInput) -> Detection {
     isStatusOutput(input) || isMemberList(input) ? .possible : .none
   }

@@ -4,12 +4,21 @@ internal import Syntax
 /// The output of `etcdctl member list`, `endpoint status` and `endpoint health` in any format, the
 /// responses of etcd's gRPC gateway, and the member lists of Talos and k0s.
 package enum EtcdMembersFormat: Format {
+  private static let talosHeadings: Signature = .any(
+    .all("PEER URLS", "HOSTNAME"), .all("RAFT APPLIED INDEX", .test { !$0.contains("ENDPOINT") }),
+    .all("PEER ADDRESS", "JOINED"))
+  package static let signature: Signature = .any(
+    .key("members", "raftTerm"),
+    .all(.key("Endpoint", "endpoint"), .key("Status", "status", "health")), talosHeadings,
+    .all("ALARM", "MEMBER"), "[{\"Endpoint\"", EtcdV2MembersText.signature,
+    EtcdMembersText.signature)
+
   package static func detect(_ input: FormatInput) -> Detection {
     if input.looksLikeJSON, input.outline.contains(where: hasDistinctiveContent) {
       return .possible
     }
     guard !input.outline.hasObjects, !input.looksLikeScript,
-      isOfTalos(input) || EtcdV2MembersText.appears(in: input)
+      isOfTalos(input) || input.matches(EtcdV2MembersText.signature)
         || EtcdMembersText.hasDistinctiveContent(input.file) || hasFailuresAboveJSON(input)
     else { return .none }
     return .certain
@@ -20,9 +29,7 @@ package enum EtcdMembersFormat: Format {
   }
 
   private static func isOfTalos(_ input: FormatInput) -> Bool {
-    input.contains("PEER URLS") && input.contains("HOSTNAME")
-      || input.contains("RAFT APPLIED INDEX") && !input.contains("ENDPOINT")
-      || input.contains("PEER ADDRESS") && input.contains("JOINED")
+    input.matches(talosHeadings)
       || input.contains("ALARM") && input.contains("MEMBER") && talosAlarms(input.file) != nil
   }
 
@@ -114,7 +121,7 @@ package enum EtcdMembersFormat: Format {
     } else if isOfTalos(input) {
       result.parts = [talosMembers(input.file), talosStatus(input.file), talosAlarms(input.file)]
         .compactMap(\.self)
-    } else if EtcdV2MembersText.appears(in: input) {
+    } else if input.matches(EtcdV2MembersText.signature) {
       result.parts = EtcdV2MembersText(input.file).part.map { [$0] } ?? []
     } else {
       let text = EtcdMembersText(input.file, queriedAllMembers: queriedAllMembers)
@@ -139,9 +146,8 @@ struct EtcdV2MembersText {
   private var healthy: [Sighting] = []
   private var leader: Located<String>?
 
-  static func appears(in input: FormatInput) -> Bool {
-    input.contains(oneOf: "isLeader=", "healthy result from http", "are all unreachable")
-  }
+  static let signature: Signature = .any(
+    "isLeader=", "healthy result from http", "are all unreachable")
 
   init(_ file: SourceFile) {
     for line in file.lines {

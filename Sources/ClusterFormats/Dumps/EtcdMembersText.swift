@@ -7,6 +7,13 @@ struct EtcdMembersText {
   /// The maximum number of lines that are searched for etcdctl output.
   private static let maxLinesSearched = 40
 
+  /// A sentence or a field that etcdctl prints, or a row with at least three separators.
+  static let signature: Signature = .any(
+    " is healthy: ", " is unhealthy: ", " alarm:", .key("ClusterID", "Health"),
+    .all(
+      .any("started", "true", "false"),
+      .line { $0.count { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "|") || $0 == 0xE2 } > 2 }))
+
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
   private var statuses: [MemberFact] = []
@@ -99,11 +106,8 @@ struct EtcdMembersText {
   /// Returns whether one of the first lines is etcdctl output.
   static func hasDistinctiveContent(_ file: SourceFile) -> Bool {
     let mayHaveAlarm = file.bytes.contains(" alarm:")
-    guard
-      file.bytes.contains("true") || file.bytes.contains("false") || mayHaveAlarm
-        || ["started", "healthy", "{\"members\""].contains(where: file.bytes.contains)
-    else { return false }
-    return lines(of: file).prefix(maxLinesSearched).contains { line in
+    let lines = file.lines.lazy.map { trimmed($0, file) }.filter { !$0.isEmpty }
+    return lines.prefix(maxLinesSearched).contains { line in
       if health(line, file) != nil { return true }
       if mayHaveAlarm, EtcdWriteOutage.alarm(in: field(line, file)) != nil { return true }
       if let (key, value) = entry(line, file) {

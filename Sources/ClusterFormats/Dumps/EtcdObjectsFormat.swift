@@ -4,10 +4,12 @@ internal import Syntax
 /// Kubernetes objects that list etcd members: k0s's `EtcdMember`, OpenShift's `etcd-endpoints`
 /// ConfigMap, and the pods of kOps's etcd-manager.
 package enum EtcdObjectsFormat: Format {
+  package static let signature: Signature = .any(
+    "EtcdMember", "etcd-endpoints", "etcd-manager-main")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    let hasKeyword = input.contains(oneOf: "EtcdMember", "etcd-endpoints", "etcd-manager-main")
     let kinds = ["EtcdMember", "EtcdMemberList", "ConfigMap", "Pod", "PodList", "List"]
-    return hasKeyword && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
+    return kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

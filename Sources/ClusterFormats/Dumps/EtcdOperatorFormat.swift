@@ -7,11 +7,13 @@ internal import Syntax
 package enum EtcdOperatorFormat: Format {
   private static let availabilityMarker: StaticString = " members are available"
 
+  package static let signature: Signature = .words(["\(availabilityMarker)"])
+
   package static func detect(_ input: FormatInput) -> Detection {
     let kinds = ["ClusterOperator", "ClusterOperatorList", "Etcd", "EtcdList", "List"]
     let isAsked =
       input.hasObjects ? kinds.contains { input.outline.has(kind: $0) } : input.isSavedOutput
-    return isAsked && input.contains(availabilityMarker) ? .possible : .none
+    return isAsked ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -3,11 +3,12 @@ internal import Syntax
 
 /// Hand-maintained tables of machines and roles, in documentation or a spreadsheet.
 package enum MachineListFormat: Format {
+  package static let signature: Signature = .all(
+    .any("etcd", "ontrol", "aster"), .line(mayBeHeader))
+
   package static func detect(_ input: FormatInput) -> Detection {
     !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects
-      && input.contains(oneOf: "etcd", "ontrol", "aster")
-      && !input.contains(oneOf: "lave", "eplica")
-      ? .possible : .none
+      && !input.contains(oneOf: "lave", "eplica") ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -31,7 +32,8 @@ package enum MachineListFormat: Format {
   private static func headings(
     in line: Range<Int>, _ file: SourceFile
   ) -> (names: [String], mark: UInt8?)? {
-    guard (9..<300).contains(line.count) else { return nil }
+    guard (9..<300).contains(line.count), file.bytes[line].withUnsafeBufferPointer(mayBeHeader)
+    else { return nil }
     let marks = "|;,".utf8.filter(file.bytes[line].contains)
     return (marks + [nil]).lazy.map { mark in
       let cells = TextTable.cells(of: line, in: file, by: mark).map(\.value)
@@ -40,6 +42,35 @@ package enum MachineListFormat: Format {
       // In a sentence, most words are not column names.
       mark != 0 && (names.contains("NAME") || names.contains("COUNT")) && names.contains("ROLES")
         && (mark != nil || names.count(where: \.isEmpty) * 2 <= names.count)
+    }
+  }
+
+  /// Returns whether a line has a word that starts a role column, and one that starts a name or count
+  /// column. Only plain ASCII is ruled out.
+  private static func mayBeHeader(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
+    var word: UInt64 = 0
+    var (hasRole, hasName) = (false, false)
+    for place in 0...line.count {
+      let byte = place < line.count ? line[place] : 0
+      if byte >= 0x80 || byte == 0x1B { return true }
+      if byte.isLetter {
+        word = word << 8 | UInt64(byte | 0x20)
+      } else if word != 0 {
+        hasRole = hasRole || roleWords.contains(word)
+        hasName = hasName || nameWords.contains(word)
+        word = 0
+      }
+    }
+    return hasRole && hasName
+  }
+
+  private static let roleWords = firstWords(of: ["ROLES"])
+  private static let nameWords = firstWords(of: ["NAME", "COUNT"])
+
+  /// Returns the first word of each of these columns' spellings, with its last eight letters packed.
+  private static func firstWords(of names: [String]) -> [UInt64] {
+    columns.filter { names.contains($1) }.keys.map {
+      $0.utf8.prefix(while: \.isLetter).reduce(0) { $0 << 8 | UInt64($1) }
     }
   }
 

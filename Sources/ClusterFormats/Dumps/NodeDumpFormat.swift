@@ -4,6 +4,8 @@ internal import Syntax
 /// The output of `kubectl get nodes -o yaml` or `-o json`: a list or a single node, with or without
 /// `kind` and `apiVersion`.
 package enum NodeDumpFormat: Format {
+  package static let signature: Signature = .any("addresses", "nodeInfo", "node-role")
+
   package static func detect(_ input: FormatInput) -> Detection {
     let isTold = input.outline.contains { document in
       switch document.kind {
@@ -12,7 +14,7 @@ package enum NodeDumpFormat: Format {
       default: false
       }
     }
-    guard isTold, input.contains(oneOf: "addresses", "nodeInfo", "node-role"),
+    guard isTold,
       !input.looksLikeScript
     else { return .none }
     let isCertain =

@@ -9,29 +9,27 @@ internal import Syntax
 /// - `kops validate cluster`, `kops get ig` and `k3d node list`
 /// - `crictl ps` and `docker ps` on a single node
 package enum NodeTableFormat: Format {
+  private static let pods: Signature = .any("kube-apiserver-", "etcd-")
+  private static let headings: Signature = .any(
+    .all("STATUS", .any("ROLE", "RESTARTS")), .all("ENDPOINTS", "kubernetes"),
+    .all("HOLDER", .words(["\(identityLeasePrefix)"])), "MACHINE TYPE", "kindest/node", "k3d-",
+    .all(pods, .any("CONTAINER", "POD ID", "NODE", .all("MESSAGE", "ealthy"))),
+    "API SERVER AVAILABLE", "PROVIDERID", "MACHINETYPE",
+    .all("UP-TO-DATE", .any("NODE NAME", "INITIALIZED")),
+    .all("ControlPlane - ", .test { $0.isSavedOutput }), .all("NODE", "COMPONENT"),
+    .all("TAINTS", "node-role.kubernetes.io/"))
+  private static let rows: Signature = .any(
+    .all("Ready ", "control-plane"), .all(pods, .any("Running", "pod/", "k8s_")),
+    .all("kubernetes ", ":6443"))
+  private static let talosMembers = Signature.words(["\(talosMembersResourceType)"])
+  package static let signature: Signature = .any(headings, rows, talosMembers)
+
   package static func detect(_ input: FormatInput) -> Detection {
-    let isPod = input.contains(oneOf: "kube-apiserver-", "etcd-")
-    let hasKnownHeadings =
-      input.contains("STATUS") && input.contains(oneOf: "ROLE", "RESTARTS")
-      || input.contains("ENDPOINTS") && input.contains("kubernetes")
-      || input.contains("HOLDER") && input.contains(identityLeasePrefix)
-      || input.contains(oneOf: "MACHINE TYPE", "kindest/node", "k3d-")
-      || isPod && input.contains(oneOf: "CONTAINER", "POD ID")
-      || isPod && input.contains("MESSAGE") && input.contains("ealthy")
-      || input.contains(oneOf: "API SERVER AVAILABLE", "PROVIDERID", "MACHINETYPE")
-      || input.contains("UP-TO-DATE") && input.contains(oneOf: "NODE NAME", "INITIALIZED")
-      || input.isSavedOutput && input.contains("ControlPlane - ")
-      || input.contains("NODE") && (isPod || input.contains("COMPONENT"))
-      || input.contains("TAINTS") && input.contains("node-role.kubernetes.io/")
-    let hasRows =
-      !input.isPage && !input.outline.hasObjects
-      && (input.contains("Ready ") && input.contains("control-plane")
-        || isPod && input.contains(oneOf: "Running", "pod/", "k8s_")
-        || input.contains("kubernetes ") && input.contains(":6443"))
     let isObject = input.outline.contains { $0.has("node") && $0.has("metadata") }
-    if isObject, input.contains(talosMembersResourceType) { return .possible }
-    guard hasKnownHeadings || hasRows else { return .none }
-    return input.looksLikeJSON || input.looksLikeScript ? .none : .possible
+    if isObject, input.matches(talosMembers) { return .possible }
+    let isTable =
+      input.matches(headings) || !input.isPage && !input.hasObjects && input.matches(rows)
+    return isTable && !input.looksLikeJSON && !input.looksLikeScript ? .possible : .none
   }
 
   /// The resource type in `talosctl get members -o yaml`.

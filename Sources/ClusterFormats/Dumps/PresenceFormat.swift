@@ -4,15 +4,15 @@ package import Syntax
 /// Objects that show what is running now: API server identity leases, the endpoints of the
 /// `kubernetes` Service, control-plane pods and component statuses.
 package enum PresenceFormat: Format {
+  package static let signature: Signature = .any(
+    "renewTime", "EndpointSlice", "subsets", "nodeName", "ComponentStatus", "HaplanLiveQuery")
+
   package static func detect(_ input: FormatInput) -> Detection {
     let kinds = [
       "List", "Lease", "LeaseList", "EndpointSlice", "EndpointSliceList", "Endpoints",
       "EndpointsList", "Pod", "PodList", "ComponentStatus", "ComponentStatusList",
     ]
-    let hasKeyword = input.contains(
-      oneOf: "renewTime", "EndpointSlice", "subsets", "nodeName", "ComponentStatus",
-      "HaplanLiveQuery")
-    return hasKeyword && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
+    return kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

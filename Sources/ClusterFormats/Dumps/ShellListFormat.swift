@@ -7,11 +7,14 @@ package enum ShellListFormat: Format {
   /// The minimum list size. A list of two may hold only the nodes that join the first.
   private static let minListSize = 3
 
+  private static let endings = ["sh", "bash", "env"]
+  package static let signature: Signature = .all(
+    .any("MASTER", "master", "CONTROL", "control"),
+    .any("kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s"),
+    .any(.words(endings.map { ".\($0)" }), .test { endings.contains($0.ending) }))
+
   package static func detect(_ input: FormatInput) -> Detection {
-    ["sh", "bash", "env"].contains(input.ending)
-      && input.contains(oneOf: "MASTER", "master", "CONTROL", "control")
-      && input.contains(oneOf: "kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s")
-      ? .possible : .none
+    endings.contains(input.ending) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

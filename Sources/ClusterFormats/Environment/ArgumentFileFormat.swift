@@ -4,6 +4,9 @@ internal import Syntax
 /// Files that are named after a component and hold its flags, one per line, as in MicroK8s's
 /// `args/` directory (microk8s-resources/default-args).
 package enum ArgumentFileFormat: Format {
+  package static let signature: Signature = .any(
+    .components, .test { Component(rawValue: $0.file.name) != nil })
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard Component(rawValue: input.file.name) != nil, !input.looksLikeScript else { return .none }
     let lines = input.file.bytes.dropFirst(input.file.byteOrderMarkLength).split(separator: 0x0A)

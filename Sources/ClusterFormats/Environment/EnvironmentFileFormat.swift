@@ -4,9 +4,11 @@ internal import Syntax
 /// Environment files that hold etcd variables or a Kubernetes component's flags. If the input
 /// includes the unit that uses the file, the unit's reader reads it instead.
 package enum EnvironmentFileFormat: Format {
+  package static let signature: Signature = .any("ETCD_", "KUBE_")
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.outline.hasObjects, !["yaml", "yml"].contains(input.ending),
-      input.contains("ETCD_") || input.contains("KUBE_"), !input.looksLikeScript,
+      !input.looksLikeScript,
       // A `.env` file usually belongs to an application, which may have its own etcd.
       !input.file.name.hasPrefix(".env") || input.contains("ETCD_INITIAL_CLUSTER=")
     else { return .none }

@@ -3,8 +3,10 @@ internal import Syntax
 
 /// An Envoy bootstrap config with static clusters of API servers.
 package enum EnvoyFormat: Format {
+  package static let signature: Signature = .all(.key("static_resources"), "clusters")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    input.outline.has(key: "static_resources") && input.contains("clusters") ? .certain : .none
+    input.outline.has(key: "static_resources") ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -3,6 +3,8 @@ internal import Syntax
 
 /// The YAML or JSON file of `etcd --config-file`, which configures one member.
 package enum EtcdConfigFormat: Format {
+  package static let signature: Signature = .keys(EtcdConfigKeys.identifyingKeys)
+
   package static func detect(_ input: FormatInput) -> Detection {
     let hasEtcdKeys = input.outline.contains {
       !$0.isObject && EtcdConfigKeys.areDistinctive($0.keys)
@@ -129,7 +131,7 @@ struct EtcdConfigReader {
 /// server/embed/config.go `Config`, `configJSON`, `securityConfig`).
 enum EtcdConfigKeys {
   /// The keys that distinguish an etcd config from other YAML.
-  private static let identifyingKeys = texts.subtracting(commonKeys).union(numbers).union(
+  static let identifyingKeys = texts.subtracting(commonKeys).union(numbers).union(
     sections.keys
   )
   .union(["strict-reconfig-check"])

@@ -4,12 +4,10 @@ internal import Syntax
 /// HAProxy configs that route to API servers. Unrelated sections are ignored, and a file with only
 /// those is not recognized.
 package enum HAProxyFormat: Format {
+  package static let signature: Signature = .all("server", .any("ackend ", "isten ", "rontend "))
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard input.mayBeConfiguration, input.contains("server"),
-      input.contains("ackend ") || input.contains("isten ") || input.contains("rontend "),
-      !input.looksLikeScript
-    else { return .none }
-    return hasSection(input.file) ? .possible : .none
+    input.mayBeConfiguration && !input.looksLikeScript && hasSection(input.file) ? .possible : .none
   }
 
   /// Returns whether a line starts a proxy section and does not end like an nginx directive.

@@ -3,6 +3,8 @@ package import Syntax
 
 /// haplan's own `Cluster` documents.
 package enum HaplanFormat: Format {
+  package static let signature: Signature = "haplan.dev/"
+
   package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(group: "haplan.dev/") ? .certain : .none
   }

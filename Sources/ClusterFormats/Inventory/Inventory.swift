@@ -144,11 +144,7 @@ struct Inventory {
     ("kubernetes_role", ["control_plane", "master"], "kubernetes_control_plane"),
     ("kubernetes_role", ["node"], "kubernetes_node"),
   ]
-
-  /// Returns whether the input mentions a role variable.
-  static func mentionsRoleVariable(_ input: FormatInput) -> Bool {
-    input.contains("k3s_control_node") || input.contains("kubernetes_role")
-  }
+  static let roleSignature = Signature.words(roleVariables.map(\.0))
 
   /// Returns one inventory per cluster if the clusters have separate groups, such as `k3s_cluster`
   /// and `k3s_lab_cluster`. Otherwise returns just this inventory.

@@ -9,7 +9,7 @@ package struct InventoryEditing {
   /// Returns `nil` if the file is not an inventory.
   package init?(_ file: SourceFile) {
     let input = FormatInput(file)
-    guard AnsibleInventoryFormat.detect(input) != .none else { return nil }
+    guard input.mayBe(AnsibleInventoryFormat.self) else { return nil }
     text = EditedText(file)
     isYAML = !AnsibleInventoryFormat.isINI(file)
     if !isYAML {

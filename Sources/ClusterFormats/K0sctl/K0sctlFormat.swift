@@ -7,6 +7,8 @@ package enum K0sctlFormat: Format {
   /// The API group of k0s's own per-controller config.
   static let k0sConfigGroup = "k0s.k0sproject.io/"
 
+  package static let signature: Signature = .words([group, k0sConfigGroup])
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(anyGroup: [group, k0sConfigGroup]) else { return .none }
     return input.looksLikeScript ? .possible : .certain

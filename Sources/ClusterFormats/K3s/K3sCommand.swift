@@ -11,12 +11,6 @@ struct K3sCommand {
   /// Maps a wrapper's flags to server flags. An empty name means that the flag is ignored.
   private var serverFlagByWrapperFlag: [String: String] = [:]
 
-  /// Returns whether the text may contain a k3s, RKE2 or k0s command.
-  static func appears(in bytes: [UInt8]) -> Bool {
-    bytes.contains("k3s") || bytes.contains("rke2") || bytes.contains("k0s")
-      || bytes.contains("INSTALL_K3S_") || bytes.contains("INSTALL_RKE2_")
-  }
-
   /// Reads a script command that starts a server, directly or through a piped installer.
   init?(in command: ShellCommand, behind source: ShellCommand?, installer: K3sInstallerArguments) {
     let found =

@@ -8,6 +8,13 @@ package enum K3sFormat: Format {
     "skipped because this k3s or RKE2 config may belong to an agent; to confirm, add "
     + "`kubectl get nodes` output"
 
+  package static let signature: Signature = .any(
+    .words(K3sKeys.identifyingKeys), "etc/rancher/", .test(isInPlace),
+    .all(
+      .key("token"),
+      .any(.key("server"), .words(K3sKeys.server), .test { $0.file.name == "config.yaml" })),
+    .test { $0.file.path.hasSubstring("/config.yaml.d/") })
+
   package static func detect(_ input: FormatInput) -> Detection {
     let keys = input.outline.documents.first?.keys ?? []
     guard let document = input.outline.documents.first, document.apiVersion.isEmpty,

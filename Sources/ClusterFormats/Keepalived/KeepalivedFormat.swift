@@ -4,10 +4,11 @@ internal import Syntax
 /// The keepalived.conf format: virtual IPs (`vrrp_instance`) and LVS load balancing of API servers
 /// (`virtual_server`).
 package enum KeepalivedFormat: Format {
+  package static let signature: Signature = .all(
+    .any("vrrp_instance", "virtual_server", "virtual_ipaddress"), "{")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    input.mayBeConfiguration
-      && input.contains(oneOf: "vrrp_instance", "virtual_server", "virtual_ipaddress")
-      && input.contains("{") && !input.looksLikeScript ? .possible : .none
+    input.mayBeConfiguration && !input.looksLikeScript ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -5,6 +5,8 @@ internal import Syntax
 package enum KindFormat: Format {
   static let group = "kind.x-k8s.io/"
 
+  package static let signature: Signature = .words([group])
+
   package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(group: group) ? .certain : .none
   }

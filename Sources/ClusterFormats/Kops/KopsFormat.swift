@@ -8,6 +8,8 @@ package enum KopsFormat: Format {
   static let groups = ["kops.k8s.io/", "kops/"]
   static let kinds = ["Cluster", "InstanceGroup"]
 
+  package static let signature: Signature = .words(groups)
+
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       kinds.contains(document.kind) && groups.contains { document.apiVersion.hasPrefix($0) }

@@ -5,6 +5,8 @@ internal import Syntax
 package enum KubeKeyFormat: Format {
   static let group = "kubekey.kubesphere.io/"
 
+  package static let signature: Signature = .words([group])
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(group: group) else { return .none }
     return input.looksLikeScript ? .possible : .certain

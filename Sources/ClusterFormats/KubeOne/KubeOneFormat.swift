@@ -5,6 +5,8 @@ internal import Syntax
 package enum KubeOneFormat: Format {
   static let groups = ["kubeone.k8c.io/", "kubeone.io/"]
 
+  package static let signature: Signature = .words(groups)
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(anyGroup: groups) else { return .none }
     return input.looksLikeScript ? .possible : .certain

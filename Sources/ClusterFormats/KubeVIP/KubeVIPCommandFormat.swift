@@ -3,10 +3,10 @@ internal import Syntax
 
 /// The `kube-vip manifest` command, which prints the static pod or DaemonSet for a control-plane VIP.
 package enum KubeVIPCommandFormat: Format {
+  package static let signature: Signature = .all("--controlplane", "kube-vip")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    let isScript = input.looksLikeScript || ["sh", "bash", "txt", ""].contains(input.ending)
-    return isScript && input.contains("--controlplane") && input.contains("kube-vip")
-      ? .possible : .none
+    input.looksLikeScript || ["sh", "bash", "txt", ""].contains(input.ending) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

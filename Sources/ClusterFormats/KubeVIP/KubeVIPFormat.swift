@@ -4,12 +4,11 @@ internal import Syntax
 /// The manifests of kube-vip static pods and DaemonSets that hold the control-plane VIP. Instances
 /// that only handle Services are ignored.
 package enum KubeVIPFormat: Format {
+  package static let signature: Signature = "kube-vip"
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard ["Pod", "DaemonSet", "List", "PodList"].contains(where: { input.outline.has(kind: $0) }),
-      input.contains("kube-vip")
-    else {
-      return .none
-    }
+    guard ["Pod", "DaemonSet", "List", "PodList"].contains(where: { input.outline.has(kind: $0) })
+    else { return .none }
     return input.contains("vip_") && !input.looksLikeScript ? .certain : .possible
   }
 

@@ -4,6 +4,8 @@ internal import Syntax
 /// The kubeadm configuration format, v1alpha1 to v1beta4. All kubeadm documents in a file describe
 /// the same cluster.
 package enum KubeadmFormat: Format {
+  package static let signature: Signature = .any(.words([KubeadmKind.group]), "kubeadm-config")
+
   package static func detect(_ input: FormatInput) -> Detection {
     if input.outline.has(group: KubeadmKind.group) {
       // Next to a sealos or sealer Cluster, kubeadm documents are patches that `SealosFormat` reads.

@@ -4,19 +4,29 @@ internal import Syntax
 /// The Ansible inventory format (INI or YAML) of kubespray, kubeasz and playbooks with similar
 /// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
 package enum AnsibleInventoryFormat: Format {
+  private static let topGroups = others.union(InventoryGroups.controlPlane)
+  private static let sections: Signature = .any(
+    "[kube", "[etcd", "[k8s", "[k0s", "[cp", "[master", "[Master", "[control", "[Control", "[all")
+  private static let sectionEnds: Signature = .any("cp]", "plane]", "masters]", "master]")
+  private static let distributionMarkers: Signature = .any(
+    "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA",
+    .all(.any("server:", "servers:", "[server"), .any("agent:", "agents:", "[agent")),
+    Inventory.roleSignature, .all(.any("k3s", "rke2"), "[", .test { isINI($0.file) }))
+  package static let signature: Signature = .any(
+    .key("plugin"), .all(distributionMarkers, .any("hosts:", "[")), sections, sectionEnds,
+    .all("hosts", .keys(topGroups.union(["children"]))))
+
   package static func detect(_ input: FormatInput) -> Detection {
     if isDynamicInventory(input) { return .possible }
     let hasDistributionMarkers = hasDistributionMarkers(input)
-    if hasDistributionMarkers || input.contains(oneOf: "[kube", "[etcd", "[k8s", "[k0s", "[cp")
-      || input.contains(oneOf: "[master", "[Master", "[control", "[Control", "[all")
-      || input.contains(oneOf: "cp]", "plane]", "masters]", "master]") && isINI(input.file)
+    if hasDistributionMarkers || input.matches(sections)
+      || input.matches(sectionEnds) && isINI(input.file)
     {
       if input.looksLikeScript { return .none }
       return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
     }
-    let outline = input.outline
-    let groups = others.union(InventoryGroups.controlPlane)
-    guard groups.contains(where: outline.has(key:)) || input.contains("\n  children:") else {
+    guard topGroups.contains(where: input.outline.has(key:)) || input.contains("\n  children:")
+    else {
       return .none
     }
     return input.contains("hosts") && (isNamed(input) || hasControlPlaneKey(input.file))
@@ -45,13 +55,7 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Whether the file has groups or variables specific to k3s, RKE2, k0s or MicroK8s.
   private static func hasDistributionMarkers(_ input: FormatInput) -> Bool {
-    let isINI = isINI(input.file)
-    return
-      (input.contains(oneOf: "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA")
-      || isINI && input.contains(oneOf: "k3s", "rke2")
-      || input.contains(oneOf: "server:", "servers:", "[server")
-        && input.contains(oneOf: "agent:", "agents:", "[agent")
-      || Inventory.mentionsRoleVariable(input)) && (isINI || input.contains("hosts:"))
+    input.matches(distributionMarkers) && (input.contains("hosts:") || isINI(input.file))
   }
 
   /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
@@ -111,7 +115,7 @@ package enum AnsibleInventoryFormat: Format {
     let misspelt = declared == nil ? inventory.fixMisspelledGroups() : []
     if result.problems.isEmpty { result.problems = misspelt }
     let files = VariableFiles(input)
-    if Inventory.mentionsRoleVariable(input) { inventory.addGroups(byRolesIn: files) }
+    if input.matches(Inventory.roleSignature) { inventory.addGroups(byRolesIn: files) }
     guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
       return places.isEmpty ? ReadResult() : syntaxErrorResult(input)
     }

@@ -18,10 +18,11 @@ enum ListedMachines {
     !document.isObject
       && (document.has("masters") && document.has("workers")
         || document.has("nodes")
-          && input.contains(
-            oneOf: "controlplane", "control-plane", "control_plane", "control-node",
-            "controller: true"))
+          && input.matches(roles))
   }
+
+  static let roles: Signature = .any(
+    "controlplane", "control-plane", "control_plane", "control-node", "controller: true")
 
   /// Returns the document's fragment, or `nil` if it lists no control-plane node.
   static func part(of root: DataNode, _ facts: FactReader) -> ClusterFragment? {

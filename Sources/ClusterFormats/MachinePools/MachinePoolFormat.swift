@@ -6,6 +6,11 @@ internal import Syntax
 package enum MachinePoolFormat: Format {
   static let rancher = "provisioning.cattle.io/"
 
+  package static let signature: Signature = .any(
+    .words([rancher] + CountedMachines.tools.map(\.group)), .key("masters_pool"),
+    .all("ControlPlane", .key("machines", "machineClass")), "kubernetes-control-plane",
+    .all(.key("masters"), .key("workers")), .all(.key("nodes"), ListedMachines.roles))
+
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       document.kind == "Cluster" && document.apiVersion.hasPrefix(rancher)
@@ -182,12 +187,12 @@ struct MachinePoolReader {
 /// Reads formats that give only the number of control-plane nodes and, optionally, of external etcd
 /// members: EKS Anywhere, OpenShift's assisted installer, k3d and Charmed Kubernetes.
 struct CountedMachines {
-  private let group: String
+  let group: String
   private let kind: String
   private let masters: [String]
   private let etcd: [String]
 
-  private static let tools = [
+  static let tools = [
     CountedMachines(
       group: "anywhere.eks.amazonaws.com/", kind: "Cluster",
       masters: ["spec", "controlPlaneConfiguration", "count"],

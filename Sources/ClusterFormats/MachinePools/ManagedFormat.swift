@@ -16,6 +16,8 @@ package enum ManagedFormat: Format {
     providers.first { $0.kind == kind && version.hasPrefix($0.group) }?.provider
   }
 
+  package static let signature: Signature = .words(providers.map(\.group))
+
   package static func detect(_ input: FormatInput) -> Detection {
     input.outline.contains { provider($0.apiVersion, $0.kind) != nil } ? .certain : .none
   }

@@ -5,15 +5,14 @@ internal import Syntax
 package enum CertificateReportFormat: Format {
   private static let kind = "CertificateExpirationInfo"
 
+  private static let k3sData: Signature = .any("\"ExpiryTime\"", " expirytime: ")
+  private static let report: Signature = .any(
+    .all("EXPIRES", .any("RESIDUAL", ".crt")), k3sData, ".crt: certificate ")
+  package static let signature: Signature = .any(.words([kind]), report)
+
   package static func detect(_ input: FormatInput) -> Detection {
     if input.hasObjects { return input.outline.has(kind: kind) ? .certain : .none }
-    let isTable = input.contains("EXPIRES") && input.contains(oneOf: "RESIDUAL", ".crt")
-    let isReport = isTable || isK3sData(input) || input.contains(".crt: certificate ")
-    return isReport && !input.looksLikeScript ? .possible : .none
-  }
-
-  private static func isK3sData(_ input: FormatInput) -> Bool {
-    input.contains(oneOf: "\"ExpiryTime\"", " expirytime: ")
+    return input.matches(report) && !input.looksLikeScript ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -21,7 +20,7 @@ package enum CertificateReportFormat: Format {
     let certificates =
       input.hasObjects
       ? objects(in: input, &result.problems)
-      : isK3sData(input)
+      : input.matches(k3sData)
         ? k3sEntries(in: input, &result.problems) : rows(in: input.file, &result.problems)
     if let first = certificates.first {
       var part = ClusterFragment(format: .certificateReport, anchor: first.span, isWhole: false)

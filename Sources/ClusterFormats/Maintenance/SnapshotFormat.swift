@@ -3,8 +3,10 @@ internal import Syntax
 
 /// The `ETCDSnapshotFile` objects of k3s and RKE2.
 package enum SnapshotFormat: Format {
+  package static let signature: Signature = "ETCDSnapshotFile"
+
   package static func detect(_ input: FormatInput) -> Detection {
-    input.contains("ETCDSnapshotFile") && !input.looksLikeScript ? .possible : .none
+    input.looksLikeScript ? .none : .possible
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -4,13 +4,11 @@ internal import Syntax
 /// The nginx configuration format, for API servers behind a `stream` or `http` upstream. Included
 /// files are read too.
 package enum NginxFormat: Format {
+  package static let signature: Signature = .all(
+    .any("upstream", "proxy_pass", .all("include", "stream")), ";", "{")
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard input.mayBeConfiguration, input.contains("{"), input.contains(";") else { return .none }
-    let isWhole = input.contains("upstream") || input.contains("proxy_pass")
-    guard isWhole || (input.contains("include") && input.contains("stream")),
-      !input.looksLikeScript
-    else { return .none }
-    return .possible
+    input.mayBeConfiguration && !input.looksLikeScript ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -10,9 +10,14 @@ package struct ObjectReader {
   /// The values that the API server would reject.
   package internal(set) var problems: [InputProblem] = []
 
+  static let signature: Signature = .any(
+    "admissionregistration.k8s.io", "discovery.k8s.io", .all("EncryptionConfiguration", "kms"),
+    .all(.key("kind"), .any("List", "Namespace", "Node", "hostPath")))
+
   /// Reads a file. A file with a syntax error has no objects.
   package init(_ input: FormatInput) {
-    guard !input.isPage, input.hasObjects, Self.mayHaveObjects(input),
+    guard input.matches(Self.signature), !input.isPage, input.hasObjects,
+      Self.mayHaveObjects(input),
       input.documents.problems.isEmpty
     else { return }
     for root in input.documents.documents.map(\.root) {

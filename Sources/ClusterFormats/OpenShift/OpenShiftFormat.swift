@@ -3,7 +3,9 @@ internal import Syntax
 
 /// OpenShift's `install-config.yaml`, and HostedCluster objects of HyperShift.
 package enum OpenShiftFormat: Format {
-  private static let group = "hypershift.openshift.io/"
+  static let group = "hypershift.openshift.io/"
+
+  package static let signature: Signature = .any(.key("baseDomain"), .words([group]))
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in

@@ -3,10 +3,11 @@ internal import Syntax
 
 /// The RKE `cluster.yml` format: nodes, their roles and service settings.
 package enum RKEFormat: Format {
+  package static let signature: Signature = .all(.key("nodes"), "controlplane")
+
   package static func detect(_ input: FormatInput) -> Detection {
     let outline = input.outline
-    guard outline.has(key: "nodes"), !outline.has(key: "apiVersion"), input.contains("controlplane")
-    else { return .none }
+    guard outline.has(key: "nodes"), !outline.has(key: "apiVersion") else { return .none }
     return input.contains("role:") && input.contains("address:") ? .certain : .possible
   }
 

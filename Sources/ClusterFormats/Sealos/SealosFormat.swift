@@ -8,6 +8,8 @@ package enum SealosFormat: Format {
     "apps.sealos.io/", "sealer.io/", "sealer.cloud/", "sealer.aliyun.com/", "zlink.aliyun.com/",
   ]
 
+  package static let signature: Signature = .words(groups)
+
   package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(anyGroup: groups) else { return .none }
     return input.looksLikeScript ? .possible : .certain

@@ -4,13 +4,14 @@ internal import Syntax
 /// The Pod manifests of control-plane components: static pods and `kubectl get pods` output. Each
 /// pod yields a node-scoped fragment.
 package enum StaticPodFormat: Format {
+  package static let signature: Signature = .all("container", .components)
+
   package static func detect(_ input: FormatInput) -> Detection {
     let isPod = input.outline.has(kind: "Pod", of: "v1")
     let isList = ["List", "PodList"].contains { input.outline.has(kind: $0, of: "v1") }
     let mayContainPods =
       isPod || isList || input.outline.contains(where: isObjectWithoutKind)
-    guard mayContainPods, input.contains("container"), ComponentNames.appear(in: input.file.bytes)
-    else { return .none }
+    guard mayContainPods else { return .none }
     let isCertain =
       (isPod || isList) && Component.allCases.contains { input.hasListItem($0.program) }
     return isCertain && !input.looksLikeScript ? .certain : .possible

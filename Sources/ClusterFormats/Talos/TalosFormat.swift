@@ -3,6 +3,11 @@ internal import Syntax
 
 /// The Talos machine config format, and talhelper's cluster definition.
 package enum TalosFormat: Format {
+  package static let signature: Signature = .any(
+    .all(.key("machine"), .any(.key("cluster", "version"), "controlplane")),
+    .all(.key("clusterName"), .key("endpoint"), .key("nodes")), .all(.key("cluster"), "extraArgs"),
+    "HostnameConfig")
+
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       document.apiVersion.isEmpty && document.kind.isEmpty

@@ -4,13 +4,21 @@ internal import Syntax
 /// Terraform and OpenTofu configurations, variable files and state that create control-plane
 /// machines, or a managed load balancer in front of the API servers.
 package enum TerraformFormat: Format {
+  package static let signature: Signature = .any(
+    "\"terraform_version\"", .all("resource \"", TerraformWords.balancerTypes),
+    .test { $0.terraform?.results[$0.file.id]?.isRecognized ?? isNamed($0) })
+
+  /// `kube.tf.example` is read too, but only load balancers are recognized under any other name.
+  private static func isNamed(_ input: FormatInput) -> Bool {
+    [".tf", ".tofu"].contains(where: input.file.name.hasSubstring)
+  }
+
   package static func detect(_ input: FormatInput) -> Detection {
     if let result = input.terraform?.results[input.file.id] {
       return result.isRecognized ? .possible : .none
     }
     if TerraformState.isCandidate(input) { return .possible }
-    // `kube.tf.example` is read too, but only load balancers are recognized under any other name.
-    let isNamed = [".tf", ".tofu"].contains(where: input.file.name.hasSubstring)
+    let isNamed = isNamed(input)
     guard input.mayBeConfiguration, isNamed || input.contains("resource \""),
       !input.file.bytes.starts(with: "#!".utf8), !input.contains("```")
     else { return .none }

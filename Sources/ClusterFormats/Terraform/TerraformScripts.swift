@@ -4,10 +4,12 @@ internal import Syntax
 /// Reads the scripts and cloud-init configs that Terraform passes to machines in heredocs and
 /// provisioners. Each is read as a file named after its resource.
 enum TerraformScripts {
+  static let signature: Signature = .all(
+    CommandLineFormat.scripts, .test { $0.ending == "tf" }, .any("provisioner", "<<"))
+
   /// Returns the fragments from the embedded scripts, or `nil` if there are none.
   static func read(_ input: FormatInput) -> ReadResult? {
-    guard input.ending == "tf", CommandLineFormat.mayDescribeControlPlane(MappedText(input.file))
-    else { return nil }
+    guard input.matches(signature) else { return nil }
     let parsed = HCLFile(input.file)
     var parts: [ClusterFragment] = []
     var files = EmbeddedFiles(of: maskingInterpolations(input.file))

@@ -160,10 +160,9 @@ struct TerraformWords {
   private var hasK3s = false
   private var hasDatastoreFlag = false
 
-  private static let balancerTypes: [StaticString] = [
+  static let balancerTypes: Signature = .any(
     "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
-    "digitalocean_loadbalancer", "openstack_lb_",
-  ]
+    "digitalocean_loadbalancer", "openstack_lb_")
 
   init(_ files: [SourceFile]) {
     func has(_ words: StaticString...) -> Bool {
@@ -171,7 +170,7 @@ struct TerraformWords {
     }
     mayHaveMachines = has("control", "master", "MASTER", "cp_", "k3s_type", "server_")
     mayHaveBalancer = files.contains { file in
-      file.bytes.contains("resource") && Self.balancerTypes.contains(where: file.bytes.contains)
+      file.bytes.contains("resource") && Self.balancerTypes.appears(in: file.bytes)
     }
     callsLocalModule = has("\"./", "\"..") && has("module")
     guard mayHaveMachines || callsLocalModule else { return }

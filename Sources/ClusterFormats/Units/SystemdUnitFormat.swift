@@ -3,14 +3,12 @@ internal import Syntax
 
 /// systemd units that run a control-plane component, with their drop-ins and environment files.
 package enum SystemdUnitFormat: Format {
+  package static let signature: Signature = .all(
+    .any("xecStart", "xecstart", "[Container]"), .servers)
+
   package static func detect(_ input: FormatInput) -> Detection {
-    guard !input.outline.hasObjects,
-      input.contains("xecStart") || input.contains("xecstart") || input.contains("[Container]"),
-      hasSection(input.file),
-      ComponentNames.appear(in: input.file.bytes) || K3sCommand.appears(in: input.file.bytes),
-      !input.isPage, !input.looksLikeScript
-    else { return .none }
-    return .certain
+    !input.hasObjects && !input.isPage && !input.looksLikeScript && hasSection(input.file)
+      ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -46,11 +44,11 @@ package enum SystemdUnitFormat: Format {
   }
 }
 
-/// The component names that indicate that a text may be relevant.
-enum ComponentNames {
-  private static let all: [StaticString] = [
-    "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "hyperkube",
-  ]
-
-  static func appear(in bytes: [UInt8]) -> Bool { all.contains(where: bytes.contains) }
+extension Signature {
+  /// The name of a control-plane component.
+  static let components: Signature = .any(
+    "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "hyperkube")
+  /// The name of a component, or of a distribution that runs them all in one process.
+  static let servers: Signature = .any(
+    components, "k3s", "rke2", "k0s", "INSTALL_K3S_", "INSTALL_RKE2_")
 }

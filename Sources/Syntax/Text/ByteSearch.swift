@@ -42,7 +42,7 @@ public enum ByteSearch {
 
   /// Returns whether a byte is uncommon in configuration files. Searching for such a byte first
   /// skips the most input.
-  private static func isRare(_ byte: UInt8) -> Bool {
+  public static func isRare(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "b"), UInt8(ascii: "f"), UInt8(ascii: "g"), UInt8(ascii: "k"),
       UInt8(ascii: "q"), UInt8(ascii: "v")...UInt8(ascii: "z"):

@@ -1,24 +1,5 @@
 internal import Syntax
 
-/// Keywords of which every supported text contains at least one. Fallback readers check for them
-/// first, so that unrelated files stay cheap.
-enum RelevanceKeywords {
-  private static let all: [StaticString] = [
-    "kube", "etcd", "ETCD", "ontrolplane", "ontrolPlane", "ontrol-plane", "ontrol plane", "k0s",
-    "k3s", "rke2", "INSTALL_K3S_", "INSTALL_RKE2_", "ontrol Plane",
-    "6443", "2379", "2380",
-    "haplan.dev/", "x-k8s.io", "kops", "vrrp_instance", "backend ", "listen ", "upstream", "master",
-    "started", "raftTerm", "baseDomain", "apiVersion", "cluster-init", "tls-san",
-  ]
-
-  /// Whether any of the keywords appears in `range`.
-  static func appear(in file: SourceFile, _ range: Range<Int>) -> Bool {
-    file.bytes[range].withUnsafeBufferPointer { bytes in
-      all.contains { ByteSearch.contains($0, in: bytes) }
-    }
-  }
-}
-
 extension Located<String> {
   /// The nonempty comma-separated items, each with its own span.
   var pieces: [Located<String>] {

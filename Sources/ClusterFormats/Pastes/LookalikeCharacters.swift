@@ -76,11 +76,10 @@ enum LookalikeCharacters {
   /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`
   /// rule that out.
   private static func mayHideDocument(_ input: FormatInput) -> Bool {
-    let isOther = input.outline.contains {
+    !input.outline.contains {
       !$0.kind.isEmpty && !$0.apiVersion.isEmpty
         && ($0.kind + $0.apiVersion).utf8.allSatisfy { $0 < 0x80 }
     }
-    return !isOther && RelevanceKeywords.appear(in: input.file, input.file.bytes.indices)
   }
 
   /// Reports an earlier non-breaking space after a colon. YAML treats both as part of the key and
@@ -94,37 +93,45 @@ enum LookalikeCharacters {
     return colon.flatMap { problem(in: file, $0..<min($0 + 3, bytes.count)) }
   }
 
-  /// Returns a problem for the first lookalike in `range`.
-  static func problem(in file: SourceFile, _ range: Range<Int>) -> InputProblem? {
-    var place = range.lowerBound
-    for scalar in file.text(range).unicodeScalars {
-      let width = UTF8.width(scalar)
-      if let (name, plain) = lookalikeInfo(of: scalar) {
-        let remedy =
-          plain.isEmpty || plain == "\n" ? "delete it" : "replace it with the ASCII equivalent"
-        return InputProblem(
-          "found \(name) (U+\(hexadecimal(scalar))); \(remedy)",
-          Span(file.id, place, place + width))
+  /// Returns the first lookalike in `range`, with its place.
+  private static func first(in file: SourceFile, _ range: Range<Int>) -> (
+    scalar: Unicode.Scalar, place: Range<Int>, name: String, plain: String
+  )? {
+    var start = range.lowerBound
+    // Every lookalike starts with one of these bytes.
+    while let lead = file.bytes[start..<range.upperBound].firstIndex(where: {
+      $0 == 0xC2 || $0 == 0xE2 || $0 == 0xE3 || $0 == 0xEF
+    }) {
+      let place = lead..<min(lead + (file.bytes[lead] == 0xC2 ? 2 : 3), range.upperBound)
+      if let scalar = file.text(place).unicodeScalars.first,
+        let (name, plain) = lookalikeInfo(of: scalar)
+      {
+        return (scalar, place, name, plain)
       }
-      place += width
+      start = lead + 1
     }
     return nil
   }
 
+  /// Returns a problem for the first lookalike in `range`.
+  static func problem(in file: SourceFile, _ range: Range<Int>) -> InputProblem? {
+    guard let (scalar, place, name, plain) = first(in: file, range.clamped(to: file.bytes.indices))
+    else { return nil }
+    let remedy =
+      plain.isEmpty || plain == "\n" ? "delete it" : "replace it with the ASCII equivalent"
+    return InputProblem("found \(name) (U+\(hexadecimal(scalar))); \(remedy)", file.span(place))
+  }
+
   /// Returns the file with lookalikes replaced by ASCII, or `nil` if it has none.
   static func meant(by file: SourceFile) -> SourceFile? {
-    guard !ByteSearch.isASCII(file.bytes) else { return nil }
-    var text = ""
-    var isChanged = false
-    for scalar in file.text(file.byteOrderMarkLength..<file.bytes.count).unicodeScalars {
-      if let (_, plain) = lookalikeInfo(of: scalar) {
-        text += plain
-        isChanged = true
-      } else {
-        text.unicodeScalars.append(scalar)
-      }
+    var bytes: [UInt8] = []
+    var start = file.byteOrderMarkLength
+    while let (_, place, _, plain) = first(in: file, start..<file.bytes.count) {
+      bytes += file.bytes[start..<place.lowerBound] + plain.utf8
+      start = place.upperBound
     }
-    return isChanged ? SourceFile(id: file.id, path: file.path, text: text) : nil
+    guard start > file.byteOrderMarkLength else { return nil }
+    return SourceFile(id: file.id, path: file.path, bytes: bytes + file.bytes[start...])
   }
 
   private static func hexadecimal(_ scalar: Unicode.Scalar) -> String {

@@ -56,12 +56,13 @@ enum PastedText {
     }
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
-    return texts.filter { RelevanceKeywords.appear(in: file, $0.range) }.map {
-      range, separator in
+    return texts.compactMap { range, separator in
       // Drop the page's extension so that its code blocks are not treated as pages.
       let name =
         separator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.directory(of: file.path) ?? ".") + "/" + PathName.base($0) }
+      let text = SourceFile(id: file.id, path: path ?? file.path, bytes: Array(file.bytes[range]))
+      guard FormatInput(text).hasSignature else { return nil }
       return (file.excerpt(range, path: path), separator?.command)
     }
   }
@@ -81,8 +82,7 @@ enum PastedText {
     func isQuoted(_ line: Range<Int>) -> Bool { file.bytes[line].first == UInt8(ascii: ">") }
     let lines = file.lines.filter(isQuoted)
     guard lines.contains(where: { file.bytes[$0].starts(with: "> ".utf8) }),
-      isAll
-        || !file.lines.contains(where: { !isQuoted($0) && RelevanceKeywords.appear(in: file, $0) })
+      isAll || !FormatInput(file.blanked(Array(lines))).hasSignature
     else { return nil }
     return text(of: Array(lines), behind: "> ", in: file)
   }

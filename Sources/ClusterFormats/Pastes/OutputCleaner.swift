@@ -4,6 +4,9 @@ internal import Syntax
 /// Recovers command output by blanking out email quoting, host or timestamp prefixes and terminal
 /// escape sequences. Byte offsets are preserved.
 enum OutputCleaner {
+  /// Escape sequences can hide the words of other signatures.
+  static let signature: Signature = "\u{1B}["
+
   /// The maximum number of lines before the prefixed output starts.
   private static let maxLeadingLines = 8
 
@@ -20,18 +23,21 @@ enum OutputCleaner {
 
   /// Blanks out the `sops:` metadata of an encrypted file, or returns `nil` if there is none.
   static func withoutSopsMetadata(_ file: SourceFile) -> SourceFile? {
-    guard ByteSearch.contains("ENC[AES256_GCM", in: file.bytes),
-      let start = file.lines.first(where: { line in
-        file.bytes[line].drop { $0 == 0x20 }.starts(with: "sops:".utf8)
-      })
-    else { return nil }
+    guard ByteSearch.contains("ENC[AES256_GCM", in: file.bytes) else { return nil }
     // In a flow mapping, the metadata is indented and ends with a brace.
-    let depth = file.bytes[start].prefix { $0 == 0x20 }.count
-    let own = file.lines.drop { $0.lowerBound < start.lowerBound }.prefix { line in
-      let mark = file.bytes[line].dropFirst(depth).first
-      return line == start || mark.map { " -}".utf8.contains($0) } ?? (depth == 0)
+    var depth: Int?
+    let metadata = Array(file.lines).filter { line in
+      let text = file.bytes[line]
+      if let open = depth,
+        text.dropFirst(open).first.map({ " -}".utf8.contains($0) }) ?? (open == 0)
+      {
+        return true
+      }
+      let key = text.drop { $0 == 0x20 }
+      depth = key.starts(with: "sops:".utf8) ? key.startIndex - line.lowerBound : nil
+      return depth != nil
     }
-    return file.blanked(Array(own))
+    return metadata.isEmpty ? nil : file.blanked(metadata)
   }
 
   // MARK: Line prefixes

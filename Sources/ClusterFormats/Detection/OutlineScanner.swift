@@ -12,6 +12,8 @@ struct OutlineScanner {
   private var keysLeft = FileOutline.maxKeys
   /// The indentation of the document's top-level keys, or `nil` before the first key.
   private var topLevelIndent: Int?
+  /// Whether the YAML has anything but one Kubernetes object for each document.
+  private(set) var hasOtherText = false
 
   /// Creates a scanner. `bytes` must be the storage of `source`, which the outline retains.
   init(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, of source: [UInt8]) {
@@ -41,6 +43,9 @@ struct OutlineScanner {
   }
 
   private mutating func finish() {
+    if !current.keyRanges.isEmpty, current.kind.isEmpty || current.apiVersion.isEmpty {
+      hasOtherText = true
+    }
     if current.kind.isEmpty, current.apiVersion == "v1", current.has("items") {
       current.kind = "List"
       current.isCut = true
@@ -68,6 +73,7 @@ struct OutlineScanner {
     case UInt8(ascii: ".") where indent == 0 && starts(with: "...", first): finish()
     case UInt8(ascii: "%") where indent == 0: return
     default:
+      if indent < topLevelIndent ?? 0 { hasOtherText = true }
       if !isTemplate(first) { topLevelIndent = indent }
       readTopLevelLine(first, lineEnd)
     }
@@ -137,13 +143,18 @@ struct OutlineScanner {
 
   /// Records the key at `start`, if any, and its value if it is `kind` or `apiVersion`.
   private mutating func readKey(_ start: Int, _ limit: Int) {
-    guard keysLeft > 0, let (key, colon) = key(start, limit), !key.isEmpty else { return }
+    guard keysLeft > 0, let (key, colon) = key(start, limit), !key.isEmpty else {
+      // The items of a list need no indentation.
+      if !starts(with: "- ", start) { hasOtherText = true }
+      return
+    }
     keysLeft -= 1
     if current.keyRanges.isEmpty { current.keyRanges.reserveCapacity(16) }
     current.keyRanges.append(key)
     if key.count == 4, starts(with: "kind", key.lowerBound) {
       current.kind = scalar(colon + 1, limit)
     } else if key.count == 10, starts(with: "apiVersion", key.lowerBound) {
+      if !current.apiVersion.isEmpty { hasOtherText = true }
       current.apiVersion = scalar(colon + 1, limit)
     }
   }

@@ -1,7 +1,11 @@
 /// A file format that haplan reads. A format recognizes its documents by content rather than by
 /// file name, and extracts facts with their source locations. Evaluating them is left to the rules.
 package protocol Format: Sendable {
-  /// Detects the format without parsing. This runs on every file, so it must be cheap.
+  /// What every text in this format contains. The format never sees other files.
+  static var signature: Signature { get }
+
+  /// Detects the format in a file that matches the signature, without parsing. Call it through
+  /// `FormatInput.detection(of:)`.
   static func detect(_ input: FormatInput) -> Detection
 
   /// Reads the documents in this format and ignores the rest of the file.

@@ -38,12 +38,15 @@ package struct FileOutline: Sendable {
   }
 
   package private(set) var documents: [Document] = []
+  /// Whether the file consists of Kubernetes objects in YAML, with nothing else at the top level.
+  private(set) var isManifest = false
 
   /// Scans a range of bytes that starts after any byte order mark.
   init(_ bytes: [UInt8], _ range: Range<Int>, isJSON: Bool) {
-    documents = bytes.withUnsafeBufferPointer { buffer in
+    (documents, isManifest) = bytes.withUnsafeBufferPointer { buffer in
       var scan = OutlineScanner(buffer, range.clamped(to: bytes.indices), of: bytes)
-      return isJSON ? scan.readJSON() : scan.readYAML()
+      let documents = isJSON ? scan.readJSON() : scan.readYAML()
+      return (documents, !isJSON && !documents.isEmpty && !scan.hasOtherText)
     }
   }
 

@@ -3,11 +3,18 @@ internal import Syntax
 /// Reports misspelled object kinds such as `CLUSTER` or `Cluster.`. No format recognizes such a
 /// document, so the rest of the file would otherwise appear to be complete.
 enum KindSpelling {
-  private static let groups =
-    KopsFormat.groups + KubeOneFormat.groups + [
-      KubeKeyFormat.group, K0sctlFormat.group, KubeadmKind.group, ClusterAPIObject.group,
-      ClusterAPIObject.controlPlaneGroup, "hypershift.openshift.io/", "v1",
-    ]
+  private static let groups: [String] =
+    ["v1"]
+    + Formats.all.flatMap { entry -> [String] in
+      if case .objects(let groups) = entry.category { groups } else { [] }
+    }
+
+  /// The signatures of the formats cover the other API groups.
+  static let signature: Signature = .all(
+    .key("kind"),
+    .test { input in
+      input.outline.contains { intendedKind(by: $0.kind, $0.apiVersion) != nil }
+    })
 
   /// The known kinds, keyed by their lowercase spelling.
   private static let kinds = Dictionary(
@@ -70,7 +77,9 @@ enum KindSpelling {
   }
 
   private static func intendedKind(by kind: String, _ version: String) -> String? {
-    guard kind.utf8.count < 64, kinds[kind.inLowercase] != kind else { return nil }
+    guard groups.contains(where: version.hasPrefix), kind.utf8.count < 64,
+      kinds[kind.inLowercase] != kind
+    else { return nil }
     // k0sctl compares kinds case-insensitively.
     if version.hasPrefix(K0sctlFormat.group), kinds[kind.inLowercase] != nil { return nil }
     let letters = kind.unicodeScalars.compactMap { scalar -> Character? in
@@ -78,9 +87,6 @@ enum KindSpelling {
       let value = (0xFF01...0xFF5E).contains(scalar.value) ? scalar.value - 0xFEE0 : scalar.value
       return UnicodeScalar(value).flatMap { $0.properties.isAlphabetic ? Character($0) : nil }
     }
-    guard let intendedKind = kinds[String(letters).inLowercase], intendedKind != kind,
-      groups.contains(where: version.hasPrefix)
-    else { return nil }
-    return intendedKind
+    return kinds[String(letters).inLowercase].flatMap { $0 == kind ? nil : $0 }
   }
 }

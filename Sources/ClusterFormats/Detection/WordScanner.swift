@@ -1,0 +1,125 @@
+internal import Syntax
+
+/// Finds which of a few hundred words occur in a text, in one pass.
+///
+/// Each word is filed under the hash of its four rarest bytes, so most positions cost one table lookup.
+package struct WordScanner: Sendable {
+  /// A word to look for.
+  package struct Word: Sendable {
+    let text: String
+    /// Whether the word counts only as a whole word that a colon follows.
+    let isKey: Bool
+    /// The FNV-1a hash of the word, which identifies it in the result of a scan.
+    let id: UInt64
+
+    init(_ text: String, isKey: Bool = false) {
+      assert(text.utf8.count >= WordScanner.minLength, "`\(text)` is too short")
+      (self.text, self.isKey) = (text, isKey)
+      id = text.utf8.reduce(isKey ? 1 : 0xCBF2_9CE4_8422_2325) {
+        ($0 ^ UInt64($1)) &* 0x100_0000_01B3
+      }
+    }
+  }
+
+  private struct Entry {
+    /// The word's place in `letters`.
+    let range: Range<Int>
+    /// The offset of the hashed bytes in the word.
+    let offset: Int
+    let isKey: Bool
+    let id: UInt64
+    /// The number of the next entry in the same slot, or 0.
+    let next: UInt16
+  }
+
+  /// The length of the shortest word.
+  static let minLength = 3
+  private static let slotBits: UInt32 = 14
+
+  /// The IDs of all words.
+  private(set) var ids: Set<UInt64> = []
+  private var letters: [UInt8] = []
+  private var entries: [Entry] = []
+  /// The number of the first entry for each hash, counted from 1.
+  private var slots = [UInt16](repeating: 0, count: 1 << slotBits)
+
+  init(_ words: [Word]) {
+    for word in words where ids.insert(word.id).inserted {
+      let start = letters.count
+      letters += word.text.utf8
+      let range = start..<letters.count
+      let first =
+        (start...max(start, range.upperBound - 4)).max { rarity(at: $0) < rarity(at: $1) } ?? start
+      let gram = letters[first...].prefix(4).reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+      // Any byte may follow a word of three.
+      for last in 0..<UInt32(range.count > Self.minLength ? 1 : 16) {
+        let slot = Self.slot(gram | last << 24)
+        entries.append(
+          Entry(
+            range: range, offset: first - start, isKey: word.isKey, id: word.id, next: slots[slot]))
+        slots[slot] = UInt16(entries.count)
+      }
+    }
+  }
+
+  private func rarity(at start: Int) -> Int {
+    letters[start...].prefix(4).count(where: ByteSearch.isRare)
+  }
+
+  /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 slots.
+  @inline(__always) private static func slot(_ gram: UInt32) -> Int {
+    Int(((gram & 0x0FFF_FFFF) &* 0x9E37_79B1) &>> (32 &- slotBits))
+  }
+
+  /// Returns the IDs of the words in a text.
+  func scan(_ text: [UInt8]) -> [UInt64] {
+    var found: [UInt64] = []
+    guard text.count >= Self.minLength else { return found }
+    text.withUnsafeBufferPointer { text in
+      slots.withUnsafeBufferPointer { slots in
+        guard let base = UnsafeRawPointer(text.baseAddress), let slots = slots.baseAddress else {
+          return
+        }
+        let last = text.count - Self.minLength
+        var place = 0
+        while place < last {
+          let gram = base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian
+          let number = slots[Self.slot(gram)]
+          if number != 0 { check(number, at: place, in: text, &found) }
+          place &+= 1
+        }
+        let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+        check(slots[Self.slot(tail)], at: last, in: text, &found)
+      }
+    }
+    return found
+  }
+
+  /// Adds the words of one slot that occur at this position.
+  @inline(never) private func check(
+    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: inout [UInt64]
+  ) {
+    var number = first
+    while number != 0 {
+      let entry = entries[Int(number) - 1]
+      number = entry.next
+      let (start, end) = (place - entry.offset, place - entry.offset + entry.range.count)
+      guard start >= 0, end <= text.count else { continue }
+      var length = 0
+      while length < entry.range.count,
+        text[start + length] == letters[entry.range.lowerBound + length]
+      {
+        length += 1
+      }
+      guard length == entry.range.count, !entry.isKey || Self.isKey(start..<end, in: text),
+        !found.contains(entry.id)
+      else { continue }
+      found.append(entry.id)
+    }
+  }
+
+  private static func isKey(_ word: Range<Int>, in text: UnsafeBufferPointer<UInt8>) -> Bool {
+    (word.lowerBound == 0 || !text[word.lowerBound - 1].isLetter)
+      && text[word.upperBound...].first { !$0.isQuote && !$0.isWhitespace } == UInt8(ascii: ":")
+  }
+}
