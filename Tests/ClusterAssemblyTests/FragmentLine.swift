@@ -20,7 +20,7 @@ struct FragmentLine {
     }
     part = ClusterFragment(
       format: format, anchor: Span(file.id, 0, name.utf8.count),
-      isWhole: format.listsHosts || format == .kubeadm)
+      isWhole: format.traits.scope == .hosts || format == .kubeadm)
     if head.count > 1 { part.explicitMachine = located(head[1]) }
     for clause in text.drop(while: { $0 != " " }).split(separator: "; ") {
       try read(clause.split(separator: " ")[...])

@@ -15,12 +15,8 @@ struct Distribution: Hashable {
       switch part.format {
       case _ where part.isLive:
         (part.stated.anonymousAuthDisabledBy ?? part.stated.managedProvider)?.value
-      case .k3s: "k3s"
-      case .talos: "Talos"
-      case .k0sctl: "k0s"
-      case .kubeadm: "kubeadm"
       case .staticPod: Self.usesKubeadmCertificates(part) ? "kubeadm" : nil
-      default: nil
+      default: part.format.traits.distribution
       }
     guard let name else { return nil }
     family = name == "RKE2" ? "k3s" : name

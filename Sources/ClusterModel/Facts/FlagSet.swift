@@ -102,12 +102,7 @@ public final class FlagSet: Sendable {
 
   /// Whether the set is a full command line. An installer's config or a spec may list only some of
   /// the flags.
-  public var isCommandLine: Bool {
-    switch format {
-    case .systemdUnit, .commandLine, .staticPod, .environmentFile: true
-    default: false
-    }
-  }
+  public var isCommandLine: Bool { format.traits.scope == .commandLine }
 
   /// Returns a copy that applies to one machine.
   public func on(machine: String) -> FlagSet { copy(machines: .named(machine)) }

@@ -28,12 +28,4 @@ public enum FormatName: String, CaseIterable, Hashable, Sendable {
   case nodeDump = "node-dump"
   case etcdctl
   case certificateReport = "certificate-report"
-
-  /// Whether the format lists the hosts of a whole cluster.
-  public var listsHosts: Bool {
-    switch self {
-    case .haplan, .ansibleInventory, .k0sctl, .rke, .kubekey, .kubeone, .sealos, .machinePools: true
-    default: false
-    }
-  }
 }

@@ -33,27 +33,12 @@ public enum Installer: CaseIterable, Sendable {
   /// Whether the nodes are containers on one host, which is how clusters for tests are run.
   public var isThrowaway: Bool { self == .k3d || self == .kind }
 
-  /// Returns the installer that a format belongs to, or `nil` if several share the format.
-  init?(_ format: FormatName) {
-    switch format {
-    case .kubeadm: self = .kubeadm
-    case .k0sctl: self = .k0s
-    case .talos: self = .talos
-    case .openShift: self = .openShift
-    case .kubekey: self = .kubeKey
-    case .kubeone: self = .kubeOne
-    case .kops: self = .kOps
-    case .clusterAPI: self = .clusterAPI
-    case .kind: self = .kind
-    default: return nil
-    }
-  }
 }
 
 extension Cluster {
   /// The tool that installs the cluster, if its files show one. Most tools run kubeadm themselves.
   public var installer: Installer? {
-    let known = formats.compactMap(Installer.init)
+    let known = formats.compactMap(\.traits.installer)
     return stated.installer ?? known.first { $0 != .kubeadm } ?? known.first
   }
 }

@@ -104,7 +104,7 @@ public struct ClusterFragment: Sendable {
   /// Whether the fragment declares intended state, as a spec or an inventory does. Files that
   /// components load, and live output, take precedence over such a fragment.
   @inlinable public var declaresIntendedState: Bool {
-    isWhole || format == .kubeadm || !identities.isEmpty || !refersTo.isEmpty
+    isWhole || format.traits.authority == .declared || !identities.isEmpty || !refersTo.isEmpty
   }
 
   /// The roles that a machine can have only once: each configured component and load balancer, and

@@ -177,15 +177,11 @@ extension Cluster {
   private func access(ofUntold backend: Backend?) -> AnonymousAccess {
     if stated.anonymousAuthDisabledBy != nil { return .closed }
     // A truncated config identifies the distribution, but may have overridden its default.
-    if !Self.formatsDenyingAnonymous.isDisjoint(with: formats) { return .either }
+    if formats.contains(where: \.traits.deniesAnonymous) { return .either }
     // Until RBAC is enabled, MicroK8s uses AlwaysAllow, which rejects anonymous requests.
     let port = backend.flatMap { HostPort.parse($0.text.value)?.port }
     return backend?.fact.access ?? (port == Self.microK8sPort ? .either : .open)
   }
-
-  private static let formatsDenyingAnonymous: Set<FormatName> = [
-    .k0sctl, .k3s, .kops, .rke, .talos,
-  ]
 
   /// Returns whether flags, rather than the distribution's default, determine anonymous access.
   private func isAccessSetByFlags(of backend: Backend? = nil) -> Bool {

@@ -70,15 +70,10 @@ package struct Improvement: Sendable {
   /// small machine at a more distant site.
   package func needsWitnessAlone(_ option: Option) -> Bool {
     // Other installers can only add whole control-plane nodes.
-    !Self.addingMembersAlone.isDisjoint(with: search.layout.cluster.formats)
+    search.layout.cluster.formats.contains(where: \.traits.allowsWitness)
       && search.needsWitnessAlone(option)
   }
 
-  /// The formats whose setups can run an etcd member on a machine without a control plane.
-  private static let addingMembersAlone: Set<FormatName> = [
-    .haplan, .ansibleInventory, .rke, .kubekey, .machinePools, .k3s, .systemdUnit, .etcdConfig,
-    .environmentFile,
-  ]
 }
 
 extension Assessment {

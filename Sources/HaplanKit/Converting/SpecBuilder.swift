@@ -67,7 +67,7 @@ struct SpecBuilder {
   private var partialLists: [String] {
     var partialLists: [String] = []
     let isNodesSilent =
-      cluster.nodes.isEmpty && cluster.formats.allSatisfy(\.listsHosts)
+      cluster.nodes.isEmpty && cluster.formats.allSatisfy { $0.traits.scope == .hosts }
       && !cluster.stated.isPartialView
     if !cluster.isControlPlaneComplete, !isNodesSilent { partialLists.append("nodes") }
     if !cluster.etcd.isComplete, !cluster.etcd.members.isEmpty || cluster.isControlPlaneComplete,

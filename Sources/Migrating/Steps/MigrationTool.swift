@@ -46,12 +46,8 @@ package enum MigrationTool: String, CaseIterable, Sendable {
 
   /// Returns the name of an unsupported tool that manages etcd itself, if one is detected.
   static func unsupportedTool(in clusters: [Cluster]) -> String? {
-    let names: Set<FormatName> = [
-      .k3s, .talos, .openShift, .k0sctl, .rke, .kubekey, .kubeone, .sealos, .machinePools,
-      .managed, .kind,
-    ]
-    return distribution(in: clusters)
-      ?? clusters.flatMap(\.formats).first(where: names.contains)?.rawValue
+    distribution(in: clusters)
+      ?? clusters.flatMap(\.formats).first { $0.traits.membership == .otherTool }?.rawValue
   }
 
   /// Returns the distribution with embedded etcd that the inventory, version or paths indicate.

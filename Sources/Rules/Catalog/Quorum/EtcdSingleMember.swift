@@ -48,11 +48,6 @@ struct EtcdSingleMember: Rule {
       + alone.dropFirst().filter { !falls($0) }.map { self.violation($0, in: view) }
   }
 
-  private static let handWrittenFormats: Set<FormatName> = [
-    .haplan, .systemdUnit, .commandLine, .etcdConfig, .environmentFile, .etcdctl, .haproxy, .nginx,
-    .keepalived,
-  ]
-
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     let servers = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
     let sharing = servers > 1 ? " for the \(servers) API servers" : ""
@@ -63,7 +58,7 @@ struct EtcdSingleMember: Rule {
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     // Installers add members in their own way, so the learner advice does not apply to them.
-    let isByHand = Set(view.cluster.formats).isSubset(of: Self.handWrittenFormats)
+    let isByHand = view.cluster.formats.allSatisfy { $0.traits.membership == .manual }
     violation.help = view.cluster.helpToGrow(
       etcd: "run 3 etcd members to tolerate 1 failure"
         + (isByHand ? "; add each as a learner first" : ""))
