@@ -40,7 +40,7 @@ package enum ConversionLosses {
 
     init(_ reading: Reading) {
       check = reading.ruleCheck(RuleSettings(reading.options, reading))
-      let report = Checking.report(of: reading, options: reading.options, isComplete: false)
+      let report = Checking.report(of: reading, options: reading.options, detail: .findings)
       findings = Dictionary(grouping: report.findings.filter { $0.severity > .note }, by: \.cluster)
     }
 

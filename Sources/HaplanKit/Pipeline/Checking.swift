@@ -10,15 +10,26 @@ internal import SystemCalls
 
 /// Runs the rules on the clusters that were read.
 package enum Checking {
-  /// Returns the report for `check`. Unless `isComplete`, it has only the findings, without advice.
-  package static func report(
-    of reading: Reading, options: Options, isComplete: Bool = true
-  ) -> CheckReport {
+  /// The parts of a report that a caller needs.
+  package enum Detail {
+    case complete
+    /// The findings, without summaries or advice.
+    case findings
+    /// The same, except that findings below the severity of an error may be missing.
+    case errors
+  }
+
+  /// Returns the report for `check`.
+  package static func report(of reading: Reading, options: Options, detail: Detail = .complete)
+    -> CheckReport
+  {
     let settings = RuleSettings(options, reading)
+    let isComplete = detail == .complete
+    let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
     let verifying = isComplete ? reading.ruleCheck(settings) : nil
     let rules =
       settings.isUniform && !settings.runsAllRules
-      ? Catalog.rules.filter { settings.isEnabled($0.about) } : Catalog.rules
+      ? catalog.filter { settings.isEnabled($0.about) } : catalog
     @Sendable func without(_ silent: [any Rule.Type]) -> [any Rule.Type] {
       rules.filter { rule in !silent.contains { $0 == rule } }
     }

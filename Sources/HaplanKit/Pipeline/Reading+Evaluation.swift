@@ -19,7 +19,7 @@ extension Reading {
     options.baseline =
       options.baseline
       ?? Configuration.ofRun(options)?.baseline.flatMap { Baseline.read($0).baseline }
-    let errors = Checking.report(of: self, options: options, isComplete: false).findings
+    let errors = Checking.report(of: self, options: options, detail: .errors).findings
       .filter { $0.severity == .error }
     let byCluster = Dictionary(grouping: errors, by: \.cluster)
     let byFile = Dictionary(grouping: byCluster[nil] ?? [], by: \.span.file)
@@ -34,13 +34,14 @@ extension Reading {
 
   /// Returns a link to the rules that evaluates changed clusters under the run's settings.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
-    RuleCheck { [files, namedFiles] assessment in
+    RuleCheck { [files, namedFiles, rules = settings.rulesBehindErrors] assessment in
       let view = ClusterView(
         cluster: assessment.cluster, assessment: assessment,
         profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
         offersAdvice: false)
       return RuleEngine.findings(
-        in: view, loudness: { settings.severity(of: $0, in: $1, graded: $2) }, edits: { _ in [] }
+        in: view, rules: rules, loudness: { settings.severity(of: $0, in: $1, graded: $2) },
+        edits: { _ in [] }
       ).filter { $0.severity == .error }.map(\.rule)
     }
   }

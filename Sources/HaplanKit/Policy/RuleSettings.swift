@@ -28,6 +28,13 @@ struct RuleSettings: Sendable {
   /// Whether every rule runs on every file.
   var runsAllRules: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
 
+  /// The rules that must run to find every error.
+  var rulesBehindErrors: [any Rule.Type] {
+    let overrides = [options.severities] + configurations.values.map(\.severities)
+    return overrides.contains { $0.values.contains(.error) }
+      ? Catalog.rules : Catalog.rulesBehindErrors
+  }
+
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
   func isEnabled(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
     let configured = file.flatMap { configurations[$0]?.selected } ?? []

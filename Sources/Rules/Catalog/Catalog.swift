@@ -144,6 +144,18 @@ package enum Catalog {
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
 
+  /// The rules that decide which errors a cluster has at the default severities: those that can report
+  /// one, and those that supersede them.
+  package static let rulesBehindErrors: [any Rule.Type] = {
+    let severe = rules.filter { rule in
+      rule.about.grades.contains { [$0.lab, $0.standard, $0.prod].contains(.error) }
+    }
+    let names = Set(severe.map { $0.about.name })
+    return rules.filter {
+      names.contains($0.about.name) || !names.isDisjoint(with: $0.about.supersedes)
+    }
+  }()
+
   /// Returns the rule with this name, if any.
   package static func rule(named name: String) -> (any Rule.Type)? { byName[name] }
 

@@ -76,6 +76,7 @@ package enum RuleEngine {
     if violations.isEmpty { return }
     entries += mergingListItems(violations, view).compactMap { violation in
       let about = rule.about
+      assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
       var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
       if violation.isUnconfirmed || dependsOnGuessedCount(violation, about, view.cluster) {
         grade = grade.map { min($0, .warning) }
