@@ -41,7 +41,7 @@ struct LeaseWatch {
     guard let identities = baseline[0] else { return }
     let start = now
     if plan.probesLoadBalancer, hasKubeconfig { probeRoutes() }
-    if let node = plan.probedNode { probeReads(of: node) }
+    if let node = plan.probedNode { probeReads(of: node, hasKubeconfig: hasKubeconfig) }
     watch(identities: identities, nodes: baseline.dropFirst().first ?? nil, since: start)
     // One second of the deadline is left for the snapshot.
     let pause = min(options.earliestWatchEnd, (options.deadline ?? .max) - 1000) - now
@@ -105,10 +105,12 @@ struct LeaseWatch {
   }
 
   /// Counts the reads of a node that time out. Each one goes to etcd, past the API server's cache.
-  private mutating func probeReads(of node: String) {
+  private mutating func probeReads(of node: String, hasKubeconfig: Bool) {
+    // With --request-timeout, kubectl ignores the credentials of a pod.
+    let timeout = hasKubeconfig ? [Self.probeTimeout] : []
     let request = LiveRequest(
       subject: "node \(node)", resource: "--raw",
-      arguments: ["/api/v1/nodes/\(node)", Self.probeTimeout], role: .topology(affects: []))
+      arguments: ["/api/v1/nodes/\(node)"] + timeout, role: .topology(affects: []))
     let count = Self.readProbes * max(3, plan.hosts.count + 1)
     for case .failure(let failure) in kubectl.get(
       Array(repeating: request, count: count), seconds: 8)
