@@ -46,7 +46,7 @@ package enum Formats {
   ]
 
   /// The signatures of the formats, and of everything else that reads a file.
-  static let signatures: Signature = .anyOf(
+  static let signatures = Signature(
     all.map { $0.format.signature } + [
       TerraformScripts.signature, ObjectReader.signature, ClientReader.signature,
       KindSpelling.signature, OutputCleaner.signature,

@@ -4,34 +4,66 @@ internal import Syntax
 ///
 /// A signature must also match a paste that contains such a text, so it relies on words rather than on
 /// the layout of the file.
-package enum Signature: Sendable, ExpressibleByStringLiteral {
-  case word(WordScanner.Word)
-  case anyOf([Signature])
-  case allOf([Signature])
-  /// A condition that words cannot express. Put it last, so that only few files pay for it.
-  case test(@Sendable (FormatInput) -> Bool)
-
-  package init(stringLiteral word: StaticString) {
-    self =
-      word.utf8CodeUnitCount < WordScanner.minLength
-      ? .test { $0.contains(word) } : .word(WordScanner.Word("\(word)"))
+package struct Signature: Sendable, ExpressibleByStringLiteral {
+  /// One node of the expression. The nodes are stored flat, because every file evaluates hundreds.
+  fileprivate enum Node {
+    case word(id: UInt64)
+    /// Any or all of the operands in the following `length` nodes.
+    case group(needsAll: Bool, length: Int)
+    case test(index: Int)
   }
 
-  static func any(_ parts: Signature...) -> Signature { .anyOf(parts) }
+  fileprivate var nodes: [Node] = []
+  fileprivate var tests: [@Sendable (FormatInput) -> Bool] = []
+  /// The words that the scanner must look for.
+  private(set) var words: [WordScanner.Word] = []
 
-  static func all(_ parts: Signature...) -> Signature { .allOf(parts) }
+  package init(stringLiteral word: String) { self = .words([word]) }
 
-  /// Matches any of these words.
-  static func words(_ words: some Sequence<String>) -> Signature {
-    .anyOf(words.map { .word(WordScanner.Word($0)) })
+  private init() {}
+
+  init(_ parts: [Signature], needsAll: Bool = false) {
+    nodes = [.group(needsAll: needsAll, length: parts.reduce(0) { $0 + $1.nodes.count })]
+    for part in parts {
+      for node in part.nodes {
+        if case .test(let index) = node {
+          nodes.append(.test(index: tests.count + index))
+        } else {
+          nodes.append(node)
+        }
+      }
+      tests += part.tests
+      words += part.words
+    }
+  }
+
+  static func any(_ parts: Signature...) -> Signature { Signature(parts) }
+
+  static func all(_ parts: Signature...) -> Signature { Signature(parts, needsAll: true) }
+
+  /// Matches any of these words, which need at least three bytes each.
+  static func words(_ words: some Sequence<String>, areKeys: Bool = false) -> Signature {
+    var signature = Signature()
+    signature.words = words.map { WordScanner.Word($0, isKey: areKeys) }
+    signature.nodes = signature.words.map { .word(id: $0.id) }
+    if signature.nodes.count != 1 {
+      signature.nodes.insert(.group(needsAll: false, length: signature.nodes.count), at: 0)
+    }
+    return signature
   }
 
   /// Matches any of these names as a YAML or JSON key, at any depth.
-  static func key(_ names: String...) -> Signature { keys(names) }
+  static func key(_ names: String...) -> Signature { words(names, areKeys: true) }
 
-  static func keys(_ names: some Sequence<String>) -> Signature {
-    .anyOf(names.map { .word(WordScanner.Word($0, isKey: true)) })
+  /// A condition that words cannot express. Put it last, so that only few files pay for it.
+  static func test(_ isMet: @escaping @Sendable (FormatInput) -> Bool) -> Signature {
+    var signature = Signature()
+    (signature.nodes, signature.tests) = ([.test(index: 0)], [isMet])
+    return signature
   }
+
+  /// Matches punctuation that is too short for the scanner.
+  static func mark(_ bytes: StaticString) -> Signature { test { $0.contains(bytes) } }
 
   /// Matches text that has such a line, unless the file is a manifest, which holds no tables.
   static func line(_ isWanted: @escaping @Sendable (UnsafeBufferPointer<UInt8>) -> Bool)
@@ -45,15 +77,6 @@ package enum Signature: Sendable, ExpressibleByStringLiteral {
     }
   }
 
-  /// The words that the scanner must look for.
-  var words: [WordScanner.Word] {
-    switch self {
-    case .word(let word): [word]
-    case .anyOf(let parts), .allOf(let parts): parts.flatMap(\.words)
-    case .test: []
-    }
-  }
-
   /// Returns whether a text that is not a file of its own matches.
   func appears(in bytes: [UInt8]) -> Bool {
     FormatInput(SourceFile(id: FileID(0), path: "", bytes: bytes)).matches(self)
@@ -63,15 +86,29 @@ package enum Signature: Sendable, ExpressibleByStringLiteral {
 extension FormatInput {
   /// Returns whether the file matches a signature, which must be part of `Formats.signatures`.
   func matches(_ signature: Signature) -> Bool {
-    switch signature {
-    case .word(let word):
-      assert(Formats.scanner.ids.contains(word.id), "no reader declares `\(word.text)`")
-      return foundWords.contains(word.id)
-    case .anyOf(let parts): return parts.contains(where: matches)
-    case .allOf(let parts): return parts.allSatisfy(matches)
-    case .test(let isMet): return isMet(self)
+    assert(
+      signature.words.allSatisfy { Self.declaredWords.contains($0.id) }, "undeclared signature")
+    let found = foundWords
+    return signature.nodes.withUnsafeBufferPointer { nodes in
+      func holds(at start: Int) -> Bool {
+        switch nodes[start] {
+        case .word(let id): return found.contains(id)
+        case .test(let index): return signature.tests[index](self)
+        case .group(let needsAll, let length):
+          var place = start + 1
+          while place <= start + length {
+            if holds(at: place) != needsAll { return !needsAll }
+            if case .group(_, let length) = nodes[place] { place += length }
+            place += 1
+          }
+          return needsAll
+        }
+      }
+      return holds(at: 0)
     }
   }
+
+  private static let declaredWords = Set(Formats.signatures.words.map(\.id))
 
   /// Returns how certain it is that the file is in a format.
   func detection(of format: any Format.Type) -> Detection {

@@ -21,6 +21,21 @@ package struct WordScanner: Sendable {
     }
   }
 
+  /// A set of word IDs. Most lookups fail, and need only the mask.
+  struct Found {
+    private var mask = SIMD8<UInt64>.zero
+    private(set) var ids: [UInt64] = []
+
+    func contains(_ id: UInt64) -> Bool {
+      mask[Int(id >> 61)] & (1 &<< id) != 0 && ids.contains(id)
+    }
+
+    fileprivate mutating func insert(_ id: UInt64) {
+      mask[Int(id >> 61)] |= 1 &<< id
+      ids.append(id)
+    }
+  }
+
   private struct Entry {
     /// The word's place in `letters`.
     let range: Range<Int>
@@ -36,34 +51,38 @@ package struct WordScanner: Sendable {
   static let minLength = 3
   private static let slotBits: UInt32 = 14
 
-  /// The IDs of all words.
-  private(set) var ids: Set<UInt64> = []
   private var letters: [UInt8] = []
   private var entries: [Entry] = []
   /// The number of the first entry for each hash, counted from 1.
   private var slots = [UInt16](repeating: 0, count: 1 << slotBits)
 
   init(_ words: [Word]) {
-    for word in words where ids.insert(word.id).inserted {
+    var known = Found()
+    for word in words where !known.contains(word.id) {
+      known.insert(word.id)
       let start = letters.count
       letters += word.text.utf8
-      let range = start..<letters.count
-      let first =
-        (start...max(start, range.upperBound - 4)).max { rarity(at: $0) < rarity(at: $1) } ?? start
-      let gram = letters[first...].prefix(4).reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+      var best = (start: start, gram: UInt32(0), score: Int.min)
+      for first in start...max(start, letters.count - 4) {
+        var (gram, score) = (UInt32(0), 0)
+        for place in first..<min(first + 4, letters.count) {
+          gram |= UInt32(letters[place]) << (8 * (place - first))
+          if ByteSearch.isRare(letters[place]) { score += 1 }
+        }
+        // Dozens of words contain `kube`, and a shared slot would compare them all.
+        if slots[Self.slot(gram)] != 0 { score -= 4 }
+        if score > best.score { best = (first, gram, score) }
+      }
       // Any byte may follow a word of three.
-      for last in 0..<UInt32(range.count > Self.minLength ? 1 : 16) {
-        let slot = Self.slot(gram | last << 24)
+      for last in 0..<UInt32(letters.count - start > Self.minLength ? 1 : 16) {
+        let slot = Self.slot(best.gram | last << 24)
         entries.append(
           Entry(
-            range: range, offset: first - start, isKey: word.isKey, id: word.id, next: slots[slot]))
+            range: start..<letters.count, offset: best.start - start, isKey: word.isKey,
+            id: word.id, next: slots[slot]))
         slots[slot] = UInt16(entries.count)
       }
     }
-  }
-
-  private func rarity(at start: Int) -> Int {
-    letters[start...].prefix(4).count(where: ByteSearch.isRare)
   }
 
   /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 slots.
@@ -71,9 +90,9 @@ package struct WordScanner: Sendable {
     Int(((gram & 0x0FFF_FFFF) &* 0x9E37_79B1) &>> (32 &- slotBits))
   }
 
-  /// Returns the IDs of the words in a text.
-  func scan(_ text: [UInt8]) -> [UInt64] {
-    var found: [UInt64] = []
+  /// Returns the words in a text.
+  func scan(_ text: [UInt8]) -> Found {
+    var found = Found()
     guard text.count >= Self.minLength else { return found }
     text.withUnsafeBufferPointer { text in
       slots.withUnsafeBufferPointer { slots in
@@ -97,24 +116,23 @@ package struct WordScanner: Sendable {
 
   /// Adds the words of one slot that occur at this position.
   @inline(never) private func check(
-    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: inout [UInt64]
+    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: inout Found
   ) {
     var number = first
     while number != 0 {
       let entry = entries[Int(number) - 1]
       number = entry.next
       let (start, end) = (place - entry.offset, place - entry.offset + entry.range.count)
-      guard start >= 0, end <= text.count else { continue }
+      guard start >= 0, end <= text.count, !found.contains(entry.id) else { continue }
       var length = 0
       while length < entry.range.count,
         text[start + length] == letters[entry.range.lowerBound + length]
       {
         length += 1
       }
-      guard length == entry.range.count, !entry.isKey || Self.isKey(start..<end, in: text),
-        !found.contains(entry.id)
+      guard length == entry.range.count, !entry.isKey || Self.isKey(start..<end, in: text)
       else { continue }
-      found.append(entry.id)
+      found.insert(entry.id)
     }
   }
 

@@ -48,20 +48,20 @@ package enum MachineListFormat: Format {
   /// Returns whether a line has a word that starts a role column, and one that starts a name or count
   /// column. Only plain ASCII is ruled out.
   private static func mayBeHeader(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
-    var word: UInt64 = 0
-    var (hasRole, hasName) = (false, false)
-    for place in 0...line.count {
-      let byte = place < line.count ? line[place] : 0
-      if byte >= 0x80 || byte == 0x1B { return true }
-      if byte.isLetter {
-        word = word << 8 | UInt64(byte | 0x20)
-      } else if word != 0 {
-        hasRole = hasRole || roleWords.contains(word)
-        hasName = hasName || nameWords.contains(word)
-        word = 0
+    func has(_ words: [UInt64]) -> Bool {
+
+      var word: UInt64 = 0
+      for byte in line {
+        if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
+          word = word << 8 | UInt64(byte | 0x20)
+        } else if word != 0 {
+          if words.contains(word) { return true }
+          word = 0
+        }
       }
+      return word != 0 && words.contains(word)
     }
-    return hasRole && hasName
+    return has(roleWords) && has(nameWords) || line.contains { $0 >= 0x80 || $0 == 0x1B }
   }
 
   private static let roleWords = firstWords(of: ["ROLES"])

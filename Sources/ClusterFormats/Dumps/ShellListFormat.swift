@@ -11,7 +11,10 @@ package enum ShellListFormat: Format {
   package static let signature: Signature = .all(
     .any("MASTER", "master", "CONTROL", "control"),
     .any("kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s"),
-    .any(.words(endings.map { ".\($0)" }), .test { endings.contains($0.ending) }))
+    .any(pastedNames, .test { endings.contains($0.ending) }))
+  /// The end of a command that printed such a file.
+  private static let pastedNames = Signature.words(
+    endings.flatMap { [".\($0)\n", ".\($0)\r", ".\($0) "] })
 
   package static func detect(_ input: FormatInput) -> Detection {
     endings.contains(input.ending) ? .possible : .none

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The YAML or JSON file of `etcd --config-file`, which configures one member.
 package enum EtcdConfigFormat: Format {
-  package static let signature: Signature = .keys(EtcdConfigKeys.identifyingKeys)
+  package static let signature: Signature = .words(EtcdConfigKeys.identifyingKeys, areKeys: true)
 
   package static func detect(_ input: FormatInput) -> Detection {
     let hasEtcdKeys = input.outline.contains {

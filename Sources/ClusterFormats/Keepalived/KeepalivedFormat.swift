@@ -5,7 +5,7 @@ internal import Syntax
 /// (`virtual_server`).
 package enum KeepalivedFormat: Format {
   package static let signature: Signature = .all(
-    .any("vrrp_instance", "virtual_server", "virtual_ipaddress"), "{")
+    .any("vrrp_instance", "virtual_server", "virtual_ipaddress"), .mark("{"))
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration && !input.looksLikeScript ? .possible : .none

@@ -11,10 +11,10 @@ package enum AnsibleInventoryFormat: Format {
   private static let distributionMarkers: Signature = .any(
     "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA",
     .all(.any("server:", "servers:", "[server"), .any("agent:", "agents:", "[agent")),
-    Inventory.roleSignature, .all(.any("k3s", "rke2"), "[", .test { isINI($0.file) }))
+    Inventory.roleSignature, .all(.any("k3s", "rke2"), .mark("["), .test { isINI($0.file) }))
   package static let signature: Signature = .any(
-    .key("plugin"), .all(distributionMarkers, .any("hosts:", "[")), sections, sectionEnds,
-    .all("hosts", .keys(topGroups.union(["children"]))))
+    .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
+    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)))
 
   package static func detect(_ input: FormatInput) -> Detection {
     if isDynamicInventory(input) { return .possible }

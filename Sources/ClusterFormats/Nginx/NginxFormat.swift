@@ -5,7 +5,7 @@ internal import Syntax
 /// files are read too.
 package enum NginxFormat: Format {
   package static let signature: Signature = .all(
-    .any("upstream", "proxy_pass", .all("include", "stream")), ";", "{")
+    .any("upstream", "proxy_pass", .all("include", "stream")), .mark(";"), .mark("{"))
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration && !input.looksLikeScript ? .possible : .none

@@ -5,7 +5,7 @@ internal import Syntax
 /// escape sequences. Byte offsets are preserved.
 enum OutputCleaner {
   /// Escape sequences can hide the words of other signatures.
-  static let signature: Signature = "\u{1B}["
+  static let signature = Signature.mark("\u{1B}[")
 
   /// The maximum number of lines before the prefixed output starts.
   private static let maxLeadingLines = 8

@@ -117,6 +117,11 @@ enum Repairs {
       let result = Formats.readWholeFile(input)
       if result.isValid { return result }
     }
+    // Parsing is much faster than looking for prompts and titles.
+    if ["yaml", "yml", "json"].contains(input.ending), !input.isNamed, isWellFormed(input.documents)
+    {
+      return nil
+    }
     var texts = PastedText.texts(of: input.file)
     if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
     var result = ReadResult()

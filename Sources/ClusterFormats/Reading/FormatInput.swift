@@ -17,8 +17,8 @@ package final class FormatInput {
   package private(set) lazy var outline = FileOutline(
     file.bytes, file.byteOrderMarkLength..<file.bytes.count, isJSON: looksLikeJSON)
 
-  /// The IDs of the signatures' words that occur in the file.
-  private(set) lazy var foundWords: [UInt64] = Formats.scanner.scan(file.bytes)
+  /// The signatures' words that occur in the file.
+  private(set) lazy var foundWords: WordScanner.Found = Formats.scanner.scan(file.bytes)
 
   /// Whether anything could read the file.
   package private(set) lazy var hasSignature: Bool = matches(Formats.signatures)

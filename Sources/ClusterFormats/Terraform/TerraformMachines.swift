@@ -330,7 +330,9 @@ struct TerraformMachines {
 
   /// Returns `name` without the role and distribution words, or `nil` if it lacks the role.
   private func kind(of name: String, for role: Role = .controlPlane) -> String? {
-    let name = name.inLowercase.filter { $0 != "_" && $0 != "-" }
+    let name = String(
+      decoding: name.inLowercase.utf8.filter { $0 != UInt8(ascii: "_") && $0 != UInt8(ascii: "-") },
+      as: UTF8.self)
     let roles =
       switch role {
       case .controlPlane:

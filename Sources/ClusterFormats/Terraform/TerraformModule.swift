@@ -39,6 +39,7 @@ struct TerraformModule {
   /// The directory, without a trailing slash.
   let directory: String
   let files: [SourceFile]
+  let words: TerraformWords
   /// The blocks of all configuration files, with overrides applied.
   private(set) var body = HCLBody()
   /// The assignments of the automatically loaded variable files; later ones take precedence.
@@ -49,8 +50,8 @@ struct TerraformModule {
   private(set) var truncated: Set<FileID> = []
 
   /// Merges `files`, which are in name order. A file with an unknown name is read as configuration.
-  init(directory: String, files: [SourceFile]) {
-    self.directory = directory
+  init(directory: String, files: [SourceFile], words: TerraformWords) {
+    (self.directory, self.words) = (directory, words)
     // OpenTofu ignores x.tf when x.tofu exists.
     let tofu = Set(
       files.filter { $0.name.hasSubstring(".tofu") }.map { FileKind.stem(of: $0.name) })

@@ -81,7 +81,8 @@ final class TerraformRoot {
       HCLBody(blocks: module.body.blocks.filter { $0.type.value != "variable" })
     ).blocks.filter { $0.type.value == "locals" || $0.body.instanceCount != 0 }
     let body = HCLBody(blocks: blocks)
-    var machines = TerraformMachines(facts: facts, words: TerraformWords(callers + module.files))
+    let words = callers.isEmpty ? module.words : TerraformWords(callers + module.files)
+    var machines = TerraformMachines(facts: facts, words: words)
     let settings = machines.settings(of: module.body.all("variable"), arguments, in: scope)
     var found = machines.listed(in: body, variables: settings, label: label)
     // A module that receives a count from this one describes the same cluster, not another.

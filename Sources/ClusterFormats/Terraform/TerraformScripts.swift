@@ -5,7 +5,7 @@ internal import Syntax
 /// provisioners. Each is read as a file named after its resource.
 enum TerraformScripts {
   static let signature: Signature = .all(
-    CommandLineFormat.scripts, .test { $0.ending == "tf" }, .any("provisioner", "<<"))
+    CommandLineFormat.scripts, .test { $0.ending == "tf" }, .any("provisioner", .mark("<<")))
 
   /// Returns the fragments from the embedded scripts, or `nil` if there are none.
   static func read(_ input: FormatInput) -> ReadResult? {

@@ -37,7 +37,8 @@ package struct TerraformWorkspace: Sendable {
 
   /// Reads one text by itself, such as standard input or `kube.tf.example`.
   init(alone file: SourceFile) {
-    let module = TerraformModule(directory: TerraformLoader.directory(of: file), files: [file])
+    let module = TerraformModule(
+      directory: TerraformLoader.directory(of: file), files: [file], words: TerraformWords([file]))
     add(module, inputs: [file], isRoot: true, loader: TerraformLoader(inputs: [], companions: nil))
   }
 
@@ -62,7 +63,7 @@ package struct TerraformWorkspace: Sendable {
     if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
       directoriesWithNodeCount.insert(module.directory)
     }
-    found.addBalancers(of: root.resources(isRoot: isRoot))
+    if module.words.mayHaveBalancer { found.addBalancers(of: root.resources(isRoot: isRoot)) }
     // A fact belongs to the file that states it, unless only another file was passed.
     func owner(_ span: Span?) -> FileID {
       span.flatMap { ids.contains($0.file) ? $0.file : nil } ?? first.id
@@ -137,7 +138,8 @@ final class TerraformLoader {
     let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }
     let words = TerraformWords(files)
     let isRelevant = words.mayHaveMachines || words.mayHaveBalancer || words.callsLocalModule
-    let module = isRelevant ? TerraformModule(directory: directory, files: files) : nil
+    let module =
+      isRelevant ? TerraformModule(directory: directory, files: files, words: words) : nil
     modules[directory] = module
     return module
   }
@@ -166,19 +168,21 @@ struct TerraformWords {
 
   init(_ files: [SourceFile]) {
     func has(_ words: StaticString...) -> Bool {
-      files.contains { words.contains(where: $0.bytes.contains) }
+      words.contains { word in files.contains { $0.bytes.contains(word) } }
     }
-    mayHaveMachines = has("control", "master", "MASTER", "cp_", "k3s_type", "server_")
-    mayHaveBalancer = files.contains { file in
-      file.bytes.contains("resource") && Self.balancerTypes.appears(in: file.bytes)
+    mayHaveMachines = has("master", "control", "MASTER", "cp_", "k3s_type", "server_")
+    mayHaveBalancer = files.contains {
+      Self.balancerTypes.appears(in: $0.bytes) && $0.bytes.contains("resource")
     }
     callsLocalModule = has("\"./", "\"..") && has("module")
     guard mayHaveMachines || callsLocalModule else { return }
     isAboutKubernetes = has("kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos")
     (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
-    hasNodeLocalBalancing = has("talos", "k3s", "rke2")
-    (hasServers, hasAgents, hasK3s) = (has("k3s", "rke2"), has("agent_"), has("k3s"))
-    hasDatastoreFlag = has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
+    hasK3s = has("k3s")
+    hasServers = hasK3s || has("rke2")
+    hasNodeLocalBalancing = hasServers || has("talos")
+    hasAgents = hasServers && has("agent_")
+    hasDatastoreFlag = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
   }
 
   /// Whether `server` means a control-plane node, as it does in k3s and RKE2.

@@ -69,6 +69,9 @@ extension Cluster {
       return []
     }
     let host = HostName.addressKey(endpoint.value)
+    // The usual case needs no table of roles, which saves 1% of the specs benchmark.
+    let isVIP = balancers.contains { $0.kind != .nodeLocal && $0.vip?.value == host }
+    if isVIP, HostName.isNormalized(host), balancers.allSatisfy({ $0.vrrp.isEmpty }) { return [] }
     let candidates = balancers.indices.filter { balancers[$0].kind.isSelfHosted }
     switch AddressRoles(self)[host] {
     case .loopback, .shared: return []

@@ -30,7 +30,7 @@ public enum HostName {
   }
 
   /// Returns whether the text is a bare IPv4 address or lowercase name, and so is its own key.
-  private static func isNormalized(_ host: String) -> Bool {
+  static func isNormalized(_ host: String) -> Bool {
     var host = host
     return host.withUTF8 { bytes in
       bytes.allSatisfy {

@@ -34,13 +34,14 @@ extension Reading {
 
   /// Returns a link to the rules that evaluates changed clusters under the run's settings.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
-    RuleCheck { [files, namedFiles, rules = settings.rulesBehindErrors] assessment in
+    RuleCheck { [files, namedFiles] assessment in
       let view = ClusterView(
         cluster: assessment.cluster, assessment: assessment,
         profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
         offersAdvice: false)
       return RuleEngine.findings(
-        in: view, rules: rules, loudness: { settings.severity(of: $0, in: $1, graded: $2) },
+        in: view, rules: settings.rulesBehindErrors,
+        loudness: { settings.severity(of: $0, in: $1, graded: $2) },
         edits: { _ in [] }
       ).filter { $0.severity == .error }.map(\.rule)
     }

@@ -10,6 +10,8 @@ struct RuleSettings: Sendable {
   private let configurations: [FileID: Configuration]
   /// The absolute paths of the files that have a config.
   private let paths: [FileID: String]
+  /// Whether a flag or a config turns some findings into errors.
+  private let raisesToError: Bool
 
   init(_ options: Options, _ reading: Reading) {
     self.options = options
@@ -20,6 +22,9 @@ struct RuleSettings: Sendable {
       paths[id] = reading.file(id).map { finder.absolute($0.path) }
     }
     self.paths = paths
+    raisesToError =
+      options.severities.values.contains(.error)
+      || configurations.values.contains { $0.severities.values.contains(.error) }
   }
 
   /// Whether the same settings apply to every file.
@@ -30,9 +35,7 @@ struct RuleSettings: Sendable {
 
   /// The rules that must run to find every error.
   var rulesBehindErrors: [any Rule.Type] {
-    let overrides = [options.severities] + configurations.values.map(\.severities)
-    return overrides.contains { $0.values.contains(.error) }
-      ? Catalog.rules : Catalog.rulesBehindErrors
+    raisesToError ? Catalog.rules : Catalog.rulesBehindErrors
   }
 
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.

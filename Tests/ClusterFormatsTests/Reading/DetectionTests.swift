@@ -60,7 +60,7 @@ struct DetectionTests {
     ("app.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: master-upstream\n"),
     (
       "play.yml",
-      "- hosts: web\n  tasks:\n    - name: install the master copy\n      shell: kubectl get pods\n"
+      "- hosts: web\n  tasks:\n    - name: install the master copy\n      ansible.builtin.shell: kubectl get pods\n"
     ),
     ("main.tf", "resource \"gitlab_project\" \"p\" {\n  name = \"p\"\n}\n"),
     (
@@ -94,7 +94,7 @@ struct DetectionTests {
       }.joined()
     }
     for text in words.map(\.text) + mixtures {
-      let found = Set(Formats.scanner.scan(Array(text.utf8)))
+      let found = Set(Formats.scanner.scan(Array(text.utf8)).ids)
       let expected = words.filter { strstr(text, $0.text) != nil }.map(\.id)
       #expect(found.intersection(words.map(\.id)) == Set(expected), "\(text)")
     }
