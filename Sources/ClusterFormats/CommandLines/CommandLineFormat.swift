@@ -3,12 +3,11 @@ internal import Syntax
 
 /// Component command lines in shell scripts and documentation, and the units that scripts write.
 package enum CommandLineFormat: Format {
-  private static let programs: Signature = .any(.servers, "kubeadm", InstallCommand.signature)
   /// A script or a code block that runs a supported program or writes its config.
-  static let scripts: Signature = .any(programs, EmbeddedFiles.signature)
+  static let scripts: Signature = .any(.programs, InstallCommand.signature, EmbeddedFiles.signature)
 
   package static let signature: Signature = .any(
-    programs,
+    InstallCommand.signature, .all(.programs, .test { $0.looksLikeScript }), .commands,
     .all(
       .any(EmbeddedFiles.signature, .key("kind")),
       .test { !hasDataExtension($0) && $0.looksLikeScript }))

@@ -4,7 +4,7 @@ internal import Syntax
 /// Process listings: `ps aux`, `ps -ef` and `systemctl status`, as well as `ss -ltnp` and `docker
 /// ps`, which show no flags.
 package enum ProcessListFormat: Format {
-  package static let signature: Signature = .servers
+  package static let signature: Signature = .all(.servers, .commands)
 
   package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage

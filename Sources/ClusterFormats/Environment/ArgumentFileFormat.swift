@@ -5,7 +5,7 @@ internal import Syntax
 /// `args/` directory (microk8s-resources/default-args).
 package enum ArgumentFileFormat: Format {
   package static let signature: Signature = .any(
-    .components, .test { Component(rawValue: $0.file.name) != nil })
+    .all(.components, .commands), .test { Component(rawValue: $0.file.name) != nil })
 
   package static func detect(_ input: FormatInput) -> Detection {
     guard Component(rawValue: input.file.name) != nil, !input.looksLikeScript else { return .none }

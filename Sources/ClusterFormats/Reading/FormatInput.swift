@@ -20,6 +20,9 @@ package final class FormatInput {
   /// The signatures' words that occur in the file.
   private(set) lazy var foundWords: WordScanner.Found = Formats.scanner.scan(file.bytes)
 
+  /// Whether the name of a server or of kubeadm appears outside a sentence.
+  private(set) lazy var mayRunProgram: Bool = Signature.hasProgramOutsideProse(file.bytes)
+
   /// Whether anything could read the file.
   package private(set) lazy var hasSignature: Bool = matches(Formats.signatures)
 

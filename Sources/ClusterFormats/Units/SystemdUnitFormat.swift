@@ -43,12 +43,3 @@ package enum SystemdUnitFormat: Format {
       || file.bytes.contains("[service]") || file.bytes.contains("[Container]")
   }
 }
-
-extension Signature {
-  /// The name of a control-plane component.
-  static let components: Signature = .any(
-    "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "hyperkube")
-  /// The name of a component, or of a distribution that runs them all in one process.
-  static let servers: Signature = .any(
-    components, "k3s", "rke2", "k0s", "INSTALL_K3S_", "INSTALL_RKE2_")
-}

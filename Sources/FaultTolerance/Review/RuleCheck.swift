@@ -24,19 +24,16 @@ package struct ChangeVerifier: Sendable {
   }
 
   private let rules: RuleCheck?
-  /// The number of errors by rule before any change.
-  private let errorsBefore: [String: Int]
+  private let cluster: Cluster
 
-  init(_ assessment: Assessment) {
-    rules = assessment.rules
-    errorsBefore = Self.errors(of: assessment)
-  }
+  init(_ assessment: Assessment) { (rules, cluster) = (assessment.rules, assessment.cluster) }
 
   /// Evaluates the changed cluster. `isFixed` returns whether it no longer has the fault.
   package func evaluate(_ changed: Cluster, isFixed: (Assessment) -> Bool) -> Result {
     let after = Assessment(changed, rules: rules)
     guard isFixed(after) else { return .faultRemains }
-    let new = Self.errors(of: after).filter { $1 > errorsBefore[$0] ?? 0 }.keys
+    lazy var before = Self.errors(of: Assessment(cluster, rules: rules))
+    let new = Self.errors(of: after).filter { $1 > before[$0] ?? 0 }.keys
     return new.isEmpty ? .verified : .causesErrors(new.sorted())
   }
 

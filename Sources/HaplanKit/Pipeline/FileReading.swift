@@ -285,7 +285,8 @@ struct FileReading: Sendable {
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
       && file.lines.contains { line in
-        commands.contains { file.bytes[line].starts(with: $0.utf8) }
+        file.bytes[line].first?.isLetter == true
+          && commands.contains { file.bytes[line].starts(with: $0.utf8) }
       }
   }
 

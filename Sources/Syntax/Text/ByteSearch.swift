@@ -21,6 +21,14 @@ public enum ByteSearch {
     return firstIndex(of: word, in: bytes) != nil
   }
 
+  /// Returns the first offset of `word` at or after `start`, which must be within the bytes.
+  public static func firstIndex(of word: String, in bytes: [UInt8], from start: Int) -> Int? {
+    var word = word
+    return word.withUTF8 { word in
+      bytes[start...].withUnsafeBufferPointer { firstIndex(of: word, in: $0) }
+    }.map { start + $0 }
+  }
+
   /// Returns the offset of the first occurrence of `word`.
   static func firstIndex(
     of word: UnsafeBufferPointer<UInt8>, in bytes: UnsafeBufferPointer<UInt8>

@@ -62,6 +62,10 @@ struct DetectionTests {
       "play.yml",
       "- hosts: web\n  tasks:\n    - name: install the master copy\n      ansible.builtin.shell: kubectl get pods\n"
     ),
+    (
+      "NEWS",
+      "* The object is stored in etcd by the server.\n* Tested on kubeadm, k3s and kube-apiserver.\n"
+    ),
     ("main.tf", "resource \"gitlab_project\" \"p\" {\n  name = \"p\"\n}\n"),
     (
       "DEVICE-MIB",
@@ -72,6 +76,16 @@ struct DetectionTests {
     // Terraform files are judged by their module, which a run reads first.
     let file = SourceFile(id: FileID(0), path: path, text: text)
     #expect(!FormatInput(file, companions: Workspace(file)).hasSignature)
+  }
+
+  @Test(arguments: [
+    "etcd --name a", "sudo kubeadm init", "/usr/bin/etcd", "k3s server", "hyperkube apiserver",
+    "etcd $ARGS",
+    "curl -sfL https://get.k3s.io | sh", "systemctl enable rke2-server", "etcd stray --name a",
+    "etcd stray \\",
+  ])
+  func `a command is not mistaken for a sentence`(line: String) {
+    #expect(input("We store it in etcd today.\n\(line)\n").mayBe(CommandLineFormat.self))
   }
 
   private final class Workspace: Companions {
