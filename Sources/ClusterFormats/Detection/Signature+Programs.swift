@@ -24,8 +24,9 @@ extension Signature {
   ]
 
   /// Returns whether a program's name appears outside a sentence.
-  static func hasProgramOutsideProse(_ bytes: [UInt8]) -> Bool {
-    programNames.contains { name in
+  static func hasProgramOutsideProse(_ input: FormatInput) -> Bool {
+    let bytes = input.file.bytes
+    return programNames.filter { input.matches(words([$0])) }.contains { name in
       var place = 0
       while let start = ByteSearch.firstIndex(of: name, in: bytes, from: place) {
         place = start + name.utf8.count

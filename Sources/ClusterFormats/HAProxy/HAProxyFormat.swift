@@ -4,20 +4,26 @@ internal import Syntax
 /// HAProxy configs that route to API servers. Unrelated sections are ignored, and a file with only
 /// those is not recognized.
 package enum HAProxyFormat: Format {
-  package static let signature: Signature = .all("server", .any("ackend ", "isten ", "rontend "))
+  package static let signature: Signature = .all(
+    "server", .any("ackend ", "isten ", "rontend "),
+    .line { startsSection($0.drop { !$0.isLetter }) })
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration && !input.looksLikeScript && hasSection(input.file) ? .possible : .none
+  }
+
+  /// Ignores case, to detect `Backend masters`, which HAProxy rejects.
+  private static func startsSection(_ line: some Collection<UInt8>) -> Bool {
+    ["backend ", "frontend ", "listen "].contains {
+      line.lazy.map { $0 | 0x20 }.starts(with: $0.utf8)
+    }
   }
 
   /// Returns whether a line starts a proxy section and does not end like an nginx directive.
   private static func hasSection(_ file: SourceFile) -> Bool {
     file.lines.contains { range in
       let line = file.bytes[range].drop(while: \.isBlank)
-      // Ignore case, to detect `Backend masters`, which HAProxy rejects.
-      let start = line.prefix(9).map { $0 | 0x20 }
-      return ["backend ", "frontend ", "listen "].contains { start.starts(with: $0.utf8) }
-        && !";{,".utf8.contains(line.last { $0 > 0x20 } ?? 0)
+      return startsSection(line) && !";{,".utf8.contains(line.last { $0 > 0x20 } ?? 0)
     }
   }
 

@@ -21,7 +21,7 @@ package final class FormatInput {
   private(set) lazy var foundWords: WordScanner.Found = Formats.scanner.scan(file.bytes)
 
   /// Whether the name of a server or of kubeadm appears outside a sentence.
-  private(set) lazy var mayRunProgram: Bool = Signature.hasProgramOutsideProse(file.bytes)
+  private(set) lazy var mayRunProgram: Bool = Signature.hasProgramOutsideProse(self)
 
   /// Whether anything could read the file.
   package private(set) lazy var hasSignature: Bool = matches(Formats.signatures)

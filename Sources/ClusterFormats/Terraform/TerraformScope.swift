@@ -63,7 +63,8 @@ struct TerraformScope {
       guard path.value.hasPrefix("var.") || path.value.hasPrefix("local.") else { return value }
       return resolve(path.value[...], depth: depth) ?? .unknown(path.span)
     case .unknown(let span):
-      guard span.range.count <= 200, let text = files[span.file]?.text(span) else { return value }
+      guard span.range.count <= 200, let text = files[span.file]?.text(span), !text.hasPrefix("\"")
+      else { return value }
       if let map = map(from: text, depth: depth) { return map }
       return expression(text.filter { !$0.isWhitespace }[...], at: span, depth: depth) ?? value
     }
