@@ -16,8 +16,10 @@ struct FileReading: Sendable {
   var problems: [InputProblem] = []
   /// The notes about content that was skipped.
   var notes: [String] = []
-  /// The reason why a scanned file was skipped, or `nil` if it was not.
-  var skipReason: String?
+  /// Why a scanned file was skipped (`template` or `encrypted`), or `nil` if it was not.
+  var skipRule: AssemblyRule?
+  /// The same as a word for reports.
+  var skipReason: String? { skipRule.map { $0 == .template ? "templated" : $0.rawValue } }
   /// Whether the user named the file, but it has no supported format.
   var isUnsupported = false
   /// Whether an unsupported file is otherwise well formed.
@@ -221,7 +223,7 @@ struct FileReading: Sendable {
         // Any other problem may disappear once the template is rendered.
         problems = [template]
       } else {
-        skipReason = isEncrypted ? "encrypted" : "templated"
+        skipRule = isEncrypted ? .encrypted : .template
         if isEncrypted { notes = [] } else { unrendered = documents }
         documents = []
         problems = []

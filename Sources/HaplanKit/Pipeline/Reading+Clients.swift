@@ -44,13 +44,13 @@ extension Reading {
 
   /// Records the templates whose addresses were read with an inventory as part of its cluster.
   mutating func recordUsedTemplates(_ readings: inout [FileReading]) {
-    let templates = readings.indices.filter { readings[$0].skipReason == "templated" }
+    let templates = readings.indices.filter { readings[$0].skipRule == .template }
     guard !templates.isEmpty else { return }
     let used = Set(
       describedClusters.filter { $0.formats.contains(.ansibleInventory) }.flatMap(\.files))
     for index in templates
     where used.contains(readings[index].file.id) && readings[index].documents.isEmpty {
-      readings[index].skipReason = nil
+      readings[index].skipRule = nil
       dispositions[readings[index].file.id] = Disposition(.member, .ansibleTemplate)
     }
   }

@@ -219,8 +219,8 @@ extension Reading {
         skipped.append((reading.file.path, reason))
       }
     }
-    for (reason, rule) in [("templated", AssemblyRule.template), ("encrypted", .encrypted)] {
-      let found = readings.filter { $0.skipReason == reason }
+    for rule in [AssemblyRule.template, .encrypted] {
+      let found = readings.filter { $0.skipRule == rule }
       guard !found.isEmpty else { continue }
       for reading in found where dispositions[reading.file.id] == nil {
         dispositions[reading.file.id] = Disposition(.ignored, rule)
