@@ -128,8 +128,7 @@ package struct Assembly {
     let resolver = Resolver(partition.candidates, rules: LinkRules.all, currentDirectory: directory)
     exclusions += partition.exclusions + resolver.exclusions
     notices += resolver.ties.map {
-      "\($0.path) could belong to any of \($0.clusterCount) clusters, so it was added to none "
-        + "[\($0.rule.rawValue)]"
+      Notices.line(forTie: $0.path, among: $0.clusterCount, rule: $0.rule)
     }
     let resolved = resolver.resolved
     let separate = resolved.count {

@@ -87,7 +87,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .inactive: "another file configures the same component on this node"
     case .backup: "named like a backup or an older copy"
     case .example: "named like an example, and other files describe a cluster"
-    case .documentation: "documentation, and other files describe a cluster"
+    case .documentation: "other files describe a cluster, so documentation is not used"
     case .template: "templates must be rendered first"
     case .encrypted: "encrypted files must be decrypted first"
     case .kubelet: "kubelet settings without a control plane"

@@ -20,10 +20,25 @@ package enum Notices {
   package static func line(forFragments fragments: [(path: String, rule: AssemblyRule)]) -> String?
   {
     guard !fragments.isEmpty else { return nil }
-    let noun = fragments.count == 1 ? "a fragment" : "fragments"
     let rules = fragments.map(\.rule.rawValue).uniqued.joined(separator: ", ")
-    return "linted \(list(fragments.map(\.path))) as \(noun), with no verdict; to get one, "
-      + "pass \(fragments.count == 1 ? "the file by name" : "the files by name with --merge") [\(rules)]"
+    let (subject, step) =
+      fragments.count == 1
+      ? ("it is", "pass the file by name") : ("they are", "pass the files by name with --merge")
+    return
+      "checked \(list(fragments.map(\.path))) for mistakes only, because \(subject) not part of a known cluster; \(step) to compute the fault tolerance [\(rules)]"
+  }
+
+  /// Returns the line for a file that several clusters could own.
+  package static func line(forTie path: String, among count: Int, rule: AssemblyRule) -> String {
+    "ignored \(path), because it could belong to \(count == 2 ? "either" : "any") of \(count) clusters; list it under `clusters` in .haplan.yaml [\(rule.rawValue)]"
+  }
+
+  /// Returns a line without the names of the rules at its end, which only `--verbose` shows.
+  package static func withoutRules(_ line: String) -> String {
+    guard line.hasSuffix("]"), let open = line.lastIndex(of: "[") else { return line }
+    let names = line[open...].dropFirst().dropLast().split { $0 == "," || $0 == " " }
+    return names.allSatisfy { AssemblyRule(rawValue: String($0)) != nil }
+      ? String(line[..<open].dropLast()) : line
   }
 
   /// Returns the first three distinct items, and the number of the others.

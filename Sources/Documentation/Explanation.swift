@@ -6,9 +6,24 @@ internal import Syntax
 package enum Explanation {
   /// The names of all rules, topics, manual pages and spec sections.
   package static var names: [String] {
-    Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names + ["ssh"]
+    Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names + [
+      "ssh", inputProblem.name,
+    ]
       + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
+
+  /// The page for the one name in an error that is not a rule.
+  private static let inputProblem = Topics(
+    name: "input-problem", title: "a file that cannot be read",
+    text: """
+      A file has a syntax error, or a key or value that its own program would reject.
+      haplan cannot trust the facts in that file, so the run exits with status 2.
+
+      Fix the line that the error points to. This is not a rule, so it cannot be
+      suppressed, ignored or given another severity. If the file is not control-plane
+      config, list it under `exclude` in .haplan.yaml. `haplan inputs` shows how each
+      file was read.
+      """)
 
   private static var specKeys: Reference {
     Reference(ClusterSchema.document, repeatsSharedMappings: true)
@@ -16,7 +31,9 @@ package enum Explanation {
 
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
-    if let topic = Topics.all.first(where: { $0.name == name || $0.name == name + "s" }) {
+    if let topic = (Topics.all + [inputProblem]).first(where: {
+      $0.name == name || $0.name == name + "s"
+    }) {
       return "\(topic.name): \(topic.title)\n\n\(topic.text)\n"
     }
     if name == "ssh" { return HostScript.text }

@@ -44,7 +44,7 @@ struct InputRequest {
   func requireInputs(_ reading: Reading) throws(ExitStatus) {
     Output.hideSecrets(of: reading)
     guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
-    for notice in reading.notices { Output.notice(notice) }
+    for notice in reading.notices(isVerbose: isVerbose) { Output.notice(notice) }
     if isVerbose {
       for line in reading.verboseLines { Output.notice(line) }
     }

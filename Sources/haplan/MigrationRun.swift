@@ -38,7 +38,9 @@ struct MigrationRun {
       if case .unknown = answer { throw ExitStatus.impossible }
       throw ExitStatus.found
     case .change(let improvement, let best, _):
-      return try liveMigrator().report(from: source, applying: best, of: improvement)
+      var report = try liveMigrator().report(from: source, applying: best, of: improvement)
+      report.hasPlaceholderNames = true
+      return report
     }
   }
 

@@ -287,7 +287,7 @@ import Testing
       "hosts.ini.j2", "[kube_control_plane]\n{% for m in masters %}\n{{ m }}\n{% endfor %}\n")
     let result = try Haplan.run(["check", "."], cwd: directory.url)
     #expect(result.status == 0)
-    #expect(result.stderr.contains("linted hosts.ini.j2 as a fragment"))
+    #expect(result.stderr.contains("checked hosts.ini.j2 for mistakes only"))
     #expect(result.stdout.hasSuffix("nothing checked: only templates were recognized\n"))
   }
 

@@ -72,6 +72,14 @@ import Testing
     #expect(page.stdout.split(separator: "\n").filter { $0.count > 80 } == [])
   }
 
+  @Test func `the name in an error about unreadable input is explained`() throws {
+    let error = try Haplan.run(
+      ["check", "-"], text: "apiVersion: haplan.dev/v1alpha1\n\tkind: x\n")
+    let name = try #require((error.stdout + error.stderr).firstMatch(of: /error\[([a-z-]+)\]/)?.1)
+    let page = try Haplan.run(["explain", String(name)])
+    #expect(page.status == 0 && page.stdout.hasPrefix("input-problem: "))
+  }
+
   @Test func `a spec key is explained with all of its forms`() throws {
     let page = try Haplan.run(["explain", "spec.loadBalancers"]).stdout
     #expect(page.contains("Type: list of strings or mappings, or mapping"))

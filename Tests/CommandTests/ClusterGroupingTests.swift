@@ -46,7 +46,7 @@ import Testing
       found.last?.hasPrefix("prod: prod/m1/kube-apiserver.service prod/m1/systemd/etcd.service ")
         == true)
     #expect(found.last?.contains("the loss of any 1 machine (") == true)
-    #expect(found.last?.contains("the 3 control-plane nodes") == true)
+    #expect(found.last?.contains("control-plane nodes besides the 3") == true)
   }
 
   @Test func `a copy of a machine's file system is its machine directory`() throws {
@@ -61,7 +61,7 @@ import Testing
       MachineFiles.apiServer(etcd: Self.three))
     let found = try clusters(["."], in: directory)
     #expect(found.map { $0.prefix(5) } == ["prod:"])
-    #expect(found.first?.contains("the 2 control-plane nodes that were found") == true)
+    #expect(found.first?.contains("nodes besides the 2 that were found") == true)
   }
 
   @Test func `a directory's only spec is merged with its machines by name`() throws {
@@ -128,7 +128,7 @@ import Testing
         + "--merge to check them as one cluster\n")
     let merged = try clusters(["--merge"] + words, in: directory)
     #expect(merged.count == 1)
-    #expect(merged.first?.contains("the 2 control-plane nodes that were found") == true)
+    #expect(merged.first?.contains("nodes besides the 2 that were found") == true)
   }
 
   @Test func `the outputs of several commands on one cluster are merged`() throws {

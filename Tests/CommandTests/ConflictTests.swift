@@ -70,8 +70,8 @@ import Testing
         "  members: [\(Self.four.joined(separator: ", "))]"))
     #expect(
       try conflicts(directory) == [
-        "error: cluster.yaml:8: etcd members: 4 (e1, e2, e3, e4) here conflicts with "
-          + "3 (e1, e2, e3) elsewhere; e4 is only here | m1/etcd.service:5"
+        "error: cluster.yaml:8: etcd members: two sources disagree, with 4 (e1, e2, e3, e4) here and "
+          + "3 (e1, e2, e3) in the other; e4 is only here | m1/etcd.service:5"
       ])
     #expect(try etcd(directory)["members"] as? Int == 3)
   }
@@ -82,8 +82,8 @@ import Testing
     try directory.write("m2/etcd.service", member(2, [1, 2, 4], state: "new"))
     #expect(
       try conflicts(directory) == [
-        "warning: m2/etcd.service:5: etcd members: 3 (e1, e2, e4) here conflicts with "
-          + "3 (e1, e2, e3) elsewhere; e4 is only here; e3 is only in the other list "
+        "warning: m2/etcd.service:5: etcd members: two sources disagree, with 3 (e1, e2, e4) here and "
+          + "3 (e1, e2, e3) in the other; e4 is only here; e3 is only in the other list "
           + "| m1/etcd.service:5"
       ])
     let found = try etcd(directory)
@@ -144,8 +144,9 @@ import Testing
     )
     let found = try conflicts(directory)
     #expect(
-      found.first == "error: cluster.yaml:5: control-plane nodes: 2 (m1, m2) here conflicts with "
-        + "3 (m1, m2, m3) elsewhere; m3 is only in the other list | m3/kube-apiserver.service:5")
+      found.first
+        == "error: cluster.yaml:5: control-plane nodes: two sources disagree, with 2 (m1, m2) here and "
+        + "3 (m1, m2, m3) in the other; m3 is only in the other list | m3/kube-apiserver.service:5")
   }
 
   @Test func `a component's own config takes precedence over a spec`() throws {
@@ -157,7 +158,7 @@ import Testing
     #expect(
       try conflicts(directory, ["--merge", "."])
         == [
-          "error: b.yaml:5: kubernetesVersion: v1.33.0 here conflicts with v1.32.0 elsewhere "
+          "error: b.yaml:5: kubernetesVersion: two sources disagree, with v1.33.0 here and v1.32.0 in the other "
             + "| a.yaml:5"
         ].map { $0.replacing("error", with: "warning") })
   }

@@ -24,7 +24,9 @@ import Testing
     }
     let data = try JSONSerialization.data(
       withJSONObject: root, options: [.sortedKeys, .prettyPrinted])
-    return String(decoding: data, as: UTF8.self)
+    // A spec names the nodes that the input only counted. `singlePointsOfFailure` compares the names.
+    return String(decoding: data, as: UTF8.self).replacing(
+      /available: [^"]* (is|are each) a single/, with: "available: … a single")
   }
 
   /// The size of etcd's database is an observation, which a spec does not record.

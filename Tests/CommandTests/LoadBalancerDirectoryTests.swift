@@ -122,7 +122,9 @@ import Testing
     try directory.write("lb-1/haproxy.cfg", Self.haproxy)
     let found = try findings(directory, of: "conflicting-facts")
     #expect(found.count == 1)
-    #expect((found.first?["message"] as? String)?.hasPrefix("backends of lb-1: 3") == true)
+    #expect(
+      (found.first?["message"] as? String)?.hasPrefix(
+        "backends of lb-1: two sources disagree, with 3") == true)
     #expect(try findings(directory, of: "lb-backend-missing").count == 1)
     #expect(try balancers(directory) == 2)
   }

@@ -84,7 +84,7 @@ import Testing
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 0)
     #expect(
-      result.stderr == "haplan: skipped \(name): templates must be rendered first [template]\n")
+      result.stderr == "haplan: skipped \(name): templates must be rendered first\n")
   }
 
   @Test(
@@ -116,7 +116,7 @@ import Testing
     let data = Data(Specs.twoMembers.utf8)
     #expect(
       try check(beside: "tests/pair.yaml", data).stderr.contains(
-        "tests: named like test data [test-data]"))
+        "tests: named like test data\n"))
     #expect(try check(beside: "tests/values.yaml", Data("a: 1\n".utf8)).stderr.isEmpty)
   }
 

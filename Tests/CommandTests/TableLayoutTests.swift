@@ -124,6 +124,6 @@ import Testing
     #expect(try sample.run("--update").status == 0)
     let page = try sample.directory.read(sample.file)
     #expect(
-      page.contains("our design</title>") && page.contains("<!-- haplan table v3 -->\n<header"))
+      page.contains("our design</title>") && page.contains("<!-- haplan table v4 -->\n<header"))
   }
 }

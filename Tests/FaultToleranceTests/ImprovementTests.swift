@@ -141,7 +141,7 @@ import Testing
     arguments: [
       (
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked",
-        "move master-2 to a third zone"
+        "move a control-plane node from zone a to a third zone"
       ),
       ("controlPlane: {zones: {a: 2, b: 1, c: 1}}\netcd: stacked", "remove master-2"),
       (
@@ -181,7 +181,7 @@ import Testing
       ),
       (
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancers: {zones: {a: 2}}",
-        "move master-2 to a third zone and lb-2 to zone b"
+        "move a control-plane node from zone a to a third zone and lb-2 to zone b"
       ),
       ("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked", nil),
       ("controlPlane: {count: 3}\netcd: stacked", nil),

@@ -2,6 +2,20 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
+  /// The nodes, with a mark on those that have neither a name, a group nor an address in the input.
+  var nodesMarkingUnnamed: [Node] {
+    // kind derives the names of its containers in the same way as haplan.
+    if documents.contains(where: { $0.part.format == .kind }) { return nodes }
+    return nodes.map { node in
+      var node = node
+      let fact = nodeFacts[node.name]
+      node.isUnnamed =
+        fact?.hasPlaceholderName == true && fact?.group == nil && node.addresses.isEmpty
+        && IPAddress.parse(node.name) == nil
+      return node
+    }
+  }
+
   /// Collects the control-plane nodes: first those that documents list, then the machines whose own
   /// files run control-plane components.
   mutating func gatherNodes() {

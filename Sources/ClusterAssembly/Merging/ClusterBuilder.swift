@@ -66,7 +66,7 @@ extension Cluster {
     self.init(
       name: name, stated: stated, anchor: builder.anchor, files: builder.files,
       formats: documents.map(\.part.format).uniqued, kubernetesVersion: kubernetesVersion,
-      endpoint: endpoint, endpointNode: endpointNode, nodes: builder.nodes,
+      endpoint: endpoint, endpointNode: endpointNode, nodes: builder.nodesMarkingUnnamed,
       controlPlaneBasis: builder.number.basis, controlPlaneStatedAt: builder.number.place,
       etcd: etcd, overrides: overrides, apiServers: apiServers,
       controllerManagers: builder.buildControllerInstances(

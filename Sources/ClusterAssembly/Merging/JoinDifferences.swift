@@ -24,12 +24,12 @@ extension ClusterBuilder {
           return nil
         }
         // The token is a secret.
-        let (expected, actual) = key == "token" ? ("one value", "another") : (other, value.value)
+        let difference =
+          key == "token"
+          ? "token on \(first) differs from the one"
+          : "\(key) is \(other.prefix(80)) on \(first), but \(value.value.prefix(80))"
         return SeparateServer(
-          machine: server.machine,
-          start: .differs(
-            in: "\(key) is \(expected.prefix(80)) on \(first), but \(actual.prefix(80))"),
-          place: value.span)
+          machine: server.machine, start: .differs(in: difference), place: value.span)
       }
     }
   }

@@ -219,7 +219,7 @@ extension ClusterBuilder {
     let counted = documents.map(\.part.stated.serving).first { $0.contains { $0.value.isEmpty } }
     for place in (counted ?? []).dropFirst(nodes.count(where: \.isControlPlane)) {
       let number = nodes.count(where: \.isControlPlane) + 1
-      add(named: "master-\(number)", at: place.span)
+      add(named: "master-\(number)", isUnnamed: true, at: place.span)
     }
   }
 
@@ -242,12 +242,14 @@ extension ClusterBuilder {
   }
 
   private mutating func add(
-    named name: String, address: Located<String>? = nil, zone: String? = nil, at place: Span
+    named name: String, address: Located<String>? = nil, zone: String? = nil,
+    isUnnamed: Bool = false, at place: Span
   ) {
     let domains = zone.map { [FailureDomain(level: "zone", names: [$0], span: place)] } ?? []
     nodes.append(
       Node(name: name, address: address, domains: domains, isControlPlane: true, span: place))
     var fact = NodeFact(name: name, span: place)
+    fact.hasPlaceholderName = isUnnamed
     if isDeclaredExternal { fact.components.remove(.etcd) }
     nodeFacts[name] = fact
     nodesWithoutFiles.insert(name)
@@ -376,7 +378,7 @@ extension ClusterBuilder {
     let hosts = hosts()
     for zone in zones {
       repeat { number += 1 } while hosts["master-\(number)"] != nil
-      add(named: "master-\(number)", zone: zone, at: anchor)
+      add(named: "master-\(number)", zone: zone, isUnnamed: true, at: anchor)
     }
   }
 }

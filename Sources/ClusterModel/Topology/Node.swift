@@ -10,6 +10,8 @@ public struct Node: Sendable {
   /// Whether the node runs control-plane components. A dedicated etcd machine does not.
   public var isControlPlane: Bool
   public let span: Span
+  /// Whether the input only counts the node, so that haplan made up its name.
+  public var isUnnamed = false
 
   public init(
     name: String, address: Located<String>?, otherAddresses: [Located<String>] = [],
@@ -26,5 +28,18 @@ public struct Node: Sendable {
   /// All known addresses, with the primary one first.
   public var addresses: [Located<String>] {
     address.map { [$0] + otherAddresses } ?? otherAddresses
+  }
+}
+
+extension Cluster {
+  /// Returns a subject such as "each of the 3 control-plane nodes", if `names` are exactly the
+  /// control-plane nodes and the input names none of them.
+  public func unnamedSubject(for names: [String]) -> String? {
+    let servers = nodes.filter(\.isControlPlane)
+    guard servers.allSatisfy(\.isUnnamed), Set(names) == Set(servers.map(\.name)) else {
+      return nil
+    }
+    return names.count == 1
+      ? "the only control-plane node" : "each of the \(names.count) control-plane nodes"
   }
 }

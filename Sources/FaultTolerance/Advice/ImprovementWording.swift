@@ -15,7 +15,7 @@ package struct ImprovementWording {
 
   // MARK: In a sentence
 
-  /// The changes as one imperative: `move master-2 to a third zone and lb-2 to zone b`.
+  /// The changes as one imperative: `move cp2 to a third zone and lb2 to zone b`.
   package var advice: String {
     let changes = option.changes.filter {
       $0.requiresWork || $0.machine == nil || improvement.domains > 0
@@ -79,7 +79,7 @@ package struct ImprovementWording {
     let target = group.first?.target.map {
       place($0, isFirstMention: mentioned.insert($0).inserted)
     }
-    let names = Words.listed(machines.map(\.name))
+    let names = subject(of: group)
     switch group.first {
     case .add:
       return additions(machines.map(\.kind), isPlaced: target != nil)
@@ -87,6 +87,28 @@ package struct ImprovementWording {
     case .move: return names + (target.map { " to \($0)" } ?? "")
     default: return names + (target.map { " in \($0)" } ?? "")
     }
+  }
+
+  /// Names the machines of some changes. Nodes that the input only counts are counted here too:
+  /// `a control-plane node from zone a and lb-2`.
+  private func subject(of changes: [TopologyChange]) -> String {
+    let unnamed = Set(option.cluster.nodes.filter(\.isUnnamed).map(\.name))
+    var (origins, names): ([String], [String]) = ([], [])
+    for change in changes {
+      guard case .move(let machine, let from, _) = change, machine.kind == .controlPlaneNode,
+        unnamed.contains(machine.name)
+      else {
+        names += [change.machine?.name].compactMap(\.self)
+        continue
+      }
+      origins.append(from)
+    }
+    let counted = origins.uniqued.map { origin in
+      let count = origins.count { $0 == origin }
+      let noun = Self.noun(.controlPlaneNode)
+      return "\(count == 1 ? "a \(noun)" : Words.counted(count, noun)) from \(level) \(origin)"
+    }
+    return Words.listed(counted + names)
   }
 
   /// Counts new machines by kind: `a third control-plane node and 2 load balancers`.
@@ -125,7 +147,7 @@ package struct ImprovementWording {
     let new = option.changes.compactMap(\.target).filter(\.isNew).map(\.name).uniqued
     let earlier = new.count { Element.precedes($0, target.name) }
     guard let ordinal = Self.ordinal(improvement.domains + earlier + 1) else {
-      return "new \(level) \(target.name)"
+      return "new \(level) number \(earlier + 1)"
     }
     return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
   }
@@ -163,14 +185,14 @@ package struct ImprovementWording {
 
   // MARK: One by one
 
-  /// Each change as an imperative: `move master-2 from zone a to zone c`.
+  /// Each change as an imperative: `move cp2 from zone a to a third zone`.
   package var steps: [(text: String, change: TopologyChange)] {
     option.changes.map { (step($0), $0) }
   }
 
   private func step(_ change: TopologyChange) -> String {
     func named(_ target: TopologyChange.Target) -> String {
-      "\(target.isNew && improvement.domains > 0 ? "new " : "")\(level) \(target.name)"
+      place(target, isFirstMention: option.changes.first { $0.target == target } == change)
     }
     return switch change {
     case .start(let programs): "fix the settings that keep \(programs) from starting"
@@ -180,7 +202,7 @@ package struct ImprovementWording {
       "run an etcd member on \(nodes.count == 1 ? "" : "each of ")\(Words.listed(nodes))"
     case .completeBackends: "list every API server as a backend of every load balancer"
     case .fixBalancers(let names, true):
-      "fix \(Words.listed(names)), which \(names.count == 1 ? "passes" : "pass") no traffic"
+      "fix the config errors that keep \(Words.listed(names)) from passing traffic"
     case .fixBalancers(let names, false):
       "make \(Words.listed(names)) route to every listed API server"
     case .holdVIPOnEveryNode: "let every control-plane node hold the VIP"
@@ -192,10 +214,12 @@ package struct ImprovementWording {
       "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"
     case .forget(let member): "remove the missing member \(member) from etcd"
     case .place(let machine, let to): "place \(machine.name) in \(named(to))"
+    case .move(let machine, _, let to) where subject(of: [change]) != machine.name:
+      "move \(subject(of: [change])) to \(named(to))"
     case .move(let machine, let from, let to):
       "move \(machine.name) from \(level) \(from) to \(named(to))"
     case .add(let machine, let to):
-      "add \(Self.noun(machine.kind)) \(machine.name)" + (to.map { " in \(named($0))" } ?? "")
+      "add \(Self.withIndefiniteArticle(machine.kind))" + (to.map { " in \(named($0))" } ?? "")
     case .remove(let machine, let from):
       "remove \(machine.name)" + (from.map { " from \(level) \($0)" } ?? "")
     }
@@ -204,7 +228,7 @@ package struct ImprovementWording {
   /// Returns the reason why there is no option, if the changes that meet the goals cause new errors.
   package static func obstacle(to improvement: Improvement) -> String? {
     guard improvement.best == nil, !improvement.blockingRules.isEmpty else { return nil }
-    return "the changes of topology that help would cause new errors "
+    return "the topology changes that help would cause new errors "
       + "(\(Words.listed(improvement.blockingRules))); fix their cause first"
   }
 

@@ -7,9 +7,9 @@ extension Assessment {
     package let date: String
     package let services: [Service]
 
-    /// A clause such as "API writes and scheduling down from 2027-03-06".
+    /// A clause such as "the cluster loses API writes on 2027-03-06".
     package var clause: String {
-      "\(Words.listed(services.map(\.spoken))) down from \(date)"
+      "the cluster loses \(Words.listed(services.map(\.spoken))) on \(date)"
     }
   }
 

@@ -89,8 +89,8 @@ package enum Improving {
     let steps = unmet.compactMap(assessment.remedy).map(\.text)
     let rest = steps.count < unmet.count ? " Run `haplan check` for the details." : ""
     return .impossible(
-      "the cause is not the topology."
-        + (steps.isEmpty ? "" : " To fix it, \(steps.joined(separator: "; ")).") + rest)
+      "no topology change meets the requirements."
+        + (steps.isEmpty ? "" : " Instead, \(steps.joined(separator: "; ")).") + rest)
   }
 
   /// Returns the answer for a control plane whose status is unknown.
@@ -148,7 +148,7 @@ package enum Improving {
       let cause =
         advice.topology == nil
         ? "the cause is a dependency, not the topology"
-        : "no change of topology is enough by itself"
+        : "no topology change is enough by itself"
       return .impossible("\(cause). To fix it, \(advice.text).")
     }
     if let obstacle = improvement.flatMap(ImprovementWording.obstacle) {

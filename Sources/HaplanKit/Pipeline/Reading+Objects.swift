@@ -29,9 +29,7 @@ extension Reading {
       if clusters.count == 1 || rule == .declared {
         for cluster in clusters { placed[cluster.anchor, default: []].append((index, rule)) }
       } else if clusters.count > 1, readings[index].objects.areRelevant(among: ClusterObjects()) {
-        notices.append(
-          "\(file.path) could belong to any of \(clusters.count) clusters, so it was added to none "
-            + "[\(rule.rawValue)]")
+        notices.append(Notices.line(forTie: file.path, among: clusters.count, rule: rule))
       }
     }
     let taken = Set(placed.values.joined().map(\.source))

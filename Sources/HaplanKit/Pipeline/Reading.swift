@@ -230,6 +230,11 @@ extension Reading {
     }
   }
 
+  /// Returns the notices. Only verbose ones name the assembly rules.
+  package func notices(isVerbose: Bool) -> [String] {
+    isVerbose ? notices : notices.map(Notices.withoutRules)
+  }
+
   /// A line for each cluster and each skipped file, for `--verbose`.
   package var verboseLines: [String] {
     models.map { cluster in

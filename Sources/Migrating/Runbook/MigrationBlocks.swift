@@ -39,6 +39,9 @@ extension MigrationReport {
     if let highestRiskWarning { blocks.append(.warning(highestRiskWarning)) }
     if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }
     if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isChecklist: false)] }
+    if hasPlaceholderNames {
+      blocks.append(.text("The names of new machines and failure domains are placeholders."))
+    }
     blocks += [
       .section("Shell setup"),
       .intro(

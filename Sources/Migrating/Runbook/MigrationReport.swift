@@ -110,6 +110,8 @@ package struct MigrationReport: Sendable {
   package var to = ""
   /// The change to each machine, such as `move etcd-3 from zone a to zone c`.
   package var changes: [String] = []
+  /// Whether haplan chose the target, and so made up the names of what is new.
+  package var hasPlaceholderNames = false
   /// The tool that manages the cluster, such as `kubeadm`, or `nil` if it is managed manually.
   package var tool: String?
   /// The shell commands to run once before the first check.

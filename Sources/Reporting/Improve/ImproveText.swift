@@ -50,7 +50,7 @@ package enum ImproveText {
         + (assessment.standing == .fatal ? " \(remainingRisk)" : "")
     }
     return assessment.requirements.allSatisfy { $0.status == .met }
-      ? "\(changes) needed: all requirements are met." : "\(changes) of topology are needed."
+      ? "\(changes) needed: all requirements are met." : "\(changes) to the topology are needed."
   }
 
   /// Returns a paragraph for each requirement that the changes of topology leave open.

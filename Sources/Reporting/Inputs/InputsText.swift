@@ -2,11 +2,13 @@ internal import Syntax
 
 /// The report of `inputs` for people: a block for each file, then one for each cluster.
 package enum InputsText {
-  /// The report as UTF-8.
-  package static func render(_ report: InputsReport, theme: Theme) -> [UInt8] {
+  /// Returns the report as UTF-8. With `isVerbose`, it names the assembly rules.
+  package static func render(_ report: InputsReport, theme: Theme, isVerbose: Bool = false)
+    -> [UInt8]
+  {
     var text = ""
     let files = FileTexts(report.files)
-    for input in report.inputs { text += block(input, files, theme) + "\n" }
+    for input in report.inputs { text += block(input, files, theme, isVerbose: isVerbose) + "\n" }
     for cluster in report.clusters { text += block(cluster, files, theme) + "\n" }
     if report.unrelatedFileCount > 0 {
       let count = report.unrelatedFileCount
@@ -19,12 +21,15 @@ package enum InputsText {
   }
 
   private static func block(
-    _ input: InputsReport.Input, _ files: FileTexts, _ theme: Theme
+    _ input: InputsReport.Input, _ files: FileTexts, _ theme: Theme, isVerbose: Bool
   ) -> String {
     var lines = [
       "\(theme.paint(Visible.text(input.path), .strong)): \(Visible.text(summary(of: input)))"
     ]
-    if let disposition = input.disposition { lines.append("  " + Visible.text(text(disposition))) }
+    if let disposition = input.disposition {
+      lines.append(
+        "  " + Visible.text(text(disposition)) + (isVerbose ? " [\(disposition.rule)]" : ""))
+    }
     let width = input.facts.map { $0.name.unicodeScalars.count }.max() ?? 0
     for fact in input.facts {
       let gap = String(repeating: " ", count: max(0, width - fact.name.unicodeScalars.count))
@@ -41,11 +46,11 @@ package enum InputsText {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// "member: routes to the cluster's nodes [backends]".
+  /// "member: routes to the cluster's nodes".
   private static func text(_ disposition: InputsReport.Disposition) -> String {
-    let replacement = disposition.supersededBy.map { " by \($0)" } ?? ""
-    return
-      "\(disposition.outcome.rawValue)\(replacement): \(disposition.reason) [\(disposition.rule)]"
+    let outcome =
+      disposition.outcome == .fragment ? "checked for mistakes only" : disposition.outcome.rawValue
+    return "\(outcome)\(disposition.supersededBy.map { " by \($0)" } ?? ""): \(disposition.reason)"
   }
 
   /// "systemd-unit (runs kube-apiserver), machine m1, cluster prod".

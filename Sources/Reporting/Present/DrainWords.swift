@@ -25,8 +25,11 @@ extension DrainVerdict {
         + (cluster?.leaderElectionClause(machines) ?? "")
     case .no(let outcome): return "no: without \(names), \(why(outcome))\(missing)\(first)"
     case .leavesLess(let left):
-      let spare = left == 0 ? "no other machine" : "only \(Words.counted(left, "more machine"))"
-      return "no: without \(names), \(spare) can fail\(missing)\(first)"
+      let margin =
+        left == 0
+        ? Margin.machines(0).spoken(nil)
+        : "the cluster survives the loss of only \(Words.counted(left, "more machine"))"
+      return "no: without \(names), \(margin)\(missing)\(first)"
     case .isDown(let outcome):
       return "no: \(outcome.service.rawValue) is already down: \(why(outcome))\(missing)"
     case .refused(_, let reason): return "no: \(reason)"

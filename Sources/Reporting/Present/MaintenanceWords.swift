@@ -12,7 +12,7 @@ extension Assessment {
         (
           "Certificates",
           "first expiry on \(first.date) (\(first.role.rawValue)\(place))"
-            + (outages.isEmpty ? "" : "; without renewal: \(outages)")
+            + (outages.isEmpty ? "" : "; without renewal, \(outages)")
         ))
     }
     if let fullest = cluster.nearlyFullDatabases.first {

@@ -82,12 +82,12 @@ extension Margin {
   func spoken(_ missing: Int?) -> String {
     let until = missing.map { $0 == 1 ? "until it is back, " : "until they are back, " } ?? ""
     switch self {
-    case .machines(0): return "\(until)no other machine can fail"
+    case .machines(0): return "\(until)one more machine failure can cause an outage"
     case .machines(let count):
-      return "\(until)\(Words.counted(count, "more machine")) can fail"
-    case .members(0): return "\(until)no other etcd member can fail"
+      return "\(until)the cluster survives the loss of \(Words.counted(count, "more machine"))"
+    case .members(0): return "\(until)one more etcd member failure causes an outage"
     case .members(let count):
-      return "\(until)\(Words.counted(count, "more etcd member")) can fail"
+      return "\(until)etcd survives the loss of \(Words.counted(count, "more member"))"
     case .down(let service): return Words.stopped(service)
     case .unknown: return "the remaining fault tolerance is unknown"
     }

@@ -34,7 +34,7 @@ extension Cluster {
     case .stated: return nil
     case .seen:
       return Condition(
-        assuming: "the \(count) control-plane nodes that were found are all there are",
+        assuming: "there are no control-plane nodes besides the \(count) that were found",
         confirmation: "\(nodeListCommand), or --control-planes \(count)",
         step: "to confirm, pass --control-planes \(count) or add \(nodeListCommand)"
           + declareCountStep)
@@ -76,7 +76,7 @@ extension Cluster {
     return Condition(
       assuming: count == 1
         ? "the etcd member that was found is the only one"
-        : "the \(count) etcd members that were found are all there are",
+        : "there are no etcd members besides the \(count) that were found",
       confirmation: command, step: "to confirm, add \(command)")
   }
 

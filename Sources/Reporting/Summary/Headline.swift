@@ -82,10 +82,15 @@ struct Headline {
     }
     guard count > 0 else {
       let names = singlePoints(.machine, rest: "more")
-      let verb = isConditional ? "would be" : names.count > 1 ? "are" : "is"
+      let all = (assessment.singlePointsOfFailure(of: .controlPlane) ?? []).filter {
+        $0.failureClass == .machine
+      }
+      let unnamed = cluster.unnamedSubject(for: all.map(\.name))
+      let isPlural = unnamed == nil && names.count > 1
+      let verb =
+        isConditional ? (isPlural ? "would each be" : "would be") : isPlural ? "are each" : "is"
       return (isConditional ? "" : "not highly available: ")
-        + "\(Words.listed(names)) \(verb) \(names.count > 1 ? "each " : "")"
-        + "a single point of failure"
+        + "\(unnamed ?? Words.listed(names)) \(verb) a single point of failure"
     }
     return "\(survives(isConditional: isConditional)) the loss of any "
       + Words.counted(count, "machine") + domainOutcome

@@ -31,7 +31,7 @@ package struct Summary: Hashable, Sendable {
   /// The missing facts that limit the headline.
   package var unknown: [String] = []
   /// The checks that a running cluster's inputs had no evidence for.
-  package var notChecked: String?
+  package var notChecked: [String] = []
   /// The smallest change that removes the fault named in the headline.
   package var fix: String?
   /// The steps that would confirm an assumption or provide a missing fact.
@@ -53,7 +53,7 @@ package struct Summary: Hashable, Sendable {
     lines += labelled("Source", [source]) + labelled("Now", [now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed) + labelled("Unknown", unknown)
-    lines += labelled("Not checked", [notChecked])
+    lines += labelled("Not checked", notChecked)
     return lines + labelled("Fix", [fix]) + labelled("Next", next)
   }
 

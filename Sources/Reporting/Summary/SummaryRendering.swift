@@ -56,7 +56,9 @@ extension Summary {
       }
       $0.key("assumed", .texts, "The assumptions that the headline depends on.") { $0.assumed }
       $0.key("unknown", .texts, "The missing facts that limit the headline.") { $0.unknown }
-      $0.key("notChecked", .text, "The checks that lack evidence.") { $0.notChecked }
+      $0.key("notChecked", .text, "The checks that lack evidence.") {
+        $0.notChecked.isEmpty ? nil : $0.notChecked.joined(separator: "; ")
+      }
       $0.key("fix", .text, "The smallest change that removes the fault.") { $0.fix }
       $0.key("next", .texts, "Steps that would provide the missing facts.") { $0.next }
     }

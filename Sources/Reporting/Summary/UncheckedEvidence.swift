@@ -2,21 +2,21 @@ internal import ClusterModel
 internal import Syntax
 
 extension Cluster {
-  /// The checks that a running cluster's inputs had no evidence for, with the arguments that would collect it; `nil` if
-  /// there are none. Without this line, a passed check would read as if it had covered them.
-  var uncheckedEvidence: String? {
+  /// The checks that a running cluster's inputs had no evidence for, with the arguments that would
+  /// collect it. Without them, a passed check would read as if it had covered everything.
+  var uncheckedEvidence: [String] {
     guard formats.contains(.nodeDump) || !stated.maintenance.collectedHosts.isEmpty else {
-      return nil
+      return []
     }
     let gaps = maintenanceGaps
     let hosted = missingFacts.filter { $0.fact == MissingFact.hostedControlPlane }
     let showsWebhooks =
       stated.maintenance.showsWebhooks || stated.presence.query?.showsWebhooks == true
-    let clauses =
-      (gaps.isEmpty ? [] : ["\(gaps.joined(separator: ", ")) (\(maintenanceRemedy))"])
-      + (showsWebhooks ? [] : ["webhooks" + (stated.presence.query == nil ? " (pass live:)" : "")])
+    return (gaps.isEmpty ? [] : ["\(Words.listed(gaps)) (\(maintenanceRemedy))"])
+      + (showsWebhooks
+        ? [] : ["webhooks" + (stated.presence.query == nil ? " (run `haplan check live:`)" : "")])
       + hosted.map { String($0.message.trimmingPrefix("not checked: ")) }
-    return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+
   }
 
   /// The distribution, if it is known from the nodes.

@@ -15,6 +15,14 @@ enum ReviewFacts {
       facts = [("Datastore", "\(store.value) instead of etcd")]
     }
     facts.append(("API servers", apiServers(cluster)))
+    let unnamed = cluster.nodes.filter(\.isUnnamed).map(\.name)
+    if !unnamed.isEmpty {
+      facts.append(
+        (
+          "Names",
+          "\(Words.few(unnamed)) \(unnamed.count == 1 ? "is a placeholder for an unnamed node" : "are placeholders for unnamed nodes")"
+        ))
+    }
     facts += clientPath(cluster)
     switch cluster.stated.kubeletPath?.value {
     case .machine(let name): facts.append(("Kubelets", "connect only to \(name)"))
@@ -92,7 +100,8 @@ enum ReviewFacts {
     let topology =
       etcd.name == nil
       ? EtcdFacts(cluster).topology : etcd.topology?.value.rawValue ?? "unknown"
-    let kind = topology == "unknown" ? "" : ", \(topology)"
+    let kind =
+      topology == "unknown" ? "" : topology == "mixed" ? ", partly stacked" : ", \(topology)"
     if case .atLeast(let count) = etcd.membership {
       return "member count unknown (at least \(count))\(kind)"
     }

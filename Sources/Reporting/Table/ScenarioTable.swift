@@ -221,7 +221,8 @@ struct ScenarioTable {
       }
     guard isSaid else { return "" }
     let more = spare.map { Words.counted($0.count, "more \(Words.noun(of: $0.kind))") }
-    return spare.isEmpty ? "no redundancy left" : "can then lose \(Words.listed(more, "or"))"
+    return spare.isEmpty
+      ? "no redundancy left" : "the cluster then survives the loss of \(Words.listed(more, "or"))"
   }
 
   private static func title(_ failure: FailureMatrix.Failure) -> String {

@@ -12,14 +12,17 @@ extension ClusterView {
       .init("\($0.role.rawValue) on \($0.machine ?? "an unidentified node")", at: $0.span)
     }
     if sorted.count > 1 {
-      violation.notes = ["affected: \(Words.listed(sorted.map(\.role.rawValue).uniqued))"]
+      violation.notes = [
+        "this affects the \(Words.listed(sorted.map(\.role.rawValue).uniqued)) certificates"
+      ]
     }
     let last = sorted.map(\.date).max() ?? ""
     violation.notes += assessment.expiryOutages.filter { $0.date <= last }.map {
-      "without renewal: \($0.clause)"
+      "without renewal, \($0.clause)"
     }
     if first.hasExpired, first.role != .loopback {
-      violation.notes.append("open connections outlive expiry, so a Ready pod proves nothing")
+      violation.notes.append(
+        "open connections keep working after expiry, so the pods can still look Ready")
     }
     let checked = Set(cluster.certificates.filter(\.isOnDisk).map(\.machine))
     if sorted.contains(where: { $0.role == .loopback && !checked.contains($0.machine) }) {

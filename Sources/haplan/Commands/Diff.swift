@@ -103,7 +103,9 @@ struct Diff: ParsableCommand {
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
     Output.hideSecrets(of: new)
     guard new.faults.isEmpty else { throw Output.printDiagnostics(new.faults) }
-    for notice in ends.head == nil ? new.notices : [] { Output.notice(notice) }
+    for notice in ends.head == nil ? new.notices(isVerbose: request.isVerbose) : [] {
+      Output.notice(notice)
+    }
     return (
       Comparison.Side(old, options: request.options, root: "."),
       Comparison.Side(new, options: try withBaseline(request.options), root: ".")
@@ -115,7 +117,9 @@ struct Diff: ParsableCommand {
       of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
     Output.hideSecrets(of: reading)
-    for notice in reading.notices { Output.notice("\(commit.prefix(12)): \(notice)") }
+    for notice in reading.notices(isVerbose: request.isVerbose) {
+      Output.notice("\(commit.prefix(12)): \(notice)")
+    }
     return reading
   }
 

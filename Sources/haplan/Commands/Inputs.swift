@@ -25,7 +25,7 @@ struct Inputs: ParsableCommand {
     let report = InputReporter.report(of: reading)
     let bytes =
       switch output {
-      case .text: InputsText.render(report, theme: request.theme)
+      case .text: InputsText.render(report, theme: request.theme, isVerbose: request.isVerbose)
       case .json: InputsJSON.form(FileTexts(report.files)).render(report)
       }
     try Output.deliver(bytes, to: request.outputFile)

@@ -73,7 +73,7 @@ import Testing
     func diff(_ format: String) throws -> Haplan.Result {
       try Haplan.run(["diff", "-o", format, "old.yaml", "new.yaml"], cwd: directory.url)
     }
-    let fix = "move master-2 to a third zone"
+    let fix = "move a control-plane node from zone a to a third zone"
     #expect(try diff("text").stdout.contains("\n          Fix         \(fix)\n"))
     #expect(try diff("markdown").stdout.contains("\n- **Fix:** \(fix)\n"))
     let summary = try diff("json").clusters()[0]["summary"] as? [String: [String: Any]]

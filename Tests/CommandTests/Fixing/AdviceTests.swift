@@ -42,8 +42,8 @@ import Testing
       node3   Ready    <none>                      90d   v1.33.5+rke2r1
 
       """
-    let improved = try Haplan.run(["improve", "-"], text: table)
-    #expect(improved.stdout.contains("add control-plane node node4"))
+    let improved = try Haplan.run(["improve", "-o", "json", "-"], text: table)
+    #expect(improved.stdout.contains(#""name": "node4""#))
     let directory = try TemporaryDirectory()
     try directory.write("nodes.txt", table)
     let migrated = try Haplan.run(
@@ -55,8 +55,9 @@ import Testing
     let nodes = (1...4).map { number in
       "- {address: n\(number), role: [\(number < 3 ? "controlplane, etcd" : "worker")]}\n"
     }
-    let improved = try Haplan.run(["improve", "-"], text: "nodes:\n" + nodes.joined())
-    #expect(improved.stdout.contains("add control-plane node n5"), "\(improved)")
+    let improved = try Haplan.run(
+      ["improve", "-o", "json", "-"], text: "nodes:\n" + nodes.joined())
+    #expect(improved.stdout.contains(#""name": "n5""#), "\(improved)")
   }
 
   @Test func `an invalid value on one machine is set to the value on the others`() throws {

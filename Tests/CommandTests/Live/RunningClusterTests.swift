@@ -21,7 +21,8 @@ import Testing
     cluster.machines[2].isReady = false
     let result = try run(["status"], cluster)
     #expect(
-      result.stdout.hasPrefix("x prod: m3 is down: until it is back, no other machine can fail\n"))
+      result.stdout.hasPrefix(
+        "x prod: m3 is down: until it is back, one more machine failure can cause an\n  outage\n"))
     #expect(result.status == 1)
   }
 
@@ -124,9 +125,11 @@ import Testing
     let cluster = RecordedCluster(5)
     #expect(try run(["can-drain", "m1", "--leave", "1"], cluster).status == 0)
     let result = try run(["can-drain", "m1,m2", "--leave", "1"], cluster)
-    #expect(result.stdout.hasPrefix("no: without m1 and m2, no other machine can fail\n"))
     #expect(
-      result.stdout.hasSuffix("assumed: the 5 etcd members that were found are all there are\n"))
+      result.stdout.hasPrefix(
+        "no: without m1 and m2, one more machine failure can cause an outage\n"))
+    #expect(
+      result.stdout.hasSuffix("assumed: there are no etcd members besides the 5 that were found\n"))
     #expect(result.status == 1)
   }
 

@@ -174,7 +174,7 @@ import Testing
     Question("status", "-", of: table(cordoned, cordoned, cordoned), "Now everything is up", 0),
     Question(
       "status", "-", of: table(cordoned, cordoned, "Ready"),
-      "until they are back, no other machine can fail", 1),
+      "until they are back, one more machine failure can cause an outage", 1),
     Question(
       "can-drain", "elk3", "-", of: table(cordoned, cordoned, "Ready"), "no: without elk3", 1),
     Question("can-drain", "elk1", "-", of: table(cordoned, cordoned, cordoned), "yes: ", 0),
@@ -190,7 +190,7 @@ import Testing
     // Without etcd data, both the design and the current state assume stacked etcd.
     Question(
       "status", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
-      "elk2 is down: until it is back, no other machine can fail", 1),
+      "elk2 is down: until it is back, one more machine failure can cause an outage", 1),
     Question(
       "status", "-", of: table("Ready", "NotReady", "NotReady", roles: "control-plane"),
       "etcd has no quorum", 1),
@@ -205,7 +205,7 @@ import Testing
       "losing elk1 takes down every service", 0),
     Question(
       "improve", "-", of: table("Ready", "Ready", roles: "control-plane"),
-      "add control-plane node elk3", 0),
+      "1. add a control-plane node", 0),
     Question(
       "what-if", "--all-single", "-",
       of: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n",
@@ -257,7 +257,8 @@ import Testing
       of: pods("1/1  Running", "1/1  Running", "1/1  Running") + paste(), "no: without elk3", 1),
     Question(
       "status", "-", of: pods("1/1  Running", "0/1  CrashLoopBackOff", "1/1  Running"),
-      "etcd member elk2 is not responding: until it is back, no other machine can fail", 1),
+      "etcd member elk2 is not responding: until it is back, one more machine failure can cause an outage",
+      1),
     Question(
       "can-drain", "w1", "-", of: pods("1/1  Running", "1/1  Running", "1/1  Running"),
       "yes: w1 runs no control-plane", 0),

@@ -39,7 +39,7 @@ import Testing
         uniqueKeysWithValues: dates.map { (layout.replacing("NODE", with: $0), Self.kubeadm($1)) }))
     let table = try run("table --as-of 2030-01-01", in: directory).stdout
     #expect(table.contains("first expiry on 2031-03-04 (apiserver on cp-2)"))
-    #expect(table.contains("controllers down from 2031-03-06"))
+    #expect(table.contains("controllers on 2031-03-06"))
     #expect(try table == run("table --as-of 2031-03-03", in: directory).stdout)
     #expect(try !run("check --as-of 2031-02-03", in: directory).stdout.contains("certificate"))
     let soon = try run("check --as-of 2031-02-04", in: directory)

@@ -17,7 +17,7 @@ import Testing
     let text = try Haplan.run(words, cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
     #expect(text.stdout.contains("2 changes are needed to survive"), "\(text.stdout)")
-    #expect(text.stdout.contains("move m2 from zone a to new zone c (shop.yaml:8:"))
+    #expect(text.stdout.contains("move m2 from zone a to a third zone (shop.yaml:8:"))
     #expect(
       text.stdout.replacing("\n", with: " ").contains(
         "Two zones are not enough, however many etcd members they have."))
@@ -78,7 +78,7 @@ import Testing
     #expect(table.contains("m\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
     #expect(text.contains("move lb-2 from zone a to zone b"), "\(text)")
-    #expect(text.contains("move master-2 from zone a to new zone c"))
+    #expect(text.contains("move master-2 from zone a to a third zone"))
   }
 
   /// No machine is added if flags prevent the existing standbys from starting.

@@ -89,6 +89,7 @@ import Testing
       path: "#!/bin/sh\n" + Self.command,
       "m1/kube-apiserver.service": "[Service]\nExecStart=" + Self.command,
     ])
-    #expect(try run("inputs", in: directory).stdout.contains("[repeated-command]") == isSame)
+    #expect(try run("inputs", "-v", in: directory).stdout.contains("[repeated-command]") == isSame)
+    #expect(try !run("inputs", in: directory).stdout.contains("[repeated-command]"))
   }
 }

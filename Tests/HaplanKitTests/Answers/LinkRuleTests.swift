@@ -203,7 +203,7 @@ import Testing
     ])
     let reading = repository.read()
     #expect(repository.outcomes(of: reading)["edge/haproxy.cfg"] == "fragment [load-balancer-only]")
-    #expect(reading.notices.contains { $0.contains("could belong to any of 2 clusters") })
+    #expect(reading.notices.contains { $0.contains("could belong to either of 2 clusters") })
   }
 
   @Test(arguments: [

@@ -86,7 +86,7 @@ import Testing
       found.first?.notes == [
         "embedded-registry is true on s1, but false on s2 and s3",
         "flannel-backend is none on s1, but host-gw on s2 and s3",
-        "token is one value on s1, but another on s2 and s3",
+        "token on s1 differs from the one on s2 and s3",
       ])
     #expect(found.first?.message.hasSubstring("token") == true)
     #expect(found.first?.message.hasSubstring("hush") == false)

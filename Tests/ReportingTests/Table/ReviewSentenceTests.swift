@@ -68,7 +68,7 @@ import Testing
     #expect(row(nine, one)?.hasSuffix("  no redundancy left") == true)
     #expect(
       row(["a", "b", "c", "d", "e", "f", "g"], one)?.hasSuffix(
-        "  can then lose 1 more control-plane node") == true)
+        "  the cluster then survives the loss of 1 more control-plane node") == true)
     #expect(row(["a", "b", "c"], one)?.hasSuffix("may fail") == true)
   }
 }

@@ -25,7 +25,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v3 -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v4 -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     #expect(
@@ -39,7 +39,8 @@ import Testing
         + stops.map { "**\($0)**" },
       ["*Survived*"],
       [
-        "zone b: loses 1 control-plane node; can then lose 1 more load balancer", "up", "up¹", "up",
+        "zone b: loses 1 control-plane node; the cluster then survives the loss of 1 more load balancer",
+        "up", "up¹", "up",
       ],
       ["any 1 control-plane node", "up", "up¹", "up"],
       ["any 1 load balancer", "up²", "up", "up"],
@@ -74,10 +75,10 @@ import Testing
       ["any 2 machines"] + works, ["any 3 etcd hosts"] + stops,
       ["all 3 control-plane nodes"] + stops,
       [
-        "zone a or b: loses 1 control-plane node and 2 etcd members; can then lose 1 more control-plane node"
+        "zone a or b: loses 1 control-plane node and 2 etcd members; the cluster then survives the loss of 1 more control-plane node"
       ] + works,
       [
-        "zone c: loses 1 control-plane node and 1 etcd member; can then lose 1 more etcd host or "
+        "zone c: loses 1 control-plane node and 1 etcd member; the cluster then survives the loss of 1 more etcd host or "
           + "1 more control-plane node"
       ] + works,
       ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
@@ -163,7 +164,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v3 -->\n"
+        "<!-- haplan table v4 -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(

@@ -48,11 +48,11 @@ import Testing
     ),
     (
       "controlPlane: {count: 1}\netcd: stacked",
-      "not highly available: master-1 is a single point of failure"
+      "not highly available: the only control-plane node is a single point of failure"
     ),
     (
       "controlPlane: {count: 2}\netcd: stacked",
-      "not highly available: master-1 and master-2 are each a single point of failure"
+      "not highly available: each of the 2 control-plane nodes is a single point of failure"
     ),
     (
       "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: [{name: lb-1}]",

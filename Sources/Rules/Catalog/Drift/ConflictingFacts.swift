@@ -55,7 +55,7 @@ struct ConflictingFacts: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.conflicts.map { conflict in
       var violation = Violation(
-        "\(conflict.second.value) here conflicts with \(conflict.first.value) elsewhere"
+        "two sources disagree, with \(conflict.second.value) here and \(conflict.first.value) in the other"
           + (conflict.difference.map { "; \($0)" } ?? ""),
         of: conflict.fact, at: conflict.second.span)
       violation.related = [

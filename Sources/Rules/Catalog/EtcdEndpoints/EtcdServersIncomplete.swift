@@ -123,8 +123,8 @@ struct EtcdServersIncomplete: Rule {
     let count = "\(listed.count) of \(voters) etcd members \(listed.count == 1 ? "is" : "are")"
     let effect =
       isFatal
-      ? "\(isJoint ? "the whole API" : "this API server") goes down with "
-        + (listed.count == 1 ? "that member" : "those members")
+      ? "losing \(listed.count == 1 ? "that member" : "those members") takes "
+        + (isJoint ? "every API server down" : "this API server down")
       : "the API server cannot fail over to the rest"
     var violation = Violation(
       "only \(count) listed, so \(effect)", of: view.title(of: server), at: span)

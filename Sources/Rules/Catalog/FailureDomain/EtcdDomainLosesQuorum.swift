@@ -40,7 +40,7 @@ struct EtcdDomainLosesQuorum: Rule {
             + "\(etcd.memberNoun)s, so losing it loses quorum",
           of: etcd.title, at: largestDomain.place)
         violation.notes = [
-          "members per \(level): \(places.counts); \(left) would remain, but quorum is \(etcd.quorum)"
+          "\(Words.counted(left, "member")) would remain, but quorum is \(etcd.quorum) (\(places.counts))"
         ]
         violation.help =
           "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(level)"

@@ -75,10 +75,15 @@ struct SinglePointOfFailure: Rule {
     let names = open.map(\.name)
     let subject = isMachine ? "" : "\(Words.noun(failureClass.name, for: open.count)) "
     let balancers = ofEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
+    let unnamed = isMachine ? view.cluster.unnamedSubject(for: names) : nil
+    let claim =
+      unnamed.map { "\($0) is" }
+      ?? "\(subject)\(Words.few(names, limit: 3)) \(open.count == 1 ? "is" : "are each")"
     var violation = Violation(
-      "\(subject)\(Words.few(names, limit: 3)) \(open.count == 1 ? "is" : "are each") a single point of "
-        + "failure", at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
-    violation.label = "losing \(first.name) \(effect(ofLosing: first, view.assessment))"
+      "\(claim) a single point of failure",
+      at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
+    violation.label =
+      "losing \(unnamed == nil ? first.name : "one node") \(effect(ofLosing: first, view.assessment))"
     violation.help = help(first, view)
     if let cause = view.assessment.dependencies(stopping: .controlPlane, afterFailing: [first])
       .first

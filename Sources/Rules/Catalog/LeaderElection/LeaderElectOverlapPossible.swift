@@ -54,7 +54,7 @@ struct LeaderElectOverlapPossible: Rule {
     }
     violation.grade = timings.overlapMargin < 0 ? nil : Self.zeroMarginGrade
     violation.notes = [
-      "margin: \(GoDuration.format(timings.storedLease)) stored lease − "
+      "the safety margin is lease \(GoDuration.format(timings.storedLease)) − "
         + "\(elector.describe(.renewDeadline)) − \(elector.describe(.retryPeriod)) = "
         + GoDuration.format(timings.overlapMargin)
     ]

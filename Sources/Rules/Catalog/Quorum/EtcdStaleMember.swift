@@ -66,7 +66,7 @@ struct EtcdStaleMember: Rule {
         : "\(who)\(number) \(what), and still counts toward quorum", at: member.span)
     if !member.isLearner {
       violation.notes = [
-        "quorum is \(etcd.quorum) of \(voters), with \(max(0, voters - staleVoters)) present"
+        "quorum needs \(etcd.quorum) of the \(voters) members, and only \(max(0, voters - staleVoters)) can be running"
       ]
     }
     violation.grade = !member.isLearner && left <= 0 ? Self.noToleranceGrade : nil
