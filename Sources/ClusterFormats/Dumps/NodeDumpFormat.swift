@@ -4,7 +4,8 @@ internal import Syntax
 /// The output of `kubectl get nodes -o yaml` or `-o json`: a list or a single node, with or without
 /// `kind` and `apiVersion`.
 package enum NodeDumpFormat: Format {
-  package static let signature: Signature = .any("addresses", "nodeInfo", "node-role")
+  package static let signature: Signature = .all(
+    .any("addresses", "nodeInfo", "node-role"), .key("kind", "metadata"))
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isTold = input.outline.contains { document in

@@ -4,7 +4,7 @@ internal import Syntax
 /// The Pod manifests of control-plane components: static pods and `kubectl get pods` output. Each
 /// pod yields a node-scoped fragment.
 package enum StaticPodFormat: Format {
-  package static let signature: Signature = .all("container", .components)
+  package static let signature: Signature = .all("container", .components, .key("kind", "spec"))
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isPod = input.outline.has(kind: "Pod", of: "v1")

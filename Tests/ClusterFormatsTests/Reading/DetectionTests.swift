@@ -64,7 +64,7 @@ struct DetectionTests {
     ),
     (
       "NEWS",
-      "* The object is stored in etcd by the server.\n* Tested on kubeadm, k3s and kube-apiserver.\n"
+      "* The object is stored in etcd by the container.\n* Tested on kubeadm, k3s and kube-apiserver.\n"
     ),
     ("main.tf", "resource \"gitlab_project\" \"p\" {\n  name = \"p\"\n}\n"),
     (
