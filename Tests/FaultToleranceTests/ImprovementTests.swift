@@ -183,6 +183,10 @@ import Testing
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancers: {zones: {a: 2}}",
         "move a control-plane node from zone a to a third zone and lb-2 to zone b"
       ),
+      (
+        "controlPlane: {zones: {a: 3}}\netcd: stacked",
+        "move a control-plane node from zone a to a second zone and another to a third zone"
+      ),
       ("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked", nil),
       ("controlPlane: {count: 3}\netcd: stacked", nil),
     ] as [(String, String?)])

@@ -23,8 +23,12 @@ package struct ImprovementWording {
     var clauses = changes.filter { $0.machine == nil }.map(step)
     var mentioned: Set<TopologyChange.Target> = []
     for action in ["move", "add", "remove", "place"] {
-      let objects = Self.groups(changes.filter { $0.action == action }).map { group in
-        objectPhrase(of: group, mentioned: &mentioned)
+      let groups = Self.groups(changes.filter { $0.action == action })
+      let objects = groups.indices.map { index in
+        let isRepeated =
+          index > 0 && groups[index].count == 1
+          && subject(of: groups[index]) == subject(of: groups[index - 1])
+        return objectPhrase(of: groups[index], isRepeated: isRepeated, mentioned: &mentioned)
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
@@ -73,13 +77,13 @@ package struct ImprovementWording {
 
   /// Returns the words after the verb for changes that share an action and a destination.
   private func objectPhrase(
-    of group: [TopologyChange], mentioned: inout Set<TopologyChange.Target>
+    of group: [TopologyChange], isRepeated: Bool, mentioned: inout Set<TopologyChange.Target>
   ) -> String {
     let machines = group.compactMap(\.machine)
     let target = group.first?.target.map {
       place($0, isFirstMention: mentioned.insert($0).inserted)
     }
-    let names = subject(of: group)
+    let names = isRepeated ? "another" : subject(of: group)
     switch group.first {
     case .add:
       return additions(machines.map(\.kind), isPlaced: target != nil)

@@ -102,6 +102,6 @@ extension Cluster {
     guard stated.outages != nil, stated.presence.query == nil else { return nil }
     let newest = stated.presence.leases.max { $0.seconds < $1.seconds }
     let time = newest.map { " (\($0.renewTime.value.prefix(19))Z)" } ?? ""
-    return "this describes the moment of the dump\(time), not the cluster now"
+    return "nothing has changed since the moment of the dump\(time)"
   }
 }
