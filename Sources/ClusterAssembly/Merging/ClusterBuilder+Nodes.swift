@@ -5,7 +5,7 @@ extension ClusterBuilder {
   /// The nodes, with a mark on those that have neither a name, a group nor an address in the input.
   var nodesMarkingUnnamed: [Node] {
     // kind derives the names of its containers in the same way as haplan.
-    if documents.contains(where: { $0.part.format == .kind }) { return nodes }
+    if documents.indices.contains(where: { documents[$0].part.format == .kind }) { return nodes }
     return nodes.map { node in
       var node = node
       let fact = nodeFacts[node.name]

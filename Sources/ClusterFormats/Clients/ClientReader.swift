@@ -17,7 +17,8 @@ package enum ClientReader {
   /// Returns the distinct clients in a file. `startsServer` says whether the file configures a k3s or
   /// RKE2 server, so that a join address is not an agent's.
   package static func clients(in input: FormatInput, startsServer: Bool) -> [APIClient] {
-    guard input.hasSignature, !input.isPage, input.matches(signature) || input.mayBe(K3sFormat.self)
+    guard input.hasSignature, !input.isPage,
+      input.matches(signature) || !input.outline.isManifest && input.mayBe(K3sFormat.self)
     else { return [] }
     let kind: APIClient.Kind = startsServer ? .joiningServer : .joiningAgent
     var found = assigned("k8sServiceHost", in: input.file).map {

@@ -57,7 +57,7 @@ package enum Formats {
   /// Returns the formats that apply to this kind of file and detect it.
   static func detected(in input: FormatInput) -> [any Format.Type] {
     all.compactMap { format, category in
-      input.matches(format.signature) && category.includes(input) && format.detect(input) != .none
+      category.includes(input) && input.mayBe(format)
         ? format : nil
     }
   }

@@ -22,7 +22,7 @@ package struct WordScanner: Sendable {
   }
 
   /// A set of word IDs. Most lookups fail, and need only the mask.
-  struct Found {
+  final class Found {
     private var mask = SIMD8<UInt64>.zero
     private(set) var ids: [UInt64] = []
 
@@ -30,7 +30,7 @@ package struct WordScanner: Sendable {
       mask[Int(id >> 61)] & (1 &<< id) != 0 && ids.contains(id)
     }
 
-    fileprivate mutating func insert(_ id: UInt64) {
+    fileprivate func insert(_ id: UInt64) {
       mask[Int(id >> 61)] |= 1 &<< id
       ids.append(id)
     }
@@ -57,7 +57,7 @@ package struct WordScanner: Sendable {
   private var slots = [UInt16](repeating: 0, count: 1 << slotBits)
 
   init(_ words: [Word]) {
-    var known = Found()
+    let known = Found()
     for word in words where !known.contains(word.id) {
       known.insert(word.id)
       let start = letters.count
@@ -92,7 +92,7 @@ package struct WordScanner: Sendable {
 
   /// Returns the words in a text.
   func scan(_ text: [UInt8]) -> Found {
-    var found = Found()
+    let found = Found()
     guard text.count >= Self.minLength else { return found }
     text.withUnsafeBufferPointer { text in
       slots.withUnsafeBufferPointer { slots in
@@ -104,11 +104,11 @@ package struct WordScanner: Sendable {
         while place < last {
           let gram = base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian
           let number = slots[Self.slot(gram)]
-          if number != 0 { check(number, at: place, in: text, &found) }
+          if number != 0 { check(number, at: place, in: text, found) }
           place &+= 1
         }
         let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
-        check(slots[Self.slot(tail)], at: last, in: text, &found)
+        check(slots[Self.slot(tail)], at: last, in: text, found)
       }
     }
     return found
@@ -116,21 +116,22 @@ package struct WordScanner: Sendable {
 
   /// Adds the words of one slot that occur at this position.
   @inline(never) private func check(
-    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: inout Found
+    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: Found
   ) {
     var number = first
     while number != 0 {
       let entry = entries[Int(number) - 1]
       number = entry.next
       let (start, end) = (place - entry.offset, place - entry.offset + entry.range.count)
-      guard start >= 0, end <= text.count, !found.contains(entry.id) else { continue }
+      guard start >= 0, end <= text.count else { continue }
       var length = 0
       while length < entry.range.count,
         text[start + length] == letters[entry.range.lowerBound + length]
       {
         length += 1
       }
-      guard length == entry.range.count, !entry.isKey || Self.isKey(start..<end, in: text)
+      guard length == entry.range.count, !found.contains(entry.id),
+        !entry.isKey || Self.isKey(start..<end, in: text)
       else { continue }
       found.insert(entry.id)
     }

@@ -187,20 +187,24 @@ struct KubeadmValues {
   /// (cmd/kubeadm/app/util/version.go).
   private static func isVersion(_ text: String) -> Bool {
     if text.hasSubstring("://") { return true }
-    func isOfNumbers(_ text: Substring) -> Bool {
-      text.fields(at: ".", keepsEmpty: true).allSatisfy { part in
-        !part.isEmpty && part.utf8.allSatisfy(\.isDigit) && (part == "0" || !part.hasPrefix("0"))
+    func numberCount(_ text: ArraySlice<UInt8>) -> Int? {
+      let parts = text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+      let areNumbers = parts.allSatisfy {
+        !$0.isEmpty && $0.allSatisfy(\.isDigit) && ($0.count == 1 || $0.first != UInt8(ascii: "0"))
       }
+      return areNumbers ? parts.count : nil
     }
     let bucket = ["release/", "ci/"].first(where: text.hasPrefix) ?? ""
-    let name = text.dropFirst(bucket.count)
-    for label in ["stable", "latest"] where name.hasPrefix(label) {
-      let rest = name.dropFirst(label.count)
-      return rest.isEmpty || rest.hasPrefix("-") && isOfNumbers(rest.dropFirst())
+    let name = Array(text.utf8).dropFirst(bucket.utf8.count)
+    for label in ["stable", "latest"] where name.starts(with: label.utf8) {
+      let rest = name.dropFirst(label.utf8.count)
+      return rest.isEmpty || rest.first == UInt8(ascii: "-") && numberCount(rest.dropFirst()) != nil
     }
-    let release = name.drop { $0 == "v" }.prefix { $0 != "-" && $0 != "+" }
+    let release = name.drop { $0 == UInt8(ascii: "v") }.prefix {
+      $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: "+")
+    }
     // `1.26.0-00` is a Debian package version.
-    return isOfNumbers(release) && release.count { $0 == "." } == 2 && !name.hasSuffix("-00")
+    return numberCount(release) == 3 && !text.hasSuffix("-00")
   }
 
   private static func isLabel(_ label: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
