@@ -1,7 +1,7 @@
 /// A file format that haplan reads. A format recognizes its documents by content rather than by
 /// file name, and extracts facts with their source locations. Evaluating them is left to the rules.
 package protocol Format: Sendable {
-  /// What every text in this format contains. The format never sees other files.
+  /// The words that every text in this format contains. The format never sees other files.
   static var signature: Signature { get }
 
   /// Detects the format in a file that matches the signature, without parsing. Call it through

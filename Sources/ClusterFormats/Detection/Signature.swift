@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// What a text must contain for a reader to apply. The words of all signatures are found in one pass.
+/// The words that a text must contain for a reader to apply. One pass finds those of all signatures.
 ///
 /// A signature must also match a paste that contains such a text, so it relies on words rather than on
 /// the layout of the file.

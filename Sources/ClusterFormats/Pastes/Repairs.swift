@@ -106,7 +106,7 @@ enum Repairs {
   }
 
   /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
-  /// and if the result is no better than `whole`.
+  /// and unless the result improves on `whole`.
   static func readPastedTexts(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
     var input = input
     for _ in 0..<maxLayers {

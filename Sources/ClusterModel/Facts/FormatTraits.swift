@@ -1,4 +1,4 @@
-/// What the rest of haplan needs to know about an input format.
+/// The properties of an input format that assembly, the rules and `migrate` depend on.
 public struct FormatTraits: Sendable {
   /// The most that one document describes.
   public enum Scope: Sendable {

@@ -73,7 +73,7 @@ struct DetectionTests {
     ),
   ])
   func `a file with near misses has no signature`(path: String, text: String) {
-    // Terraform files are judged by their module, which a run reads first.
+    // The signature of a Terraform file depends on its module, which a run reads first.
     let file = SourceFile(id: FileID(0), path: path, text: text)
     #expect(!FormatInput(file, companions: Workspace(file)).hasSignature)
   }
