@@ -25,7 +25,7 @@ package enum Notices {
       fragments.count == 1
       ? ("it is", "pass the file by name") : ("they are", "pass the files by name with --merge")
     return
-      "checked \(list(fragments.map(\.path))) for mistakes only, because \(subject) not part of a known cluster; \(step) to compute the fault tolerance [\(rules)]"
+      "checked \(list(fragments.map(\.path))) for mistakes only, because \(subject) not part of a known cluster; for a summary, \(step) [\(rules)]"
   }
 
   /// Returns the line for a file that several clusters could own.
