@@ -6,7 +6,6 @@ internal import SystemCalls
 package struct SSHHost: Sendable {
   /// The maximum number of hosts in one run.
   package static let maxCount = 64
-  private static let maxBytes = 8 << 20
 
   /// The outer `sh` makes the command independent of the login shell. The script arrives on standard input.
   private static let remoteCommand =
@@ -31,16 +30,15 @@ package struct SSHHost: Sendable {
 
   /// Runs the script on all hosts in parallel, and returns the results in the same order.
   static func read(
-    _ hosts: [SSHHost], seconds: Int, progress: ((String?) -> Void)?
+    _ hosts: [SSHHost], seconds: Int, on system: LiveHost, progress: ((String?) -> Void)?
   ) -> [Result<HostReport, System.Failure>] {
     guard !hosts.isEmpty else { return [] }
     defer { progress?(nil) }
     // ssh gives up a second earlier, because its error is more specific.
     let options = ["BatchMode=yes", "ForwardAgent=no", "ConnectTimeout=\(max(1, seconds - 1))"]
     let prefix = ["ssh", "-T"] + options.flatMap { ["-o", $0] }
-    let results = System.run(
-      bounded: hosts.map { prefix + [$0.destination, remoteCommand] },
-      input: Array(HostScript.text.utf8), seconds: seconds, maxBytes: maxBytes
+    let results = system.runScript(
+      hosts.map { prefix + [$0.destination, remoteCommand] }, Array(HostScript.text.utf8), seconds
     ) { running in
       progress?("reading \(running.map { hosts[$0].name }.joined(separator: ", ")) over SSH")
     }

@@ -72,7 +72,8 @@ package struct InputGatherer {
         }
       }
     }
-    let reports = SSHHost.read(collectors.hosts, seconds: seconds, progress: collectors.progress)
+    let reports = SSHHost.read(
+      collectors.hosts, seconds: seconds, on: live.host, progress: collectors.progress)
     for (host, result) in zip(collectors.hosts, reports) {
       list.sources[host.name + ":"] = .host(host.name)
       switch result {
