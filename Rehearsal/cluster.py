@@ -14,6 +14,8 @@ from sandbox import WORK, Machine, SetupError, wait_for
 TOKEN = base64.b16encode(os.urandom(16)).decode()
 TLS = ssl._create_unverified_context()
 ETCD_QUOTA = 64 << 20
+# The address that clients use: the load balancer's own, or a VIP.
+ENDPOINT = "198.18.0.10"
 
 
 def request(host: str, port: int, method: str, path: str, body: Any = None,
@@ -54,12 +56,23 @@ def write_credentials() -> None:
     (WORK / "sa.key").write_text(f"-----BEGIN {label}\n{base64.encodebytes(key).decode()}-----END {label}\n")
 
 
+def haproxy_config(backends: list[Machine], *global_settings: str) -> str:
+    return "\n".join([
+        "global", "  maxconn 200", *(f"  {setting}" for setting in global_settings),
+        "listen api", "  bind :6443", "  mode tcp",
+        "  timeout connect 2s", "  timeout check 2s", "  timeout client 1h", "  timeout server 1h",
+        "  option httpchk GET /readyz",
+        "  default-server check check-ssl verify none inter 2s fall 3 on-marked-down shutdown-sessions",
+        *(f"  server {n.name} {n.address}:6443" for n in backends), ""])
+
+
 class Cluster:
+    machine_type: type[Machine] = Machine
+
     def __init__(self, lists_all_members: bool, backends: int = 3) -> None:
-        self.nodes = [Machine(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
-        self.balancer = Machine("lb", "198.18.0.10")
+        self.nodes = [self.machine_type(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
         self.lists_all_members, self.backends = lists_all_members, self.nodes[:backends]
-        self.kubeconfig = kubeconfig("admin", self.balancer.address)
+        self.kubeconfig = kubeconfig("admin", ENDPOINT)
         write_credentials()
         self.start_balancer()
         for programs in (["etcd", "kube-apiserver"], ["kube-scheduler", "kube-controller-manager"]):
@@ -72,10 +85,13 @@ class Cluster:
             raise SetupError("no scheduler became the leader")
         for node in self.nodes:
             self.register(node)
-        # API servers that start together can take another reconciliation to appear in the Service.
+        self.wait_for_service()
+
+    def wait_for_service(self) -> None:
+        """The `kubernetes` Service can take several reconciliations to add or drop an API server."""
         endpoints = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes"
-        if not wait_for(lambda: (self.api("GET", endpoints) or b"").count(b'"ready":true') >= len(self.nodes), 60):
-            raise SetupError("the kubernetes Service does not list every API server")
+        if not wait_for(lambda: (self.api("GET", endpoints) or b"").count(b'"ready":true') == len(self.nodes), 60):
+            raise SetupError("the kubernetes Service does not match the API servers")
 
     def flags(self, node: Machine) -> dict[str, list[str]]:
         own, local = f"http://{node.address}", "http://127.0.0.1:2379"
@@ -102,17 +118,17 @@ class Cluster:
             "kube-controller-manager": elector + ["--controllers=serviceaccount-controller"],
         }
 
+    def static_pods(self, node: Machine) -> dict[str, list[str]]:
+        """Returns the flags that the node's manifests and mirror pods show."""
+        return self.flags(node)
+
     def start_balancer(self) -> None:
-        (WORK / "haproxy.cfg").write_text("\n".join([
-            "global", "  maxconn 200", "listen api", "  bind :6443", "  mode tcp",
-            "  timeout connect 2s", "  timeout check 2s", "  timeout client 1h", "  timeout server 1h",
-            "  option httpchk GET /readyz",
-            "  default-server check check-ssl verify none inter 2s fall 3 on-marked-down shutdown-sessions",
-            *(f"  server {n.name} {n.address}:6443" for n in self.backends), ""]))
+        self.balancer = self.machine_type("lb", ENDPOINT)
+        (WORK / "haproxy.cfg").write_text(haproxy_config(self.backends))
         self.balancer.start("haproxy", "-db", "-f", str(WORK / "haproxy.cfg"))
 
     def api(self, method: str, path: str, body: Any = None, seconds: float = 3) -> Optional[bytes]:
-        return request(self.balancer.address, 6443, method, path, body, seconds)
+        return request(ENDPOINT, 6443, method, path, body, seconds)
 
     def write(self) -> bool:
         """Returns whether a write through the load balancer succeeds."""
@@ -156,7 +172,7 @@ class Cluster:
         labels = {"node-role.kubernetes.io/control-plane": "", "kubernetes.io/hostname": node.name}
         self.create("/api/v1/nodes", {"metadata": {"name": node.name, "labels": labels}},
                     {**ready, "addresses": [{"type": "InternalIP", "address": node.address}]})
-        for program, flags in self.flags(node).items():
+        for program, flags in self.static_pods(node).items():
             self.create("/api/v1/namespaces/kube-system/pods", {
                 "metadata": {"name": f"{program}-{node.name}",
                              "labels": {"component": program, "tier": "control-plane"},

@@ -5,7 +5,7 @@ import os
 import subprocess
 import time
 from dataclasses import dataclass
-from typing import Callable, Optional
+from typing import Any, Callable, Optional
 
 from cluster import Cluster
 from sandbox import WORK, Machine, wait_for
@@ -23,6 +23,8 @@ class Answer:
     # The reason code; "error" if kubectl could not read the cluster.
     reason: str
     notices: str
+    # The codes of the checks that a yes does not cover.
+    unchecked: set[str]
 
 
 def environment(cluster: Cluster) -> dict[str, str]:
@@ -38,18 +40,18 @@ def ask(cluster: Cluster, machine: str, *options: str, since: Optional[float] = 
     asked = time.monotonic()
     result = haplan(cluster, "can-drain", machine, "-o", "json", *options)
     if result.returncode == 2 and not result.stdout and "kubectl" in result.stderr:
-        report = {"reason": "error", "message": " ".join(result.stderr.split())}
+        report: dict[str, Any] = {"reason": "error", "message": " ".join(result.stderr.split())}
     else:
         try:
             report = json.loads(result.stdout)
         except ValueError:
             report = {}
-        if STATUSES.get(report.get("answer")) != result.returncode:
+        if STATUSES.get(report.get("answer", "")) != result.returncode:
             raise WrongAnswer(f"can-drain exited with status {result.returncode}: {result.stderr[-300:]}")
     start = asked if since is None else since
     print(f"  {asked - start:3.0f}-{time.monotonic() - start:3.0f} s  [{report['reason']}] {report['message'][:150]}",
           flush=True)
-    return Answer(report["reason"], result.stderr)
+    return Answer(report["reason"], result.stderr, {entry["code"] for entry in report.get("unchecked", [])})
 
 
 def stop(cluster: Cluster, machine: Machine) -> None:
@@ -68,11 +70,11 @@ def judge(cluster: Cluster, machine: Machine, answers: list[Answer], reasons: se
         raise WrongAnswer(f"no answer had the reason {' or '.join(sorted(reasons))}")
 
 
-def expect_refusal(cluster: Cluster, machine: Machine, reasons: set[str]) -> None:
+def expect_refusal(cluster: Cluster, machine: Machine, reasons: set[str], *options: str) -> None:
     """Asks again after a failed request, which can follow any fault."""
-    answers = [ask(cluster, machine.name)]
+    answers = [ask(cluster, machine.name, *options)]
     while len(answers) < 5 and answers[-1].reason in ("error", "requests"):
-        answers.append(ask(cluster, machine.name))
+        answers.append(ask(cluster, machine.name, *options))
     judge(cluster, machine, answers, reasons)
 
 

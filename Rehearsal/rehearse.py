@@ -12,6 +12,8 @@ from typing import Callable
 import collecting
 import image
 import recipes
+import replacing
+import routing
 import sandbox
 import webhooks
 import workers
@@ -148,6 +150,9 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "image": image.scenario(lists_all_members=False),
     "image-listed-members": image.scenario(lists_all_members=True),
     "ssh": collecting.scenario,
+    "backends-in-maintenance": routing.backends_in_maintenance,
+    "stopped-standby": routing.stopped_standby,
+    "replaced-node": replacing.scenario,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
     "webhooks": webhooks.matching,

@@ -43,15 +43,18 @@ def prepare() -> None:
 class Machine:
     """A host with its own name, address and processes."""
 
-    def __init__(self, name: str, address: str) -> None:
+    def __init__(self, name: str, address: str, *unshare_options: str) -> None:
         self.name, self.address, self.is_on = name, address, True
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.arguments: dict[str, tuple[str, ...]] = {}
         self.link = f"to-{name}"
+        # In a PID namespace, this shell is process 1, and `wait` reaps the orphans.
         holder = subprocess.Popen(
-            ["unshare", "-nu", "sh", "-c", f"hostname {name}; echo; exec sleep infinity"],
+            ["unshare", "-nu", *unshare_options, "sh", "-c", f"hostname {name}; echo; sleep infinity & wait"],
             stdout=subprocess.PIPE)
+        assert holder.stdout
         holder.stdout.readline()
+        self.holder_pid = holder.pid
         self.enter = ["nsenter", "-t", str(holder.pid), "-n", "-u"]
         run("ip", "link", "add", "name", self.link, "master", "br0", "up",
             "type", "veth", "peer", "name", "eth0", "netns", str(holder.pid))
@@ -60,16 +63,25 @@ class Machine:
 
     def start(self, program: str, *arguments: str) -> None:
         self.arguments[program] = arguments
-        with open(WORK / f"{self.name}-{program}.log", "wb") as log:
+        with open(WORK / f"{self.name}-{Path(program).name}.log", "wb") as log:
             self.processes[program] = subprocess.Popen(
                 [*self.enter, program, *arguments], stdout=log, stderr=log)
+
+    def send_signal(self, program: str, number: signal.Signals) -> None:
+        self.processes[program].send_signal(number)
+
+    def stop(self, program: str) -> None:
+        """Stops a program. It stays stopped after `power_on`."""
+        self.send_signal(program, signal.SIGTERM)
+        self.processes.pop(program).wait()
+        del self.arguments[program]
 
     def power_off(self) -> None:
         """Cuts the link first: killing a process alone would reset its connections."""
         self.is_on = False
         run("ip", "link", "set", self.link, "nomaster")
-        for process in self.processes.values():
-            process.kill()
+        for program in self.processes:
+            self.send_signal(program, signal.SIGKILL)
 
     def power_on(self) -> None:
         run("ip", "link", "set", self.link, "master", "br0")
@@ -79,7 +91,7 @@ class Machine:
         self.is_on = True
 
     def freeze(self, program: str) -> None:
-        self.processes[program].send_signal(signal.SIGSTOP)
+        self.send_signal(program, signal.SIGSTOP)
 
     def throttle(self, rate: str) -> None:
         """Limits the traffic to this machine."""
