@@ -28,6 +28,10 @@ package struct Document: Sendable {
   package var machine: String?
   /// The machine from which `--ssh` read the file.
   package var host: String?
+  /// The processes and addresses of `host`.
+  package var hostState: HostState?
+  /// Whether the document was collected in this run, and so shows the present.
+  package var isFresh = false
   /// The kubeconfig context of the running cluster that the document was read from.
   package var context: String?
   /// Whether `machine` is only a guess based on the path.
@@ -63,6 +67,7 @@ package struct Document: Sendable {
     changed { part in
       let version = Located(version, part.kubernetesVersion?.span ?? part.anchor)
       part.kubernetesVersion = version
+      part.stated.presence.awaitsUpgrade = true
       let controlPlaneNames = Set(part.nodes.map(\.name))
       part.stated.versions.removeAll {
         $0.program == .apiServer || $0.program == .kubelet && controlPlaneNames.contains($0.machine)

@@ -75,7 +75,10 @@ private final class PipedProcess {
     descriptors = [output.removeFirst(), errors.removeFirst()]
   }
 
-  deinit { for descriptor in openDescriptors { close(descriptor) } }
+  deinit {
+    ChildProcesses.remove(id)
+    for descriptor in openDescriptors { close(descriptor) }
+  }
 
   /// Reads the available output. Returns `nil` while the process is running.
   ///

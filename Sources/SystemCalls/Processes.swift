@@ -55,6 +55,7 @@ extension System {
     }
 
     private func close() {
+      ChildProcesses.remove(id)
       fclose(output)
       fclose(errors)
     }
@@ -115,10 +116,12 @@ extension System {
     var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
     defer { for argument in arguments { free(argument) } }
     var process = pid_t()
+    ChildProcesses.prepare()
     let code = posix_spawnp(&process, program, &actions, &attributes, &arguments, environ)
     guard code == 0 else {
       throw Failure(message: "cannot be run: \(String(cString: strerror(code)))")
     }
+    ChildProcesses.add(process, leadsGroup: inOwnGroup)
     return process
   }
 

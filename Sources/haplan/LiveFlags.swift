@@ -89,10 +89,9 @@ struct LiveFlags: ParsableArguments {
   }
 
   /// Returns the inputs of a command that is about the present, where `--context` always adds its cluster.
-  /// The default is the current context, unless the command can do without the API and `--ssh` is given.
-  func presentPaths(_ paths: [String], needsAPI: Bool = true) throws(ValidationError) -> [String] {
+  /// The default is the current context.
+  func presentPaths(_ paths: [String]) throws(ValidationError) -> [String] {
     let paths = self.paths(paths)
-    if paths.isEmpty, !needsAPI, !hosts.isEmpty { return [] }
     let contexts = paths.compactMap(PathName.liveContext)
     guard let context else { return paths.isEmpty ? [PathName.live(context: "")] : paths }
     if contexts.isEmpty { return [PathName.live(context: context)] + paths }

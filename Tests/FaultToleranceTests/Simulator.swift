@@ -105,7 +105,13 @@ struct Simulator {
 
   /// Whether clients can reach the API, or `nil` if it is unknown which load balancer they use.
   var isEndpointUp: Bool? {
-    if case .machine(let index) = sketch.endpoint { return serves(index) }
+    if case .machine(let index) = sketch.endpoint {
+      // If no node or controller uses the endpoint, the cluster's own clients reach any API server.
+      let isExternal =
+        sketch.balancers.contains { $0.kind == "node-local" } && !sketch.schedulersUseEndpoint
+        && !sketch.managersUseEndpoint
+      return isExternal ? (0..<sketch.masters).contains(where: serves) : serves(index)
+    }
     if sketch.balancers.isEmpty { return (0..<sketch.masters).contains(where: serves) }
     var shared = sketch.balancers.filter { $0.kind != "node-local" }
     if shared.isEmpty { shared = sketch.balancers }

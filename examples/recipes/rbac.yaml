@@ -16,6 +16,8 @@ rules:
 - {apiGroups: [admissionregistration.k8s.io], resources: [mutatingwebhookconfigurations], verbs: [list]}
 - {apiGroups: [""], resources: [namespaces], verbs: [list]}
 - {apiGroups: [""], resources: [services], verbs: [get]}
+# Optional: kube-vip, and the API address of the network plugin.
+- {apiGroups: [apps], resources: [daemonsets], verbs: [list]}
 # Optional: etcd's size.
 - {nonResourceURLs: [/metrics], verbs: [get]}
 ---
@@ -26,6 +28,8 @@ rules:
 - {apiGroups: [""], resources: [pods], verbs: [list]}
 - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [kubeadm-config], verbs: [get]}
+# Optional: the API address of kube-proxy and the network plugin.
+- {apiGroups: [""], resources: [configmaps], resourceNames: [kube-proxy, kubernetes-services-endpoint, cilium-config], verbs: [get]}
 # Optional: the expiry of CA certificates.
 - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-root-ca.crt, extension-apiserver-authentication], verbs: [get]}
 ---

@@ -104,19 +104,25 @@ enum EtcdMembersRule: LinkRule {
 }
 
 /// Links command output to a description of the same machines in or below its directory. A
-/// description elsewhere may be an earlier or a planned state.
+/// description elsewhere may be an earlier or a planned state. The output of `--from-command` has no
+/// directory.
 enum ClusterDumpRule: LinkRule {
   static let name = AssemblyRule.clusterDump
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.withKnownMachines.filter { index[$0].areCommandOutput }.map {
+    let collected = index.candidates.indices.filter { isCollected(index[$0]) }
+    return (index.withKnownMachines + collected).uniqued.filter { index[$0].areCommandOutput }.map {
       Link(source: $0, targets: index.clustersByHost.matching(index[$0].flatMap(\.hosts)))
     }
   }
 
   static func allows(_ source: [Document], joining target: [Document]) -> Bool {
-    source.areAbove(target)
+    source.areAbove(target) || isCollected(source)
+  }
+
+  private static func isCollected(_ documents: [Document]) -> Bool {
+    documents.consistsOf { $0.isFresh && $0.context == nil && $0.host == nil }
   }
 }
 

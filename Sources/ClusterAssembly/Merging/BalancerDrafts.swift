@@ -57,6 +57,7 @@ struct BalancerDrafts {
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
         draft.fact.isGuessed = document.link.isGuess
+        if let state = document.hostState { draft.fact.isRunning = state.isRunning }
         if isApart { draft.host = fact.node?.value }
         // Every machine's config repeats the same node-local load balancer.
         let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
@@ -134,6 +135,7 @@ struct BalancerDrafts {
           // A copy runs on another machine, which has its own VRRP priority.
           if isCopy {
             (own.host, own.fact.node, own.fact.address, own.fact.vrrp) = (nil, nil, nil, [])
+            own.fact.isRunning = [:]
           }
           own.adoptPlacement(like: entry)
         }
@@ -160,7 +162,7 @@ struct BalancerDrafts {
         own.program = draft.program.map { .init(name: host.name, place: $0.place) }
         own.adoptPlacement(like: host)
         // Each host has its own VRRP priority, whatever the shared config says.
-        if programs.count == 1, place > 0 { own.fact.vrrp = [] }
+        if programs.count == 1, place > 0 { (own.fact.vrrp, own.fact.isRunning) = ([], [:]) }
         return own
       }
     }

@@ -47,7 +47,8 @@ extension Cluster {
     stated.countSource = builder.countSource(assuming: machines)
     (stated.identity, stated.formerName) = (name, formerName)
     stated.requirements = stated.requirements?.normalizingClassNames(levels)
-    builder.resolvePresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
+    builder.resolvePresence(
+      &stated, etcd: etcd, overrides: overrides, servers: apiServers, balancers: balancers)
     stated.leader = builder.leader(stated, etcd)
     builder.resolveDependencies(&stated, balancers: balancers)
     stated.maintenance = builder.buildMaintenance(etcd: etcd)

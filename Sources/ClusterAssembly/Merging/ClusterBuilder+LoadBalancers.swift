@@ -52,7 +52,10 @@ extension ClusterBuilder {
       // On a control-plane node, the API server itself listens on the endpoint's port.
       let isOnControlPlane = node.map { nodes[$0].isControlPlane } ?? false
       let mismatch = drafts.mismatch(of: draft, for: endpoint)
-      fact.mismatch = isOnControlPlane && mismatch?.value == .listensElsewhere ? nil : mismatch
+      // A proxy that is running has started, whatever its file says now.
+      let isOutdated = mismatch?.value == .refused && fact.isRunning[draft.format] == true
+      fact.mismatch =
+        isOutdated || isOnControlPlane && mismatch?.value == .listensElsewhere ? nil : mismatch
       // Backends whose addresses are all unknown are not absent.
       let areUnknown = fact.mayHaveMoreBackends && fact.backends?.value.isEmpty == true
       let backends =

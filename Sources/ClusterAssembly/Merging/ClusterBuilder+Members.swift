@@ -6,7 +6,7 @@ extension ClusterBuilder {
   mutating func memberFacts(
     _ lists: [EndpointList]
   ) -> ([MemberFact], EtcdCluster.Membership) {
-    let sources = memberSources()
+    let sources = withoutFormerMembers(memberSources())
     if sources.count == 1, let source = sources.first, source.isComplete {
       return (source.facts, .all(source.basis, source.span, count: source.facts.count))
     }
@@ -145,7 +145,8 @@ extension ClusterBuilder {
       facts: facts, span: span,
       precedence: document.part.isLive && isByRoles
         ? Precedence(.configured, limit: document.part.provenance.limit) : document.part.precedence,
-      isComplete: isComplete)
+      isComplete: isComplete,
+      isBootstrapList: document.part.hasBootstrapList)
   }
 
   /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
@@ -244,28 +245,6 @@ extension ClusterBuilder {
     }
     let facts = (members + further).map { table.entries[$0].fact.namedAfterHost }
     return (facts, .namedByEndpoints(span))
-  }
-
-  /// Removes the members that appear only in other members' `--initial-cluster` and match none of
-  /// the known machines. They have probably been removed since.
-  private mutating func removingFormerMembers(_ facts: [MemberFact]) -> [MemberFact] {
-    guard nodesStatedAt != nil, appearsStacked else { return facts }
-    let hosts = hosts()
-    func isPlaced(_ fact: MemberFact) -> Bool {
-      let own = [fact.node?.value, fact.name?.value].compactMap(\.self)
-      return (own + Self.hosts(of: fact)).contains { hosts[$0] != nil }
-    }
-    guard facts.contains(where: isPlaced) else { return facts }
-    for fact in facts where !isPlaced(fact) {
-      let name = fact.name?.value ?? fact.peerURLs.first?.value ?? "a member"
-      missingFacts.append(
-        MissingFact(
-          about: "etcd-member:\(name)", topic: .formerMember,
-          message:
-            "\(name) was an etcd member but runs on none of the machines; run "
-            + "`etcdctl member list` to see if it still counts toward quorum", span: fact.span))
-    }
-    return facts.filter(isPlaced)
   }
 
   /// Returns the membership of the members that were found. They are assumed to be all if there are

@@ -2,11 +2,12 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// Returns the outages of the control plane by the cluster's own names, and whether cordons were dropped
-  /// because every control-plane node has one.
+  /// Returns the outages of the control plane by the cluster's own names, the machines whose kubelets are
+  /// silent, and whether cordons were dropped because every control-plane node has one. The `observed`
+  /// machines showed a sign of life during this run.
   mutating func outages(
-    _ stated: StatedFacts, _ etcd: EtcdCluster, overrides: [EtcdCluster]
-  ) -> ([Outage]?, isFullyCordoned: Bool) {
+    _ stated: StatedFacts, _ etcd: EtcdCluster, overrides: [EtcdCluster], observed: Set<String>
+  ) -> ([Outage]?, silent: Set<String>, isFullyCordoned: Bool) {
     var seen: Set<String> = []
     let told =
       (stated.outages ?? [])
@@ -20,12 +21,29 @@ extension ClusterBuilder {
         + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
     // A frozen member silences any API server that lists it, on whichever machine.
     let isAnyFrozen = stated.presence.query?.watch?.hungReads ?? 0 > 0
-    let found = named.map { outage in
-      guard outage.cause == .unheard else { return outage }
-      let failureClass: FailureClass =
-        isAnyFrozen || stopped.contains(outage.name) ? .apiServer : .node
-      return Outage(failureClass, outage.name, outage.cause, at: outage.span)
+    let lost = named.filter { outage in
+      outage.cause == .unheard
+        ? !isAnyFrozen && !stopped.contains(outage.name)
+        : outage.failureClass == .node && outage.cause != .cordoned
     }
+    // An observation outranks a report: a machine that answers has only lost its kubelet.
+    let silent = observed.filter { name in
+      let own = lost.filter { $0.name == name }
+      return !own.isEmpty && own.allSatisfy { $0.cause == .unheard || $0.authority == .reported }
+    }
+    let unreported = lost.filter { silent.contains($0.name) }.flatMap { outage in
+      [FailureClass.controllerManager, .scheduler].map {
+        Outage($0, outage.name, .unreported, at: outage.span)
+      }
+    }
+    let found =
+      named.compactMap { outage -> Outage? in
+        guard silent.contains(machine(of: outage, etcd) ?? "") else {
+          let isPromoted = outage.cause == .unheard && lost.contains(outage)
+          return isPromoted ? Outage(.node, outage.name, outage.cause, at: outage.span) : outage
+        }
+        return outage.authority == .reported && outage.cause != .cordoned ? nil : outage
+      } + unreported
     let machines = found.filter { $0.failureClass == .node }
     // Cordoning every control-plane node keeps workloads off them, and is not maintenance.
     let away = Set(machines.map(\.name))
@@ -35,12 +53,14 @@ extension ClusterBuilder {
     let outages = found.filter { outage in
       if outage.cause == .cordoned { return !isForGood && !down.contains(outage.name) }
       guard outage.failureClass != .node else { return true }
-      let member = etcd.members.first { $0.name == outage.name }
-      let machine =
-        outage.failureClass == .etcdMember ? member?.node.map { nodes[$0].name } : outage.name
-      return machine.map { !down.contains($0) } ?? true
+      return machine(of: outage, etcd).map { !down.contains($0) } ?? true
     }.filter { seen.insert("\($0.failureClass.name) \($0.name)").inserted }
-    return (outages, isForGood && machines.contains { $0.cause == .cordoned })
+    return (outages, silent, isForGood && machines.contains { $0.cause == .cordoned })
+  }
+
+  private func machine(of outage: Outage, _ etcd: EtcdCluster) -> String? {
+    guard outage.failureClass == .etcdMember else { return outage.name }
+    return etcd.members.first { $0.name == outage.name }.flatMap(machine(of:))
   }
 
   /// Returns the outage under the cluster's own names; nothing if it is outside the control plane.
@@ -126,8 +146,13 @@ extension ClusterBuilder {
   ) -> [Outage] {
     let answered = respondingEndpoints.compactMap { url in member(url.value, of: etcd)?.name }
     guard Set(answered).count > 1, let place = respondingEndpoints.first?.span else { return [] }
+    let wereAsked = documents.contains {
+      $0.part.format == .etcdctl && !$0.part.stated.respondingEndpoints.isEmpty
+    }
     return etcd.members.filter { !answered.contains($0.name) && $0.canVote }.map {
-      Outage(.etcdMember, $0.name, .silent, at: place)
+      var outage = Outage(.etcdMember, $0.name, .silent, at: place)
+      if !wereAsked { outage.authority = .reported }
+      return outage
     }
   }
 }

@@ -4,9 +4,11 @@ internal import Syntax
 extension ClusterBuilder {
   /// Resolves the outages in `stated`, and derives the state of each etcd member and API server.
   mutating func resolvePresence(
-    _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer]
+    _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer],
+    balancers: [LoadBalancer]
   ) {
     stated.presence.learnerPromoter = learnerPromoter
+    defer { resolveProcesses(&stated, balancers: balancers) }
     guard stated.outages != nil || !stated.respondingEndpoints.isEmpty || !stated.serving.isEmpty
     else {
       return
@@ -15,7 +17,7 @@ extension ClusterBuilder {
     let hosts = hosts()
     let inService = Set(stated.serving.compactMap { hosts[$0.value] })
     let leases = LeaseEvaluator(stated.presence, nodes: nodes, hosts: hosts, inService: inService)
-    let sightings = resolve(stated.presence.sightings, etcd)
+    var sightings = resolve(stated.presence.sightings, etcd)
     let unseen = nodes.indices.filter { index in
       !inService.contains(index) && sightings.values.allSatisfy { $0[nodes[index].name] == nil }
     }
@@ -27,17 +29,76 @@ extension ClusterBuilder {
     }
     stated.presence.unlocatedMembers = unlocatedMembers(of: etcd)
     stated.outages = (stated.outages ?? []) + derived
-    (stated.outages, stated.presence.isFullyCordoned) = outages(stated, etcd, overrides: overrides)
+    let answering = answeringMembers(of: etcd)
+    let observed = Set(
+      documents.compactMap(\.host).map { machineNames[$0] ?? $0 }
+        + answering.compactMap(machine(of:)))
+    let silent: Set<String>
+    (stated.outages, silent, stated.presence.isFullyCordoned) = outages(
+      stated, etcd, overrides: overrides, observed: observed)
+    // The reports of a silent kubelet are outdated, and so may be a saved answer of its member.
+    let outdated = etcd.members.filter { member in
+      silent.contains(machine(of: member) ?? "") && !answering.contains { $0 === member }
+    }
+    for member in outdated { sightings[.etcdMember]?[member.name] = nil }
+    for (failureClass, known) in sightings {
+      sightings[failureClass] = known.filter { !silent.contains($0) || $1.authority > .reported }
+    }
     let review = HealthEvaluator(
       stated: stated, nodes: nodes, leases: leases, inService: inService, sightings: sightings)
     stated.presence.components = review.components(
       etcd: etcd, overrides: overrides, servers: servers)
+    stated.presence.running = runningComponents(stated, sightings: sightings)
     let notReady = (stated.outages ?? []).filter {
       if case .notReady = $0.cause { true } else { false }
     }
     stated.presence.awaitedLeases = leases.awaited.filter { lease in
       !notReady.contains { $0.name == lease.machine }
     }
+  }
+
+  /// Returns the members that answered a status request during this run.
+  private mutating func answeringMembers(of etcd: EtcdCluster) -> [Member] {
+    documents.filter { $0.isFresh && $0.part.format == .etcdctl && $0.context == nil }
+      .flatMap(\.part.stated.respondingEndpoints).compactMap { member($0.value, of: etcd) }
+  }
+
+  /// Returns the name of a member's machine, if it is known.
+  func machine(of member: Member) -> String? { member.node.map { nodes[$0].name } }
+
+  /// Returns the machines on which each component is up by more than the state of its node.
+  private func runningComponents(
+    _ stated: StatedFacts, sightings: [FailureClass: [String: HealthEvidence]]
+  ) -> [Component: Set<String>] {
+    var running: [Component: Set<String>] = [:]
+    for component in Component.allCases {
+      let own = component.failureClass
+      let down = (stated.outages ?? []).filter {
+        [own, .node].contains($0.failureClass) && $0.cause != .cordoned
+      }
+      running[component] =
+        component.electsLeader
+        ? Set((sightings[own] ?? [:]).keys).subtracting(down.map(\.name))
+        : Set(
+          stated.presence.components.filter {
+            $0.failureClass == own && $0.evidence ?? .nodeReady > .nodeReady
+          }.flatMap { [$0.name, $0.machine ?? $0.name] })
+    }
+    return running
+  }
+
+  /// Records the state of the collected hosts, and an outage for each load balancer that is not running.
+  private func resolveProcesses(_ stated: inout StatedFacts, balancers: [LoadBalancer]) {
+    for document in documents {
+      guard let host = document.host, let state = document.hostState else { continue }
+      stated.presence.hosts[machineNames[host] ?? host] = state
+    }
+    let stopped = balancers.filter(\.kind.isSelfHosted).compactMap { balancer in
+      balancer.stoppedProgram.map {
+        Outage(.loadBalancer, balancer.machineName, .stopped($0), at: balancer.span)
+      }
+    }
+    if !stopped.isEmpty { stated.outages = (stated.outages ?? []) + stopped.uniqued(by: \.name) }
   }
 
   /// Returns the members that have a machine of their own only because no node has their address.
@@ -68,6 +129,7 @@ extension ClusterBuilder {
     for part in documents.map(\.part) {
       let presence = part.stated.presence
       merged.embedsDatastore = merged.embedsDatastore || presence.embedsDatastore
+      merged.awaitsUpgrade = merged.awaitsUpgrade || presence.awaitsUpgrade
       if part.format == .etcdctl {
         merged.sightings += part.stated.respondingEndpoints.map {
           Sighting(.etcdMember, $0.value, .answered)

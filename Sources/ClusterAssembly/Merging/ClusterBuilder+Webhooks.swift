@@ -6,7 +6,10 @@ extension ClusterBuilder {
   /// `possible` are those with an unknown match, as they would be if it held.
   mutating func buildWebhooks(in objects: ClusterObjects) -> (known: [Webhook], possible: [Webhook])
   {
+    // On a managed control plane, such a webhook is the provider's own, like GKE's Warden.
+    let isManaged = documents.contains { $0.part.stated.managedProvider != nil }
     let entries = objects.webhooks.uniqued(by: { [$0.object, $0.name.value] })
+      .filter { !isManaged || !$0.isOnLoopback }
     let open = entries.filter { entry in
       Webhook.Block.allCases.contains { entry.intercepts($0, labels: objects.namespaces) == nil }
     }

@@ -33,7 +33,7 @@ struct ClusterBuilder {
   let file: (FileID) -> SourceFile?
 
   init(documents: [Document], isInferred: Bool, file: @escaping @Sendable (FileID) -> SourceFile?) {
-    let documents = documents.joinedByNode
+    let documents = documents.joinedByNode.withListedMembers
     self.documents = documents
     self.isInferred = isInferred
     self.file = file
@@ -104,18 +104,24 @@ struct ClusterBuilder {
     }
   }
 
-  /// Returns the one node whose API server all other kubelets are configured to use, if any.
+  /// Returns the one node whose API server all workers are configured to use, if any. A file on a
+  /// known machine speaks only for that machine, so every worker must have one.
   private mutating func kubeletPathFromConfigs() -> Located<KubeletPath>? {
     var asked: Located<Int>?
+    let hosts = hosts()
+    var unread = Set(documents.flatMap(\.part.stated.workerNames).filter { hosts[$0] == nil })
+    var speaksForAll = !unread.isEmpty
     for document in documents {
-      guard let server = document.part.stated.kubeletServer else { continue }
+      let machine = self.node(of: document)
+      guard let server = document.part.stated.kubeletServer,
+        machine.flatMap({ hosts[$0] }).map({ nodes[$0].isControlPlane }) != true
+      else { continue }
       let node = EndpointURL.parse(server.value).flatMap { endpointNode($0.host) }
-      let own = document.machine.flatMap { hosts()[machineNames[$0] ?? $0] }
-      if let node, node == own { continue }
       guard let node, asked == nil || asked?.value == node else { return nil }
       asked = asked ?? Located(node, server.span)
+      if let machine { unread.remove(machine) } else { (unread, speaksForAll) = ([], true) }
     }
-    return asked.map { $0.map { .machine(nodes[$0].name) } }
+    return speaksForAll && unread.isEmpty ? asked.map { $0.map { .machine(nodes[$0].name) } } : nil
   }
 
   /// Returns the lookup from host names and addresses to nodes.
@@ -197,6 +203,7 @@ struct ClusterBuilder {
         ? part.nodes[0].name : nil
     }
     let areApart = owners.compactMap(\.self).uniqued.count > 1
+    defer { reconcileRunningFlags() }
     for (document, owner) in zip(documents, owners) {
       let own = document.part.flagSets.map { set in
         set.machines.name.flatMap { machineNames[$0] }.map(set.on) ?? set

@@ -42,6 +42,60 @@ extension ClusterBuilder {
     }
   }
 
+  /// Merges the flags of each running component with those in its machine's own files.
+  ///
+  /// If they agree, the files stand for both, since they can be edited and lead to further files.
+  /// Otherwise the process outranks them, and each difference takes effect at its next restart.
+  mutating func reconcileRunningFlags() {
+    guard flagSets.contains(where: \.isRunning) else { return }
+    var (settled, outranking): (Set<Int>, [Int]) = ([], [])
+    let running = flagSets.indices.filter {
+      flagSets[$0].isRunning && flagSets[$0].machines != .all
+    }
+    for index in running {
+      let process = flagSets[index]
+      let files = flagSets.indices.filter {
+        !running.contains($0) && flagSets[$0].component == process.component
+          && flagSets[$0].machines == process.machines
+      }
+      guard
+        let start = files.last(where: { flagSets[$0].format.has(.startsProcess) })
+          ?? files.last(where: { flagSets[$0].format == .etcdConfig })
+      else { continue }
+      // etcd ignores its other flags if it has a config file, which then replaces this one.
+      let flags = process.flags.filter { $0.name != "config-file" }
+      let pairs = flags.compactMap { flag in
+        files.reversed().lazy.compactMap { [flagSets] in flagSets[$0].flag(flag.name) }.first.map {
+          (flag, $0)
+        }
+      }
+      let changes = pairs.compactMap { own, saved -> Conflict? in
+        guard process.flag(own.name)?.valueSpan == own.valueSpan, let value = own.text,
+          let other = saved.text, !other.hasSubstring("MASKED"), !Self.areEquivalent(value, other)
+        else { return nil }
+        var conflict = Conflict(
+          fact: "--\(own.name) of \(process.component.program) on \(process.machines.name ?? "")",
+          first: Located(value, own.valueSpan), second: Located(other, saved.valueSpan),
+          changesCount: false)
+        conflict.awaitsRestart = true
+        return conflict
+      }
+      conflicts += changes
+      guard changes.isEmpty, pairs.count == flags.count else {
+        outranking.append(index)
+        continue
+      }
+      settled.insert(index)
+      missingFacts.removeAll { $0.span == process.anchor }
+      if flagSets[start].flags.count == flags.count {
+        flagSets[start] = flagSets[start].running.of(
+          version: flagSets[start].version ?? process.version)
+      }
+    }
+    let kept = flagSets.indices.filter { !settled.contains($0) && !outranking.contains($0) }
+    flagSets = (kept + outranking).map { flagSets[$0] }
+  }
+
   /// Returns whether two flag values are equivalent as lists, integers, Booleans or durations.
   private static func areEquivalent(_ left: String, _ right: String) -> Bool {
     func words(_ text: String) -> [String] {

@@ -12,6 +12,8 @@ struct MemberSource {
   var basis = Basis.stated
   /// Whether the list is derived from the nodes, with one member per API server.
   var isByNodes = false
+  /// Whether the list comes from `--initial-cluster`.
+  var isBootstrapList = false
 }
 
 /// Merges the members of all sources.

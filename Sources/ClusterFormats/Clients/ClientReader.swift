@@ -6,6 +6,9 @@ internal import Syntax
 /// This is not a `Format`, because a client describes no cluster. It is added to the cluster that has
 /// its address.
 package enum ClientReader {
+  /// The ConfigMaps in kube-system that hold a client's addresses.
+  package static let configMaps = ["kube-proxy", "kubernetes-services-endpoint", "cilium-config"]
+
   private static let serviceHost = "KUBERNETES_SERVICE_HOST"
   /// Clients beyond this number in one file are skipped.
   private static let maxClients = 64
@@ -35,8 +38,23 @@ package enum ClientReader {
     {
       found.append(joining(kind, "server", server))
     }
+    if ciliumFailsOver(input.file) { found.removeAll { $0.name == "cilium" } }
     return Array(
       found.uniqued { [$0.name, $0.machine ?? ""] + $0.servers.map(\.value) }.prefix(maxClients))
+  }
+
+  /// Returns whether Cilium has several API server URLs, which it prefers to the Service host
+  /// (cilium pkg/k8s/client).
+  private static func ciliumFailsOver(_ file: SourceFile) -> Bool {
+    guard file.bytes.contains("apiServerURLs") || file.bytes.contains("k8s-api-server-urls") else {
+      return false
+    }
+    return file.lines.contains { line in
+      let text = file.text(line).prefix { $0 != "#" }
+      let key =
+        text.rangeOfSubstring("apiServerURLs") ?? text.rangeOfSubstring("k8s-api-server-urls")
+      return key.map { text[$0.upperBound...].split(separator: "://").count > 2 } ?? false
+    }
   }
 
   private static func joining(_ kind: APIClient.Kind, _ setting: String, _ server: Located<String>)
@@ -85,7 +103,7 @@ package enum ClientReader {
         ? []
         : [
           APIClient(
-            .kubeconfig, name: "the current kubeconfig", setting: "server", servers: servers)
+            .kubeconfig, name: APIClient.currentKubeconfig, setting: "server", servers: servers)
         ]
     case "ConfigMap" where name == "kubernetes-services-endpoint":
       return address(object["data"]?.located(serviceHost)).map {

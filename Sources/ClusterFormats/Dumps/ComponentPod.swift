@@ -80,24 +80,18 @@ struct ComponentPod {
     return rest.isEmpty || isOther ? nil : (component, rest, nil)
   }
 
-  private var failureClass: FailureClass {
-    switch component {
-    case .etcd: .etcdMember
-    case .apiServer: .apiServer
-    case .controllerManager: .controllerManager
-    case .scheduler: .scheduler
-    }
-  }
-
   /// The outage, if the pod is not running.
   var outage: Outage? {
     let cause = store.map(Outage.Cause.silentStore) ?? .silent
-    return isRunning ? nil : Outage(failureClass, machine.value, cause, at: machine.span)
+    var outage = Outage(component.failureClass, machine.value, cause, at: machine.span)
+    outage.authority = .reported
+    return isRunning ? nil : outage
   }
 
   /// The evidence that it is up; `nil` if it is not ready or has no status.
   var sighting: Sighting? {
-    isRunning && hasStatus && store == nil ? Sighting(failureClass, machine.value, .podReady) : nil
+    isRunning && hasStatus && store == nil
+      ? Sighting(component.failureClass, machine.value, .podReady) : nil
   }
 
   /// Whether it runs a member of the main etcd cluster.

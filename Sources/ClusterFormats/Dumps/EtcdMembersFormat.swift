@@ -132,6 +132,9 @@ package enum EtcdMembersFormat: Format {
     let isBroken = isJSON && input.contains("peerURLs") && !input.documents.problems.isEmpty
     // A partial list would be mistaken for the whole cluster.
     if isBroken { result.parts = [] }
+    if let last = result.parts.indices.last {
+      result.parts[last].stated.maintenance.databases = DatabaseSizes.read(input)
+    }
     result.isRecognized = !result.parts.isEmpty || isBroken
     if result.isRecognized, isJSON { result.problems += input.documents.problems }
     return result

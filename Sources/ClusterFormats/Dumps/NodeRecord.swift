@@ -27,7 +27,12 @@ struct NodeRecord {
   /// The operating system's name.
   var system: Located<String>?
   /// The reason that the node is unavailable, if any.
-  var outage: Outage.Cause?
+  var outage: Outage.Cause? {
+    didSet { if oldValue == .cordoned { isLeaving = true } }
+  }
+  /// Whether a NotReady node is cordoned too, or its kubelet set the state itself, as it does during
+  /// a shutdown. Its components may still answer, but cannot be counted on.
+  private(set) var isLeaving = false
   /// Whether the node's etcd member is unresponsive, even if the node is Ready.
   var isMemberUnresponsive = false
   /// Whether the input states that the node is Ready.
@@ -234,7 +239,9 @@ extension ClusterFragment {
   private mutating func addOutagesAndSightings(of records: [NodeRecord]) {
     stated.outages = records.compactMap { record -> Outage? in
       let name = record.name
-      return record.outage.map { Outage(.node, name.value, $0, at: name.span) }
+      var outage = record.outage.map { Outage(.node, name.value, $0, at: name.span) }
+      if !record.isLeaving { outage?.authority = .reported }
+      return outage
     }
     for record in records {
       let name = record.name
@@ -350,7 +357,9 @@ extension NodeRecord {
   /// (k3s pkg/etcd/etcd.go).
   mutating func read(failed condition: String?, reason: String?, since: String?) {
     switch condition {
-    case "Ready": outage = .notReady(since: since)
+    case "Ready":
+      outage = .notReady(since: since)
+      if reason == "KubeletNotReady" { isLeaving = true }
     case "EtcdIsVoter":
       switch reason {
       case "MemberIsLearner", "", nil: isLearner = true

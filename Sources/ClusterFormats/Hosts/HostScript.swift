@@ -12,53 +12,7 @@ package enum HostScript {
     export PATH LC_ALL
     sent=' '
 
-    # Each filter keeps the line numbers, and puts "|" before every line.
-
-    # Keeps only the CERTIFICATE blocks of a PEM file.
-    certificate() {
-      awk '/-----BEGIN/ { keep = /^[ \t]*-----BEGIN CERTIFICATE-----[ \t\r]*$/ }
-        { print "|" (keep ? $0 : "") } /-----END/ { keep = 0 }' "$1"
-    }
-
-    # Keeps only the names, the server and the client certificate of a kubeconfig.
-    kubeconfig() {
-      config "$1" | awk '{ print /^\|[ -]*(apiVersion|kind|name|server|clusters?|users?|contexts?|current-context|client-certificate(-data)?):( +[^ {[]+)? *$/ ? $0 : "|" }'
-    }
-
-    # Drops comments and private keys (also in base64), and masks tokens and passwords.
-    config() {
-      awk -v q="'" '
-        function mask(text) {
-          if (text !~ "^[\"" q "]?(true|false)")
-            sub("\"[^\"]*\"|" q "[^" q "]*" q "|[^ \t\"" q "]+", "MASKED", text)
-          return text
-        }
-        BEGIN {
-          name = "(token|secret|passw(or)?d|(auth_|peer)pass|bgp_peers|stats +auth|bearer"
-          name = name "|(secret|access|api)[-_]?key([-_]id)?)[\"" q "]?"
-        }
-        /-----BEGIN.*PRIVATE KEY/ { inKey = 1 }
-        inKey { print "|"; if (/-----END.*PRIVATE KEY/) inKey = 0; next }
-        /UFJJVkFURSBLRV|BSSVZBVEUgS0VZ|QUklWQVRFIEtFW/ { print "|"; next }
-        /^[ \t]*([#;!]|$)/ { print "|" (/haplan:/ ? $0 : ""); next }
-        {
-          rest = $0; done = ""; match(rest, /^[ \t]*/); indent = RLENGTH
-          if (block && indent >= block) { print "|" substr(rest, 1, indent) "MASKED"; next }
-          block = 0
-          if (follows && match(rest, /^[ \t]*(- +|value: *)?/)) {
-            done = substr(rest, 1, RLENGTH); rest = mask(substr(rest, RLENGTH + 1))
-          }
-          follows = tolower(rest) ~ "(--|name: *)[\"" q "]?[a-z0-9_-]*" name "[ \t]*\\\\?$"
-          if (tolower(rest) ~ name ": *[|>]?[-+]? *$") block = indent + 1
-          gsub(/:\/\/[^\/ ]*@/, "://MASKED@", rest)
-          while (!follows && !block && match(tolower(rest), name "([ \t]*[=:][ \t]*|[ \t]+)")) {
-            done = done substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
-            if (done ~ /: +$/ && rest !~ /^(true|false)/) rest = "MASKED"
-            else if (tolower(done) !~ /cluster.token=$/) rest = mask(rest)
-          }
-          print "|" done rest
-        }' "$1"
-    }
+    \##(filters)
 
     # Reports a path that this user cannot read, or whose directory is closed.
     check_access() {
@@ -79,34 +33,47 @@ package enum HostScript {
         sent="$sent$file "
         echo "#haplan file ${file#"$root"}"
         "$filter" "$file" || echo "#haplan denied ${file#"$root"}"
+        [ "$({ cat "$file"; echo .; } | sed -n '$p')" = . ] || echo '#haplan unterminated'
       done
     }
 
-    # values NAME FILE...: prints the values of a flag, YAML key or variable.
+    # values NAME FILE...: prints the values of a flag, YAML key or variable, with the
+    # specifiers of a systemd unit expanded.
     values() {
       pattern=$1
       shift
-      for each; do [ ! -f "$each" ] || cat "$each"; done 2>/dev/null | tr -d "\"'" | sed -n -E \
-        "/^[[:space:]]*#/d; s/^(.*[[:space:]=])?(--)?($pattern)(=-?|:? +)([^[:space:],\\\\]+).*/\\5/p"
+      for each; do shift; [ ! -f "$each" ] || [ ! -r "$each" ] || set -- "$@" "$each"; done
+      awk -v q="'" -v name="(^|[ \t=,{[])(--)?($pattern)(=-?|:? +)" '!/^[ \t]*#/ {
+        unit = FILENAME; sub(/\.service.*/, "", unit); sub(/.*\//, "", unit)
+        gsub("[\"" q "\r]", ""); gsub(/%n/, unit ".service"); gsub(/%[NpP]/, unit)
+        while (match($0, name)) {
+          $0 = substr($0, RSTART + RLENGTH)
+          if (match($0, /^[^] \t,}\\]+/)) print substr($0, 1, RLENGTH)
+        }
+      }' "$@" </dev/null
     }
 
     # follow FILTER NAME: sends the files that this setting refers to in the files so far.
     follow() {
       # shellcheck disable=SC2086
-      for path in $(values "$2" $sent); do send "$1" "$root$path"; done
+      for path in $(values "$2" $sent | sed -n 's|^/|:/|p'); do send "$1" "$root"${path#:}; done
     }
 
-    echo "#haplan host $(uname -n)"
+    # A login script may have left its last line open.
+    printf '\n#haplan host %s\n' "$(uname -n)"
     units='etcd kube-apiserver kube-controller-manager kube-scheduler'
-    send config "$root"/etc/kubernetes/manifests/*
+    check_access "$root/etc/kubernetes/manifests"
+    for manifest in "$root"/etc/kubernetes/manifests/*; do
+      [ -r "$manifest" ] && ! grep -Eqs 'apiVersion|kind' "$manifest" || send config "$manifest"
+    done
     for tool in k3s rke2; do
       data=$root/var/lib/rancher/$tool
       check_access "$data/server/tls"
-      # Agents have config files and units too.
-      [ -d "$data/server" ] || [ ! -d "$data/agent" ] || continue
+      # An agent can have config files, both units and a `server` directory too.
+      [ -d "$data/server/tls" ] || [ -d "$data/server/db/etcd" ] || [ ! -d "$data/agent" ] || continue
       units="$units $tool $tool-server"
       send config "$root/etc/rancher/$tool/config.yaml" "$root/etc/rancher/$tool"/config.yaml.d/* \
-        "$data"/agent/pod-manifests/* "$data"/server/manifests/*kube-vip*
+        "$data"/agent/pod-manifests/* "$data"/server/manifests/*kube-vip* "$data/server/db/etcd/config"
       send certificate "$data"/server/tls/*.crt "$data"/server/tls/etcd/*.crt
     done
     for unit in $units; do
@@ -120,20 +87,52 @@ package enum HostScript {
     follow config 'config-file|ETCD_CONFIG_FILE'
     follow kubeconfig 'kubeconfig'
     send kubeconfig "$root/etc/kubernetes/kubelet.conf"
-    follow certificate 'tls-cert-file|etcd-certfile|client-ca-file|client-certificate'
-    follow certificate 'cert-file|ETCD_CERT_FILE'
-    follow certificate 'peer-cert-file|ETCD_PEER_CERT_FILE'
-    follow certificate 'trusted-ca-file|ETCD_TRUSTED_CA_FILE'
-    follow certificate 'peer-trusted-ca-file|ETCD_PEER_TRUSTED_CA_FILE'
-    settings="$sent $root/var/lib/rancher/*/server/db/etcd/config"
+    follow certificate '[a-z-]*(cert-?file|ca-?file|client-certificate)|ETCD_[A-Z_]*(CERT|CA)_FILE'
+    settings=$sent
     send config "$root/etc/haproxy/haproxy.cfg" "$root"/etc/haproxy/conf.d/*.cfg \
-      "$root/etc/nginx/nginx.conf" "$root"/etc/nginx/*.d/*.conf "$root"/etc/nginx/stream*/* \
       "$root/etc/keepalived/keepalived.conf" "$root"/etc/keepalived/conf.d/*.conf
+    follow config 'include'
+
+    # Each entry is a context and a pattern. nginx resolves relative ones against its directory.
+    includes=main:nginx.conf
+    while [ -n "$includes" ]; do
+      entries=$includes includes=
+      for entry in $entries; do
+        context=${entry%%:*} path=${entry#*:}
+        case $path in /*) ;; *) path=/etc/nginx/$path ;; esac
+        for included in "$root"$path; do
+          case $sent in *" $included "*) continue ;; esac
+          check_access "$included"
+          [ -f "$included" ] && [ -r "$included" ] || continue
+          if sites text "$included" | grep -q ';'; then send nginx_config "$included"; fi
+          sent="$sent$included "
+          includes="$includes $(sites includes "$included")"
+        done
+      done
+    done
+
+    # A process in another network namespace may belong to a pod, so it proves nothing.
+    if [ -r "$root/proc/1/stat" ]; then
+      for program in haproxy nginx keepalived; do
+        state=stopped
+        for process in $(grep -ls "^[0-9]* (${program}[a-z_]*) [^Z]" "$root"/proc/[0-9]*/stat); do
+          [ "${process%stat}ns/net" -ef "$root/proc/self/ns/net" ] && state=running && break
+          state=hidden
+        done
+        echo "#haplan $state $program"
+      done
+      # The addresses show who holds the VIP.
+      awk '/32 host/ && !seen[last]++ { print "#haplan address " last } { last = $2 }' \
+        "$root/proc/net/fib_trie" 2>/dev/null
+      sed 's/ .*//; s/..../&:/g; s/:$//; s/^/#haplan address /' "$root/proc/net/if_inet6" 2>/dev/null
+    fi
 
     # etcd is queried with the certificate of this machine's own member.
     # shellcheck disable=SC2086
     setting() { values "$1" $settings | head -n 1; }
     url=$(setting 'advertise-client-urls|ETCD_ADVERTISE_CLIENT_URLS')
+    # With this setting, which k3s and RKE2 use, the client port serves only gRPC.
+    http=$(setting 'listen-client-http-urls|ETCD_LISTEN_CLIENT_HTTP_URLS')
     ca=$(setting 'trusted-ca-file|ETCD_TRUSTED_CA_FILE')
     cert=$(setting 'ETCDCTL_CERT') key=$(setting 'ETCDCTL_KEY')
     [ -n "$cert" ] || cert=$(setting 'cert-file|ETCD_CERT_FILE') key=$(setting 'key-file|ETCD_KEY_FILE')
@@ -156,7 +155,7 @@ package enum HostScript {
     # Calls etcd's HTTP gateway, for machines without any etcdctl.
     gateway() {
       curl -fsS --noproxy '*' --max-time 3 ${ca:+--cacert "$ca"} ${cert:+--cert "$cert"} \
-        ${key:+--key "$key"} --data '{}' "$url/v3/$1" 2>&1
+        ${key:+--key "$key"} --data '{}' "${http:-$url}/v3/$1" 2>&1
     }
 
     # answer NAME MARK TEXT: prints etcd's answer as a file, or fails if there is none.

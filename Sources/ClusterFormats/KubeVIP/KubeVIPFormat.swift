@@ -79,6 +79,8 @@ struct KubeVIPReader {
       fact.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
     }
     fact.kubeVIP = vip
+    let ready = pod["status"]?["conditions"]?.children.first { $0["type"]?.text == "Ready" }
+    fact.isRunning[.kubeVIP] = ready.map { $0["status"]?.text == "True" }
     fact.placement = isOneMachine ? nil : NodeSelection(podSpec: spec)
     var part = ClusterFragment(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
     part.balancers = holds ? [fact] : []

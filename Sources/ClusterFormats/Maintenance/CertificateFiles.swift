@@ -9,6 +9,9 @@ struct CertificateFiles {
     .apiServer: [
       ("tls-cert-file", "tls-private-key-file", .apiServer),
       ("etcd-certfile", "etcd-keyfile", .etcdClient), ("client-ca-file", "", .ca),
+      ("kubelet-client-certificate", "kubelet-client-key", .kubeletClient),
+      ("proxy-client-cert-file", "proxy-client-key-file", .frontProxyClient),
+      ("requestheader-client-ca-file", "", .frontProxyCA), ("etcd-cafile", "", .etcdCA),
     ],
     .etcd: [
       ("cert-file", "key-file", .etcdServer), ("peer-cert-file", "peer-key-file", .etcdPeer),
@@ -22,7 +25,8 @@ struct CertificateFiles {
     "client-scheduler.crt": .scheduler, "server-ca.crt": .ca, "client-ca.crt": .ca,
     "etcd/client.crt": .etcdClient, "etcd/server-client.crt": .etcdServer,
     "etcd/peer-server-client.crt": .etcdPeer, "etcd/server-ca.crt": .etcdCA,
-    "etcd/peer-ca.crt": .etcdCA,
+    "etcd/peer-ca.crt": .etcdCA, "client-kube-apiserver.crt": .kubeletClient,
+    "client-auth-proxy.crt": .frontProxyClient, "request-header-ca.crt": .frontProxyCA,
   ]
 
   private let input: FormatInput
@@ -50,7 +54,7 @@ struct CertificateFiles {
   }
 
   private mutating func readK3s(at span: Span) {
-    for directory in input.ancestorDirectories.prefix(4) {
+    for directory in input.ancestorDirectories {
       for tool in ["k3s", "rke2"] {
         let tls = "\(directory)var/lib/rancher/\(tool)/server/tls"
         if input.companionNames(inDirectory: tls).files.isEmpty { continue }

@@ -32,7 +32,7 @@ package enum CertificateReportFormat: Format {
     return result
   }
 
-  /// Returns the role of one of kubeadm's certificates; `nil` if no service needs it.
+  /// Returns the role of one of kubeadm's certificates; `nil` if no component names it.
   private static func role(ofKubeadm name: String) -> Certificate.Role? {
     Certificate.Role(rawValue: name.hasSuffix(".conf") ? String(name.dropLast(5)) : name)
   }

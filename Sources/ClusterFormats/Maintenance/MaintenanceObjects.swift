@@ -33,13 +33,21 @@ package enum MaintenanceObjects {
     input.contains(oneOf: "BEGIN CERTIFICATE", "CertificateExpiration", "HaplanStorageSize")
   }
 
-  /// Returns the size of the one member that answered the API server.
+  /// Returns the size of the one member that answered the API server. kOps's etcd-manager passes its
+  /// `ETCD_` variables on to etcd (pkg/etcd/etcdprocess.go).
   static func databases(in objects: [DataNode]) -> [EtcdDatabase] {
-    objects.filter { $0["kind"]?.text == sizeKind }.compactMap { object in
+    let pods = objects.filter { $0["metadata"]?["labels"]?["k8s-app"]?.text == "etcd-manager-main" }
+    let containers: [DataNode] = pods.flatMap { $0["spec"]?["containers"]?.children ?? [] }
+    let variables: [DataNode] = containers.flatMap { $0["env"]?.children ?? [] }
+    let quotas: [Int] = variables.filter { $0["name"]?.text == "ETCD_QUOTA_BACKEND_BYTES" }
+      .compactMap { Int($0["value"]?.text ?? "") }.filter { $0 > 0 }
+    return objects.filter { $0["kind"]?.text == sizeKind }.compactMap { object in
       guard let figure = object.located(sizeMetric), let size = Int(figure.value) else {
         return nil
       }
-      return EtcdDatabase(member: "", id: nil, size: size, at: figure.span)
+      var database = EtcdDatabase(member: "", id: nil, size: size, at: figure.span)
+      database.quota = quotas.max()
+      return database
     }
   }
 

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Adds certificates and database sizes to the parts that other formats have read from a file.
+/// Adds certificates and the size in the API's metrics to the parts that other formats have read from a file.
 enum MaintenanceReader {
   static func add(to result: inout ReadResult, of input: FormatInput) {
     guard !result.parts.isEmpty, !input.isPage else { return }
@@ -11,9 +11,6 @@ enum MaintenanceReader {
       let files = CertificateFiles(of: part, input)
       result.parts[index].stated.maintenance.certificates += files.certificates
       result.problems += files.problems
-    }
-    if let index = result.parts.lastIndex(where: { $0.format == .etcdctl }) {
-      result.parts[index].stated.maintenance.databases = DatabaseSizes.read(input)
     }
     if input.hasObjects { addObjects(of: input, to: &result.parts[result.parts.count - 1]) }
   }

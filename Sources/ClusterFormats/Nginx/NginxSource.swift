@@ -126,11 +126,16 @@ struct NginxSource {
     }
   }
 
-  /// Returns the files that match the last one or two components of `pattern`, relative to the input.
+  /// Returns the files that match `pattern` below the root of a machine's files, or else its last
+  /// one or two components relative to the input.
   private func files(of pattern: String) -> [SourceFile] {
     let parts = pattern.split(separator: "/").map(String.init)
-    for count in [2, 1] where parts.count >= count {
-      let path = input.directory + parts.suffix(count).joined(separator: "/")
+    let root = input.directory.hasSuffix("/etc/nginx/") ? input.directory.dropLast(11) : ""
+    let whole = pattern.hasPrefix("/") ? root + pattern : input.directory + pattern
+    let shortened = [2, 1].filter { $0 <= parts.count }.map {
+      input.directory + parts.suffix($0).joined(separator: "/")
+    }
+    for path in (root.isEmpty || parts.contains("..") ? [] : [String(whole)]) + shortened {
       if let star = path.firstIndex(of: "*") {
         let place = String(path[..<star])
         guard place.hasSuffix("/") || place.isEmpty else { continue }

@@ -17,6 +17,8 @@ extension ObjectReader {
       {
         webhook.service = ServiceName(namespace: namespace.value, name: name.value)
       }
+      webhook.isOnLoopback =
+        client["url"].flatMap { EndpointURL.parse($0.text) }?.isLoopback == true
       webhook.rules = (entry["rules"]?.children ?? []).map(Self.rule)
       webhook.namespaceSelector = Self.selector(entry["namespaceSelector"])
       webhook.objectSelector = Self.selector(entry["objectSelector"])

@@ -12,7 +12,12 @@ public struct APIClient: Sendable {
     /// A k3s or RKE2 server that joins an existing one.
     case joiningServer
     case kubeconfig
+    /// The clients outside the cluster, if no node uses the endpoint.
+    case external
   }
+
+  /// The name of the client through whose first address a running cluster was queried.
+  public static let currentKubeconfig = "the current kubeconfig"
 
   public var kind: Kind
   /// The name in reports, such as `cilium` or `kubeconfig admin.conf`.

@@ -10,13 +10,28 @@ public struct Certificate: Sendable {
     case scheduler
     case etcdPeer = "etcd-peer"
     case etcdServer = "etcd-server"
+    case kubeletClient = "apiserver-kubelet-client"
+    case frontProxyClient = "front-proxy-client"
+    case frontProxyCA = "front-proxy-ca"
     case ca
     case etcdCA = "etcd-ca"
     /// The certificate that kube-apiserver creates in memory at startup.
     case loopback
 
     /// Whether the certificate is a certificate authority.
-    public var isAuthority: Bool { self == .ca || self == .etcdCA }
+    public var isAuthority: Bool { self == .ca || self == .etcdCA || self == .frontProxyCA }
+
+    /// Whether the certificate is an etcd member's own.
+    public var isOfMember: Bool { self == .etcdPeer || self == .etcdServer }
+
+    /// The requests that fail once it has expired, if every control-plane service stays up.
+    public var affectedRequests: String? {
+      switch self {
+      case .kubeletClient: "`kubectl logs` and `kubectl exec`"
+      case .frontProxyClient, .frontProxyCA: "aggregated APIs such as metrics"
+      default: nil
+      }
+    }
 
     /// The components on the same machine that fail once the certificate has expired.
     var components: [Component] {
@@ -27,6 +42,7 @@ public struct Certificate: Sendable {
       case .etcdPeer, .etcdServer: [.etcd]
       case .ca: [.apiServer, .controllerManager, .scheduler]
       case .etcdCA: [.etcd, .apiServer]
+      case .kubeletClient, .frontProxyClient, .frontProxyCA: []
       }
     }
   }
@@ -72,6 +88,9 @@ public struct Certificate: Sendable {
   /// Whether it has expired at the time of the check.
   public var hasExpired: Bool { expires(withinSeconds: 0) }
 
+  /// Whether it has expired, and a component needs it.
+  public var stopsComponent: Bool { hasExpired && !role.components.isEmpty }
+
   /// Whether it expires within 28 days of the check, or within a year for a CA.
   public var expiresSoon: Bool { expires(withinSeconds: (role.isAuthority ? 365 : 28) * 86_400) }
 
@@ -104,7 +123,7 @@ public struct Certificate: Sendable {
   }
 
   var dependency: Dependency? {
-    guard let machine else { return nil }
+    guard let machine, !role.components.isEmpty else { return nil }
     var dependency = Dependency(.certificate, name: name, at: span)
     dependency.dependents = role.components.map { .component($0, machine: machine) }
     dependency.expires = expires

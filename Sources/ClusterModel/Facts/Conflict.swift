@@ -11,6 +11,8 @@ public struct Conflict: Sendable, Hashable {
   public let changesCount: Bool
   /// The difference between two lists, phrased from the second: `e4 is only here`.
   public let difference: String?
+  /// Whether `first` is that of a running process, and `second` takes effect when it restarts.
+  public var awaitsRestart = false
 
   public init(
     fact: String, first: Located<String>, second: Located<String>, changesCount: Bool,

@@ -55,6 +55,8 @@ public struct EtcdDatabase: Sendable {
   public var sizeInUse: Int?
   /// The quota in bytes; `nil` if it is unknown, and negative if there is none.
   public var quota: Int?
+  /// Whether no input gives the quota, so that it is a default.
+  public private(set) var isQuotaAssumed = false
   public let span: Span
 
   public init(member: String, id: String?, size: Int, at span: Span) {
@@ -62,6 +64,16 @@ public struct EtcdDatabase: Sendable {
     self.id = id
     self.size = size
     self.span = span
+  }
+
+  /// Sets the documented limit of a managed control plane, or else etcd's default. A larger database
+  /// disproves the default, so it gets the largest quota that etcd recommends.
+  public mutating func assumeQuota(provider: String?) {
+    let limits =
+      provider == "GKE" ? [6 << 30] : provider == nil ? [Self.defaultQuota, 8 << 30] : [8 << 30]
+    // The last write before the alarm can take the file slightly over the quota.
+    quota = limits.first { size <= $0 + $0 / 50 }
+    isQuotaAssumed = quota != nil
   }
 
   /// Returns a size as a percentage of the quota, rounded down; `nil` without a known quota.
@@ -73,18 +85,23 @@ public struct EtcdDatabase: Sendable {
   public var percent: Int { percent(size) ?? 0 }
 
   /// Whether writes are about to stop.
-  public var isCritical: Bool { percent >= 95 }
+  public var isCritical: Bool { percent >= 95 && !isQuotaAssumed }
 
   /// The member as the subject of a sentence.
   public var subject: String { member.isEmpty ? "an etcd member" : "etcd member \(member)" }
 
   /// A clause such as "etcd member m2 is at 97% of its 2 GiB quota".
   public var clause: String {
+    "\(subject) is at \(percent)% of \(isQuotaAssumed ? "an assumed" : "its") \(quotaText) quota"
+  }
+
+  /// The quota with its unit, such as `2 GiB`.
+  public var quotaText: String {
     let bytes = Double(quota ?? 0)
     let (unit, scale) = bytes < Double(1 << 30) ? ("MiB", 1 << 20) : ("GiB", 1 << 30)
     let tenths = Int((bytes * 10 / Double(scale)).rounded())
     let figure = "\(tenths / 10)" + (tenths % 10 == 0 ? "" : ".\(tenths % 10)")
-    return "\(subject) is at \(percent)% of its \(figure) \(unit) quota"
+    return "\(figure) \(unit)"
   }
 
   /// The imperative that frees space.

@@ -17,6 +17,10 @@ public struct Outage: Hashable, Sendable {
     /// The API server has stopped renewing its lease or has left the Service, and no node or pod
     /// status explains why.
     case unheard
+    /// The machine is on, but its kubelet is silent, so nothing shows the state of this component.
+    case unreported
+    /// The machine reports that this program is not running.
+    case stopped(FormatName)
     /// The node should run an etcd member, and etcd has none there. The outage has the node's name.
     case notAMember
     /// The pod of a secondary etcd cluster, such as kOps's `events`, is not ready.
@@ -37,6 +41,8 @@ public struct Outage: Hashable, Sendable {
   public let name: String
   public let cause: Cause
   public let span: Span
+  /// The rank of the evidence. An observation of the same thing overrules a report.
+  public var authority = Authority.observed
 
   public init(_ failureClass: FailureClass, _ name: String, _ cause: Cause, at span: Span) {
     self.failureClass = failureClass
@@ -46,5 +52,9 @@ public struct Outage: Hashable, Sendable {
   }
 
   /// Returns a copy with the name that the cluster uses.
-  public func of(_ name: String) -> Outage { Outage(failureClass, name, cause, at: span) }
+  public func of(_ name: String) -> Outage {
+    var renamed = Outage(failureClass, name, cause, at: span)
+    renamed.authority = authority
+    return renamed
+  }
 }

@@ -15,6 +15,15 @@ public struct Presence: Sendable {
   /// Whether the datastore runs as part of the node's own service, so that a Ready node vouches for it.
   public var embedsDatastore = false
 
+  /// Whether the versions are those after an upgrade, which no running process has proven.
+  public var awaitsUpgrade = false
+
+  /// The machines, and for etcd also the members, on which each component was seen running.
+  public var running: [Component: Set<String>] = [:]
+  /// The running components whose config would keep them from starting again.
+  public var failsAtRestart: [Invocation] = []
+  /// The processes and addresses of the machines that `--ssh` has read, by name.
+  public var hosts: [String: HostState] = [:]
   /// The state of each etcd member and API server.
   public var components: [ComponentHealth] = []
   /// The leases that should renew if their API servers are up.
@@ -32,6 +41,13 @@ public struct Presence: Sendable {
   public var possibleWebhooks: [Dependency] = []
 
   public init() {}
+
+  /// Returns whether a component was seen running on the machine of this command line, or on any
+  /// machine if all of them share it.
+  public func isRunning(_ invocation: Invocation) -> Bool {
+    guard !awaitsUpgrade, let machines = running[invocation.component] else { return false }
+    return invocation.machine.map(machines.contains) ?? !machines.isEmpty
+  }
 
   /// The components that are neither confirmed up nor known to be down.
   public var unconfirmed: [ComponentHealth] { components.filter(\.isUnconfirmed) }
@@ -54,6 +70,9 @@ public enum HealthEvidence: Comparable, Sendable {
   case leaseRenewed
   /// The member is the only etcd endpoint of an API server whose lease was seen to renew.
   case committedRenewal
+
+  /// Whether a component showed this itself, or something else reported it.
+  public var authority: Authority { self <= .reportedHealthy ? .reported : .observed }
 }
 
 /// One observation that a node or component is up.

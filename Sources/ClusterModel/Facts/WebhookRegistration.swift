@@ -29,6 +29,9 @@ public struct WebhookRegistration: Sendable {
     }
   }
 
+  /// Whether its URL is a loopback address, so that it runs next to each API server.
+  public var isOnLoopback = false
+
   /// One term of a label selector. An entry of `matchLabels` is an `In` with one value.
   public struct Requirement: Sendable {
     public let key: String

@@ -41,6 +41,8 @@ public struct LoadBalancerFact: Sendable {
   public var natSetting: Span?
   /// Whether only a guess connects the load balancer with its cluster.
   public var isGuessed = false
+  /// Whether each of its programs was seen running, by the format of its config.
+  public var isRunning: [FormatName: Bool] = [:]
   public var span: Span
 
   public init(name: String, span: Span) {

@@ -1,4 +1,5 @@
-/// How far a source can be trusted, from least to most.
+/// How far a source can be trusted, from least to most. This is the one order of evidence: an
+/// observation outranks a report, which outranks config, which outranks a default.
 public enum Authority: Int, Comparable, Sendable {
   /// A template that has not been rendered.
   case template
@@ -12,7 +13,9 @@ public enum Authority: Int, Comparable, Sendable {
   case declared
   /// A file that a component loads: a unit, a manifest or a load balancer's config.
   case configured
-  /// The output of a running cluster.
+  /// A kubelet's status of its node or pods, which stays unchanged when the kubelet goes silent.
+  case reported
+  /// A probe, etcd's own answer, a running process, or other output of a running cluster.
   case observed
 
   public static func < (left: Authority, right: Authority) -> Bool {

@@ -66,8 +66,49 @@ extension Cluster {
 
   /// Returns whether a client uses only the endpoint, and so is up whenever the API is.
   public func usesEndpoint(_ client: APIClient) -> Bool {
+    namesEndpoint(client) && (client.kind == .kubeconfig || !isEndpointExternal)
+  }
+
+  private func namesEndpoint(_ client: APIClient) -> Bool {
     guard let host = endpoint.map({ HostName.addressKey($0.value) }) else { return false }
     return client.servers.allSatisfy { HostName.addressKey($0.value) == host }
+  }
+
+  /// Whether the endpoint is one node's address that only clients outside the cluster use, because
+  /// every node has a proxy of its own. This is kubespray's default.
+  public var isEndpointExternal: Bool {
+    guard endpointNode != nil, apiServers.count > 1, !stated.hasKubeletsOnOneMachine,
+      !(schedulers + controllerManagers).contains(where: { $0.path == .endpoint })
+    else { return false }
+    return stated.kubeletPath?.value == .everyServer || balancers.contains { $0.kind == .nodeLocal }
+      || hasLocalKubeProxy
+  }
+
+  /// Whether the config of every load balancer routes to no API server, although a live query has just
+  /// passed through their VIP. Those files cannot be the ones in effect.
+  public var hasDisprovedBalancers: Bool {
+    guard stated.presence.query != nil,
+      let server = stated.clients.first(where: { $0.name == APIClient.currentKubeconfig })?.servers
+        .first
+    else { return false }
+    let host = HostName.addressKey(server.value)
+    let holders = balancers.filter { $0.vip.map { HostName.addressKey($0.value) } == host }
+    return !holders.isEmpty && holders.allSatisfy { apiServers(behind: $0).isEmpty }
+  }
+
+  /// Whether kube-proxy uses a loopback address, which works on a worker only through a local proxy.
+  public var hasLocalKubeProxy: Bool {
+    stated.clients.contains { client in
+      client.kind == .kubeProxy && client.machine == nil
+        && client.servers.allSatisfy { EndpointURL.parse($0.value)?.isLoopback == true }
+    }
+  }
+
+  /// The clients that have their own address, and those outside the cluster if only they use the endpoint.
+  public var clients: [APIClient] {
+    guard isEndpointExternal, let endpoint else { return stated.clients }
+    return stated.clients
+      + [APIClient(.external, name: "external clients", setting: "endpoint", servers: [endpoint])]
   }
 
   /// Returns the role of a host. A node's name also matches with a domain.

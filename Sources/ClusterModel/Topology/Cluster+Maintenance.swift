@@ -19,6 +19,13 @@ extension Cluster {
     return certificates.filter { !$0.mayCover(host) && (only == nil || $0.machine == only) }
   }
 
+  /// The indices of the API servers whose certificate clients reject, although they accept another's.
+  public var serversRejectedByClients: [Int] {
+    let lacking = certificatesLackingEndpoint.map(\.machine)
+    if lacking.isEmpty || isEndpointUncertified { return [] }
+    return apiServers.indices.filter { lacking.contains(apiServers[$0].name) }
+  }
+
   /// Whether no API server has a certificate that is valid for the endpoint.
   public var isEndpointUncertified: Bool {
     let lacking = certificatesLackingEndpoint.map(\.machine)
@@ -71,6 +78,7 @@ extension Cluster {
       let members = database.member.isEmpty ? etcd.members.map(\.name) : [database.member]
       let quotas = members.compactMap(configuredQuota)
       database.quota = database.quota ?? (quotas.count == members.count ? quotas.max() : nil)
+      if database.quota == nil { database.assumeQuota(provider: stated.managedProvider?.value) }
       return database
     }
     stated.dependencies += with(stated: stated).maintenanceDependencies

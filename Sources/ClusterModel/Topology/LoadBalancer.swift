@@ -66,6 +66,8 @@ public struct LoadBalancer: Sendable {
   public let natSetting: Span?
   /// Whether only a guess connects the load balancer with its cluster.
   public let isGuessed: Bool
+  /// Whether each of its programs was seen running, by the format of its config.
+  public private(set) var isRunning: [FormatName: Bool]
   public let span: Span
 
   /// The API servers behind a load balancer.
@@ -104,6 +106,7 @@ public struct LoadBalancer: Sendable {
     span = fact.span
     natSetting = fact.natSetting
     isGuessed = fact.isGuessed
+    isRunning = fact.isRunning
     placement = fact.placement
     check = fact.check
     kubeVIP = fact.kubeVIP
@@ -127,8 +130,18 @@ public struct LoadBalancer: Sendable {
     other.address = nil
     // The replica needs its own keepalived config, which does not exist yet.
     other.vrrp = []
+    other.isRunning = [:]
     return other
   }
+
+  /// The programs that it needs: its proxy or VIP holder, and keepalived if that holds its VIP.
+  public var programs: [FormatName] { ([format] + (vrrp.isEmpty ? [] : [.keepalived])).uniqued }
+
+  /// A program that it needs and that was seen to be stopped.
+  public var stoppedProgram: FormatName? { programs.last { isRunning[$0] == false } }
+
+  /// Whether all of its programs were seen running. A config file alone does not show that.
+  public var isSeenRunning: Bool { programs.allSatisfy { isRunning[$0] == true } }
 
   /// Whether the load balancer rejects its config and does not start.
   public var isRefused: Bool { mismatch?.value == .refused }

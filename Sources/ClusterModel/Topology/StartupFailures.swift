@@ -1,4 +1,12 @@
 extension Cluster {
+  /// Returns a copy in which these command lines do not start. A component that was seen running
+  /// stays up, because an observation outranks config.
+  public func withStartupFailures(_ failing: [Invocation]) -> Cluster {
+    var stated = stated
+    stated.presence.failsAtRestart = failing.filter(stated.presence.isRunning)
+    return with(refused: failing.filter { !stated.presence.isRunning($0) }, stated: stated)
+  }
+
   /// Returns whether a component starts with this command line, as far as is known.
   public func starts(_ invocation: Invocation) -> Bool {
     if refused.isEmpty { return true }

@@ -35,3 +35,15 @@ public enum FailureClass: Hashable, Sendable {
     }
   }
 }
+
+extension Component {
+  /// The failure class of the component's instances.
+  public var failureClass: FailureClass {
+    switch self {
+    case .etcd: .etcdMember
+    case .apiServer: .apiServer
+    case .controllerManager: .controllerManager
+    case .scheduler: .scheduler
+    }
+  }
+}

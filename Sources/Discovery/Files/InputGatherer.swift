@@ -10,14 +10,14 @@ package struct InputGatherer {
   package static let standardInputName = "stdin"
 
   var list = InputList()
-  private var found: [Found] = []
+  private(set) var found: [Found] = []
   var seen: Set<String> = []
   var finder: ConfigurationFinder
-  private let live: LiveOptions
+  let live: LiveOptions
   /// Whether `exclude` covers the directory that the user passed. If so, `exclude` is not applied.
   var overridesExclude = false
 
-  private struct Found {
+  struct Found {
     let path: String
     let origin: InputList.Origin
     let bytes: [UInt8]
@@ -48,70 +48,6 @@ package struct InputGatherer {
     // A query may wait for leases, and the collected evidence must not be older than that wait.
     gatherer.collect(collectors)
     return gatherer.finish()
-  }
-
-  private mutating func collect(_ collectors: Collectors) {
-    let left = live.deadline.map { max(1, ($0 - System.milliseconds + 999) / 1000) }
-    let seconds = min(live.seconds, left ?? .max)
-    for output in CommandOutput.run(collectors.commands, seconds: seconds) {
-      list.sources[output.path] = .command
-      switch output.text {
-      case .failure(let failure): list.unreadable.append((output.path, failure.message))
-      case .success(let bytes) where bytes.allSatisfy { $0 <= 0x20 }:
-        list.notices.append("\(output.path) printed nothing")
-      case .success(let bytes):
-        let reports = HostReport.all(in: bytes)
-        if reports.isEmpty {
-          addFile(output.path, .named, InputText(bytes: bytes), freshness: .queried)
-        } else if reports.count > SSHHost.maxCount {
-          list.unreadable.append((output.path, "has more than \(SSHHost.maxCount) hosts"))
-        } else {
-          for report in reports {
-            add(report, from: SSHHost(report.inventoryName ?? report.hostName)?.name ?? "unnamed")
-          }
-        }
-      }
-    }
-    let reports = SSHHost.read(
-      collectors.hosts, seconds: seconds, on: live.host, progress: collectors.progress)
-    for (host, result) in zip(collectors.hosts, reports) {
-      list.sources[host.name + ":"] = .host(host.name)
-      switch result {
-      case .failure(let failure): list.unreadable.append((host.name + ":", failure.message))
-      case .success(let report): add(report, from: host.name)
-      }
-    }
-  }
-
-  /// Adds a host's files as if a copy of its file system had been scanned.
-  private mutating func add(_ report: HostReport, from name: String) {
-    let host = InputList.Host(name: name, hostName: report.hostName)
-    list.sources[host.root] = .host(name)
-    let isRepeated = list.hosts.contains { $0.name == name }
-    if let fault = report.fault ?? (isRepeated ? "was collected twice" : nil) {
-      return list.unreadable.append((host.root, fault))
-    }
-    list.hosts.append(host)
-    if let url = report.silentEndpoint {
-      list.notices.append(
-        "could not query etcd at \(url) from \(name): the member is down, or no etcdctl or curl works there"
-      )
-    }
-    for (directory, files) in Dictionary(
-      grouping: report.files, by: { PathName.directory(of: $0.path) })
-    {
-      let names = files.map { PathName.base($0.path) }
-      let backups = BackupDetector(
-        directory: directory ?? "/", names: names, kinds: names.map { _ in .file })
-      for (name, file) in zip(names, files) {
-        let path = host.root + file.path
-        list.sources[path] = .host(host.name)
-        addFile(
-          path, .scanned(directory: host.root), InputText(bytes: file.bytes),
-          copy: backups.marker(for: name, at: path, isDirectory: false, inherited: nil),
-          freshness: .queried)
-      }
-    }
   }
 
   /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.

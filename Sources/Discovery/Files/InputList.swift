@@ -1,4 +1,5 @@
 package import ClusterAssembly
+package import ClusterModel
 package import Settings
 package import Syntax
 
@@ -81,6 +82,7 @@ package struct InputList: Sendable {
     package let name: String
     /// The name that the machine gave.
     package let hostName: String
+    package let state: HostState
 
     /// The start of its files' paths, as in `cp1:/etc/hosts`.
     package var root: String { name + ":" }

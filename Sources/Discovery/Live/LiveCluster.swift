@@ -4,7 +4,8 @@ internal import SystemCalls
 
 /// Reads a running cluster, `live:` or `live:CONTEXT`, into the same text as a saved `kubectl get -o json`.
 ///
-/// Requests select the control plane's own objects, so the number of workers rarely matters.
+/// Requests select the control plane's own objects, so the number of workers rarely matters to `status`
+/// and `can-drain`.
 struct LiveCluster {
   private typealias Entry = (object: LiveObject, fields: LiveObject.Fields)
 
@@ -39,9 +40,12 @@ struct LiveCluster {
     cluster.readDistribution()
     // A drain decision must not depend on requests whose failure is not recorded.
     let maintenanceNotices = cluster.readEvidence(includesMaintenance: options.machines.isEmpty)
-    cluster.readEtcdNodes()
+    cluster.readOtherNodes(includingWorkers: options.listsWorkers && options.machines.isEmpty)
     cluster.readWebhooks()
-    let notices = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
+    // The summary names the missing evidence about clients.
+    let notices = cluster.failures.filter {
+      if case .clients = $0.request.role { false } else { true }
+    }.map { "could not read \($0.request.subject): \($0.error)" }
     let name = title.isEmpty ? "in-cluster" : title
     return (name, cluster.text(watch: watch?.result), (notices + maintenanceNotices).uniqued)
   }
@@ -110,18 +114,22 @@ struct LiveCluster {
     return notices
   }
 
-  /// Looks among the workers for the hosts in `--etcd-servers` that are not control-plane nodes.
-  private mutating func readEtcdNodes() {
+  /// Looks among the workers for the hosts in `--etcd-servers` that are not control-plane nodes. With
+  /// `includingWorkers`, it keeps other workers too, starting with one of each kubelet version.
+  private mutating func readOtherNodes(includingWorkers: Bool) {
     let hosts = entries.flatMap(\.fields.etcdHosts).uniqued.filter { !hasNode($0) }
-    guard !hosts.isEmpty else { return }
-    for object in objects(in: kubectl.get([.remainingNodes])[0], to: .remainingNodes) {
-      let fields = object.fields
-      let isHost = fields.hosts.contains { own in hosts.contains { HostName.areEquivalent(own, $0) }
-      }
-      if isHost, !fields.hosts.prefix(1).contains(where: hasNode) {
-        workers.append((object, fields))
-      }
+    guard !hosts.isEmpty || includingWorkers && sample.isEmpty else { return }
+    let request = hosts.isEmpty ? LiveRequest.workers : .remainingNodes
+    let others: [Entry] = objects(in: kubectl.get([request])[0], to: request).map {
+      ($0, $0.fields)
     }
+    .filter { !$1.hosts.prefix(1).contains(where: hasNode) }
+    let members = others.filter {
+      $1.hosts.contains { own in hosts.contains { HostName.areEquivalent(own, $0) } }
+    }
+    let examples = (others.uniqued(by: \.fields.version) + others).uniqued(by: \.fields.identity)
+    workers += (members + examples.prefix(includingWorkers ? Self.maxNamedNodes : 0)).uniqued(
+      by: \.fields.identity)
   }
 
   /// Reads the webhooks. Their endpoints and nodes are read only if they may block the control plane.
@@ -206,6 +214,7 @@ struct LiveCluster {
         switch request.role {
         case .topology(let classes), .health(let classes): (classes, false)
         case .optional: ([], isForbidden)
+        case .clients: ([], true)
         }
       let remedy =
         isForbidden ? "grant \(request.permission)" : "retry when `\(request.command)` works"

@@ -53,6 +53,8 @@ struct LiveObject {
     var hosts: [String] = []
     /// The node that a pod runs on, or the host that holds a lease.
     var machine: String?
+    /// The kubelet version of a node.
+    var version: String?
     var renewTime: String?
     /// The hosts in an API server pod's `--etcd-servers`, other than loopback.
     var etcdHosts: [String] = []
@@ -72,6 +74,7 @@ struct LiveObject {
     case "Node":
       let addresses = root["status"]?["addresses"]?.children ?? []
       fields.hosts = [name] + addresses.compactMap { $0["address"]?.text }
+      fields.version = root["status"]?["nodeInfo"]?["kubeletVersion"]?.text
     case "Lease":
       fields.machine = metadata.flatMap(PresenceFormat.identityHost)
       fields.renewTime = spec?["renewTime"]?.text

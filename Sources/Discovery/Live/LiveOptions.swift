@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import SystemCalls
 
 /// The options for querying a running cluster.
 package struct LiveOptions: Sendable {
@@ -10,6 +11,8 @@ package struct LiveOptions: Sendable {
   package var flags: [String] = []
   /// The nodes to fetch even if they have no control-plane role.
   package var machines: [String] = []
+  /// Whether to list the workers, whose versions and labels some rules need. It has no effect with `machines`.
+  package var listsWorkers = true
   /// The timeout of each request.
   package var seconds = 20
   /// The value of `System.milliseconds` at which requests and the lease watch are cut short.
@@ -24,4 +27,10 @@ package struct LiveOptions: Sendable {
   package var host = LiveHost.system
 
   package init() {}
+
+  /// Whether kubectl has a current context, or runs inside a pod.
+  package var hasCluster: Bool {
+    System.environment("KUBERNETES_SERVICE_HOST") != nil
+      || !Kubectl(context: "", options: self).currentContext.isEmpty
+  }
 }

@@ -12,6 +12,8 @@ struct LiveRequest: Sendable {
     case health(affects: [FailureClass])
     /// A failure is reported and changes no answer.
     case optional
+    /// The request shows how clients are configured. Any failure is listed as not checked.
+    case clients
   }
 
   /// The clusters that the request applies to, detected by strings in the objects read so far.
@@ -41,7 +43,8 @@ struct LiveRequest: Sendable {
   /// A short command that tries the same resource.
   var command: String {
     if let path = nonResourcePath { return "kubectl get --raw \(path)" }
-    return "kubectl get \(plural)" + (namespace.map { " -n \($0)" } ?? "")
+    let everywhere = arguments.contains("--all-namespaces") ? " -A" : ""
+    return "kubectl get \(plural)" + (namespace.map { " -n \($0)" } ?? everywhere)
   }
 
   /// The path of a request that is not for a resource, such as `/metrics`.
@@ -121,6 +124,10 @@ extension LiveRequest {
   static let remainingNodes = LiveRequest(
     subject: "the nodes that may run etcd", resource: "nodes",
     arguments: ["--selector", "!\(controlPlane)"], role: .topology(affects: [.etcdMember]))
+
+  /// The same nodes, for their versions and labels.
+  static let workers = LiveRequest(
+    subject: "the workers", resource: "nodes", arguments: remainingNodes.arguments, role: .clients)
 
   static func node(named name: String) -> LiveRequest {
     LiveRequest(

@@ -19,7 +19,10 @@ struct KeptObjects {
       let isAuthority =
         name.matches("kube-root-ca.crt", "extension-apiserver-authentication")
         && metadata["namespace"]?.matches("kube-system") == true
-      return isAuthority || name.matches("kubeadm-config", "etcd-endpoints")
+      return isAuthority
+        || name.matches(
+          "kubeadm-config", "etcd-endpoints", "kube-proxy", "kubernetes-services-endpoint",
+          "cilium-config")
         ? Self.controlPlaneFields : .drop
     case "Event":
       return object["reason"]?.contains(anyOf: ["CertificateExpiration"]) == true

@@ -51,6 +51,10 @@ extension Assessment {
 
   /// Returns the improvement's best option, or else the changes to dependencies that its goals need.
   package func advice(from improvement: Improvement) -> Advice? {
+    let rejected = cluster.serversRejectedByClients.map { cluster.apiServers[$0].name }
+    if !rejected.isEmpty, let host = cluster.endpointHost {
+      return advice(with: [.reissue(on: rejected, host: host)], improvement.goals)
+    }
     if let best = improvement.best {
       return Advice(remedies: [], topology: (improvement, best), cluster: best.cluster)
     }

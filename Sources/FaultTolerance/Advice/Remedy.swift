@@ -11,6 +11,8 @@ package enum Remedy: Sendable {
   case restore(Dependency)
   /// Sets the leader election timings of every replica of these components.
   case retime([Component], LeaseTimings)
+  /// Adds the endpoint's host to the serving certificates on these machines.
+  case reissue(on: [String], host: String)
   /// Backs etcd up at this interval in seconds.
   case backUp(every: Int)
 
@@ -26,6 +28,8 @@ package enum Remedy: Sendable {
     case .retime(let components, let timings):
       let flags = Self.flags(timings).map { "--\($0)=\($1)" }
       return "set \(Words.listed(flags)) on every \(Words.listed(components.map(\.program)))"
+    case .reissue(let machines, let host):
+      return "reissue the serving certificate on \(Words.listed(machines)) with the name \(host)"
     case .backUp(let seconds): return "back up etcd at least every \(Timestamp.duration(seconds))"
     }
   }
@@ -35,7 +39,7 @@ package enum Remedy: Sendable {
     switch self {
     case .replicate(let dependency, _, _), .decouple(let dependency), .restore(let dependency):
       dependency
-    case .retime, .backUp: nil
+    case .retime, .reissue, .backUp: nil
     }
   }
 
@@ -57,6 +61,10 @@ package enum Remedy: Sendable {
     case .restore: stated.dependencies[index].hasFailed = false
     case .retime(let components, let timings):
       return components.reduce(cluster) { Self.setting(Self.flags(timings), of: $1, in: $0) }
+    case .reissue(_, let host):
+      for index in stated.maintenance.certificates.indices {
+        stated.maintenance.certificates[index].names?.append(host)
+      }
     case .backUp(let seconds):
       var backup = Backup(at: cluster.anchor)
       (backup.interval, backup.storage) = (seconds, cluster.backup?.storage)

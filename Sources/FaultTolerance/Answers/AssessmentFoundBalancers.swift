@@ -6,6 +6,7 @@ extension Assessment {
   /// Whether the load balancers that were found lower no machine or failure-domain tolerance. More
   /// load balancers could only help, so the verdict then holds even if the list is incomplete.
   var foundBalancersSuffice: Bool {
+    if cluster.isEndpointExternal { return true }
     guard model.hasRedundantKnownBalancers else { return false }
     return ([.machine] + cluster.levels.map(FailureClass.domain)).allSatisfy { failureClass in
       guard let row = tolerance(of: .controlPlane, against: failureClass),

@@ -14,6 +14,17 @@ enum ClientPath {
   case unknown(String)
 
   init(of cluster: Cluster) {
+    self.init(ignoringCertificatesOf: cluster)
+    guard case .open(let servers) = self else { return }
+    let rejected = cluster.serversRejectedByClients
+    if !rejected.isEmpty { self = .open(servers.filter { !rejected.contains($0) }) }
+  }
+
+  private init(ignoringCertificatesOf cluster: Cluster) {
+    if cluster.isEndpointExternal {
+      self = .open(Array(cluster.apiServers.indices))
+      return
+    }
     if let node = cluster.endpointNode {
       if let server = cluster.apiServers.firstIndex(where: { $0.node == node }) {
         self = .server(server)
@@ -34,7 +45,8 @@ enum ClientPath {
     guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
       let certain = shared.filter { !cluster.balancers[$0].isGuessed }
       let routesToNoServer =
-        !certain.isEmpty && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
+        !certain.isEmpty && !cluster.hasDisprovedBalancers
+        && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
       self = routesToNoServer ? .balancers(shared) : .open(Self.known(certain, cluster))
       return
     }
@@ -43,7 +55,7 @@ enum ClientPath {
 
   /// Returns the known working load balancers, if this path means that the list may be incomplete.
   func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
-    guard case .open = self else { return nil }
+    guard case .open = self, !cluster.isEndpointExternal else { return nil }
     let known = cluster.balancers.indices.filter {
       cluster.balancers[$0].kind != .nodeLocal
         && !cluster.apiServers(behind: cluster.balancers[$0]).isEmpty

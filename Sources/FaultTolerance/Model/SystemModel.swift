@@ -72,7 +72,14 @@ final class SystemModel {
     inventory = Inventory(cluster)
     clientPath = ClientPath(of: cluster)
     kubeletClientPath = ClientPath.ofKubelets(in: cluster) ?? clientPath
-    backends = cluster.balancers.map(cluster.apiServers(behind:))
+    let rejected = cluster.serversRejectedByClients
+    let areDisproved = cluster.hasDisprovedBalancers
+    backends = cluster.balancers.map { balancer in
+      let servers =
+        areDisproved ? Array(cluster.apiServers.indices) : cluster.apiServers(behind: balancer)
+      return rejected.isEmpty || balancer.kind == .nodeLocal
+        ? servers : servers.filter { !rejected.contains($0) }
+    }
     requiredOverrides = cluster.needsOverrides ? Array(cluster.overrides.indices) : []
     for level in suspectLevels {
       let events = inventory.domains[level].map { $0.values.sorted() } ?? []
@@ -153,9 +160,20 @@ final class SystemModel {
     ])
   }
 
+  /// Returns whether a load balancer cannot hold the VIP now, because its keepalived is not running.
+  func hasStoppedKeepalived(_ index: Int) -> Bool {
+    cluster.balancers[index].stoppedProgram == .keepalived && isGone(balancer: index)
+  }
+
+  /// Returns whether a load balancer is among the elements that are already down.
+  func isGone(balancer index: Int) -> Bool {
+    inventory.balancers[index].map { gone.contains(events[$0]) } ?? false
+  }
+
   private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
     guard let event = inventory.balancers[index] else { return .never }
+    if hasStoppedKeepalived(index) { return .always }
     let suspect =
       balancer.kind.isSelfHosted
       ? worstCaseCondition(event, balancer.span, own: balancer.domains, node: balancer.node)

@@ -79,10 +79,14 @@ extension SystemModel {
       cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
     }
     return holds.compactMap { own in
-      guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
+      guard own.vrrpHold.onProxyFailure != .givesUp, !hasStoppedKeepalived(own.index) else {
+        return nil
+      }
+      // The machine that was seen with the VIP outranks the one that the priorities suggest.
       let rivals = holds.filter {
         $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address
-          && own.vrrpHold.yields(to: $0.vrrpHold)
+          && (own.vrrpHold.yields(to: $0.vrrpHold)
+            || isGone(balancer: own.index) && cluster.isSeenWithVIP(cluster.balancers[$0.index]))
       }
       let lost = rivals.map { rival in
         // A peer whose own proxy is down cannot take over if its priority drops as far.

@@ -11,6 +11,7 @@ package enum DrainCheck: String, CaseIterable, Sendable {
   case memberLocation = "member-location"
   case memberList = "member-list"
   case loadBalancer = "load-balancer"
+  case hostConfig = "host-config"
   case requests
   case leases
   case staleInput = "stale-input"

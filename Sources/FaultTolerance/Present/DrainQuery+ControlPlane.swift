@@ -78,7 +78,8 @@ extension DrainQuery {
   /// Withholds a yes that is true only if the members at unmatched addresses are external.
   private func locationDoubt(_ assessment: Assessment) -> DrainVerdict? {
     let cluster = assessment.cluster
-    let leaving = cluster.cordonedMachines.union(machines).subtracting(cluster.downMachines)
+    let leaving = cluster.cordonedMachines.union(machines)
+      .subtracting(cluster.downMachines.subtracting(cluster.machinesWithCurrentLeases))
     let count = cluster.controlPlaneNodes.count { leaving.contains($0.name) }
     let unlocated = cluster.stated.presence.unlocatedMembers
     guard !skipped.contains(.memberLocation), !unlocated.isEmpty, count > 0 else { return nil }
@@ -146,6 +147,20 @@ extension DrainQuery {
   }
 }
 
+extension Cluster {
+  /// The NotReady machines whose API servers still renew their leases. Their members may be running,
+  /// so draining one may cost a vote.
+  fileprivate var machinesWithCurrentLeases: Set<String> {
+    let leases = stated.presence.leases
+    let newest = leases.map(\.seconds).max() ?? 0
+    return downMachines.filter { name in
+      leases.contains {
+        newest - $0.seconds <= LiveQuery.Watch.seconds && HostName.areEquivalent($0.host, name)
+      }
+    }
+  }
+}
+
 extension Assessment {
   /// The assessment with the current outages applied, if the input shows any.
   var present: Assessment { now ?? self }
@@ -172,7 +187,8 @@ extension Assessment {
       $0.failureClass == .apiServer && $0.evidence ?? .nodeReady > .nodeReady
     }
     let losesMember = presence.components.contains { component in
-      component.failureClass == .etcdMember && component.state != .down
+      let mayRun = component.machine.map(cluster.machinesWithCurrentLeases.contains) == true
+      return component.failureClass == .etcdMember && (component.state != .down || mayRun)
         && (component.machine.map(leaving.contains) ?? !leaving.isEmpty)
     }
     return presence.unconfirmed.filter {

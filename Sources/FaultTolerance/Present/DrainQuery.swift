@@ -25,7 +25,8 @@ package struct DrainQuery: Sendable {
     let reach = LoadBalancerReach(machines, in: assessment)
     let objections: [DrainVerdict?] =
       [failedRequest(assessment.cluster)] + dependencies.objections + [
-        verdict, expiredCertificates(assessment.cluster), unfinishedWatch(assessment.cluster),
+        verdict, strandedKubelets(assessment), expiredCertificates(assessment.cluster),
+        unfinishedWatch(assessment.cluster),
         fullCordon(assessment.cluster), skipped.contains(.loadBalancer) ? nil : reach.objection,
       ]
     let raised = objections.compactMap(\.self)
@@ -35,7 +36,10 @@ package struct DrainQuery: Sendable {
     decision.watch = watch(decision, nodes: dependencies.hosts, probes: reach.needsProbes)
     guard decision.verdict.answer == .yes else { return decision }
     decision.reached = reach.remaining
-    decision.unchecked = (dependencies.unchecked + reach.unchecked + unchecked(in: assessment))
+    decision.runningBalancers = reach.running
+    let hosts = uncheckedHosts(in: assessment.cluster)
+    decision.unchecked =
+      (dependencies.unchecked + reach.unchecked + unchecked(in: assessment) + hosts)
       .filter { !skipped.contains($0.check) }
     return decision
   }
@@ -73,7 +77,7 @@ package struct DrainQuery: Sendable {
   }
 
   private func expiredCertificates(_ cluster: Cluster) -> DrainVerdict? {
-    let expired = cluster.certificates.filter(\.hasExpired)
+    let expired = cluster.certificates.filter(\.stopsComponent)
     let isRenewed = expired.contains {
       $0.isRenewedByRestart && $0.machine.map(machines.contains) == true
     }
@@ -143,6 +147,8 @@ package struct DrainDecision {
   package fileprivate(set) var unchecked: [Unchecked] = []
   /// The remaining API servers that answered through the load balancer.
   package fileprivate(set) var reached: [String] = []
+  /// The remaining load balancers that were seen running.
+  package fileprivate(set) var runningBalancers: [String] = []
   /// The observations that must precede a final answer; `nil` if this answer is final.
   package fileprivate(set) var watch: LiveQuery.Plan?
 

@@ -6,12 +6,13 @@ extension Assessment {
   /// one is still serving. Clients that use the endpoint are omitted, because the status of API
   /// writes is theirs.
   package func clientsCutOff(afterFailing elements: [Element]) -> [APIClient] {
-    guard !cluster.stated.clients.isEmpty else { return [] }
+    let clients = cluster.clients
+    guard !clients.isEmpty else { return [] }
     let before = ScenarioState(model, failed: [])
     let after = ScenarioState(model, failed: events(of: elements))
     guard !after.serving.isEmpty, after.hasQuorum(of: 0) else { return [] }
     let roles = AddressRoles(cluster)
-    return cluster.stated.clients.filter { client in
+    return clients.filter { client in
       guard client.kind != .joiningServer, !cluster.usesEndpoint(client) else { return false }
       let routes = cluster.routes(of: client, roles: roles)
       return routes.contains(where: before.mayConnect) && !routes.contains(where: after.mayConnect)

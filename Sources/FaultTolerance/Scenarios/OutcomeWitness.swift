@@ -104,6 +104,11 @@ extension ScenarioState {
     if states.holds(model.leaseUnreachable), firstWorkingRoute(through: path) != nil {
       return "if the failed node held the VIP, no other kube-vip can reach the lease"
     }
+    let rejected = cluster.serversRejectedByClients
+    if serving.allSatisfy(rejected.contains) {
+      return
+        "clients reject the certificate on \(names(serving.map { cluster.apiServers[$0].name }))"
+    }
     switch path {
     case .unknown: return nil
     case .open(let known):

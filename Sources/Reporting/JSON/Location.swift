@@ -7,6 +7,10 @@ extension JSONForm<Span> {
       $0.key("path", .text, "The file path, as given on the command line.") { files.path($0.file) }
       $0.key("start", .position) { files.start(of: $0) }
       $0.key("end", .position) { files.end(of: $0) }
+      $0.optional("object", .text, "The kind and name of the object, in a running cluster.") {
+        files.objectLocation($0)?.object
+      }
+      $0.optional("field", .text, "The field of that object.") { files.objectLocation($0)?.field }
     }
   }
 }

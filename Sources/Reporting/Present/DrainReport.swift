@@ -51,9 +51,13 @@ package struct DrainReport {
   /// The evidence for each remaining component that a yes counts on.
   private var evidence: [String] {
     guard status == .yes, let decision, let cluster = controlPlane?.cluster else { return [] }
-    let reached = "load balancer: routes to \(Words.listed(decision.reached))"
+    let holders = cluster.balancers.filter(cluster.isSeenWithVIP).map(\.machineName).uniqued
+    let balancers = [
+      ("routes to", decision.reached), ("running on", decision.runningBalancers),
+      ("VIP is on", holders),
+    ].filter { !$1.isEmpty }.map { "\($0) \(Words.listed($1))" }
     return cluster.components(without: decision.query.machines).evidenceLines
-      + (decision.reached.isEmpty ? [] : [reached])
+      + (balancers.isEmpty ? [] : ["load balancer: \(balancers.joined(separator: "; "))"])
   }
 
   private var skipped: [DrainCheck] { DrainCheck.allCases.filter(query.skipped.contains) }

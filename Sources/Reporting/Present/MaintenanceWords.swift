@@ -35,6 +35,7 @@ extension Cluster {
 
   /// Whether a certificate has expired, or etcd is about to reject writes.
   var needsUrgentMaintenance: Bool {
-    certificates.contains(where: \.hasExpired) || nearlyFullDatabases.contains(where: \.isCritical)
+    certificates.contains(where: \.stopsComponent)
+      || nearlyFullDatabases.contains(where: \.isCritical)
   }
 }

@@ -26,10 +26,12 @@ extension Cluster {
     var told: Set<String> = []
     return outages.compactMap { outage in
       let machine = machine(of: outage)
-      guard byMachine[machine, default: []].count > 2 else { return outage.spoken }
+      guard byMachine[machine, default: []].count(where: { $0.cause != .unreported }) > 2 else {
+        return outage.spoken
+      }
       guard told.insert(machine).inserted else { return nil }
       return "no control-plane component is responding on \(machine)"
-    }
+    }.uniqued
   }
 
   /// Returns the machine that an outage affects, or the member's name if that is unknown.
@@ -50,6 +52,9 @@ extension Outage {
     case (.node, .absent): "\(name) is not in the running cluster"
     case (.node, _): "\(name) is down"
     case (_, .refusing(let words)): words
+    case (_, .unreported): "the kubelet on \(name) is not reporting"
+    case (_, .stopped(.kubeVIP)): "\(name) is not ready"
+    case (_, .stopped(let program)): "\(program.rawValue) is not running on \(name)"
     case (_, .notAMember): "\(name) is missing from the etcd member list"
     case (_, .silentStore(let store)): "the \(store) etcd member on \(name) is not responding"
     case (.etcdMember, .behind): "etcd member \(name) lags far behind the leader"
@@ -66,6 +71,8 @@ extension Outage {
     case .absent: "not in the running cluster"
     case .notAMember: "missing from the etcd member list"
     case .silent, .silentStore, .unheard: "not responding"
+    case .unreported: "its kubelet is not reporting"
+    case .stopped(let program): "\(program.rawValue) is not running"
     case .behind: "lags far behind the leader"
     case .refusing(let words): words
     }

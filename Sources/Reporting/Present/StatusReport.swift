@@ -154,6 +154,8 @@ extension Assessment {
       unknown: doubts.map(\.unknown) + failures.map { .failedRequest(reason: $0.reason) }
         + design.unknown,
       unasked: design.unasked,
+      notChecked: cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
+        ? [.api] : [],
       next: Array(steps.prefix(NextSteps.limit)))
   }
 

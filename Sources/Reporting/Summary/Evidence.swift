@@ -84,6 +84,9 @@ struct Evidence {
   }
 
   private mutating func addClientAccess(_ working: Assessment) {
+    if cluster.isEndpointExternal, let node = cluster.endpointNode {
+      assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
+    }
     guard let gap = working.missingClientAccessFact else { return }
     guard !working.coversClientAccess else { return assumed.append(.clientAccess(gap)) }
     let found = cluster.balancers.count { $0.kind != .nodeLocal }

@@ -23,6 +23,8 @@ package enum Assumption: Hashable, Sendable {
   case allEtcdEndpoints
   /// Clients reach the API servers although a fact about their path is missing.
   case clientAccess(MissingFact)
+  /// Only clients outside the cluster use the endpoint, which is the address of this node.
+  case externalEndpoint(node: String)
   /// A failure domain that holds the whole control plane stays up.
   case domainStaysUp(Element)
   /// Nothing has changed since a dump was saved. `time` is its newest timestamp.
@@ -71,18 +73,30 @@ package enum Unchecked: Hashable, Sendable {
   package enum Upkeep: Hashable, Sendable {
     /// The certificates of these nodes, or of all nodes for `nil`.
     case certificates(on: [String]?)
+    /// The certificates of the etcd members on these machines.
+    case etcdCertificates(on: [String])
     case etcdSpace
+    /// etcd's size was compared with this assumed quota.
+    case etcdQuota(assumed: String)
   }
 
   /// A way to collect evidence from the machines.
   package enum Collector: Hashable, Sendable {
     case talosctl
+    /// Only the provider of a managed control plane has the evidence.
+    case provider
     case ssh(hosts: [String])
     /// The manual explains what the machines need.
     case manual
   }
 
   case upkeep([Upkeep], Collector)
+  /// The API servers that kubelets and controllers use. The collector is `nil` if another line gives it.
+  case kubeconfigs(Collector?)
+  /// Only hosts were read.
+  case api
+  /// An optional request failed.
+  case request(LiveQuery.Failure)
   case webhooks(wasQueried: Bool)
   case hostedControlPlane(MissingFact)
 }

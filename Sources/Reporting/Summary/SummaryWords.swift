@@ -20,6 +20,8 @@ extension Assumption {
     case .stackedEtcd: "etcd runs on each control-plane node"
     case .allEtcdEndpoints: "every API server lists all etcd members in --etcd-servers"
     case .clientAccess(let gap): gap.message
+    case .externalEndpoint(let node):
+      "nodes use a local proxy, so only external clients depend on \(node)"
     case .domainStaysUp(let domain):
       "\(Words.nameWithType(domain)) stays up; it holds the whole control plane"
     case .dumpIsCurrent(let time):
@@ -66,6 +68,11 @@ extension Unchecked {
     switch self {
     case .upkeep(let subjects, let collector):
       "\(Words.listed(subjects.map(Self.text))) (\(Self.text(of: collector)))"
+    case .kubeconfigs(let collector):
+      "the machines' config files, such as kubeconfigs"
+        + (collector.map { " (\(Self.text(of: $0)))" } ?? "")
+    case .api: "the Kubernetes API (no kubeconfig context was queried)"
+    case .request(let failure): "\(failure.subject) (\(failure.remedy))"
     case .webhooks(let wasQueried): "webhooks" + (wasQueried ? "" : " (run `haplan check live:`)")
     case .hostedControlPlane(let gap): gap.subject ?? gap.message
     }
@@ -74,13 +81,16 @@ extension Unchecked {
   private static func text(of subject: Upkeep) -> String {
     switch subject {
     case .certificates(let nodes): "certificates" + (nodes.map { " on \(Words.listed($0))" } ?? "")
+    case .etcdCertificates(let machines): "etcd's certificates on \(Words.listed(machines))"
     case .etcdSpace: "etcd space"
+    case .etcdQuota(let assumed): "etcd's quota, assumed to be \(assumed)"
     }
   }
 
   private static func text(of collector: Collector) -> String {
     switch collector {
     case .talosctl: return "pass --from-command 'talosctl etcd status'"
+    case .provider: return "see your provider's documentation"
     case .manual: return "see `haplan explain ssh`"
     case .ssh(let names):
       let hosts = names.joined(separator: ",")

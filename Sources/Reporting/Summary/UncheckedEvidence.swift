@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
 extension Cluster {
@@ -11,7 +12,11 @@ extension Cluster {
     let upkeep = uncheckedUpkeep
     let query = stated.presence.query
     let showsWebhooks = stated.maintenance.showsWebhooks || query?.showsWebhooks == true
+    let omissions = (query?.omissions ?? []).filter { !$0.concernsWebhooks }
+    let kubeconfigs = Unchecked.kubeconfigs(upkeep.isEmpty ? collector : nil)
     return (upkeep.isEmpty ? [] : [.upkeep(upkeep, collector)])
+      + (nodesWithUnreadKubeconfigs.isEmpty ? [] : [kubeconfigs])
+      + omissions.uniqued(by: \.subject).map { .request($0) }
       + (showsWebhooks ? [] : [.webhooks(wasQueried: query != nil)])
       + missingFacts(on: .hostedControlPlane).map { .hostedControlPlane($0) }
   }
@@ -22,24 +27,38 @@ extension Cluster {
   }
 
   private var uncheckedUpkeep: [Unchecked.Upkeep] {
-    let servers = nodes.filter(\.isControlPlane)
-    guard stated.managedProvider == nil, !servers.isEmpty else { return [] }
+    let servers = nodes.filter(\.isControlPlane).map(\.name)
+    let databases = stated.maintenance.databases
+    let quota = databases.first(where: \.isQuotaAssumed).map {
+      [Unchecked.Upkeep.etcdQuota(assumed: $0.quotaText)]
+    }
+    guard stated.managedProvider == nil, !servers.isEmpty else {
+      let wasQueried = stated.managedProvider != nil && stated.presence.query != nil
+      return quota ?? (wasQueried && !databases.contains { $0.quota != nil } ? [.etcdSpace] : [])
+    }
     var gaps: [Unchecked.Upkeep] = []
-    let covered = Set(certificates.filter(\.isOnDisk).map(\.machine))
-    let missing = servers.map(\.name).filter { !covered.contains($0) }
-    if !missing.isEmpty, distribution?.renewsCertificates != true {
+    func lacking(_ machines: [String], etcd: Bool) -> [String] {
+      let own = certificates.filter { $0.isOnDisk && $0.role.isOfMember == etcd }.map(\.machine)
+      return distribution?.renewsCertificates == true ? [] : machines.filter { !own.contains($0) }
+    }
+    let missing = lacking(servers, etcd: false)
+    if !missing.isEmpty {
       gaps.append(.certificates(on: missing.count < servers.count ? missing : nil))
     }
-    if stated.otherDatastore == nil,
-      !stated.maintenance.databases.contains(where: { $0.quota != nil })
-    {
+    let secured = etcd.members.filter { !$0.clientURLs.contains { $0.value.hasPrefix("http:") } }
+    let members = lacking(secured.map { machine(ofMember: $0.name) }, etcd: true).filter {
+      missing.count < servers.count && !missing.contains($0)
+    }
+    if !members.isEmpty { gaps.append(.etcdCertificates(on: members)) }
+    if stated.otherDatastore == nil, !databases.contains(where: { $0.quota != nil }) {
       gaps.append(.etcdSpace)
     }
-    return gaps
+    return gaps + (quota ?? [])
   }
 
   private var collector: Unchecked.Collector {
     let hosts = nodes.map(\.name)
+    if stated.managedProvider != nil || hosts.isEmpty { return .provider }
     return switch distribution {
     case .talos: .talosctl
     case .openShift, .k0s: .manual

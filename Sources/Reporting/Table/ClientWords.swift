@@ -27,10 +27,10 @@ package enum ClientWords {
   /// Returns a topology line for each machine whose loss cuts off clients.
   static func facts(_ assessment: Assessment) -> [ReviewFacts.Fact] {
     let cluster = assessment.cluster
-    guard !cluster.stated.clients.isEmpty else { return [] }
+    guard !cluster.clients.isEmpty else { return [] }
     let roles = AddressRoles(cluster)
     let machines = Set(
-      cluster.stated.clients.compactMap { cluster.soleMachine(of: $0, roles: roles) })
+      cluster.clients.compactMap { cluster.soleMachine(of: $0, roles: roles) })
     let clauses = assessment.elements(of: .machine).filter { machines.contains($0.name) }
       .compactMap { machine -> String? in
         let names = cutOff(assessment, afterFailing: [machine])

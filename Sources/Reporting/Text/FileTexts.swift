@@ -5,6 +5,7 @@ package final class FileTexts {
   private let files: [SourceFile]
   private var lineMaps: [FileID: LineMap] = [:]
   private var secretsByFile: [FileID: Secrets] = [:]
+  private var objectsByFile: [FileID: [DataNode]] = [:]
   /// Hides the values that haplan does not understand. Every report with excerpts sets it.
   var excerptFilter: ExcerptFilter?
 
@@ -64,8 +65,23 @@ package final class FileTexts {
       ?? lines(id).position(of: offset)
   }
 
-  /// `path:line:column` of a span's start.
+  /// Returns the object and field of a span, if it is in the text of a running cluster.
+  func objectLocation(_ span: Span) -> ObjectLocation? {
+    guard let file = file(span.file), PathName.liveContext(of: file.path) != nil else { return nil }
+    let objects =
+      objectsByFile[span.file]
+      ?? JSONParser.parse(file).documents.flatMap {
+        $0.root["items"].map { Array($0.items) } ?? [$0.root]
+      }
+    objectsByFile[span.file] = objects
+    return ObjectLocation(of: span, in: objects)
+  }
+
+  /// `path:line:column` of a span's start, or its object and field in a running cluster.
   package func place(_ span: Span) -> String {
+    if let location = objectLocation(span) {
+      return Visible.text("\(path(span.file)), \(location.object), \(location.field)")
+    }
     let position = start(of: span)
     return "\(path(span.file)):\(position.line):\(position.column)"
   }

@@ -17,7 +17,9 @@ struct FixDiff {
   static func lines(
     _ edits: [TextEdit], files: FileTexts, theme: Theme, indent: String = "  ", width: Int = .max
   ) -> [String] {
-    guard let id = edits.first?.span.file, let file = files.file(id) else { return [] }
+    guard let id = edits.first?.span.file, let file = files.file(id),
+      files.objectLocation(edits[0].span) == nil
+    else { return [] }
     let others = Dictionary(grouping: edits.filter { $0.span.file != id }, by: \.span.file)
     if !others.isEmpty {
       let own = Self.lines(

@@ -31,7 +31,9 @@ struct Snippet {
   ) -> [String] {
     let shown = marks.prefix(maxMarks).map { PlacedMark($0, files) }
     guard let primary = shown.first else { return [] }
-    let last = shown.map { files.originalLine($0.lastLine, in: $0.file) }.max() ?? 1
+    let last =
+      shown.filter { $0.location == nil }.map { files.originalLine($0.lastLine, in: $0.file) }.max()
+      ?? 1
     let gutterWidth = String(last).count
     let snippet = Snippet(
       files: files, theme: theme, role: role, gutterWidth: gutterWidth,
@@ -40,10 +42,13 @@ struct Snippet {
     for block in blocks(shown) {
       let isFirst = block.contains { $0.mark.span == primary.mark.span && $0.mark.isPrimary }
       let place = isFirst ? primary : block[0]
-      lines.append(
-        "\(snippet.gutterPadding)\(theme.paint(isFirst ? "-->" : ":::", .place)) "
-          + files.place(place.mark.span))
-      lines += snippet.block(block)
+      let header = "\(snippet.gutterPadding)\(theme.paint(isFirst ? "-->" : ":::", .place)) "
+      if let location = place.location {
+        lines += [header + "\(files.path(place.file)), \(Visible.text(location.object))"]
+        lines += snippet.field(location.field, place.mark)
+      } else {
+        lines += [header + files.place(place.mark.span)] + snippet.block(block)
+      }
     }
     if marks.count > shown.count {
       lines.append(
@@ -62,7 +67,7 @@ struct Snippet {
       var block: [PlacedMark] = []
       var end = 0
       for mark in here {
-        if !block.isEmpty, mark.firstLine > end + maxLineDistance {
+        if !block.isEmpty, mark.firstLine > end + maxLineDistance || mark.location != nil {
           blocks.append(block)
           block = []
           end = 0
@@ -106,12 +111,36 @@ struct Snippet {
     return lines
   }
 
-  /// Returns a source line and its underlines. A line too long to show all of its marks is repeated
-  /// for the remaining ones.
+  /// Returns the name of an object's field, and the line of its value that has the mark.
+  private func field(_ name: String, _ mark: Mark) -> [String] {
+    let (file, start) = (mark.span.file, Int(mark.span.start))
+    let bytes = files.secrets(file).masked
+    let line = files.lines(file).range(ofLine: files.lines(file).position(of: start).line)
+    let title = "\(gutterPadding)\(bar) \(Visible.text(name)):"
+    guard line.contains(start), mark.span.end <= line.upperBound else {
+      return [title + (mark.label.isEmpty ? "" : " \(Visible.text(mark.label))")]
+    }
+    let (quote, escape) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    let before = bytes[line.lowerBound..<start].lastIndex { $0 == quote || $0 == escape }
+    let from = before.map { $0 + (bytes[$0] == escape ? 2 : 1) }
+    let end = bytes[Int(mark.span.end)..<line.upperBound].firstIndex { $0 == quote || $0 == escape }
+    let isInString = !bytes[line.lowerBound..<start].count { $0 == quote }.isMultiple(of: 2)
+    let range = isInString ? min(start, from ?? start)..<(end ?? line.upperBound) : mark.span.range
+    let part = Underline.Mark(range: mark.span.range, label: mark.label, isPrimary: mark.isPrimary)
+    return [title] + source(range, number: nil, in: file, marks: [(part, mark.span)])
+  }
+
   private func source(_ number: Int, in file: FileID, marks: [(part: Underline.Mark, span: Span)])
     -> [String]
   {
-    let range = files.lines(file).range(ofLine: number)
+    source(files.lines(file).range(ofLine: number), number: number, in: file, marks: marks)
+  }
+
+  /// Returns a source line and its underlines. A line too long to show all of its marks is repeated
+  /// for the remaining ones.
+  private func source(
+    _ range: Range<Int>, number: Int?, in file: FileID, marks: [(part: Underline.Mark, span: Span)]
+  ) -> [String] {
     let bytes = files.secrets(file).masked
     var rest = marks.map(\.part)
     var lines: [String] = []
@@ -132,7 +161,8 @@ struct Snippet {
         Underline.Mark(range: shifted($0.range), label: $0.label, isPrimary: $0.isPrimary)
       }
       rest.removeAll { here.contains($0) }
-      lines.append("\(numbered(files.originalLine(number, in: file))) \(display.text)".trimmedEnd)
+      let gutter = number.map { numbered(files.originalLine($0, in: file)) } ?? gutterPadding + bar
+      lines.append("\(gutter) \(display.text)".trimmedEnd)
       lines += Underline(underlined, on: display, width: availableWidth).lines(theme, role).map {
         "\(gutterPadding)\(bar) \($0)"
       }
@@ -152,9 +182,12 @@ private struct PlacedMark {
   let mark: Snippet.Mark
   let firstLine: Int
   let lastLine: Int
+  /// The object and field, if the mark is in a running cluster.
+  let location: ObjectLocation?
 
   init(_ mark: Snippet.Mark, _ files: FileTexts) {
     self.mark = mark
+    location = files.objectLocation(mark.span)
     let map = files.lines(mark.span.file)
     let start = Int(mark.span.start)
     firstLine = map.position(of: start).line

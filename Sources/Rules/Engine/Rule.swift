@@ -17,7 +17,9 @@ extension Rule {
     assert(
       about.stopsComponent || found.allSatisfy(\.failingInvocations.isEmpty),
       "\(about.name) sets failingInvocations, so its metadata needs `stopsComponent: true`")
-    let merged = found.mergedByCause(usesDqlite: view.cluster.usesDqlite)
+    let merged = found.mergedByCause(usesDqlite: view.cluster.usesDqlite).map {
+      $0.deferredToRestart(ifRunningIn: view.cluster.stated.presence)
+    }
     guard about.usesReleaseTables, let release = view.cluster.uncoveredRelease else {
       return merged
     }

@@ -78,7 +78,10 @@ package enum RuleEngine {
       let about = rule.about
       assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
       var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
-      if violation.isUnconfirmed || dependsOnGuessedCount(violation, about, view.cluster) {
+      let isDisproved = about.category == .loadBalancer && view.cluster.hasDisprovedBalancers
+      if violation.isUnconfirmed || isDisproved
+        || dependsOnGuessedCount(violation, about, view.cluster)
+      {
         grade = grade.map { min($0, .warning) }
       }
       guard var severity = loudness(about, violation.span.file, grade) else { return nil }

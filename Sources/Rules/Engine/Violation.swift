@@ -67,6 +67,18 @@ package struct Violation: Sendable {
     !failingInvocations.isEmpty && failingInvocations.allSatisfy(\.isRunning)
   }
 
+  /// Returns the violation as a warning about the next restart, if every component that it would
+  /// stop was seen running.
+  func deferredToRestart(ifRunningIn presence: Presence) -> Violation {
+    guard let first = failingInvocations.first, failingInvocations.allSatisfy(presence.isRunning)
+    else { return self }
+    var warning = self
+    warning.isUnconfirmed = true
+    warning.notes.append(
+      "\(first.component.program) is running now, so check this before its next restart")
+    return warning
+  }
+
   /// The first fix. Setting it replaces all fixes.
   var fix: Fix? {
     get { fixes.first }

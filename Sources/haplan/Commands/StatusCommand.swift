@@ -51,7 +51,11 @@ struct Status: ParsableCommand {
   func run() throws {
     let earlier = try since.map(savedStatus)
     var request = input.request(live)
-    request.options.paths = try live.presentPaths(input.paths, needsAPI: false)
+    let hasOnlyHosts =
+      request.options.paths.isEmpty && !live.collectors.hosts.isEmpty
+      && !request.options.live.hasCluster
+    if !hasOnlyHosts { request.options.paths = try live.presentPaths(input.paths) }
+    request.options.live.listsWorkers = false
     let reading = read(request.options)
     try request.requireInputs(reading)
     let report = StatusReport(

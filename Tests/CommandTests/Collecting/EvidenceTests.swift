@@ -149,6 +149,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   @Test func `a running cluster says what was not checked, and a spec does not`() throws {
     let line =
       "Not checked certificates and etcd space (pass --ssh a,b,c)\n"
+      + "                the machines' config files, such as kubeconfigs\n"
       + "                webhooks (run `haplan check live:`)\n"
     #expect(try check(Self.dump()).contains(line))
     #expect(try !check(["cluster.yaml": Self.spec]).contains("Not checked"))

@@ -29,6 +29,8 @@ struct HostTrees {
     }
     try writeLoadBalancer()
     try addSSH()
+    try FileManager.default.removeItem(at: standIns.directory.file("uname"))
+    try standIns.add("uname", #"echo "${HAPLAN_ROOT##*/}""#)
     try addEtcdClient(of: layout)
   }
 
@@ -50,7 +52,7 @@ struct HostTrees {
       shift
       export HAPLAN_ROOT='\(directory.url.path)'/$host
       \(prelude)
-      echo 'Welcome!'
+      printf 'Welcome!'
       $login sh -c "$*" | tee "$HAPLAN_ROOT.sent"
       """)
   }
@@ -70,7 +72,7 @@ struct HostTrees {
       #"{"header":{"member_id":\#($0)},"version":"3.5.21","leader":1,"raftIndex":90,"raftTerm":2,"#
         + #""dbSize":\#($0 == 3 ? 1_940_000_000 : 50_000_000)}"#
     }
-    let list = #"{"members":[\#(members.joined(separator: ","))]}"#
+    let list = #"{"header":{"cluster_id":7},"members":[\#(members.joined(separator: ","))]}"#
     let all = zip(1..., statuses).map {
       #"{"Endpoint":"https://10.0.0.\#($0):2379","Status":\#($1)}"#
     }

@@ -106,6 +106,55 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
       "\(result.stdout)")
   }
 
+  @Test func `a machine under two names counts once`() throws {
+    let trees = try HostTrees(.kubeadm)
+    try trees.addSSH(prelude: "[ $host != vip ] || HAPLAN_ROOT=${HAPLAN_ROOT%vip}lb1")
+    let result = try trees.run("check -o concise --ssh cp1,cp2,cp3,vip,lb1")
+    #expect(
+      result.stderr.contains("vip is the same machine as lb1") && !result.stdout.contains("vip:"))
+  }
+
+  @Test func `a host of another cluster is named`() throws {
+    let trees = try HostTrees(.kubespray)
+    let list =
+      #"{"header":{"cluster_id":9},"members":[{"name":"dev","peerURLs":["https://10.9.0.1:2380"]}]}"#
+    try trees.addSSH(
+      prelude: """
+        if [ $host = dev ]; then
+          printf '#haplan host dev\\n#haplan file /etcdctl/member-list\\n|%s\\n#haplan end\\n' '\(list)'; exit
+        fi
+        """)
+    let result = try trees.run("check -o concise --ssh cp1,cp2,cp3,dev")
+    #expect(
+      result.status == 2
+        && result.stdout.contains("dev:: error[input-problem] belongs to another cluster than cp1"),
+      "\(result.stdout)")
+    #expect(!result.stdout.contains("conflicting-facts"))
+  }
+
+  @Test func `without a context, status reads the hosts and says that the API was not checked`()
+    throws
+  {
+    let result = try HostTrees(.kubeadm).run("status --ssh cp1,cp2,cp3")
+    #expect(
+      result.status != 2 && result.stdout.contains("Not checked the Kubernetes API"),
+      "\(result.stdout)")
+  }
+
+  @Test(arguments: [SIGINT, SIGTERM, SIGHUP])
+  func `a signal ends the commands too`(_ number: Int32) throws {
+    let directory = try TemporaryDirectory()
+    // The command signals haplan, and would create the file a second later.
+    let command = "(sleep 2; : > late) & sleep 1; kill -\(number) $PPID; wait"
+    // The test runner's threads block signals, and a subprocess would inherit that.
+    let result = try Haplan.shell(
+      #"exec env --default-signal "$0" check --from-command "$1""#, [Haplan.binary.path, command],
+      cwd: directory.url)
+    #expect(result.status == 128 + number)
+    Thread.sleep(forTimeInterval: 1.5)
+    #expect(!FileManager.default.fileExists(atPath: directory.file("late").path))
+  }
+
   @Test(arguments: ["-oProxyCommand=x", "a,,b", "a;b", "root@-x"])
   func `a host cannot be an option or a command`(_ hosts: String) throws {
     let result = try StandIns().run(["check", "--ssh=\(hosts)"], in: TemporaryDirectory())

@@ -21,7 +21,7 @@ import Testing
       cluster.run("can-drain", "m1", "--quick", "--skip", "cordons", "-o", "json"))
     #expect(
       skipped["reason"] as? String == "safe" && skipped["skipped"] as? [String] == ["cordons"])
-    #expect(unchecked(skipped) == ["load-balancer", "leases"])
+    #expect(unchecked(skipped) == ["load-balancer", "leases", "host-config"])
     cluster.machines[2].isReady = false
     let outage = try cluster.run("can-drain", "m1", "--quick", "--skip", "cordons")
     #expect(outage.status == 1 && outage.stdout.contains("skipped: cordons"), "\(outage)")

@@ -184,7 +184,7 @@ import Testing
       #expect(line.contains(" get "), "\(line)")
       let limits = [
         "--selector", "--field-selector spec.nodeName=m", "get configmap ", "webhookconfigurations",
-        "--raw /metrics",
+        "--raw /metrics", "get daemonsets",
       ]
       #expect(limits.contains(where: line.contains), "\(line)")
     }

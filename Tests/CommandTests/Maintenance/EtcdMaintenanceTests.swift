@@ -29,10 +29,11 @@ import Testing
     arguments: [
       ("", "2.1 GB", "95% of its 2 GiB"), ("--quota-backend-bytes=0", "1.8 GB", "81% of its 2 GiB"),
       ("", "1.7 GB", nil), ("--quota-backend-bytes=8589934592", "2.1 GB", nil),
-      ("--quota-backend-bytes=-1", "2.1 GB", nil), (nil, "2.1 GB", nil),
+      ("--quota-backend-bytes=-1", "2.1 GB", nil), (nil, "2.1 GB", "95% of an assumed 2 GiB"),
+      (nil, "3.0 GB", nil), (nil, "8.0 GB", "92% of an assumed 8 GiB"),
       (nil, "8.0 GB | 1.0 GB | 88% | 8.6 GB", "92% of its 8 GiB"),
     ] as [(String?, String, String?)])
-  func `the lowest possible size is compared with a known quota`(
+  func `the lowest possible size is compared with a known or assumed quota`(
     flags: String?, sizes: String, expected: String?
   ) throws {
     let output = try run("check", members(flags, sizes: sizes)).stdout

@@ -13,6 +13,7 @@ import Testing
   /// The evidence that haplan gets.
   private struct Evidence {
     var hasEndpointStatus = true
+    var hasHosts = true
     var fault: SimulatedKubectl.Fault?
   }
 
@@ -35,8 +36,17 @@ import Testing
     if Self.blindSpots.contains("cut-link") { seen.cutLink = [] }
     if Self.blindSpots.contains("load-balancer-host") { seen.balancerHost = nil }
     if Self.blindSpots.contains("no-room") { seen.hasSpareNode = true }
+    if Self.blindSpots.contains("standby-routes") {
+      let holder = cluster.holder()?.name
+      for index in seen.balancers.indices where seen.balancers[index].name != holder {
+        seen.balancers[index].routes = nil
+      }
+    }
+    if Self.blindSpots.contains("host-config"), !evidence.hasHosts {
+      (seen.controllerTarget, seen.workerTarget, seen.expiredControllers) = (nil, nil, [])
+    }
     if Self.blindSpots.contains("lagging-member"), cluster.layout == .allMembersListed,
-      !evidence.hasEndpointStatus
+      !evidence.hasEndpointStatus, !evidence.hasHosts
     {
       seen.members = seen.members.map { $0 == .lagging ? .up : $0 }
     }
@@ -54,7 +64,9 @@ import Testing
   {
     var options = Options()
     options.paths = ["live:"] + (evidence.hasEndpointStatus ? ["\(status.path)/status.txt"] : [])
-    (options.jobs, options.configuration) = (1, .none)
+    (options.jobs, options.configuration, options.asOf) = (1, .none, SampleCertificate.now)
+    options.collectors.hosts =
+      evidence.hasHosts ? cluster.reachableHosts.compactMap(SSHHost.init) : []
     options.live.host = SimulatedKubectl(cluster, fault: evidence.fault).host
     return options
   }
@@ -89,7 +101,7 @@ import Testing
 
   /// The counts of one run.
   private struct Tally {
-    var (situations, unsafe, yeses, excused, safe, approved) = (0, 0, 0, 0, 0, 0)
+    var (clusters, situations, unsafe, yeses, excused, safe, approved) = (0, 0, 0, 0, 0, 0, 0)
   }
 
   /// Asks about every machine and some pairs, first with complete evidence and then with less.
@@ -98,9 +110,10 @@ import Testing
     let cluster = SimulatedCluster(&random)
     let names = cluster.machines.map(\.name)
     let pairs = [["m1", "m2"], ["m3", "w1"], ["w1", "w2"], ["m2", "w3"], ["w2", "w3"]]
-    let questions = names.map { [$0] } + pairs
-    var less = Evidence(hasEndpointStatus: random.oneIn(2))
-    if less.hasEndpointStatus || random.oneIn(4) { less.fault = SimulatedKubectl.Fault(&random) }
+    let questions = (names + cluster.balancers.map(\.name)).map { [$0] } + pairs
+    tally.clusters += 1
+    var less = Evidence(hasEndpointStatus: random.oneIn(2), hasHosts: random.oneIn(4))
+    if less.hasHosts || random.oneIn(2) { less.fault = SimulatedKubectl.Fault(&random) }
     let status = try TestRepository([("status.txt", cluster.endpointStatus)])
     // No output shows that etcd is external, so complete evidence includes the operator's word.
     let complete = answers(
@@ -114,6 +127,9 @@ import Testing
         if !isSafe { tally.unsafe += 1 }
         guard report.status == .yes else { continue }
         tally.yeses += 1
+        if !evidence.hasHosts, cluster.layout != .k3s, machines[0].hasPrefix("m") {
+          #expect(report.unchecked.contains { $0.text.contains("--ssh") }, "seed \(seed)")
+        }
         guard !isSafe else { continue }
         tally.excused += 1
         #expect(
@@ -125,13 +141,38 @@ import Testing
     where cluster.survives(draining: Set(machines)) {
       tally.safe += 1
       if report.status == .yes { tally.approved += 1 }
+      // A cordoned node counts as lost, and `survives` ignores cordons that alone cause an outage.
+      guard !cluster.nodes.contains(where: \.isCordoned), report.reason == .outage,
+        let count = report.message.firstMatch(of: /(\d) of (\d) etcd members up/)
+      else { continue }
+      #expect(
+        2 * (Int(count.1) ?? 0) > Int(count.2) ?? 0,
+        "seed \(seed), false count: \(report.message)\n\(cluster)")
     }
+    if cluster.hasFormerMember { try expectNoFormerMember(in: cluster, seed: seed, status: status) }
     // The lag of a member is the one fault that only etcdctl shows.
     let hidesLag = !less.hasEndpointStatus && cluster.members.contains(.lagging)
-    for (full, report) in zip(complete, partial) where report.status == .yes && !hidesLag {
+    // Only the hosts show kubeconfigs and certificates.
+    let hidesFiles =
+      !less.hasHosts
+      && (cluster.controllerTarget ?? cluster.workerTarget != nil
+        || !cluster.expiredControllers.isEmpty)
+    for (full, report) in zip(complete, partial)
+    where report.status == .yes && !hidesLag && !hidesFiles {
       #expect(
         full.status == .yes || admitsOmittedRule(report, less),
         "seed \(seed), \(less) turns \(full.message) into \(report.message)")
+    }
+  }
+
+  private func expectNoFormerMember(
+    in cluster: SimulatedCluster, seed: UInt64, status: TestRepository
+  ) throws {
+    let evidence = Evidence(hasEndpointStatus: false, hasHosts: seed.isMultiple(of: 2))
+    for model in Reading.read(options(cluster, evidence, status: status)).clusters {
+      #expect(
+        model.conflicts.isEmpty && !model.etcd.members.contains { $0.name == "old" },
+        "seed \(seed), a replaced member counts: \(model.conflicts.map(\.fact))")
     }
   }
 
@@ -152,7 +193,7 @@ import Testing
     while cluster.layout != .unit || cluster.routes().isEmpty {
       cluster = SimulatedCluster(&random)
     }
-    let evidence = Evidence(hasEndpointStatus: false)
+    let evidence = Evidence(hasEndpointStatus: false, hasHosts: false)
     let reading = Reading.read(options(cluster, evidence, status: try TestRepository([])))
     #expect(reading.clusters.first?.etcd.members.map(\.node) == cluster.nodes.indices.map { $0 })
   }

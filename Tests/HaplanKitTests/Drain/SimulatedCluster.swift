@@ -19,6 +19,16 @@ struct SimulatedCluster {
     var isCordoned = false
     /// The programs that have crashed.
     var crashed: Set<String> = []
+    /// The seconds since its kubelet last reported, although the machine is on.
+    var secondsSilent: Int?
+  }
+
+  /// A machine with HAProxy and keepalived, which gives up the VIP when HAProxy stops.
+  struct Balancer {
+    let name: String
+    /// The nodes that the running HAProxy routes to, if they differ from those in its file.
+    var routes: [String]?
+    var stopped: Set<String> = []
   }
 
   enum MemberState { case up, crashed, frozen, lagging }
@@ -54,6 +64,20 @@ struct SimulatedCluster {
   var webhooks: [Webhook] = []
   /// The nodes that the load balancer routes to.
   var backends: [String]
+  /// The load balancers in order of priority; none if the load balancer is managed.
+  var balancers: [Balancer] = []
+  /// The node whose API server all schedulers and controller managers use, instead of their own.
+  var controllerTarget: Int?
+  /// The node whose API server the workers use, instead of the load balancer.
+  var workerTarget: Int?
+  /// The nodes whose controller manager has an expired client certificate.
+  var expiredControllers: Set<Int> = []
+  /// The nodes whose serving certificate lacks the endpoint.
+  var uncertified: Set<Int> = []
+  /// Whether `--initial-cluster` still names a member that was replaced.
+  var hasFormerMember = false
+  /// Whether the kubelet of a control-plane node uses the local API server, as since kubeadm 1.33.
+  var hasLocalKubelets = false
   /// The node that also runs the only load balancer.
   var balancerHost: String?
   /// Two members that reach the others, but not each other.
@@ -82,7 +106,31 @@ struct SimulatedCluster {
           filter: random.pick(Webhook.Filter.allCases + [.none, .none, .optOutLabel]),
           failsClosed: !random.oneIn(6), hosts: hosts))
     }
-    for _ in 0..<random.pick([0, 1, 1, 1, 2, count / 2 + 1]) { injectFault(&random) }
+    balancers = random.oneIn(4) ? [] : [Balancer(name: "lb1"), Balancer(name: "lb2")]
+    (hasFormerMember, hasLocalKubelets) = (random.oneIn(4), random.oneIn(2))
+    for _ in 0..<random.pick([0, 1, 1, 1, 2, count / 2 + 1]) {
+      if random.oneIn(3) { injectHostFault(&random) } else { injectFault(&random) }
+    }
+    for node in nodes.indices where hasLocalKubelets && layout != .k3s && !isServing(node) {
+      nodes[node].secondsSilent = nodes[node].secondsSilent ?? random.pick([30, 300])
+    }
+  }
+
+  /// Adds a fault that the API does not show, or shows wrongly.
+  private mutating func injectHostFault(_ random: inout SeededRandom) {
+    let node = random.number(0...nodes.count - 1)
+    let others = Set(nodes.indices).subtracting([node])
+    switch random.number(0...8) {
+    case 0...1 where !balancers.isEmpty:
+      balancers[random.number(0...1)].stopped.insert(random.pick(["haproxy", "keepalived"]))
+    case 2...3 where !balancers.isEmpty:
+      for index in random.pick([[0], [1], [0, 1]]) { balancers[index].routes = [nodes[node].name] }
+    case 4 where layout != .k3s: controllerTarget = node
+    case 5 where layout != .k3s: workerTarget = node
+    case 6 where layout != .k3s: expiredControllers = others
+    case 7 where layout != .k3s: uncertified = others
+    default: nodes[node].secondsSilent = 300
+    }
   }
 
   private mutating func injectFault(_ random: inout SeededRandom) {
@@ -98,8 +146,9 @@ struct SimulatedCluster {
     case 13, 14: workers[worker].secondsOff = seconds
     case 15 where layout != .k3s: nodes[node].crashed.insert("kube-apiserver")
     case 16 where layout != .k3s:
+      let program = random.pick(["kube-scheduler", "kube-controller-manager"])
       for index in nodes.indices where index != node {
-        nodes[index].crashed.insert("kube-scheduler")
+        nodes[index].crashed.insert(program)
       }
     case 17: backends = [nodes[node].name]
     case 18 where !webhooks.isEmpty:
@@ -108,12 +157,12 @@ struct SimulatedCluster {
       switch random.number(0...2) {
       case 0: isFull = true
       case 1: cutLink = [member, (member + 1) % members.count]
-      default: balancerHost = nodes[node].name
+      default: (balancerHost, balancers) = (nodes[node].name, [])
       }
     }
   }
 
-  /// Returns whether writes and scheduling work after the drain, and also after the cordoned machines
+  /// Returns whether every service works after the drain, and also after the cordoned machines
   /// follow, unless those alone cause an outage.
   func survives(draining drained: Set<String>) -> Bool {
     let cordoned = Set(machines.filter(\.isCordoned).map(\.name)).subtracting(drained)
@@ -122,18 +171,32 @@ struct SimulatedCluster {
   }
 
   func works(without drained: Set<String>) -> Bool {
-    let schedulers = nodes.indices.filter {
-      isServing($0, without: drained) && !nodes[$0].crashed.contains("kube-scheduler")
+    func isActive(_ program: String, besides broken: Set<Int> = []) -> Bool {
+      nodes.indices.contains {
+        isOn(nodes[$0].name, without: drained) && !nodes[$0].crashed.contains(program)
+          && !broken.contains($0) && isServing(controllerTarget ?? $0, without: drained)
+      }
     }
-    return !isFull && !schedulers.isEmpty && !routes(without: drained).isEmpty
+    return !isFull && !routes(without: drained).isEmpty && isActive("kube-scheduler")
+      && isActive("kube-controller-manager", besides: expiredControllers)
+      && workerTarget.map { isServing($0, without: drained) } ?? true
       && webhooks.allSatisfy { !$0.blocksPods || isUp($0, without: drained) }
+  }
+
+  /// Returns the load balancer that holds the VIP.
+  func holder(without drained: Set<String> = []) -> Balancer? {
+    balancers.first { $0.stopped.isEmpty && !drained.contains($0.name) }
   }
 
   /// Returns the nodes whose API server clients can reach.
   func routes(without drained: Set<String> = []) -> [Int] {
-    guard balancerHost.map({ isOn($0, without: drained) }) ?? true else { return [] }
+    let holder = holder(without: drained)
+    guard balancerHost.map({ isOn($0, without: drained) }) ?? true,
+      balancers.isEmpty || holder != nil
+    else { return [] }
     return nodes.indices.filter {
-      backends.contains(nodes[$0].name) && isServing($0, without: drained)
+      (holder?.routes ?? backends).contains(nodes[$0].name) && isServing($0, without: drained)
+        && !uncertified.contains($0)
     }
   }
 

@@ -47,6 +47,12 @@ final class SimulatedKubectl: @unchecked Sendable {
   var host: LiveHost {
     var host = LiveHost.system
     host.run = { commands, _ in commands.map { self.run(Array($0.dropFirst())) } }
+    host.runScript = { commands, _, _, _ in
+      commands.map { command in
+        let report = self.cluster.report(ofHost: command[command.count - 2])
+        return .success(System.ProcessResult(status: 0, output: Array(report.utf8), errors: []))
+      }
+    }
     host.milliseconds = { self.milliseconds }
     // Longer pauses than haplan asks for save polls, and change no result.
     host.sleep = { self.milliseconds += max($0, 5000) }
@@ -66,17 +72,25 @@ final class SimulatedKubectl: @unchecked Sendable {
       case .noDiscovery: error("error: the server doesn't have a resource type 'things'")
       }
     }
+    if let index = words.firstIndex(of: "--raw") { return raw(words[index + 1]) }
+    let all = words.contains("leases") ? cluster.leases(at: milliseconds / 1000) : objects
+    return words.contains("--field-selector")
+      ? Self.get(words, from: []) : Self.get(words, from: all)
+  }
+
+  /// Answers `kubectl get` with the objects that the arguments select.
+  static func get(_ words: [String], from objects: [SimulatedObject]) -> System.TimedResult {
     func value(of flag: String) -> String? { words.firstIndex(of: flag).map { words[$0 + 1] } }
-    if let path = value(of: "--raw") { return raw(path) }
     let arguments = words.drop { $0 != "get" }.dropFirst()
     let resource = arguments.first?.prefix { $0 != "," } ?? ""
     let names = arguments.dropFirst().prefix { !$0.hasPrefix("-") }
-    let (namespace, selector) = (value(of: "--namespace"), value(of: "--selector"))
-    let all = resource == "leases" ? cluster.leases(at: milliseconds / 1000) : objects
-    let found = all.filter { object in
-      object.resource.hasPrefix(resource) && object.namespace == namespace
-        && (names.isEmpty || names.contains(object.name)) && !words.contains("--field-selector")
-        && selector.map { Self.matches($0, object.labels) } ?? true
+    let node = value(of: "--field-selector")?.split(separator: "=").last
+    let found = objects.filter { object in
+      object.resource.hasPrefix(resource)
+        && (words.contains("--all-namespaces") || object.namespace == value(of: "--namespace"))
+        && (names.isEmpty || names.contains(object.name))
+        && node.map { object.body.hasSubstring("'nodeName': '\($0)'") } ?? true
+        && value(of: "--selector").map { matches($0, object.labels) } ?? true
     }.map(\.json)
     return output(
       names.count == 1
@@ -115,7 +129,10 @@ final class SimulatedKubectl: @unchecked Sendable {
     }
   }
 
-  private func output(_ text: String) -> System.TimedResult {
+  private func output(_ text: String) -> System.TimedResult { Self.output(text) }
+
+  /// Returns a successful result with the text, in which single quotes stand for double ones.
+  static func output(_ text: String) -> System.TimedResult {
     var bytes = Array(text.utf8)
     var index = 0
     while index < bytes.count {

@@ -5,7 +5,7 @@ struct SimulatedObject {
   let name: String
   var labels: [String: String] = [:]
   /// The kind and the fields besides `metadata`, as JSON with single quotes.
-  let body: String
+  var body: String
 
   var json: String {
     let pairs = labels.sorted { $0.key < $1.key }.map { "'\($0)': '\($1)'" }.joined(separator: ", ")
@@ -14,11 +14,26 @@ struct SimulatedObject {
   }
 }
 
+extension SimulatedObject {
+  /// Returns the mirror pod of a static pod.
+  static func pod(_ command: [String], on node: String, isReady: Bool = true) -> SimulatedObject {
+    SimulatedObject(
+      resource: "pods", namespace: "kube-system", name: "\(command[0])-\(node)",
+      labels: ["tier": "control-plane", "component": command[0]],
+      body: """
+        'apiVersion': 'v1', 'kind': 'Pod', 'spec': {'nodeName': '\(node)', 'containers': \
+        [{'name': '\(command[0])', 'command': ['\(command.joined(separator: "', '"))']}]}, \
+        'status': {'phase': 'Running', \
+        'conditions': [{'type': 'Ready', 'status': '\(isReady ? "True" : "False")'}]}
+        """)
+  }
+}
+
 /// The views of a simulated cluster that kubectl and etcdctl give.
 extension SimulatedCluster {
   func address(ofNode index: Int) -> String { "10.0.0.\(index + 1)" }
 
-  private func url(ofMember index: Int, port: Int = 2379) -> String {
+  func url(ofMember index: Int, port: Int = 2379) -> String {
     "https://10.\([.secondNetwork, .external].contains(layout) ? 1 : 0).0.\(index + 1):\(port)"
   }
 
@@ -64,11 +79,13 @@ extension SimulatedCluster {
       + machines.enumerated().map { index, machine in
         SimulatedObject(
           resource: "leases", namespace: "kube-node-lease", name: machine.name,
-          body: body(index, machine, renews: machine.secondsOff == nil))
+          body: body(index, machine, renews: machine.secondsOff ?? machine.secondsSilent == nil))
       }
   }
 
-  private func isReady(_ machine: Machine) -> Bool { machine.secondsOff ?? 0 < 50 }
+  private func isReady(_ machine: Machine) -> Bool {
+    machine.secondsOff ?? machine.secondsSilent ?? 0 < 50
+  }
 
   private var nodeObjects: [SimulatedObject] {
     machines.enumerated().map { index, machine in
@@ -87,37 +104,44 @@ extension SimulatedCluster {
     }
   }
 
+  /// Returns the command line of each static pod on a node.
+  func commands(onNode index: Int) -> [[String]] {
+    let urls =
+      usesLocalMember ? ["https://127.0.0.1:2379"] : members.indices.map { url(ofMember: $0) }
+    let others = [
+      [
+        "kube-apiserver", "--etcd-servers=\(urls.joined(separator: ","))",
+        "--tls-cert-file=/etc/kubernetes/pki/apiserver.crt",
+        "--tls-private-key-file=/etc/kubernetes/pki/apiserver.key",
+      ],
+      ["kube-scheduler", "--kubeconfig=/etc/kubernetes/scheduler.conf"],
+      ["kube-controller-manager", "--kubeconfig=/etc/kubernetes/controller-manager.conf"],
+    ]
+    guard [.localMembers, .allMembersListed].contains(layout) else { return others }
+    // kubeadm lists the members that existed when the node joined.
+    var peers = (0...index).map { "\(nodes[$0].name)=\(url(ofMember: $0, port: 2380))" }
+    if hasFormerMember { peers.append("old=https://10.0.0.50:2380") }
+    let etcd = [
+      "etcd", "--name=\(nodes[index].name)", "--advertise-client-urls=\(url(ofMember: index))",
+      "--initial-cluster=\(peers.joined(separator: ","))",
+    ]
+    return others + [etcd + (peers.count > 1 ? ["--initial-cluster-state=existing"] : [])]
+  }
+
   private var pods: [SimulatedObject] {
     nodes.enumerated().flatMap { index, node in
-      func pod(_ program: String, _ flags: [String], passesProbe: Bool) -> SimulatedObject {
-        // A dead kubelet reports nothing, so its pods stay Ready until the node is not.
-        let isReady = node.secondsOff == nil ? passesProbe : isReady(node)
-        let command = ([program] + flags).map { "'\($0)'" }.joined(separator: ", ")
-        return SimulatedObject(
-          resource: "pods", namespace: "kube-system", name: "\(program)-\(node.name)",
-          labels: ["tier": "control-plane", "component": program],
-          body: """
-            'apiVersion': 'v1', 'kind': 'Pod', 'spec': {'nodeName': '\(node.name)', 'containers': \
-            [{'name': '\(program)', 'command': [\(command)]}]}, 'status': {'phase': 'Running', \
-            'conditions': [{'type': 'Ready', 'status': '\(isReady ? "True" : "False")'}]}
-            """)
+      commands(onNode: index).map { command in
+        let passesProbe =
+          switch command[0] {
+          case "kube-apiserver": isServing(index)
+          // The pod of a frozen member stays Ready for most of a minute.
+          case "etcd": members[index] != .crashed
+          default: !node.crashed.contains(command[0])
+          }
+        // A silent kubelet reports nothing, so its pods stay Ready until the node is not.
+        let isSilent = node.secondsOff ?? node.secondsSilent != nil
+        return .pod(command, on: node.name, isReady: isSilent ? isReady(node) : passesProbe)
       }
-      let urls =
-        usesLocalMember ? ["https://127.0.0.1:2379"] : members.indices.map { url(ofMember: $0) }
-      let others = [
-        pod(
-          "kube-apiserver", ["--etcd-servers=\(urls.joined(separator: ","))"],
-          passesProbe: isServing(index)),
-        pod("kube-scheduler", [], passesProbe: !node.crashed.contains("kube-scheduler")),
-      ]
-      guard [.localMembers, .allMembersListed].contains(layout) else { return others }
-      let peers = nodes.indices.map { "\(nodes[$0].name)=\(url(ofMember: $0, port: 2380))" }
-      let flags = [
-        "--name=\(node.name)", "--advertise-client-urls=\(url(ofMember: index))",
-        "--initial-cluster=\(peers.joined(separator: ","))",
-      ]
-      // The pod of a frozen member stays Ready for most of a minute.
-      return others + [pod("etcd", flags, passesProbe: members[index] != .crashed)]
     }
   }
 

@@ -41,8 +41,9 @@ struct CheckedStartup: Sendable {
     let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
       let (refused, silent) = check(clusters[index])
       guard !refused.isEmpty else { return (cluster: clusters[index], silent: silent) }
-      let cluster = clusters[index].with(
-        refused: refused, supposed: { $0.with(refused: check($0).refused) })
+      let cluster = clusters[index].withStartupFailures(refused).with(supposed: {
+        $0.withStartupFailures(check($0).refused)
+      })
       return (cluster, silent)
     }
     models = all.replacing(with: checked.map(\.cluster))

@@ -38,6 +38,12 @@ struct ReadFiles {
         readings[index].documents[place].context = context
       }
     }
+    let freshness = list.freshness
+    for index in readings.indices where freshness[readings[index].file.id] == .queried {
+      for place in readings[index].documents.indices {
+        readings[index].documents[place].isFresh = true
+      }
+    }
     joinHosts(of: list)
   }
 
@@ -55,13 +61,15 @@ struct ReadFiles {
     }
     for host in list.hosts {
       // The name on the command line may be an alias from ssh's config.
-      let node = [host.name, host.hostName].lazy.compactMap { name in
-        known.first { HostName.areEquivalent($0.0, name) }?.1
-      }.first
+      let node =
+        [host.name, host.hostName].lazy.compactMap { name in
+          known.first { HostName.areEquivalent($0.0, name) }?.1
+        }.first ?? known.first { host.state.addresses.contains(HostName.key($0.0)) }?.1
       let own = readings.indices.filter { list.sources[readings[$0].file.path] == .host(host.name) }
       for index in own {
         for place in readings[index].documents.indices {
           readings[index].documents[place].host = node ?? host.name
+          readings[index].documents[place].hostState = host.state
         }
       }
       if own.allSatisfy({ readings[$0].documents.isEmpty && readings[$0].problems.isEmpty }) {

@@ -67,7 +67,7 @@ struct ClientOnOneAPIServer: Rule {
     case .kubeProxy: "Service endpoints are not updated"
     case .kubelet: "its node is NotReady"
     case .joiningAgent, .joiningServer: "none can join"
-    case .kubeconfig: "kubectl fails"
+    case .kubeconfig, .external: "kubectl fails"
     }
   }
 

@@ -1,8 +1,11 @@
 import ClusterModel
+import Syntax
 
 struct CertificateExpired: Rule {
+  private static let partialGrade = Grade.alwaysWarning.only("every service stays up without it")
+
   static let about = RuleMetadata(
-    name: "certificate-expired", category: .pki, grades: [.refused],
+    name: "certificate-expired", category: .pki, grades: [.refused, partialGrade],
     summary: "A certificate that the control plane needs has expired.",
     rationale: """
       A component with an expired certificate cannot open or accept new connections. Existing \
@@ -18,6 +21,13 @@ struct CertificateExpired: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.expiryViolation(of: view.cluster.certificates.filter(\.hasExpired))
+    let expired = view.cluster.certificates.filter(\.hasExpired)
+    return view.expiryViolation(of: expired).map { violation in
+      guard !expired.contains(where: \.stopsComponent) else { return violation }
+      var warning = violation
+      warning.grade = Self.partialGrade
+      warning.notes = ["\(Words.listed(expired.compactMap(\.role.affectedRequests).uniqued)) fail"]
+      return warning
+    }
   }
 }

@@ -12,6 +12,7 @@ struct CertificateLacksEndpoint: Rule {
       """,
     remedy: "Reissue the serving certificate with the endpoint among its alternative names.",
     sources: ["kubernetes.io, PKI certificates and requirements", "Go crypto/x509 VerifyHostname"],
+    outages: [.otherMachine],
     examples: [
       .bad(
         exampleUnit("⟦/etc/pki/api.crt⟧"), file: "m1/kube-apiserver.service",

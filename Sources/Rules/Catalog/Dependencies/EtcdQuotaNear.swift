@@ -42,7 +42,15 @@ struct EtcdQuotaNear: Rule {
     violation.related = crowded.dropFirst().map {
       .init("\($0.member) is at \($0.percent)%", at: $0.span)
     }
-    violation.help = fullest.remedy
+    let provider = view.cluster.stated.managedProvider?.value
+    if fullest.isQuotaAssumed {
+      violation.isUnconfirmed = true
+      violation.notes = [
+        provider.map { "this is the default limit of \($0)" }
+          ?? "no input gives --quota-backend-bytes; add etcd's config, or set it under `etcd.flags` in a spec"
+      ]
+    }
+    violation.help = provider == nil ? fullest.remedy : "delete unused objects"
     return [violation]
   }
 }

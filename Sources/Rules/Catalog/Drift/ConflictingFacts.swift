@@ -64,6 +64,12 @@ struct ConflictingFacts: Rule {
       violation.grade = conflict.changesCount ? Self.affectsCountGrade : nil
       violation.help = "update whichever value is out of date"
       violation.subject = conflict.fact
+      if conflict.awaitsRestart {
+        violation.isUnconfirmed = true
+        violation.notes = [
+          "the other value is in use now, and this one applies at the next restart"
+        ]
+      }
       return violation
     } + moved(in: view)
   }

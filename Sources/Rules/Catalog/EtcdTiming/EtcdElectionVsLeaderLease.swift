@@ -51,7 +51,10 @@ struct EtcdElectionVsLeaderLease: Rule {
     }
     // Components with the default renew deadline share one finding, at the election timeout.
     let silent = close.filter { $0.0.place([.renewDeadline]) == nil }
-    guard let (first, deadline) = silent.first, let span = elections.span else { return stated }
+    guard let (first, deadline) = silent.first, let span = elections.span,
+      // k3s and RKE2 generate this file with their own defaults.
+      view.file(span.file)?.path.hasSuffix("/server/db/etcd/config") != true
+    else { return stated }
     let programs = Set(silent.map(\.0.invocation.component)).sorted().map(\.program)
     let title = programs.joined(separator: " and ")
     return stated + [violation(title, first, deadline, span, elections)]

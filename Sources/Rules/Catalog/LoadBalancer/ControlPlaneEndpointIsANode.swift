@@ -42,9 +42,7 @@ struct ControlPlaneEndpointIsANode: Rule {
     else { return [] }
     let node = cluster.nodes[index]
     // With Kubespray, RKE and similar tools, workers do not use the endpoint.
-    let isBesides =
-      cluster.balancers.contains { $0.kind == .nodeLocal }
-      || cluster.stated.kubeletPath?.value == .everyServer
+    let isBesides = cluster.isEndpointExternal
     var violation = Violation(
       "the control-plane endpoint is \(node.name)'s own address, so \(node.name) is a single point "
         + "of failure" + (isBesides ? " for external clients" : ""), at: endpoint.span)

@@ -1,0 +1,77 @@
+internal import ClusterModel
+internal import Syntax
+
+// etcd reads `--initial-cluster` only at its first start, so on a running cluster the list may name
+// members that have since been replaced.
+
+extension [Document] {
+  /// The documents with each `--initial-cluster` reduced to the members that a running etcd lists.
+  var withListedMembers: [Document] {
+    guard count > 1 else { return self }
+    let listed = filter {
+      $0.part.format == .etcdctl && $0.part.isLive && $0.part.memberList.statedAt != nil
+    }.flatMap(\.part.members)
+    guard !listed.isEmpty else { return self }
+    func names(_ fact: MemberFact) -> [String] {
+      [fact.name?.value].compactMap(\.self) + ClusterBuilder.hosts(of: fact)
+    }
+    let known = Set(listed.flatMap(names))
+    return map { document in
+      guard document.part.hasBootstrapList else { return document }
+      // A machine's own member stays, since it is a fault if etcd does not list it.
+      let own = document.part.flagSets.compactMap { $0.flag("name")?.text }
+      return document.changed { part in
+        part.memberList = .partial
+        part.members.removeAll { !names($0).contains { known.contains($0) || own.contains($0) } }
+      }
+    }
+  }
+}
+
+extension ClusterFragment {
+  /// Whether the members of a machine's file come from `--initial-cluster`.
+  var hasBootstrapList: Bool {
+    !isWhole && flagSets.contains { $0.component == .etcd && $0.flag(InitialCluster.flag) != nil }
+  }
+}
+
+extension ClusterBuilder {
+  /// Returns the sources without the members of bootstrap lists that match no node of a running cluster.
+  mutating func withoutFormerMembers(_ sources: [MemberSource]) -> [MemberSource] {
+    guard sources.contains(where: \.isBootstrapList),
+      documents.contains(where: { $0.part.isLive && $0.part.nodesStatedAt != nil }),
+      !documents.contains(where: {
+        $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil
+      })
+    else { return sources }
+    return sources.map { source in
+      let facts = source.isBootstrapList ? removingFormerMembers(source.facts) : source.facts
+      guard facts.count < source.facts.count else { return source }
+      return MemberSource(
+        facts: facts, span: source.span, precedence: source.precedence, isComplete: false)
+    }
+  }
+
+  /// Removes the members that appear only in other members' `--initial-cluster` and match none of
+  /// the known machines. They have probably been removed since.
+  mutating func removingFormerMembers(_ facts: [MemberFact]) -> [MemberFact] {
+    guard nodesStatedAt != nil, appearsStacked else { return facts }
+    let hosts = hosts()
+    func isPlaced(_ fact: MemberFact) -> Bool {
+      let own = [fact.node?.value, fact.name?.value].compactMap(\.self)
+      return (own + Self.hosts(of: fact)).contains { hosts[$0] != nil }
+    }
+    guard facts.contains(where: isPlaced) else { return facts }
+    for fact in facts where !isPlaced(fact) {
+      let name = fact.name?.value ?? fact.peerURLs.first?.value ?? "a member"
+      guard !missingFacts.contains(where: { $0.about == "etcd-member:\(name)" }) else { continue }
+      missingFacts.append(
+        MissingFact(
+          about: "etcd-member:\(name)", topic: .formerMember,
+          message:
+            "\(name) was an etcd member but runs on none of the machines; run "
+            + "`etcdctl member list` to see if it still counts toward quorum", span: fact.span))
+    }
+    return facts.filter(isPlaced)
+  }
+}
