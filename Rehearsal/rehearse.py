@@ -10,8 +10,10 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import collecting
+import failover
 import image
 import recipes
+import recovering
 import replacing
 import routing
 import sandbox
@@ -153,6 +155,9 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "backends-in-maintenance": routing.backends_in_maintenance,
     "stopped-standby": routing.stopped_standby,
     "replaced-node": replacing.scenario,
+    "kubeadm-recovery": recovering.scenario,
+    "failover-api-server": failover.api_server,
+    "failover-vip-holder": failover.vip_holder,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
     "webhooks": webhooks.matching,
