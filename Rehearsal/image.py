@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shutil
+import time
 from pathlib import Path
 from typing import Callable
 
@@ -61,6 +62,8 @@ def scenario(lists_all_members: bool) -> Callable[[], bool]:
         pod.expect(plan.replace("$(SYSTEM_UPGRADE_NODE_NAME)", "m1").split(", "), 0, "yes:")
         stop(cluster, cluster.nodes[0])
         pod.expect(["can-drain", "m3"], 1, "no:")
+        # `status` does not watch the leases, and the kubernetes Service keeps a dead API server for up to 25 s.
+        time.sleep(25)
         pod.expect(job, 1, "m1")
         return True
     return run_recipes

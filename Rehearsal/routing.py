@@ -31,15 +31,17 @@ def stopped_standby() -> bool:
     """lb1 may go only while both keepalived and HAProxy run on lb2."""
     cluster = KubeadmCluster()
     (lb1, lb2), ssh = cluster.balancers.hosts, cluster.ssh_options()
+    # Nothing shows that lb1 and lb2 are the only holders of the VIP, so an outage is not certain.
+    reasons = {"incomplete-input"}
 
     print("  keepalived is stopped on lb2", flush=True)
     lb2.stop("keepalived")
-    expect_refusal(cluster, lb1, {"outage"}, *ssh)
+    expect_refusal(cluster, lb1, reasons, *ssh)
 
     print("  HAProxy is stopped on lb2", flush=True)
     lb2.start_keepalived()
     lb2.stop("haproxy")
-    expect_refusal(cluster, lb1, {"outage"}, *ssh)
+    expect_refusal(cluster, lb1, reasons, *ssh)
 
     print("  both run on lb2", flush=True)
     lb2.start_haproxy()
