@@ -127,8 +127,8 @@ let package = Package(
     tests(
       of: "HaplanKit",
       [
-        "Discovery", "Settings", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
-        "ClusterAssembly",
+        "Fixing", "Discovery", "Settings", "Migrating", "Planning", "Reporting", "Rules",
+        "FaultTolerance", "ClusterAssembly",
         "ClusterModel",
         "Syntax",
       ], exclude: ["Answers/cases"]),

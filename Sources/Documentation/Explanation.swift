@@ -1,4 +1,5 @@
 internal import ClusterFormats
+internal import ClusterModel
 internal import Rules
 internal import Syntax
 
@@ -8,7 +9,7 @@ package enum Explanation {
   package static var names: [String] {
     Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names + [
       "ssh", inputProblem.name,
-    ]
+    ] + Repairer.allCases.map(\.page)
       + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
 
@@ -31,7 +32,8 @@ package enum Explanation {
 
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
-    if let topic = (Topics.all + [inputProblem]).first(where: {
+    let topics = Topics.all + [inputProblem, Topics.recovery(named: name)].compactMap(\.self)
+    if let topic = topics.first(where: {
       $0.name == name || $0.name == name + "s"
     }) {
       return "\(topic.name): \(topic.title)\n\n\(topic.text)\n"

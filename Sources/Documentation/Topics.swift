@@ -7,7 +7,7 @@ package struct Topics: Sendable {
   package let text: String
 
   /// All topics.
-  package static let all = [quorum, classes, domains, timings, profiles, survive]
+  package static let all = [quorum, classes, domains, timings, profiles, survive, recovery]
 
   private static let quorum = Topics(
     name: "quorum", title: "etcd failure tolerance",

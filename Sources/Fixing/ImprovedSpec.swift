@@ -4,13 +4,14 @@ package import Discovery
 internal import FaultTolerance
 package import HaplanKit
 package import Reporting
+internal import Rules
 internal import Syntax
 
 /// Applies the changes that `improve` recommends to specs and inventories.
 package struct ImprovedSpec {
   private let list: InputList
   private let options: Options
-  private let reading: Reading
+  let reading: Reading
   private let report: ImproveReport
 
   package init(_ report: ImproveReport, of reading: Reading, _ list: InputList, _ options: Options)
@@ -23,51 +24,105 @@ package struct ImprovedSpec {
 
   /// A spec for each cluster, whether or not it changes.
   package var yaml: [UInt8] {
-    Converting.yaml(of: report.clusters.map(\.improved), in: reading.files)
+    let documents = report.clusters.map { entry in
+      let bytes = Converting.yaml(of: [entry.improved], in: reading.files)
+      guard entry.fixesStartupFailures else { return bytes }
+      return startable(["cluster.yaml": bytes], cluster: entry.name) {
+        read(spec: $0["cluster.yaml"] ?? [])
+      }["cluster.yaml"] ?? bytes
+    }
+    return Array(documents.joined(separator: "---\n".utf8))
   }
+
+  /// The values in `yaml` that the user must still fill in.
+  package var yamlNotices: [String] { report.clusters.flatMap { endpointNotices($0.improved) } }
 
   /// The user's own files with the changes applied, the reasons why other clusters cannot be edited,
   /// and what the user must still fill in.
   package var edited: (files: [FixResult.Change], refusals: [String], notices: [String]) {
     var edits = EditSet()
     var (refusals, notices): ([String], [String]) = ([], [])
+    var started: [String] = []
     for entry in report.clusters {
       guard case .change(let improvement, let best, let next) = entry.answer else { continue }
-      let name = entry.assessment.cluster.name
       let cluster = entry.assessment.cluster
-      guard [[.haplan], [.ansibleInventory]].contains(cluster.formats) else {
-        refusals.append(
-          "cannot edit \(name), which is not a haplan spec or an inventory; use -o yaml to print a spec with the changes"
-        )
-        continue
-      }
-      func adding(_ option: Improvement.Option) -> EditSet? {
-        var further = edits
-        let wanted =
-          cluster.formats == [.haplan]
-          ? self.edits(cluster, improvement, option) : inventoryEdits(cluster, option)
-        guard let wanted, further.add(wanted, path: path), keeps(improvement, further, name) else {
-          return nil
-        }
-        notices += placeholderNotices(cluster, option)
-        return further
-      }
       // Either way out of an even member count will do.
-      let other = improvement.goals.oddMemberCounts == nil ? nil : next
-      guard let further = adding(best) ?? other.flatMap(adding) else {
-        refusals.append(
-          "cannot edit \(name) in place; use -o yaml to print a spec with the changes")
+      let choices =
+        [best] + [improvement.goals.oddMemberCounts == nil ? nil : next].compactMap(\.self)
+      var found: (edits: EditSet, option: Improvement.Option)?
+      for option in choices where found == nil {
+        found = adding(option, of: improvement, entry, to: edits).map { ($0, option) }
+      }
+      guard let found else {
+        refusals.append(refusal(cluster, improvement, best))
         continue
       }
-      edits = further
+      edits = found.edits
+      notices += placeholderNotices(cluster, found.option) + endpointNotices(found.option.cluster)
+      if entry.fixesStartupFailures { started.append(entry.name) }
     }
-    let files = edits.byPath.keys.sorted().map { path in
-      let before = reading.text(ofInput: path) ?? []
-      return FixResult.Change(
-        path: path, before: before, after: edits.apply(to: before, path: path))
+    let texts = started.reduce(texts(edits)) { startable($0, cluster: $1, read) }
+    let files = texts.keys.sorted().map { path in
+      FixResult.Change(
+        path: path, before: reading.text(ofInput: path) ?? [], after: texts[path] ?? [])
     }
     return (files, refusals, notices)
   }
+
+  /// Returns `edits` with those of one option, or `nil` if the input cannot express it.
+  private func adding(
+    _ option: Improvement.Option, of improvement: Improvement, _ entry: ImproveReport.Entry,
+    to edits: EditSet
+  ) -> EditSet? {
+    let cluster = entry.assessment.cluster
+    func verified(_ wanted: [TextEdit]?) -> (edits: EditSet, result: Cluster)? {
+      var further = edits
+      guard let wanted, further.add(wanted, path: path) else { return nil }
+      let after = read(
+        entry.fixesStartupFailures
+          ? startable(texts(further), cluster: entry.name, read) : texts(further))
+      guard let result = after.clusters.first(where: { $0.name == entry.name }),
+        after.problems.count <= reading.problems.count, Assessment(result).keeps(improvement.goals)
+      else { return nil }
+      return (further, result)
+    }
+    if cluster.formats == [.ansibleInventory] {
+      return verified(inventoryEdits(cluster, option))?.edits
+    }
+    guard cluster.formats == [.haplan] else { return nil }
+    let short = verified(machineEdits(cluster, improvement, option))
+    if let short, short.result.machineOutline == option.cluster.machineOutline {
+      return short.edits
+    }
+    return (verified(patch(cluster, to: option.cluster)) ?? short)?.edits
+  }
+
+  private func patch(_ cluster: Cluster, to changed: Cluster) -> [TextEdit]? {
+    func spec(_ cluster: Cluster) -> JSONValue {
+      guard case .object(let entries) = Converting.document(of: cluster, in: reading.files) else {
+        return .null
+      }
+      return entries.first { $0.key == "spec" }?.value ?? .null
+    }
+    return reading.file(cluster.anchor.file).flatMap {
+      SpecPatch.edits(from: spec(cluster), to: spec(changed), in: $0, at: cluster.anchor)
+    }
+  }
+
+  /// Returns the message that names the changes that the input cannot express.
+  private func refusal(_ cluster: Cluster, _ improvement: Improvement, _ option: Improvement.Option)
+    -> String
+  {
+    let steps = ImprovementWording(improvement, option).steps
+    let isEditable = [[.haplan], [.ansibleInventory]].contains(cluster.formats)
+    let settings = steps.filter { $0.change.machine == nil }
+    let named = (isEditable && !settings.isEmpty ? settings : steps).map(\.text).uniqued
+    let reason = isEditable ? "" : ", which is not a haplan spec or an inventory,"
+    return
+      "cannot edit \(cluster.name)\(reason) to \(Words.listed(named)); edit it by hand, or use -o yaml to print a spec with the changes"
+  }
+
+  // MARK: Notices
 
   /// Returns a notice if --etcd-servers gains members whose addresses are unknown.
   private func placeholderNotices(_ cluster: Cluster, _ option: Improvement.Option) -> [String] {
@@ -80,189 +135,51 @@ package struct ImprovedSpec {
     return ["in --etcd-servers, replace \(Words.listed(new)) with the new machine's address"]
   }
 
+  private func endpointNotices(_ cluster: Cluster) -> [String] {
+    guard let endpoint = cluster.sharedEndpoint, endpoint.isPlaceholder else { return [] }
+    let balancer =
+      endpoint.needsBalancer ? ", and kube-vip with the load balancer that you set up" : ""
+    return ["replace \(endpoint.address.host) with your own shared address\(balancer)"]
+  }
+
+  // MARK: Reading the result
+
   private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
 
-  /// Returns whether the edited files meet the goals and have no new problems.
-  private func keeps(_ improvement: Improvement, _ edits: EditSet, _ name: String) -> Bool {
-    var texts: [String: [UInt8]] = [:]
-    for path in edits.byPath.keys {
-      texts[path] = edits.apply(to: reading.text(ofInput: path) ?? [], path: path)
-    }
-    let after = Reading.read(list.with(texts), options: options, texts: texts)
-    guard let cluster = after.clusters.first(where: { $0.name == name }) else { return false }
-    return after.problems.count <= reading.problems.count
-      && Assessment(cluster).keeps(improvement.goals)
+  private func texts(_ edits: EditSet) -> [String: [UInt8]] {
+    Dictionary(
+      uniqueKeysWithValues: edits.byPath.keys.map {
+        ($0, edits.apply(to: reading.text(ofInput: $0) ?? [], path: $0))
+      })
   }
 
-  // MARK: Edits
+  private func read(_ texts: [String: [UInt8]]) -> Reading {
+    Reading.read(list.with(texts), options: options, texts: texts)
+  }
 
-  private func edits(
-    _ cluster: Cluster, _ improvement: Improvement, _ option: Improvement.Option
-  ) -> [TextEdit]? {
-    guard let file = reading.file(cluster.anchor.file) else { return nil }
-    var changes: [MachineEdit.List: [MachineEdit]] = [:]
-    for change in option.changes {
-      switch change {
-      case .completeBackends, .listMembers: break
-      case .start, .assumeDedicatedMachines, .addStackedMembers, .fixBalancers, .holdVIPOnEveryNode,
-        .useLocalAPIServers, .shareEndpoint, .leaseLocally, .promote:
-        return nil
-      case .forget(let member):
-        changes[.members, default: []].append(.remove(member, from: nil))
-      case .place(let machine, let to):
-        changes[list(machine.kind), default: []].append(
-          .stand(machine.name, from: nil, in: to.name))
-      case .move(let machine, let from, let to):
-        changes[list(machine.kind), default: []].append(
-          .stand(machine.name, from: from, in: to.name))
-      case .add(let machine, let to):
-        changes[list(machine.kind), default: []].append(
-          .add(machine.name, to: to?.name, node: nil))
-        if machine.kind == .controlPlaneNode, let member = member(on: machine, option.cluster) {
-          changes[.members, default: []].append(.add(member, to: to?.name, node: machine.name))
-        }
-      case .remove(let machine, let from):
-        let member = member(on: machine, cluster)
-        if machine.kind != .etcdMember {
-          changes[list(machine.kind), default: []].append(.remove(machine.name, from: from))
-        }
-        if machine.kind == .etcdMember || member != nil {
-          changes[.members, default: []].append(.remove(member ?? machine.name, from: from))
-        }
+  private func read(spec bytes: [UInt8]) -> Reading { Reading.read(spec: bytes, like: options) }
+
+  /// Returns the texts with the fixes of `check` for the settings that keep a cluster's components from starting.
+  private func startable(
+    _ texts: [String: [UInt8]], cluster: String, _ read: ([String: [UInt8]]) -> Reading
+  ) -> [String: [UInt8]] {
+    var texts = texts
+    for _ in 0..<Fixer.maxRounds {
+      let reading = read(texts)
+      var edits = EditSet()
+      for finding in Checking.report(of: reading, options: options).findings
+      where finding.cluster == cluster && finding.severity == .error
+        && Catalog.rule(named: finding.rule)?.about.stopsComponent == true
+      {
+        guard let fix = finding.fixes.first(where: { $0.safety != .suggestion }) else { continue }
+        _ = edits.add(fix.edits) { reading.file($0)?.path ?? "" }
+      }
+      if edits.byPath.isEmpty { break }
+      for path in edits.byPath.keys {
+        texts[path] = edits.apply(to: texts[path] ?? reading.text(ofInput: path) ?? [], path: path)
       }
     }
-    guard
-      let machines = MachineEdit.edits(
-        changes, in: file, at: cluster.anchor, level: improvement.level),
-      let endpoints = endpointEdits(cluster, option, file)
-    else { return nil }
-    return (machines + endpoints + backends(cluster, option, file)).withoutOverlap
-  }
-
-  /// Returns the edits that make each --etcd-servers flag follow the changed members, or `nil` if the
-  /// input does not show which endpoint to add or remove.
-  private func endpointEdits(_ cluster: Cluster, _ option: Improvement.Option, _ file: SourceFile)
-    -> [TextEdit]?
-  {
-    let after = option.cluster
-    let isRemovalGuessed = cluster.etcd.members.contains { member in
-      member.hasGuessedURL && !after.etcd.members.contains { $0.name == member.name }
-        && (member.isNameStated
-          || member.node.map { cluster.nodes[$0] }?.isNamedControlPlane == true)
-    }
-    if isRemovalGuessed { return nil }
-    var edits: [TextEdit] = []
-    var done: Set<Int> = []
-    for server in after.apiServers
-    where cluster.apiServers.contains(where: { $0.name == server.name }) {
-      guard case .flag(let set) = server.servers.source, done.insert(set).inserted else { continue }
-      let old = cluster.apiServers.first { $0.name == server.name }?.servers.endpoints ?? []
-      let listed = server.servers.with(server.servers.endpoints.filter { !$0.text.value.isEmpty })
-      let urls = server.servers.endpoints.compactMap { endpoint -> String? in
-        guard endpoint.text.value.isEmpty else { return endpoint.text.value }
-        return endpoint.member.map { after.etcd.members[$0] }.flatMap { member in
-          let isNew = !cluster.etcd.members.contains { $0.name == member.name }
-          return MemberEndpoint(of: member, in: after, like: listed, allowsPlaceholder: isNew)?.url
-        }
-      }
-      if urls == old.map(\.text.value) { continue }
-      guard urls.count == server.servers.endpoints.count,
-        let own = FlagEditing.set(
-          "etcd-servers", to: urls.joined(separator: ","), in: cluster.flagSets[set], file: file)
-      else { return nil }
-      edits += own
-    }
-    return edits
-  }
-
-  /// Returns the edits that add, remove or move machines in an Ansible inventory.
-  private func inventoryEdits(_ cluster: Cluster, _ option: Improvement.Option) -> [TextEdit]? {
-    guard let file = reading.file(cluster.anchor.file), let text = InventoryEditing(file) else {
-      return nil
-    }
-    var edits: [TextEdit] = []
-    var added: [TopologyChange.Kind: [String]] = [:]
-    for change in option.changes {
-      switch change {
-      case .add(let machine, _): added[machine.kind, default: []].append(machine.name)
-      case .addStackedMembers(let names):
-        let memberNodes = cluster.etcd.members.compactMap { $0.node.map { cluster.nodes[$0].name } }
-        guard let own = text.add(names, like: memberNodes) else { return nil }
-        edits += own
-      case .remove(let machine, _):
-        guard let own = text.remove(machine.name) else { return nil }
-        edits += own
-      case .move(let machine, let from, let to):
-        // A move can be applied only if the machine's location in the file holds its zone.
-        guard let place = machine.span, place.file == file.id, file.text(place) == from else {
-          return nil
-        }
-        edits.append(TextEdit(place, to.name))
-      default: return nil
-      }
-    }
-    for (kind, names) in added.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-      guard let own = text.add(names, like: machines(of: kind, cluster)) else { return nil }
-      edits += own
-    }
-    return edits.withoutOverlap
-  }
-
-  /// Returns the names of the existing machines of one kind.
-  private func machines(of kind: TopologyChange.Kind, _ cluster: Cluster) -> [String] {
-    switch kind {
-    case .controlPlaneNode: cluster.controlPlaneNodes.map(\.name)
-    case .etcdMember:
-      cluster.etcd.members.compactMap { member in member.node.map { cluster.nodes[$0] } }
-        .filter { !$0.isControlPlane }.map(\.name)
-    case .balancer: cluster.balancers.map(\.name)
-    }
-  }
-
-  private func list(_ kind: TopologyChange.Kind) -> MachineEdit.List {
-    switch kind {
-    case .controlPlaneNode: .nodes
-    case .etcdMember: .members
-    case .balancer: .balancers
-    }
-  }
-
-  /// Returns the name of the etcd member on a machine.
-  private func member(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
-    cluster.etcd.members.first { member in
-      member.node.map { cluster.nodes[$0].name } == machine.name
-    }?.name
-  }
-
-  /// Returns the edits that make explicit backend lists follow the API servers.
-  private func backends(
-    _ cluster: Cluster, _ option: Improvement.Option, _ file: SourceFile
-  ) -> [TextEdit] {
-    let isCompleted = option.changes.contains(.completeBackends)
-    let new = option.changes.compactMap { change -> String? in
-      guard case .add(let machine, _) = change, machine.kind == .controlPlaneNode else {
-        return nil
-      }
-      return machine.name
-    }
-    return cluster.balancers.flatMap { balancer -> [TextEdit] in
-      guard case .stated(let backends, _) = balancer.backends else { return [] }
-      let listed = Set(backends.compactMap(\.apiServer))
-      let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
-        .map { index in
-          let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
-          return node?.address?.value ?? cluster.apiServers[index].name
-        }
-      let hosts = (missing + new).map { BalancerChange.NewBackend(name: $0, host: $0) }
-      let removed = backends.indices.filter { index in
-        backends[index].apiServer.map { server in
-          !option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
-        } == true
-      }
-      return
-        ((hosts.isEmpty ? [] : [.addBackends(hosts)]) + removed.map(BalancerChange.removeBackend))
-        .flatMap { BalancerEditing.edits($0, of: balancer, file: file) ?? [] }
-    }
+    return texts
   }
 }
 
@@ -271,8 +188,26 @@ extension ImproveReport.Entry {
   fileprivate var improved: Cluster {
     if case .change(_, let best, _) = answer { best.cluster } else { assessment.cluster }
   }
+
+  /// Whether the answer relies on every component starting.
+  fileprivate var fixesStartupFailures: Bool {
+    guard assessment.onceStarted == nil else { return true }
+    guard case .change(_, let best, _) = answer else { return false }
+    return best.changes.contains { if case .start = $0 { true } else { false } }
+  }
 }
 
-extension Node {
-  fileprivate var isNamedControlPlane: Bool { isControlPlane && !isUnnamed }
+extension Cluster {
+  /// The role and failure domains of every machine, without names, which a count does not keep.
+  fileprivate var machineOutline: [String] {
+    func line(_ role: String, _ domains: [FailureDomain], on node: Int?) -> String {
+      ([role] + places(domains, on: node).map { "\($0.level)=\($0.names)" }.uniqued.sorted())
+        .joined(separator: " ")
+    }
+    let lines =
+      apiServers.map { line("server of \($0.servers.members.count)", [], on: $0.node) }
+      + etcd.members.map { line($0.isLearner ? "learner" : "member", $0.domains, on: $0.node) }
+      + balancers.map { line($0.kind.rawValue, $0.domains, on: $0.node) }
+    return lines.sorted()
+  }
 }

@@ -120,9 +120,7 @@ struct InputOptions: ParsableArguments {
   func request(_ live: LiveFlags) -> InputRequest {
     var request = InputRequest()
     request.options.paths = live.paths(paths)
-    request.options.live.flags = live.flags
-    request.options.live.seconds = live.seconds ?? request.options.live.seconds
-    request.options.collectors = live.collectors
+    live.apply(to: &request)
     request.options.standardInputName = standardInputName
     request.options.profile = profile.flatMap { Profile(rawValue: $0.rawValue) }
     request.options.isStrict = strict

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Discovery
+import HaplanKit
 import Syntax
 
 /// The flags that select a running cluster, the user to query it as, and further evidence to collect.
@@ -73,6 +74,13 @@ struct LiveFlags: ParsableArguments {
   /// haplan's own timeout. It is a second longer than kubectl's, whose error is more specific.
   var seconds: Int? {
     requestTimeout.flatMap { Self.seconds(in: $0) ?? Int($0) }.flatMap { $0 > 0 ? $0 + 1 : nil }
+  }
+
+  /// Sets how a request queries clusters and machines.
+  func apply(to request: inout InputRequest) {
+    request.options.live.flags = flags
+    request.options.live.seconds = seconds ?? request.options.live.seconds
+    request.options.collectors = collectors
   }
 
   /// Parses a Go duration such as `10m` into whole seconds. Returns `nil` if it is invalid.

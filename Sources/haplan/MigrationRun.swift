@@ -1,4 +1,5 @@
 import ClusterModel
+import Discovery
 import HaplanKit
 import Migrating
 import Planning
@@ -9,12 +10,20 @@ struct MigrationRun {
   var from: [String]
   var to: [String] = []
   var live: [String] = []
+  /// The flags that say how to query FROM.
+  var running: LiveFlags?
   var migrator = Migrator()
+
+  /// Plans the repair of FROM.
+  func repair(recovers: Bool) throws -> MigrationReport {
+    let source = try read(from, running)
+    return try liveMigrator().repair(source, recovers: recovers)
+  }
 
   /// Plans the migration. Exits with status 2 if an input is invalid or the sides cannot be
   /// compared.
   func report() throws -> MigrationReport {
-    let from = try read(self.from)
+    let from = try read(self.from, running)
     let to = try read(self.to)
     return try report(from: from, to: to)
   }
@@ -24,7 +33,7 @@ struct MigrationRun {
   func report(
     surviving asked: [Requirements.Survive]
   ) throws -> MigrationReport {
-    let reading = try reading(of: from)
+    let reading = try reading(of: from, running)
     let source: MigrationSource = (reading.clusters, reading.parts)
     guard let cluster = source.clusters.first, source.clusters.count == 1 else {
       throw Refusal(
@@ -73,14 +82,15 @@ struct MigrationRun {
     return migrator
   }
 
-  private func read(_ paths: [String]) throws -> MigrationSource {
-    let reading = try reading(of: paths)
+  private func read(_ paths: [String], _ running: LiveFlags? = nil) throws -> MigrationSource {
+    let reading = try reading(of: paths, running)
     return (reading.clusters, reading.parts)
   }
 
-  private func reading(of paths: [String]) throws -> Reading {
+  private func reading(of paths: [String], _ running: LiveFlags?) throws -> Reading {
     var request = InputRequest()
     request.options.paths = paths
+    running?.apply(to: &request)
     request.options.merges = paths.count > 1
     let reading = try request.read()
     try Output.exitOnProblems(of: reading)

@@ -50,6 +50,8 @@ extension Cluster {
     builder.resolvePresence(
       &stated, etcd: etcd, overrides: overrides, servers: apiServers, balancers: balancers)
     stated.leader = builder.leader(stated, etcd)
+    stated.memberStatuses = builder.named(stated.memberStatuses, etcd)
+    stated.starts = builder.serverStarts()
     builder.resolveDependencies(&stated, balancers: balancers)
     stated.maintenance = builder.buildMaintenance(etcd: etcd)
     let starts = documents.compactMap(\.part.stated.start)

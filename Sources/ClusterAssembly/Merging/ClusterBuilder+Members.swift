@@ -158,12 +158,12 @@ extension ClusterBuilder {
     return members.count > 1 && members.allSatisfy(\.invocation.hasNoPeers)
   }
 
-  /// Returns the servers whose current config does not put them in one cluster with the others.
-  func separateServers() -> [SeparateServer] {
+  /// Returns the way in which each server's config makes it enter the cluster.
+  func serverStarts() -> [SeparateServer] {
     guard documents.contains(where: { $0.part.stated.start != nil }) else { return [] }
     var machines: Set<String> = []
     let first = documents.map(\.part.stated).first { $0.start?.value == .startsNewCluster }
-    let servers = documents.compactMap { document -> SeparateServer? in
+    return documents.compactMap { document -> SeparateServer? in
       guard let start = document.part.stated.start, let machine = node(of: document),
         machines.insert(machine).inserted
       else { return nil }
@@ -176,6 +176,11 @@ extension ClusterBuilder {
         machine: machine, start: differing.map { .differs(in: $0.key) } ?? start.value,
         place: differing?.value.span ?? start.span)
     }
+  }
+
+  /// Returns the servers whose current config does not put them in one cluster with the others.
+  func separateServers() -> [SeparateServer] {
+    let servers = serverStarts()
     let founders = servers.filter { $0.start == .startsNewCluster }
     return servers.filter { server in
       switch server.start {

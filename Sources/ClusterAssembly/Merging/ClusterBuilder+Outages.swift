@@ -114,9 +114,25 @@ extension ClusterBuilder {
     }
   }
 
+  /// Returns the statuses with the name of each one's member in place of its endpoint.
+  mutating func named(_ statuses: [EtcdEndpointStatus], _ etcd: EtcdCluster) -> [EtcdEndpointStatus]
+  {
+    statuses.map { status in
+      let byID = etcd.members.first { $0.id != nil && $0.id == status.id }
+      guard let member = byID ?? member(status.endpoint.value, of: etcd) else { return status }
+      var named = status
+      named.endpoint = Located(member.name, status.endpoint.span)
+      return named
+    }
+  }
+
   /// Returns the member that matches a name, the host of a URL, or a machine.
   mutating func member(_ text: String, of etcd: EtcdCluster) -> Member? {
-    if let member = etcd.members.first(where: { $0.name == text }) { return member }
+    // Members on one machine differ only in their ports.
+    let exact = etcd.members.filter {
+      $0.name == text || $0.clientURLs.contains { $0.value == text }
+    }
+    if let member = exact.first { return member }
     let host = EndpointURL.parse(text)?.host ?? text
     let node = hosts()[host]
     return etcd.members.first { member in

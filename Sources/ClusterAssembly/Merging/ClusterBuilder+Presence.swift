@@ -176,6 +176,7 @@ extension ClusterBuilder {
         ?? "etcd is not accepting writes;"
       return [
         .ofEtcd(
+          .stalled,
           "no API server renewed its lease in \(LiveQuery.Watch.seconds) s, so \(cause) run "
             + "`etcdctl alarm list`", at: place)
       ]

@@ -318,6 +318,9 @@ extension StatedFacts {
     serving += other.serving
     leaseHolders += other.leaseHolders
     respondingEndpoints += other.respondingEndpoints
+    memberStatuses += other.memberStatuses
+    dataDirectory = dataDirectory ?? other.dataDirectory
+    delegatesEtcdToKubeadm = delegatesEtcdToKubeadm || other.delegatesEtcdToKubeadm
     keyRings += other.keyRings
     servingNames += other.servingNames
     hosts += other.hosts

@@ -150,13 +150,10 @@ extension ClusterBuilder {
         span: span))
   }
 
-  /// Returns the node that a member is named after. kubeadm uses the node name, and k3s and RKE2
-  /// append eight hex digits.
+  /// Returns the node that a member is named after.
   mutating func node(ofMember name: String) -> Int? {
     let hosts = hosts()
-    let parts = name.split(separator: "-")
-    let isMarked = parts.last.map { $0.count == 8 && $0.allSatisfy(\.isHexDigit) } ?? false
-    return hosts[name] ?? (isMarked ? hosts[String(name.dropLast(9))] : nil)
+    return Member.nodeNames(of: name).compactMap { hosts[$0] }.first
   }
 
   /// Returns the members whose machines are unknown, if that matters because one is a learner or

@@ -61,13 +61,13 @@ package enum EtcdMembersFormat: Format {
       func number(_ heading: String) -> Int? { row[heading].flatMap { Int($0.value) } }
       return EtcdEndpointStatus(
         endpoint: endpoint, isRaftLeader: row["LEADER"]?.value == row["MEMBER"]?.value,
+        hasLeader: !row.values.contains(where: EtcdWriteOutage.isLeaderless),
         term: number("RAFT TERM"), index: number("RAFT INDEX"),
         isLearner: row["LEARNER"]?.value == "true", id: row["MEMBER"]?.value,
         appliedIndex: number("RAFT APPLIED INDEX"))
     }
-    let leaderless = zip(complete, answers).filter { row, _ in
-      row.values.contains(where: EtcdWriteOutage.isLeaderless)
-    }.map(\.1.endpoint)
+    let leaderless = answers.filter { !$0.hasLeader }.map(\.endpoint)
+    part?.stated.memberStatuses = answers
     part?.stated.outages =
       EtcdWriteOutage.outages(
         alarm: complete.flatMap(\.values).lazy.compactMap(EtcdWriteOutage.alarm).first,

@@ -32,12 +32,14 @@ struct EtcdMembersReader {
       return member.clientURLs.first.map { endpoint in
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: leader != nil && leader == member.id,
+          hasLeader: leader != nil && leader != "0",
           term: number("raftTerm"),
           index: number("raftIndex"), isLearner: member.isLearner, id: member.id,
           clusterID: status["header"]?["cluster_id"]?.text, appliedIndex: number("raftAppliedIndex")
         )
       }
     }
+    part.stated.memberStatuses = told
     part.stated.leader = told.first(where: \.isRaftLeader)?.endpoint
     if EtcdEndpointStatus.isSplit(told) { part.memberList = .open }
     let errors = answers.map { Self.status(of: $0)["errors"]?.texts ?? [] }
@@ -95,6 +97,9 @@ struct EtcdMembersReader {
       var part = Self.part(of: members, isComplete: queriedAllMembers)
     else { return nil }
     part.stated.respondingEndpoints = endpoints.filter(\.1).map(\.0)
+    part.stated.memberStatuses = part.stated.respondingEndpoints.map {
+      .init(endpoint: $0, hasLeader: true)
+    }
     let alarm = answers.lazy.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
       .first
     part.stated.outages =
@@ -190,20 +195,14 @@ enum EtcdWriteOutage {
     alarm: Located<String>?, leaderless: [Located<String>], isAll: Bool
   ) -> [Outage] {
     if let alarm {
-      // The alarm returns if it is only disarmed (etcd.io docs op-guide/maintenance, space quota).
-      let (state, work) =
-        alarm.value == "NOSPACE"
-        ? ("is full", "`etcdctl compact`, `etcdctl defrag` and ")
-        : ("is corrupt", "a repair of the affected member, then ")
-      return [
-        .ofEtcd(
-          "etcd rejects writes because its database \(state) (alarm \(alarm.value)); recovery "
-            + "requires \(work)`etcdctl alarm disarm`", at: alarm.span)
-      ]
+      let isFull = alarm.value == "NOSPACE"
+      let words =
+        "etcd rejects writes because its database is \(isFull ? "full" : "corrupt") (alarm \(alarm.value))"
+      return [.ofEtcd(isFull ? .noSpace : .corrupt, words, at: alarm.span)]
     }
     guard let first = leaderless.first else { return [] }
     return isAll
-      ? [.ofEtcd("etcd rejects writes because it has no leader", at: first.span)]
+      ? [.ofEtcd(.noLeader, "etcd rejects writes because it has no leader", at: first.span)]
       : leaderless.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
   }
 }

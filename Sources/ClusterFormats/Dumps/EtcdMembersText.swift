@@ -144,6 +144,8 @@ struct EtcdMembersText {
     answers?.stated.respondingEndpoints = respondingEndpoints
     answers?.stated.versions = versions
     answers?.stated.leader = leader
+    answers?.stated.memberStatuses =
+      self.answers + healthy.map { .init(endpoint: $0, hasLeader: true) }
     let trouble = EtcdWriteOutage.outages(
       alarm: alarm, leaderless: leaderless, isAll: leaderless.count == statuses.count)
     if EtcdEndpointStatus.isSplit(self.answers) { answers?.memberList = .open }
@@ -248,7 +250,9 @@ struct EtcdMembersText {
       let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
       readRow(
         EtcdEndpointStatus(
-          endpoint: endpoint, isRaftLeader: truths.first == "true", term: numbers.first ?? nil,
+          endpoint: endpoint, isRaftLeader: truths.first == "true",
+          hasLeader: !fields.contains(where: EtcdWriteOutage.isLeaderless),
+          term: numbers.first ?? nil,
           index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
           id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
         fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
@@ -310,6 +314,7 @@ struct EtcdMembersText {
       readRow(
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: values["Leader"]?.value == id.value,
+          hasLeader: values["Leader"]?.value != "0",
           term: values["RaftTerm"].flatMap { Int($0.value) },
           index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
           id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,

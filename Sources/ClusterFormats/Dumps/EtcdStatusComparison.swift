@@ -1,21 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// One member's `endpoint status`. Comparing statuses reveals split clusters and lagging members.
-struct EtcdEndpointStatus {
-  let endpoint: Located<String>
-  /// Whether the member is the leader.
-  let isRaftLeader: Bool
-  let term: Int?
-  /// The member's Raft index.
-  let index: Int?
-  var isLearner = false
-  /// The member's ID, which distinguishes two endpoints of one member from two members.
-  var id: String?
-  var clusterID: String?
-  /// The member's applied Raft index.
-  var appliedIndex: Int?
-
+/// Comparing statuses reveals split clusters and lagging members.
+extension EtcdEndpointStatus {
   /// Members are queried one after another, so an earlier answer can trail a later one by several seconds of
   /// writes. A follower that is further behind needs a snapshot (etcd's DefaultSnapshotCatchUpEntries).
   private static let maxToleratedLag = 5000
@@ -63,6 +50,7 @@ struct EtcdEndpointStatus {
 
   private static func splitOutage(_ count: Int, at place: Span) -> Outage {
     .ofEtcd(
+      .split,
       "etcd is split into \(count) separate clusters, each with its own leader and data", at: place)
   }
 

@@ -267,6 +267,7 @@ struct K3sReader {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
     let joins = layers.has("server") || mayJoin
     part.stated.start = start(or: part.anchor)
+    part.stated.dataDirectory = layers.entry("data-dir")?.value.located?.value
     let settings = K3sCriticalValues(
       layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
     part.stated.mustMatchSettings = settings.values

@@ -12,6 +12,7 @@ extension KubesprayReader {
     default: break
     }
     if let place = kubeadmEtcd() {
+      part.stated.delegatesEtcdToKubeadm = true
       part.etcdAnchor = place
       part.setStacked(at: place)
       return

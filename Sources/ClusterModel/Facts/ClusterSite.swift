@@ -45,6 +45,13 @@ public struct ClusterSite: Sendable, Hashable {
   /// Whether the run collected files from hosts.
   public let hasHosts: Bool
 
+  /// The paths that give another command this cluster, including `live:`.
+  public var paths: [String] = []
+  /// The `--ssh` destinations, by host name.
+  public var destinations: [String: String] = [:]
+  /// Whether the run read the output of `--from-command`.
+  public var hasCommands = false
+
   public init(home: Home, isScanned: Bool, hasHosts: Bool) {
     (self.home, self.isScanned, self.hasHosts) = (home, isScanned, hasHosts)
   }

@@ -27,12 +27,12 @@ public struct Outage: Hashable, Sendable {
     case silentStore(String)
     /// Every instance is running but rejects requests, as when etcd accepts no writes. The string
     /// describes the symptom.
-    case refusing(String)
+    case refusing(EtcdFault, String)
   }
 
   /// Returns an outage that affects every etcd member.
-  public static func ofEtcd(_ words: String, at span: Span) -> Outage {
-    Outage(.etcdMember, "", .refusing(words), at: span)
+  public static func ofEtcd(_ fault: EtcdFault, _ words: String, at span: Span) -> Outage {
+    Outage(.etcdMember, "", .refusing(fault, words), at: span)
   }
 
   /// The component type, such as node, etcd member or API server.
@@ -57,4 +57,13 @@ public struct Outage: Hashable, Sendable {
     renamed.authority = authority
     return renamed
   }
+}
+
+/// The reason why etcd rejects every write.
+public enum EtcdFault: Hashable, Sendable {
+  case noSpace, corrupt, noLeader
+  /// The members belong to more than one cluster.
+  case split
+  /// Writes have stopped, and nothing shows why.
+  case stalled
 }

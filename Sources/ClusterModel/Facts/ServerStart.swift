@@ -20,7 +20,7 @@ public enum ServerStart: Sendable, Equatable {
   public var isSingle: Bool { if case .isSingle = self { true } else { false } }
 }
 
-/// A server that is not in the same cluster as the other servers in the input.
+/// A server, and the way in which it enters or fails to enter the cluster.
 public struct SeparateServer: Sendable {
   public let machine: String
   public let start: ServerStart

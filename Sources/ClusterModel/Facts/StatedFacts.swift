@@ -55,6 +55,12 @@ public struct StatedFacts: Sendable {
   public var mustMatchSettings: [String: Located<String>] = [:]
   /// The servers that are not in the same cluster as the others.
   public var separate: [SeparateServer] = []
+  /// The way in which each server enters the cluster. Only clusters set this.
+  public var starts: [SeparateServer] = []
+  /// The `data-dir` of k3s or RKE2, if one is set.
+  public var dataDirectory: String?
+  /// Whether kubespray leaves etcd to kubeadm, which runs it as a static pod.
+  public var delegatesEtcdToKubeadm = false
   /// The current outages; `nil` if the input has no live state.
   public var outages: [Outage]?
   /// The evidence that components are up, and the state derived from it.
@@ -73,6 +79,8 @@ public struct StatedFacts: Sendable {
   public var versions: [RunningVersion] = []
   /// The etcd endpoints that responded to a cluster-wide query.
   public var respondingEndpoints: [Located<String>] = []
+  /// The answers of etcd members, which show their commit indexes and whether they have a leader.
+  public var memberStatuses: [EtcdEndpointStatus] = []
   /// The current etcd leader. Until it is matched to a member, this is the leader's endpoint.
   public var leader: Located<String>?
   /// The keys that the API servers must have in common.

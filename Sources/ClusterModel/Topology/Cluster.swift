@@ -195,7 +195,8 @@ extension Cluster {
     schedulers: [ControllerInstance]? = nil, balancers: [LoadBalancer]? = nil,
     flagSets: [FlagSet]? = nil, invocations: [Invocation]? = nil, levels: [String]? = nil,
     refused: [Invocation]? = nil, supposed: (@Sendable (Cluster) -> Cluster)? = nil,
-    stated: StatedFacts? = nil, files: [FileID]? = nil, endpointNode: (Int?) -> Int? = { $0 }
+    stated: StatedFacts? = nil, files: [FileID]? = nil, conflicts: [Conflict]? = nil,
+    endpointNode: (Int?) -> Int? = { $0 }
   ) -> Cluster {
     var makeSupposed = makeSupposed
     if let make = makeSupposed, let supposed { makeSupposed = { supposed(make()) } }
@@ -213,6 +214,7 @@ extension Cluster {
       commonAPIServer: commonAPIServer, flagSets: flagSets ?? self.flagSets,
       invocations: invocations ?? self.invocations,
       machineGroups: machineGroups, levels: levels ?? self.levels, missingFacts: missingFacts,
-      conflicts: conflicts, supposed: makeSupposed, refused: refused ?? self.refused)
+      conflicts: conflicts ?? self.conflicts, supposed: makeSupposed,
+      refused: refused ?? self.refused)
   }
 }

@@ -23,9 +23,12 @@ public struct MachineNames {
     }.first
   }
 
-  /// Returns the etcd member with this name, or the only one on the machine that `text` refers to.
+  /// Returns the etcd member with this name or ID, or the only one on the machine that `text` refers to.
   public func member(_ text: String) -> String? {
     if clusters.contains(where: { $0.etcd.members.contains { $0.name == text } }) { return text }
+    if let owner = clusters.flatMap(\.etcd.members).first(where: { $0.id == text }) {
+      return owner.name
+    }
     if let numbered = clusters.lazy.compactMap({ $0.member(numbered: text) }).first {
       return numbered.name
     }

@@ -60,6 +60,18 @@ public final class Member: Sendable {
       && !told.contains { $0.port == url.port }
   }
 
+  /// Returns whether the member is named after a node.
+  public func isNamed(after node: String) -> Bool { Self.nodeNames(of: name).contains(node) }
+
+  /// Returns the node names that a member's name may come from. kubeadm uses the node name, and k3s
+  /// and RKE2 append eight hex digits.
+  public static func nodeNames(of name: String) -> [String] {
+    let isMarked = name.split(separator: "-").last.map {
+      $0.count == 8 && $0.allSatisfy(\.isHexDigit)
+    }
+    return isMarked == true ? [name, String(name.dropLast(9))] : [name]
+  }
+
   /// Whether the member can vote. One that never started or is gone still counts toward quorum
   /// size.
   public var canVote: Bool { isStarted && !isMachineGone }

@@ -13,7 +13,7 @@ package struct SSHHost: Sendable {
     + #"then exec sudo -n sh -s; else exec sh -s; fi'"#
 
   /// The argument for ssh: `HOST` or `USER@HOST`.
-  private let destination: String
+  package let destination: String
   /// The host without the user.
   package let name: String
 

@@ -91,7 +91,7 @@ struct ImprovementSearch: Sendable {
     let gone = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
     for count in idle.indices where other == nil {
       let addition = TopologyChange.addStackedMembers(Array(idle.prefix(count + 1)))
-      if let option = option([addition]) ?? option(gone + [addition]) { return option }
+      if let option = option(gone + [addition]) { return option }
     }
     let mayAddDomains = !(other?.addsDomains ?? false)
     if !mayAddDomains, hasTooFewDomains { return nil }
@@ -104,7 +104,12 @@ struct ImprovementSearch: Sendable {
           isComplete = false
           return nil
         }
-        let changes = ChangeList(layout, draft.spread).changes + draft.settings
+        let isRemoval = { (change: TopologyChange) in
+          if case .forget = change { true } else { false }
+        }
+        let changes =
+          draft.settings.filter(isRemoval) + ChangeList(layout, draft.spread).changes
+          + draft.settings.filter { !isRemoval($0) }
         if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
         assessed += 1
         guard let option = option(changes), other == nil || isMinimal(option) else { continue }
@@ -133,6 +138,8 @@ struct ImprovementSearch: Sendable {
       let chosen = settings.indices.filter { set >> $0 & 1 == 1 }.map { settings[$0] }
       for gone in 0...min(forgotten.count, count - chosen.count) {
         let all = chosen + forgotten.prefix(gone).map { .forget(member: $0) }
+        // etcd rejects a new member while a voting member is unreachable.
+        guard gone == forgotten.count || all.count == count else { continue }
         drafts += spreads.spreads(
           changes: count - all.count, gone: forgotten.count - gone
         ).map { Draft(settings: all, spread: $0) }

@@ -32,9 +32,6 @@ package struct ImprovementWording {
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    let extendsLists = option.cluster.apiServers.contains {
-      $0.listsNewMember && $0.servers.endpoints.count > 1
-    }
     if extendsLists, !changes.contains(.listMembers) { clauses.append(step(.listMembers)) }
     return Self.joined(clauses + distributionClauses)
   }
@@ -208,7 +205,48 @@ package struct ImprovementWording {
 
   /// Each change as an imperative: `move cp2 from zone a to a third zone`.
   package var steps: [(text: String, change: TopologyChange)] {
-    option.changes.map { (step($0), $0) }
+    option.changes.map { (step($0) + hostedBalancer($0), $0) }
+  }
+
+  /// Returns the words for the load balancer that comes or goes with a node.
+  private func hostedBalancer(_ change: TopologyChange) -> String {
+    func kinds(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
+      let own = cluster.balancers.filter { balancer in
+        balancer.kind != .nodeLocal && balancer.node.map { cluster.nodes[$0].name } == machine.name
+      }
+      return own.isEmpty || machine.kind == .balancer
+        ? nil : Words.listed(own.map(\.kind.rawValue).uniqued)
+    }
+    return switch change {
+    case .add(let machine, _):
+      kinds(on: machine, option.cluster).map { ", with a load balancer (\($0))" } ?? ""
+    case .remove(let machine, _):
+      kinds(on: machine, improvement.original).map { ", with its load balancer (\($0))" } ?? ""
+    default: ""
+    }
+  }
+
+  private var extendsLists: Bool {
+    option.cluster.apiServers.contains { $0.listsNewMember && $0.servers.endpoints.count > 1 }
+  }
+
+  /// The updates to existing lists that the changes imply, as imperatives.
+  package var impliedSteps: [String] {
+    let (before, after) = (improvement.original, option.cluster)
+    let shortensLists = after.apiServers.contains { server in
+      before.apiServers.contains {
+        $0.name == server.name && $0.servers.isStated
+          && $0.servers.members.count > server.servers.members.count
+      }
+    }
+    let changesServers = before.apiServers.map(\.name) != after.apiServers.map(\.name)
+    let listing = after.balancers.filter { !$0.listedBackends.isEmpty && changesServers }.map(
+      \.name)
+    return
+      ((extendsLists || shortensLists) && !option.changes.contains(.listMembers)
+      ? ["update --etcd-servers on every API server"] : [])
+      + (listing.isEmpty || option.changes.contains(.completeBackends)
+        ? [] : ["update the backends of \(Words.few(listing))"])
   }
 
   private func step(_ change: TopologyChange) -> String {
@@ -230,6 +268,8 @@ package struct ImprovementWording {
     case .listMembers: "list every etcd member in --etcd-servers"
     case .useLocalAPIServers: "point each scheduler and controller manager at its local API server"
     case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
+    case .shareEndpoint where option.cluster.sharedEndpoint?.needsBalancer == true:
+      "set up a load balancer or VIP, and point the endpoint at it instead of one machine"
     case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
     case .promote(let members):
       "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"

@@ -22,7 +22,11 @@ extension TopologyEditor {
     let like = balancers[index]
     let places =
       node == nil ? places(target, like: like.domains, named: name, like.span) : []
-    balancers.append(like.replica(named: name, on: node, in: places))
+    // A new load balancer does not inherit the backends that its model lacks.
+    let listed = Set(like.listedBackends.compactMap(\.apiServer))
+    let missing = listed.isEmpty ? [] : apiServers.indices.filter { !listed.contains($0) }
+    balancers.append(
+      missing.reduce(like.replica(named: name, on: node, in: places)) { $0.also(leadingTo: $1) })
   }
 
   private mutating func addMember(

@@ -115,7 +115,8 @@ struct TopologyEditor {
   ) -> [FailureDomain] {
     guard let target, let level = layout.level else { return [] }
     let own = FailureDomain(level: level, names: [target.name], span: span)
-    let position = cluster.levels.firstIndex(of: level) ?? 0
+    let order = cluster.levelsWidestFirst
+    let position = order.firstIndex(of: level) ?? 0
     let others = cluster.levels.filter { other in
       other != level && old.contains { $0.level == other }
     }
@@ -123,7 +124,7 @@ struct TopologyEditor {
       .first { $0.contains { $0.level == level && $0.names == [target.name] } }
     return [own]
       + others.compactMap { other in
-        let isWider = (cluster.levels.firstIndex(of: other) ?? 0) < position
+        let isWider = (order.firstIndex(of: other) ?? 0) < position
         // A new rack is in the zone that the machine is already in.
         if isWider { return (neighbour ?? old).first { $0.level == other } }
         return FailureDomain(level: other, names: ["\(other) of \(name)"], span: span)
@@ -224,6 +225,9 @@ struct TopologyEditor {
       levels: layout.level.map { level in
         cluster.levels.contains(level) ? cluster.levels : cluster.levels + [level]
       }, refused: fixesStartupFailures ? [] : nil, stated: stated,
+      // A stale member is the reason why the member lists differ.
+      conflicts: removedMembers.isDisjoint(with: layout.gone)
+        ? nil : cluster.conflicts.filter { !["etcd", "etcd members"].contains($0.fact) },
       endpointNode: { sharesEndpoint ? nil : nodeNumbers[$0] })
   }
 }

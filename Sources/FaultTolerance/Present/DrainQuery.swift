@@ -166,7 +166,7 @@ extension Cluster {
   /// The reason why etcd rejects writes although its members are running.
   package var refusal: String? {
     (stated.outages ?? []).lazy.compactMap { outage in
-      if case .refusing(let words) = outage.cause { words } else { nil }
+      if case .refusing(_, let words) = outage.cause { words } else { nil }
     }.first
   }
 

@@ -209,12 +209,11 @@ extension ScenarioState {
 }
 
 extension Cluster {
-  /// Maps the generated names of etcd members to the names that the user gave their nodes.
+  /// Maps the generated names of etcd members to the names of their nodes.
   package var memberAliases: [String: String] {
     var aliases: [String: String] = [:]
     for member in etcd.members where !member.isNameStated && member.name.hasPrefix("etcd-") {
-      // `master-2` is generated too, and would be no clearer than `etcd-2`.
-      guard let node = member.node.map({ nodes[$0] }), !node.name.hasPrefix("master-"),
+      guard let node = member.node.map({ nodes[$0] }),
         etcd.members.count(where: { $0.node == member.node }) == 1
       else { continue }
       aliases[member.name] = node.name

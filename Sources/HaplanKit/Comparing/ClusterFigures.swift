@@ -22,13 +22,17 @@ struct ClusterFigures {
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
 
-  /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume
-  /// stacked etcd as the verdict does, unless `other` has external etcd.
-  init(_ described: Assessment, besides other: Cluster?) {
-    let cluster = described.cluster
-    var assessment = described
+  init(_ assessment: Assessment, besides other: Cluster?) {
     summary = assessment.summary
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
+    figures = Self.figures(of: assessment, besides: other)
+  }
+
+  /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume
+  /// stacked etcd as the verdict does, unless `other` has external etcd.
+  static func figures(of described: Assessment, besides other: Cluster?) -> [Figure] {
+    let cluster = described.cluster
+    var assessment = described
     if cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external,
       let supposed = assessment.assumingTypicalTopology
     {
@@ -44,7 +48,7 @@ struct ClusterFigures {
           number: Double(outages.count)), meaning: .lessIsBetter))
     for service in Service.allCases { figures += Self.figures(of: service, assessment) }
     figures += Self.times(assessment)
-    self.figures = figures + Self.foundMachineNames(in: cluster, besides: other)
+    return figures + Self.foundMachineNames(in: cluster, besides: other)
   }
 
   /// Returns the parts of the summary that count as a change: its claims and their evidence, but

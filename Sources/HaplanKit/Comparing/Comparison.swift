@@ -25,7 +25,7 @@ package struct Comparison {
       settings = RuleSettings(options, reading)
     }
 
-    fileprivate func assessment(of cluster: Cluster) -> Assessment {
+    func assessment(of cluster: Cluster) -> Assessment {
       Assessment(cluster, rules: reading.ruleCheck(settings))
     }
   }
@@ -36,6 +36,15 @@ package struct Comparison {
   /// Returns the changes from `base` to `head`.
   package static func report(from base: Side, to head: Side) -> DiffReport {
     Comparison(base: base, head: head).report()
+  }
+
+  /// Returns the figures that get worse from one cluster to another.
+  static func regressions(from before: Assessment, to after: Assessment) -> [DiffReport.Fact] {
+    let old = ClusterFigures.figures(of: before, besides: after.cluster)
+    let new = ClusterFigures.figures(of: after, besides: before.cluster)
+    return (facts(old, new) + domainFacts(before.cluster, after.cluster)).filter {
+      $0.direction == .worse
+    }
   }
 
   private func report() -> DiffReport {
@@ -56,7 +65,7 @@ package struct Comparison {
   private func entry(_ name: String, _ before: Cluster?, _ after: Cluster?) -> DiffReport.Entry {
     let old = before.map { ClusterFigures(base.assessment(of: $0), besides: after) }
     let new = after.map { ClusterFigures(head.assessment(of: $0), besides: before) }
-    var facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
+    var facts = old.flatMap { old in new.map { Self.facts(old.figures, $0.figures) } } ?? []
     if let before, let after {
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after)
@@ -70,7 +79,13 @@ package struct Comparison {
           direction: .worse))
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
-    let (newFindings, gone) = findings(before?.name, after?.name)
+    let hidden =
+      facts.contains { $0.direction == .worse }
+      ? nil
+      : before.flatMap { before in
+        after.map { HiddenFindings(base, before, head, $0) }
+      }
+    let (newFindings, gone, revealed) = findings(before?.name, after?.name, hidden: hidden)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let isSame =
       facts.isEmpty && !isSummaryChanged && newFindings.allSatisfy { $0.severity < .warning }
@@ -79,12 +94,14 @@ package struct Comparison {
       ? .added
       : after == nil
         ? .removed : isSame ? .same : .changed
-    return .init(
+    var entry = DiffReport.Entry(
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged,
       facts: acceptance.marking(facts), newFindings: newFindings, gone: gone,
       suppressed: acceptance.findings.map { Self.findingFact($0, head) },
       reasons: acceptance.reasons)
+    entry.revealed = revealed
+    return entry
   }
 
   private func policyFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
@@ -110,7 +127,9 @@ package struct Comparison {
 
   // MARK: Figures
 
-  private static func facts(_ old: ClusterFigures, _ new: ClusterFigures) -> [DiffReport.Fact] {
+  private static func facts(_ old: [ClusterFigures.Figure], _ new: [ClusterFigures.Figure])
+    -> [DiffReport.Fact]
+  {
     struct Key: Hashable {
       let metric: DiffReport.Metric
       let service: Service?
@@ -128,14 +147,14 @@ package struct Comparison {
         failureClass: figure.failureClass, before: before ?? .init("not there"),
         after: after ?? .init("not there"), direction: direction)
     }
-    let before = Dictionary(old.figures.map { (key($0), $0) }, uniquingKeysWith: { $1 })
-    let after = Set(new.figures.map(key))
-    let changed = new.figures.compactMap { figure -> DiffReport.Fact? in
+    let before = Dictionary(old.map { (key($0), $0) }, uniquingKeysWith: { $1 })
+    let after = Set(new.map(key))
+    let changed = new.compactMap { figure -> DiffReport.Fact? in
       let old = before[key(figure)]
       guard old?.value.text != figure.value.text else { return nil }
       return fact(figure, old?.value, figure.value, direction(old, figure))
     }
-    let lost = old.figures.filter { !after.contains(key($0)) }
+    let lost = old.filter { !after.contains(key($0)) }
     return changed + lost.map { fact($0, $0.value, nil, .changed) }
   }
 
@@ -157,8 +176,11 @@ package struct Comparison {
   /// Returns the findings that only one side has. A finding of the same rule with another message
   /// is neither new nor resolved, unless it is more severe.
   private func findings(
-    _ before: String?, _ after: String?
-  ) -> (newFindings: [DiffReport.LocatedFinding], gone: [DiffReport.LocatedFinding]) {
+    _ before: String?, _ after: String?, hidden masked: HiddenFindings? = nil
+  ) -> (
+    newFindings: [DiffReport.LocatedFinding], gone: [DiffReport.LocatedFinding],
+    revealed: [DiffReport.LocatedFinding]
+  ) {
     let isAboutFiles = before == nil && after == nil
     func findings(_ side: Side, _ cluster: String?) -> [Finding] {
       cluster == nil && !isAboutFiles
@@ -178,7 +200,13 @@ package struct Comparison {
         && right.category == .failureDomain
         && OutageCause.canExplain(right.rule, lossOf: .domain(""))
     }
-    return (new.map { Self.findingFact($0, head) }, old.map { Self.findingFact($0, base) })
+    let isRevealed = new.map { masked?.contains($0) == true }
+    func located(revealed: Bool) -> [DiffReport.LocatedFinding] {
+      zip(new, isRevealed).filter { $1 == revealed }.map { Self.findingFact($0.0, head) }
+    }
+    return (
+      located(revealed: false), old.map { Self.findingFact($0, base) }, located(revealed: true)
+    )
   }
 
   private static func removeMatchingPairs(

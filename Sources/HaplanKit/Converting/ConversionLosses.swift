@@ -10,12 +10,7 @@ internal import Syntax
 package enum ConversionLosses {
   /// Returns one notice for each fact that the specs drop, and for each answer that changes.
   package static func notices(_ reading: Reading, converted bytes: [UInt8]) -> [String] {
-    var (list, options) = (InputList(), Options())
-    options.configuration = .none
-    (options.jobs, options.asOf) = (reading.options.jobs, reading.options.asOf)
-    let file = SourceFile(id: FileID(0), path: "cluster.yaml", bytes: bytes)
-    list.inputs = [.init(file: file, origin: .named)]
-    let converted = Reading.read(list, options: options, isClosed: true)
+    let converted = Reading.read(spec: bytes, like: reading.options)
     let specs = converted.clusters.sorted { $0.anchor < $1.anchor }
     guard specs.count == reading.clusters.count else { return [] }
     let (old, new) = (Side(reading), Side(converted))
@@ -25,7 +20,8 @@ package enum ConversionLosses {
       let rules = old.rules(of: cluster).filter { rule, severity in
         kept[rule].map { $0 < severity } ?? true
       }.keys.sorted()
-      let (summary, changed) = (before.summary, after.summary)
+      var (summary, changed) = (before.designSummary, after.designSummary)
+      (summary.fix, changed.fix) = (before.smallestFix, after.smallestFix)
       let lines =
         dropped(before, after, rules: rules).map { "the spec drops \($0)" }
         + differences(summary, changed)
@@ -91,5 +87,17 @@ package enum ConversionLosses {
       + (claim(before) == claim(after) ? [] : ["the spec's verdict is \"\(claim(after))\""])
       + (before.fix == after.fix
         ? [] : [after.fix.map { "the spec's fix is \"\($0)\"" } ?? "the spec has no fix"])
+  }
+}
+
+extension Reading {
+  /// Reads a spec that haplan wrote as `cluster.yaml`, without any config file.
+  package static func read(spec bytes: [UInt8], like other: Options) -> Reading {
+    var (list, options) = (InputList(), Options())
+    options.configuration = .none
+    (options.jobs, options.asOf) = (other.jobs, other.asOf)
+    let file = SourceFile(id: FileID(0), path: "cluster.yaml", bytes: bytes)
+    list.inputs = [.init(file: file, origin: .named)]
+    return Reading.read(list, options: options, isClosed: true)
   }
 }

@@ -44,14 +44,14 @@ struct SpecBuilder {
     spec.add("controlPlane", controlPlane)
     spec.add("datastore", cluster.stated.otherDatastore?.value)
     spec.add("etcd", etcd)
-    let balancers = cluster.balancers.map(balancer) + kubeletPath
+    let balancers = cluster.balancers.map(balancer) + newVIP + kubeletPath
     if !balancers.isEmpty {
       spec.add("loadBalancers", .list(balancers))
     } else if cluster.stated.balancersStatedAt != nil {
       spec.addEmptyList("loadBalancers")
     }
     spec.add("workers", cluster.stated.workers.map { .object([("count", .number("\($0.value)"))]) })
-    spec.add("failureDomains", .texts(cluster.levels))
+    spec.add("failureDomains", .texts(levels))
     spec.add("webhooks", webhooks)
     spec.add("dependencies", dependencies)
     if cluster.stated.requirements != nil {
@@ -61,6 +61,16 @@ struct SpecBuilder {
       spec.add("assumptions", sources.value("assumptions", of: cluster).map(Self.copy))
     }
     return spec.value
+  }
+
+  /// The failure-domain types to declare. A declared order says that the types nest, and makes the first
+  /// one the main type unless there are zones.
+  private var levels: [String] {
+    let order = cluster.levelsWidestFirst
+    let keepsMainLevel = order.contains("zone") || order.first == cluster.mainLevel
+    let isDeclared = cluster.stated.levels.count(where: order.contains) > 1
+    return isDeclared || cluster.areLevelsNested && keepsMainLevel
+      ? order : cluster.stated.levels.filter(order.contains)
   }
 
   /// The value of `partialLists`: the lists that may be incomplete.
@@ -80,7 +90,7 @@ struct SpecBuilder {
       !cluster.balancers.isEmpty
       && cluster.balancers.allSatisfy { backends(of: $0)?.isEmpty == true }
     if cluster.stated.balancersStatedAt == nil, !isShut,
-      !(cluster.balancers.isEmpty && kubeletPath.isEmpty)
+      !(cluster.balancers.isEmpty && kubeletPath.isEmpty), newVIP.isEmpty
     {
       partialLists.append("loadBalancers")
     }
@@ -97,8 +107,7 @@ struct SpecBuilder {
 
   private var controlPlane: JSONValue {
     var map = SpecMap()
-    // A new shared endpoint has no address yet.
-    map.add("endpoint", cluster.stated.isEndpointShared ? nil : cluster.endpoint?.value)
+    map.add("endpoint", cluster.sharedEndpoint?.text ?? cluster.endpoint?.value)
     map.add("runBy", cluster.stated.managedProvider?.value)
     let nodes = cluster.nodes.filter(\.isControlPlane)
     if !nodes.isEmpty {
@@ -180,13 +189,25 @@ struct SpecBuilder {
     return [map.value]
   }
 
+  /// The VIP that a shared endpoint needs if the cluster has no load balancer.
+  private var newVIP: [JSONValue] {
+    guard let endpoint = cluster.sharedEndpoint, endpoint.needsBalancer else { return [] }
+    let kind = LoadBalancer.Kind.kubeVIP.rawValue
+    return [
+      .object([
+        ("name", .text("api")), ("kind", .text(kind)), ("vip", .text(endpoint.address.host)),
+      ])
+    ]
+  }
+
   private func balancer(_ balancer: LoadBalancer) -> JSONValue {
     var map = SpecMap()
     map.add("name", balancer.name)
     if balancer.kind != .other { map.add("kind", balancer.kind.rawValue) }
     map.add("node", balancer.node.map { cluster.nodes[$0].name })
     map.add("address", balancer.address?.value)
-    map.add("vip", balancer.vip?.value)
+    let isShared = balancer.kind.isSelfHosted && cluster.sharedEndpoint?.isPlaceholder == true
+    map.add("vip", balancer.vip?.value ?? (isShared ? cluster.sharedEndpoint?.address.host : nil))
     map.add("domains", domains(balancer.domains))
     if let backends = backends(of: balancer) {
       if backends.isEmpty { map.addEmptyList("backends") }

@@ -47,9 +47,14 @@ package enum Improving {
     }
     func entry(_ answer: ImproveReport.Answer, _ goals: ImprovementGoals?) -> ImproveReport.Entry {
       let limit = goals?.unavailability == nil ? [] : ["the required availability"]
-      return .init(
+      var entry = ImproveReport.Entry(
         assessment: described, asked: spoken(goals?.unmet ?? asked) + limit, answer: answer)
+      if case .change(_, let best, _) = answer {
+        entry.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
+      }
+      return entry
     }
+    if case .moved = described.damage { return entry(.kept(open: nil), nil) }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):
       return entry(answer(unknownFor: reason, assessment, described: described), nil)

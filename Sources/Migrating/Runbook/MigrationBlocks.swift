@@ -1,9 +1,13 @@
+internal import Syntax
+
 extension MigrationReport {
   /// An element of the runbook, which each output format renders in its own style.
   enum Block {
     case title(String)
     /// Complete sentences. A verdict emphasizes the text between `**`, and a warning all of it.
     case verdict(String), text(String), warning(String)
+    /// A paragraph of its own that the user must read before the steps.
+    case caution(String)
     /// The introduction to a block of commands.
     case intro(String)
     /// The number of the step to resume at, and the reason.
@@ -25,7 +29,12 @@ extension MigrationReport {
   var blocks: [Block] {
     var blocks: [Block] = [.title(title), .verdict(verdict)]
     if let smallestChange { blocks.append(.text("To proceed: \(smallestChange).")) }
-    if !steps.isEmpty { blocks += runbookBlocks }
+    if isFeasible { blocks += warnings.map(Block.caution) }
+    if let script {
+      blocks +=
+        (tool == nil ? [.caution(toolNotice)] : []) + [.caution(script.provenance)] + script.blocks
+    }
+    blocks += steps.isEmpty ? remainingBlocks : runbookBlocks
     // The unknowns qualify the commands.
     for (title, notes) in [
       ("Notes", notices), ("Unknown", steps.isEmpty && reason == nil ? [] : unknowns),
@@ -36,11 +45,21 @@ extension MigrationReport {
     return blocks
   }
 
+  private var remainingBlocks: [Block] {
+    remainingWork.isEmpty || !isFeasible
+      ? []
+      : [
+        .section("Left to you: no step covers these differences"),
+        .items(remainingWork, isChecklist: true),
+      ]
+  }
+
   private var runbookBlocks: [Block] {
-    var blocks: [Block] = [.text(toolNotice)]
+    var blocks: [Block] = [warnings.isEmpty ? .text(toolNotice) : .caution(toolNotice)]
     if let proof { blocks.append(.text(proof)) }
     if let highestRiskWarning { blocks.append(.warning(highestRiskWarning)) }
     if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }
+    blocks += [.section("Steps"), .table] + remainingBlocks
     if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isChecklist: false)] }
     if hasPlaceholderNames {
       blocks.append(.text("The names of new machines and failure domains are placeholders."))
@@ -54,7 +73,7 @@ extension MigrationReport {
       .section("Go or no-go: start only if every check passes"), .checks(goNoGo),
       .section("Freeze: disable these until the migration is done"),
       .items(freeze, isChecklist: true),
-      .section("Stop rule"), .text(abortConditions), .section("Steps"), .table,
+      .section("Stop rule"), .text(abortConditions),
       .section("Commands"),
     ]
     for (index, step) in steps.enumerated() where !isDone(index) {
@@ -75,5 +94,17 @@ extension MigrationReport {
     if !step.undo.isEmpty { blocks += [.label("undo"), .code(step.undo)] }
     if step.isPointOfNoReturn { blocks.append(.alarm("this step cannot be undone")) }
     return blocks
+  }
+}
+
+extension RepairScript {
+  /// The steps as blocks.
+  var blocks: [MigrationReport.Block] {
+    steps.enumerated().flatMap { index, step -> [MigrationReport.Block] in
+      let place = step.machines.isEmpty ? "" : " (on \(Words.listed(step.machines)))"
+      var blocks: [MigrationReport.Block] = [.step(index + 1, step.title + place, note: step.note)]
+      if step.isIrreversible { blocks.append(.alarm("this step cannot be undone")) }
+      return blocks + (step.commands.isEmpty ? [] : [.code(step.commands)])
+    }
   }
 }

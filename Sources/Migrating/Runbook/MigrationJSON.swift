@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import Reporting
 
 /// Renders a migration runbook as JSON.
@@ -13,6 +14,7 @@ package enum MigrationJSON {
       $0.key("from", .text, "A description of the current topology.") { $0.from }
       $0.key("to", .text, "A description of the target topology.") { $0.to }
       $0.key("changes", .texts, "The change to each machine.") { $0.changes }
+      $0.key("remaining", .texts, "The differences that no step covers.") { $0.remainingWork }
       $0.key("tool", .text, "The tool that manages the cluster; null if there is none.") { $0.tool }
       $0.key("reason", .text, "The reason why there is no safe order.") { $0.reason }
       $0.key("leastChange", .text, "The smallest change that makes the migration possible.") {
@@ -35,12 +37,41 @@ package enum MigrationJSON {
         $0.steps.enumerated().map { ($0 + 1, $1) }
       }
       $0.key("afterwards", .texts, "Follow-up tasks.") { $0.afterwards }
+      $0.optional("warnings", .texts, "The things to know before starting a repair.") {
+        $0.warnings.isEmpty ? nil : $0.warnings
+      }
+      $0.optional("procedure", procedure) { $0.script }
+    }
+  }
+
+  private static var procedure: JSONForm<RepairScript> {
+    .object("An installer's repair procedure, which takes the place of the steps.") {
+      $0.key("state", .word, "The state that it repairs.") { $0.state }
+      $0.key("link", .text, "The upstream page that it follows.") { $0.link }
+      $0.key("tested", .boolean, "Whether haplan's tests run its commands.") { $0.isTested }
+      $0.key("owner", .text, "Who repairs the cluster, if there are no steps.") { $0.owner }
+      $0.key("steps", .list(of: repairStep), "The steps in order.") { $0.steps }
+    }
+  }
+
+  private static var repairStep: JSONForm<RepairScript.Step> {
+    .object("A step of a repair.") {
+      $0.key("title", .text, "The purpose of the step.") { $0.title }
+      $0.key("note", .text, "The things to do or know before the commands.") { $0.note }
+      $0.key("machines", .texts, "The machines to run the commands on; empty for your own.") {
+        $0.machines
+      }
+      $0.key("run", .texts, "The shell commands, chained so that a failure stops the rest.") {
+        joined($0.commands)
+      }
+      $0.key("pointOfNoReturn", .boolean, "Whether the step is irreversible.") { $0.isIrreversible }
     }
   }
 
   private static var step: JSONForm<(number: Int, step: MigrationReport.Step)> {
     .object("A step.") {
       $0.key("n", .count, "The step number, starting at 1.") { $0.number }
+      $0.key("title", .text, "The step as a sentence.") { $0.step.headline }
       $0.key("action", .word, "The type of step.") { $0.step.action }
       $0.key("target", .text, "The member or machine that the step changes.") { $0.step.target }
       $0.optional("place", .text, "The failure domains of the target machine.") { $0.step.place }

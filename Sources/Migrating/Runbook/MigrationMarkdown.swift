@@ -13,7 +13,7 @@ package enum MigrationMarkdown {
     switch block {
     case .title(let text): "# \(escaped(text))"
     case .verdict(let text): escapedKeepingBold(text)
-    case .text(let text), .intro(let text): escaped(text)
+    case .text(let text), .intro(let text), .caution(let text): escaped(text)
     case .warning(let text): "**\(escaped(text))**"
     case .resume(let number, let remark): "**Resume at step \(number).** \(escaped(remark))"
     case .section(let title): "## \(title.prefix { $0 != ":" })"
@@ -35,23 +35,27 @@ package enum MigrationMarkdown {
       "| Step | etcd after | Quorum | Can lose during | Can lose after | |",
       "|---|---|---|---|---|---|",
     ]
-    for (index, step) in report.steps.enumerated() {
-      let (figures, quorum, then) = step.cells
-      let meanwhile = figures.isEmpty ? "" : MigrationReport.margin(step.toleratesDuringStep, [])
+    for row in report.overview {
       let mark = [
-        step.isHighestRisk ? "**highest risk**" : nil,
-        step.isPointOfNoReturn ? "irreversible" : nil,
+        row.isRiskiest ? "**highest risk**" : nil, row.isIrreversible ? "irreversible" : nil,
       ]
       .compactMap(\.self).joined(separator: ", ")
-      lines.append(
-        "| \(index + 1). \(escaped(step.headline)) | \(figures) | \(quorum) | "
-          + "\(meanwhile) | \(escaped(then)) | \(mark) |")
+      let figures = row.after.map { after in
+        [
+          after.members, String(after.quorum), MigrationReport.margin(row.toleratesDuring, []),
+          escaped(MigrationReport.margin(after.tolerates, after.survives)),
+        ]
+      }
+      let cells =
+        ["\(row.numbers). \(escaped(row.main.headline))"] + (figures ?? ["", "", "", ""]) + [mark]
+      lines.append("| \(cells.joined(separator: " | ")) |")
     }
     return lines.joined(separator: "\n")
   }
 
   private static func sentence(_ text: String) -> String {
     guard let first = text.first else { return "" }
+    if text.hasSuffix(".") { return text }
     // Names of programs and machines keep their case.
     let word = text.prefix { $0 != " " }
     if ["kube", "etcd"].contains(where: word.hasPrefix) || word.contains(where: \.isNumber) {

@@ -60,6 +60,10 @@ package struct MigrationReport: Sendable {
   package struct Step: Sendable {
     package let action: Action
     package let target: String
+    /// The name of the target in text, if that differs from `target`.
+    package var label: String?
+    /// The title, if the action and the target do not say enough.
+    package var title: String?
     package let before: Figures
     package let after: Figures
     /// The failure domains of the target, as in `rack r2`, if the step depends on them.
@@ -105,11 +109,19 @@ package struct MigrationReport: Sendable {
   }
 
   package var name = ""
+  /// The goal of a repair as an imperative; `nil` for a migration.
+  package var purpose: String?
+  /// The sentences to read before starting a repair.
+  package var warnings: [String] = []
+  /// The installer's procedure, which takes the place of `steps`.
+  package var script: RepairScript?
   /// A summary of the current topology, such as `1 voting member (stacked)`.
   package var from = ""
   package var to = ""
   /// The change to each machine, such as `move etcd-3 from zone a to zone c`.
   package var changes: [String] = []
+  /// The differences between the two sides that no step covers, as imperatives.
+  package var remainingWork: [String] = []
   /// Whether haplan chose the target, and so made up the names of what is new.
   package var hasPlaceholderNames = false
   /// The tool that manages the cluster, such as `kubeadm`, or `nil` if it is managed manually.

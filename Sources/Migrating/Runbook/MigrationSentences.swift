@@ -3,17 +3,23 @@ internal import Syntax
 /// The runbook text that all output formats share.
 extension MigrationReport {
   var title: String {
-    from == to ? "\(name): keeps \(from)" : "\(name): from \(from) to \(to)"
+    if let purpose { return "\(name): \(purpose)" }
+    return from == to ? "\(name): keeps \(from)" : "\(name): from \(from) to \(to)"
   }
 
   /// The first line under the title.
   var verdict: String {
     if let reason { return "Not possible: \(reason)." }
+    if let script {
+      return script.owner.map { "\($0)." }
+        ?? "\(Words.counted(script.steps.count, "step")) for \(tool ?? "a manually managed etcd")."
+    }
     if steps.isEmpty {
+      guard remainingWork.isEmpty else { return "No steps: no etcd member or API server changes." }
       return "Nothing to do: no etcd member, API server or load balancer changes."
     }
     let lowest = steps.map(\.toleratesDuringStep).min() ?? 0
-    let changes = steps.filter { $0.before != $0.after }.count
+    let changes = steps.count(where: \.changesComponents)
     let counted =
       "\(Words.counted(steps.count, "step")), of which \(changes) change"
       + "\(changes == 1 ? "s" : "") etcd members or API servers"
@@ -101,23 +107,45 @@ extension MigrationReport.Figures {
 }
 
 extension MigrationReport.Step {
-  /// A title such as `add-learner etcd-4`. It also mentions etcd members that change implicitly.
+  /// The title as a sentence, such as `Add etcd-4 to etcd as a learner`.
   var headline: String {
-    if action == .updateInventory { return "update \(target)" }
-    let touchesMembers = includes.contains { [.startMember, .removeMember].contains($0) }
-    let isServer = [.addAPIServer, .removeAPIServer].contains(action)
-    return "\(action.rawValue) \(target)" + (place.map { " in \($0)" } ?? "")
-      + (machine.map { $0 == target ? "" : " on \($0)" } ?? "")
-      + (touchesMembers && isServer
-        ? target.contains(", ") ? " with their etcd members" : " with its etcd member" : "")
+    if let title { return title }
+    let name = (label ?? target) + (place.map { " in \($0)" } ?? "")
+    let balancer = machine.map { $0 == target ? "on \($0)" : "\(target) on \($0)" } ?? name
+    let member = target.contains(", ") ? " and their etcd members" : " and its etcd member"
+    return switch action {
+    case .snapshot: "Take a snapshot of etcd"
+    case .freeze: "Disable automation"
+    case .unfreeze: "Enable automation again"
+    case .updateInventory: "Update \(target)"
+    case .provision: "Provision \(name)"
+    case .issueCertificates: "Prepare \(name) for etcd"
+    case .addLearner: "Add \(name) to etcd as a learner"
+    case .startMember: "Start etcd member \(name)"
+    case .promote: "Promote \(name) to a voting member"
+    case .moveLeader: "Move the etcd leader off \(name)"
+    case .removeMember:
+      includes.contains(.removeAPIServer) ? "Remove \(name)\(member)" : "Remove \(name) from etcd"
+    case .resetNode: "Stop etcd on \(name)"
+    case .setEtcdServers: "Update --etcd-servers on \(name)"
+    case .restartAPIServer: "Restart the API server on \(name)"
+    case .addAPIServer:
+      includes.contains(.startMember)
+        ? "Join \(name)\(member)" : "Start the control plane on \(name)"
+    case .removeAPIServer:
+      includes.contains(.removeMember)
+        ? "Remove \(name)\(member)" : "Stop the control plane on \(name)"
+    case .drainBackend: "Drain backend \(name)"
+    case .addBackend: "Add backend \(name)"
+    case .removeBackend: "Remove backend \(name)"
+    case .addLoadBalancer: "Set up load balancer \(balancer)"
+    case .removeLoadBalancer: "Remove load balancer \(balancer)"
+    case .changeConfig: "Change the config of \(name)"
+    }
   }
 
-  /// The table cells for the state after the step, which are empty if nothing changes.
-  var cells: (members: String, quorum: String, margin: String) {
-    guard before != after else { return ("", "", "") }
-    let margin = MigrationReport.margin(after.tolerates, after.survives)
-    return (after.members, String(after.quorum), margin)
-  }
+  /// Whether the step changes an etcd member or an API server.
+  var changesComponents: Bool { before != after || action == .setEtcdServers }
 
   /// A description of the states before, during and after the step, or `nil` if nothing changes.
   var stateSummary: String? {

@@ -5,34 +5,51 @@ internal import Syntax
 package enum MigrationText {
   /// Returns the runbook as UTF-8.
   package static func render(_ report: MigrationReport, on terminal: Terminal) -> [UInt8] {
+    Array(text(of: report.blocks, in: report, on: terminal).utf8)
+  }
+
+  /// Returns a procedure with its origin, for the manual.
+  package static func text(of script: RepairScript) -> String {
+    let opening = [script.owner.map { "\($0)." }, script.provenance].compactMap(\.self)
+    return text(
+      of: opening.map { .text($0) } + script.blocks, in: MigrationReport(),
+      on: Terminal(width: 80, theme: .plain, isASCII: false))
+  }
+
+  private static func text(
+    of blocks: [MigrationReport.Block], in report: MigrationReport, on terminal: Terminal
+  ) -> String {
     let theme = terminal.theme
     var lines: [String] = []
     // Content within a step is indented further.
-    var isInStep = false
+    var (isInSection, isInStep) = (false, false)
     func prose(_ text: String, _ indent: Int, first: String? = nil, _ role: Theme.Role? = nil) {
       let rest = String(repeating: " ", count: indent)
       lines += terminal.paragraph(text, first: first, rest: rest, role)
     }
-    for block in report.blocks {
+    for block in blocks {
       switch block {
       case .title(let text): prose(text, 0, .strong)
       case .verdict(let text): prose(text.replacing("**", with: ""), 0)
-      case .text(let text): prose(text, lines.contains("") ? 2 : 0)
+      case .text(let text): prose(text, isInSection ? 2 : 0)
       case .intro(let text):
         prose(text, 2)
         lines.append("")
+      case .caution(let text):
+        lines.append("")
+        prose(text, 0)
       case .warning(let text): prose(text, 0, .warning)
       case .resume(let number, let remark):
         lines += ["", theme.paint("Resume at step \(number)", .strong)]
         prose(remark, 2)
       case .section(let title):
-        isInStep = false
+        (isInSection, isInStep) = (true, false)
         lines += ["", theme.paint(title, .strong)]
       case .step(let number, let title, let note):
         isInStep = true
         lines.append("")
         prose("\(number). \(title)", 5, first: "  ", .strong)
-        prose(note, 5)
+        if !note.isEmpty { prose(note, 5) }
       case .note(let text), .label(let text): prose(text, 5)
       case .alarm(let text): prose(text, 5, .warning)
       case .checks(let checks):
@@ -55,35 +72,32 @@ package enum MigrationText {
         lines += commands.flatMap { code($0, isInStep ? 7 : 4, terminal) }
       }
     }
-    return Array((lines.joined(separator: "\n") + "\n").utf8)
+    return lines.joined(separator: "\n") + "\n"
   }
 
   // MARK: Step table
 
   private static func table(_ report: MigrationReport, _ terminal: Terminal) -> [String] {
-    var grid = TextGrid(on: terminal)
-    grid.add(["", "", "step", "etcd after", "quorum", "can lose", ""], .strong)
-    for (index, step) in report.steps.enumerated() {
-      let (members, quorum, margin) = step.cells
+    var grid = TextGrid(on: terminal, indent: 0)
+    grid.add(["", "", "", "quorum", "can lose"], .strong)
+    let rows = report.overview
+    for row in rows {
+      let marks = (row.isRiskiest ? "!" : "") + (row.isIrreversible ? "*" : "")
+      let learners = row.after.map { $0.learners > 0 ? "+\($0.learners)" : "" } ?? ""
       grid.add(
         [
-          report.isDone(index) ? "[x]" : "[ ]", String(index + 1), step.headline,
-          members, quorum, margin, mark(step),
-        ], step.isHighestRisk ? .warning : nil)
+          report.isDone(row.range.upperBound - 1) ? "x" : marks, row.numbers, row.title,
+          row.after.map { "\($0.quorum) of \($0.voters)\(learners)" } ?? "",
+          row.after.map { MigrationReport.margin($0.tolerates, $0.survives) } ?? "",
+        ], row.isRiskiest ? .warning : nil)
     }
-    return grid.lines
-  }
-
-  private static func mark(_ step: MigrationReport.Step) -> String {
-    var marks: [String] = []
-    if step.isHighestRisk { marks.append("highest risk") }
-    if step.toleratesDuringStep < min(step.before.tolerates, step.after.tolerates) {
-      marks.append(
-        step.toleratesDuringStep < 0
-          ? "no quorum during step" : "can lose \(step.toleratesDuringStep) during step")
-    }
-    if step.isPointOfNoReturn { marks.append("irreversible") }
-    return marks.joined(separator: ", ")
+    let legend = [
+      (rows.contains(where: \.isRiskiest), "! highest risk"),
+      (rows.contains(where: \.isIrreversible), "* irreversible"),
+      (rows.contains { ($0.after?.learners ?? 0) > 0 }, "+1 a learner"),
+      (report.isDone(0), "x done"),
+    ].filter(\.0).map(\.1)
+    return grid.lines + (legend.isEmpty ? [] : [legend.joined(separator: "   ")])
   }
 
   /// Returns a command's lines. Only the first line of a multiline command is indented, so that

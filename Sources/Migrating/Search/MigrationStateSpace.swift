@@ -98,7 +98,13 @@ struct MigrationStateSpace {
     if state.learners & ~goalLearners == 0 {
       // By default, etcd allows only one learner.
       if state.learners == 0 || goalLearners.nonzeroBitCount > 1 {
-        moves += (wanted & ~companions).bits.map { .addLearner($0) }
+        moves += (wanted & (~companions | goalLearners)).bits.map { .addLearner($0) }
+      }
+    }
+    // A learner that stays has to make room for a new voting member, and is added again afterward.
+    if wanted & goalVoters != 0 {
+      moves += (state.learners & goalLearners & ~state.removed & start.learners).bits.map {
+        .removeMember($0)
       }
     }
     moves += promotable(state).bits.map { .promote($0) }

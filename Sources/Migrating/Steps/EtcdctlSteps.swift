@@ -7,7 +7,7 @@ extension MigrationContext {
   /// Returns the step that prepares a new member's certificates, before the cluster depends on it.
   func certificates(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
-    var step = step(.issueCertificates, member.name, state, state)
+    var step = step(.issueCertificates, member, state, state)
     step.duringNote = "the cluster is not affected"
     if member.peerURL.hasPrefix("https") {
       let host = EndpointURL.parse(member.peerURL)?.host ?? member.peerURL
@@ -43,12 +43,12 @@ extension MigrationContext {
 
   func addMember(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let member = member(index)
-    var add = step(.addLearner, member.name, before, after)
+    var add = step(.addLearner, member, before, after)
     add.duringNote =
       "a learner does not vote, so quorum stays at \(add.after.quorum); no member restarts"
     add.precheck = [health(before), memberList(before)]
     add.run = [
-      "again etcdctl member add \(ShellWord.quoted(member.name)) --learner "
+      "again etcdctl member add \(ShellWord.quoted(member.label)) --learner "
         + "--peer-urls=\(ShellWord.quoted(member.peerURL))"
     ]
     add.waitUntil = "etcd lists an unstarted learner at \(member.peerURL)"
@@ -67,7 +67,7 @@ extension MigrationContext {
 
   private func start(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
-    var step = step(.startMember, member.name, state, state)
+    var step = step(.startMember, member, state, state)
     step.duringNote = "the learner copies the database and does not count toward quorum"
     if isReplaced(index) {
       step.run = [
@@ -82,13 +82,13 @@ extension MigrationContext {
       on(member.host, "sudo systemctl restart etcd"),
     ]
     step.waitUntil =
-      "\(member.name) has started and its RAFT APPLIED INDEX is within 10% of the leader's"
+      "\(member.label) has started and its RAFT APPLIED INDEX is within 10% of the leader's"
     step.timeout = "10m"
     step.verify = [
-      Check("etcdctl member list", expect: "\(member.name) is started and still a learner"),
+      Check("etcdctl member list", expect: "\(member.label) is started and still a learner"),
       Check(
         "etcdctl endpoint status --cluster -w table",
-        expect: "\(member.name) has a row with IS LEARNER true and no error"),
+        expect: "\(member.label) has a row with IS LEARNER true and no error"),
     ]
     step.ifItFails =
       "read `\(on(member.host, "sudo journalctl -u etcd -n 50"))`. \"member count is "
@@ -106,10 +106,10 @@ extension MigrationContext {
   private func environmentLines(_ index: Int, _ state: MigrationState) -> [String] {
     let member = member(index)
     let cluster = present(state).map { other in
-      "\(self.member(other).name)=\(self.member(other).peerURL)"
+      "\(self.member(other).label)=\(self.member(other).peerURL)"
     }
     var lines = [
-      "ETCD_NAME=\(member.name)", "ETCD_DATA_DIR=/var/lib/etcd",
+      "ETCD_NAME=\(member.label)", "ETCD_DATA_DIR=/var/lib/etcd",
       "ETCD_LISTEN_PEER_URLS=\(Self.listenURL(member.peerURL))",
       "ETCD_LISTEN_CLIENT_URLS=\(Self.listenURL(member.clientURL))",
       "ETCD_INITIAL_ADVERTISE_PEER_URLS=\(member.peerURL)",
@@ -139,7 +139,7 @@ extension MigrationContext {
 
   func promote(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> Step {
     let member = member(index)
-    var step = step(.promote, member.name, before, after)
+    var step = step(.promote, member, before, after)
     step.duringNote = "no member restarts; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before)]
     step.run = ["again etcdctl member promote \(id(index))"]
@@ -161,7 +161,7 @@ extension MigrationContext {
       migration.liveVoters(before).contains(index)
       || (before.learners.hasBit(index) && isAlive(index))
     var steps: [Step] = []
-    if isAlive, let successor = migration.liveVoters(after).first {
+    if isAlive, !before.learners.hasBit(index), let successor = migration.liveVoters(after).first {
       steps.append(moveLeader(index, to: successor, before))
     }
     steps.append(removal(index, isAlive, before, after))
@@ -171,7 +171,7 @@ extension MigrationContext {
 
   private func moveLeader(_ index: Int, to successor: Int, _ state: MigrationState) -> Step {
     let member = member(index)
-    var step = step(.moveLeader, member.name, state, state)
+    var step = step(.moveLeader, member, state, state)
     step.duringNote =
       "writes pause for a few milliseconds, instead of about a second for an election"
     let key = key(index)
@@ -195,7 +195,7 @@ extension MigrationContext {
     _ index: Int, _ isAlive: Bool, _ before: MigrationState, _ after: MigrationState
   ) -> Step {
     let member = member(index)
-    var step = step(.removeMember, member.name, before, after)
+    var step = step(.removeMember, member, before, after)
     step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [health(before)]
     step.run = [requireMembers(before)] + (isAlive ? ["require_follower \(key(index))"] : [])
@@ -220,8 +220,8 @@ extension MigrationContext {
 
   private func reset(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
-    var step = step(.resetNode, member.name, state, state)
-    step.duringNote = "\(member.name) is no longer an etcd member"
+    var step = step(.resetNode, member, state, state)
+    step.duringNote = "\(member.label) is no longer an etcd member"
     let isPod = isStackedByKubeadm(index)
     let manifest = "/etc/kubernetes/manifests/etcd.yaml"
     step.run = [

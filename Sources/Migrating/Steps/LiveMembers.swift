@@ -22,7 +22,13 @@ struct LiveMembers {
   /// Reads the command output among the inputs. The result is empty if there is no member list.
   init(_ source: MigrationSource) {
     let live = source.parts.filter { $0.isLive && !$0.members.isEmpty }
-    let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap(\.members)
+    // The output also names the endpoints that failed.
+    let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap { part in
+      let answered = part.stated.respondingEndpoints.map(\.value)
+      return part.members.filter {
+        $0.clientURLs.isEmpty || $0.clientURLs.contains { answered.contains($0.value) }
+      }
+    }
     guard let list = live.first(where: { $0.memberList.statedAt != nil }) else { return }
     let respondingIDs = Set(statuses.compactMap(\.id))
     let endpoints = Set(statuses.flatMap(\.clientURLs).map { Self.key($0.value) })

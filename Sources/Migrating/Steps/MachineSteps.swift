@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Reporting
 internal import Syntax
 
 /// The steps before etcd changes: new machines and settings.
@@ -85,6 +86,7 @@ extension MigrationContext {
   var configSteps: [Step] {
     configChanges.map { change in
       var step = manualStep(.changeConfig, "the cluster", migration.figures(migration.start))
+      step.title = change.capitalizedFirst
       step.run = Shell.manual(change, until: "the config is changed")
       step.duringNote = "change one machine at a time, so that the others keep serving"
       step.ifItFails = "restore the previous config"
@@ -110,6 +112,7 @@ extension MigrationContext {
         var step = manualStep(.changeConfig, title, figures(before: index, of: steps))
         step.run = Shell.manual(
           "move \(title) from \(node) to \(target)", until: "\(title) has moved")
+        step.title = "Move \(title) to \(target)"
         step.duringNote = "the control plane needs it, so start the new replica first"
         step.ifItFails = "keep \(node) in service until the new replica is up"
         steps.insert(step, at: index)

@@ -32,6 +32,16 @@ struct MigrationContext {
     Step(action, target, before: migration.figures(before), after: migration.figures(after))
   }
 
+  /// Creates a step that changes a member.
+  func step(
+    _ action: MigrationReport.Action, _ member: MigrationElement, _ before: MigrationState,
+    _ after: MigrationState
+  ) -> Step {
+    var step = step(action, member.name, before, after)
+    step.label = member.label
+    return step
+  }
+
   /// Returns whether a member is up before the migration.
   func isAlive(_ index: Int) -> Bool { sides.problem.members[index].isAlive }
 
@@ -77,10 +87,10 @@ struct MigrationContext {
         "etcdctl endpoint status --cluster -w table",
         expect: "every member has a row and no error; exactly one IS LEADER")
     }
-    let dead = present(state).filter { !isAlive($0) }.map { member($0).name }
+    let dead = present(state).filter { !isAlive($0) }.map { member($0).label }
     let live = Set(migration.liveVoters(state))
     let left = dead.filter { name in
-      present(state).contains { member($0).name == name && !live.contains($0) }
+      present(state).contains { member($0).label == name && !live.contains($0) }
     }
     return Check(
       "etcdctl endpoint health --cluster",

@@ -1,9 +1,10 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
 /// The names and addresses that commands use for an etcd member or API server.
 struct MigrationElement {
-  /// The name shown in the runbook.
+  /// The name in JSON, which may be generated.
   var name: String
   /// The ssh host.
   var host: String
@@ -21,6 +22,13 @@ struct MigrationElement {
   var id: String?
   /// The failure domains of its machine.
   var domains: [FailureDomain] = []
+  /// Whether it is a stacked member without a name of its own.
+  var usesNodeName = false
+
+  /// The name in text and commands.
+  var label: String { usesNodeName ? machine : name }
+  /// The name of its machine, or its own if that is unknown.
+  var machine: String { node ?? name }
 }
 
 extension MigrationElement {
@@ -45,6 +53,7 @@ extension MigrationElement {
     isStacked = node?.isControlPlane ?? false
     hasAddress = known != nil || node?.address != nil
     isNameStated = member.isNameStated
+    usesNodeName = isStacked && cluster.memberAliases[member.name] != nil
     id = member.id
     domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
   }
@@ -59,6 +68,20 @@ extension MigrationElement {
   mutating func rename(to other: String) {
     if !hasAddress, !isStacked, node == name { renameMachine(to: other) }
     name = other
+  }
+
+  /// Drops an address that belongs to a machine of FROM in another failure domain. That machine still
+  /// has it while its replacement joins.
+  mutating func dropAddress(ofMovedMachineIn cluster: Cluster) {
+    let old =
+      cluster.nodes.map { MigrationElement($0) }
+      + cluster.etcd.members.map { MigrationElement($0, in: cluster) }
+    guard hasAddress, old.contains(where: { $0.host == host && $0.domains.differ(from: domains) })
+    else { return }
+    let literal = host.contains(":") ? "[\(host)]" : host
+    peerURL = peerURL.replacing("//\(literal):", with: "//\(machine):")
+    clientURL = clientURL.replacing("//\(literal):", with: "//\(machine):")
+    (host, hasAddress) = (machine, false)
   }
 
   /// Renames the machine, and updates the host and URLs if it has no known address.

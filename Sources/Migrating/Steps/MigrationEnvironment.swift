@@ -1,22 +1,20 @@
 internal import ClusterModel
 internal import Syntax
 
-extension MigrationContext {
-  /// The paths of etcd's certificates, and whether the input specifies them.
-  struct CertificateFiles {
-    var ca: String
-    var client: String
-    var clientKey: String
-    var server: String
-    var serverKey: String
-    var isStated: Bool
-  }
+/// The paths of etcd's certificates, and whether the input specifies them.
+struct CertificateFiles {
+  let ca: String
+  let client: String
+  let clientKey: String
+  let server: String
+  let serverKey: String
+  let isStated: Bool
 
-  /// The paths from etcd's flags or the API server's, falling back to conventional locations.
-  var certificateFiles: CertificateFiles {
+  /// Takes the paths from etcd's flags or the API server's, falling back to conventional locations.
+  init(of cluster: Cluster?) {
     func value(_ component: Component, _ name: String) -> String? {
-      from.invocations(of: component).lazy.compactMap { $0.flag(name)?.flag.text }.first
-        ?? from.commonAPIServer.flatMap { component == .apiServer ? $0.invocation : nil }
+      cluster?.invocations(of: component).lazy.compactMap { $0.flag(name)?.flag.text }.first
+        ?? cluster?.commonAPIServer.flatMap { component == .apiServer ? $0.invocation : nil }
         .flatMap { $0.flag(name)?.flag.text }
     }
     let ca = value(.etcd, "trusted-ca-file") ?? value(.apiServer, "etcd-cafile")
@@ -25,13 +23,17 @@ extension MigrationContext {
     let client = value(.apiServer, "etcd-certfile") ?? server
     let clientKey = value(.apiServer, "etcd-keyfile") ?? serverKey
     let directory = "/etc/etcd/pki"
-    return CertificateFiles(
-      ca: ca ?? "\(directory)/ca.crt", client: client ?? "\(directory)/client.crt",
-      clientKey: clientKey ?? "\(directory)/client.key",
-      server: server ?? "\(directory)/server.crt",
-      serverKey: serverKey ?? "\(directory)/server.key",
-      isStated: ca != nil && client != nil && clientKey != nil && server != nil)
+    self.ca = ca ?? "\(directory)/ca.crt"
+    self.client = client ?? "\(directory)/client.crt"
+    self.clientKey = clientKey ?? "\(directory)/client.key"
+    self.server = server ?? "\(directory)/server.crt"
+    self.serverKey = serverKey ?? "\(directory)/server.key"
+    isStated = ca != nil && client != nil && clientKey != nil && server != nil
   }
+}
+
+extension MigrationContext {
+  var certificateFiles: CertificateFiles { CertificateFiles(of: from) }
 
   /// The shell commands to run once before the first check.
   var environment: [String] {
@@ -86,17 +88,22 @@ extension MigrationContext {
     case .pod(let pod):
       return [
         "# kubectl must point to this cluster, and you need ssh and sudo on its machines"
-      ] + Self.podFunctions("kubectl", pod) + [snapshot]
-        + (addsMembersManually ? newMachineVariables : [])
+      ] + (tool == .kubespray ? [Self.inventory] : []) + Self.podFunctions("kubectl", pod) + [
+        snapshot
+      ]
+        + (addsMembersManually && tool != .kubespray ? newMachineVariables : [])
     case .ssh(let host, let name):
       return [
         "# run from the kubespray directory; you need ssh and sudo on the machines",
-        "INVENTORY=inventory/mycluster/hosts.yaml  # replace: your inventory",
+        Self.inventory,
       ] + sshFunctions(host, name) + ["SNAPSHOT=/var/backups/before-migration.db"]
     case .directAccess:
       return directAccess
     }
   }
+
+  private static let inventory =
+    "INVENTORY=inventory/mycluster/hosts.yaml  # replace: your inventory"
 
   /// etcdctl inside a static pod, with kubeadm's certificates.
   static let etcdctlInPod =
@@ -176,6 +183,10 @@ extension MigrationContext {
     case .kops: return .described
     case .kubespray:
       guard let first = endpointMembers.first else { return .directAccess }
+      // The etcd role, which creates the admin certificates, is skipped for kubeadm's etcd.
+      if from.stated.delegatesEtcdToKubeadm {
+        return .pod(ShellWord.quoted("etcd-\(member(first).machine)"))
+      }
       return .ssh(host: member(first).host, name: member(first).node ?? member(first).name)
     case .none: return .directAccess
     }

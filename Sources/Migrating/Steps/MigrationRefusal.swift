@@ -9,17 +9,11 @@ extension MigrationContext {
   private func words(of obstacle: MigrationObstacle) -> (reason: String, change: String?) {
     switch obstacle {
     case .noQuorum(let alive, let voters):
-      let quorum = EtcdCluster.quorum(of: voters)
-      return (
-        "etcd has no quorum (\(alive) of \(voters) voting members up, \(quorum) required), so members cannot "
-          + "be added or removed",
-        "bring back \(Words.counted(quorum - alive, "more voting member")), or else "
-          + "restore a snapshot into a new cluster"
-      )
+      return MigrationObstacle.noQuorumWords(alive: alive, voters: voters)
     case .noVoters:
       return ("TO has no voting member", "add a voting member to TO")
     case .demotion(let member):
-      let name = self.member(member).name
+      let name = self.member(member).label
       return (
         "\(name) is a voting member in FROM and a learner in TO, but etcd cannot demote a member",
         "make another member the learner in TO, or keep \(name) as a voting member"
@@ -118,6 +112,20 @@ extension MigrationContext {
         + "\(Words.counted(step.before.voters, "voting member")), etcd has no quorum until "
         + "the new one starts, so writes stop for seconds to minutes",
       "schedule a maintenance window and pass --accept-outage"
+    )
+  }
+}
+
+extension MigrationObstacle {
+  /// Returns the reason and remedy for a cluster without quorum.
+  static func noQuorumWords(alive: Int, voters: Int) -> (reason: String, change: String?) {
+    let quorum = EtcdCluster.quorum(of: voters)
+    return (
+      "etcd has no quorum (\(alive) of \(voters) voting members up, \(quorum) required), so members cannot "
+        + "be added or removed",
+      "bring back \(Words.counted(quorum - alive, "more voting member")). A recovery can lose writes, and is justified "
+        + "only if the others are gone for good, not just unreachable. In that case, run `haplan migrate FROM --recover` "
+        + "with all of them in --dead"
     )
   }
 }

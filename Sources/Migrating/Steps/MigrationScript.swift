@@ -6,6 +6,7 @@ extension MigrationContext {
     let end = migration.steps.last?.after ?? migration.start
     var steps =
       provisioning + openingSteps + balancerSteps + configSteps
+      + storedConfigSteps(storedSettings, migration.start)
       + addingDependencySteps(to: addingLateBalancerSteps(to: moves)) + closing(end)
     markHighestRisk(&steps)
     return steps
@@ -44,7 +45,17 @@ extension MigrationContext {
       case .leaveMachine(let index): steps += leaveMachine(index, before, after)
       }
     }
-    return steps
+    return steps + listsAfterJoins
+  }
+
+  /// The changes to `--etcd-servers` that kOps and Cluster API have no command for.
+  var unsupportedWork: [String] {
+    let names = migration.steps.compactMap { step -> String? in
+      if case .setServers(let index) = step.move { server(index).name } else { nil }
+    }
+    let isDropped = tool == .kops || tool == .clusterAPI
+    return isDropped && !names.isEmpty
+      ? ["change --etcd-servers on \(Words.listed(names)) through \(tool.title)"] : []
   }
 
   /// If no old member stays, returns the commands that point etcdctl at the new voting members.
@@ -92,7 +103,7 @@ extension MigrationContext {
         let isAlive = migration.liveVoters(first.before).count == first.before.voterCount
         found += kubesprayBackends(.removeBackend, states)
         found.append(leave(names, states, isAlive: isAlive))
-      // This arises only for members outside the tool's machines, and it has no command for them.
+      // `unsupportedWork` lists these.
       case .set: break
       }
     }

@@ -38,9 +38,7 @@ struct MigrationSides {
     to = matching.to
     for (cluster, side) in [(from, "FROM"), (to, "TO")] {
       guard !cluster.etcd.members.isEmpty, cluster.etcd.isComplete else {
-        throw Refusal(
-          "\(side) (\(cluster.name)) does not list every etcd member; add a haplan spec "
-            + "with its nodes, an inventory, or the output of `etcdctl member list -w json`")
+        throw Self.incomplete(cluster, side: side)
       }
     }
     addMembers(dead)
@@ -55,6 +53,12 @@ struct MigrationSides {
     }
     recordMachines()
     recordUnknowns()
+  }
+
+  static func incomplete(_ cluster: Cluster, side: String) -> Refusal {
+    Refusal(
+      "\(side) (\(cluster.name)) does not list every etcd member; add a haplan spec "
+        + "with its nodes, an inventory, or the output of `etcdctl member list -w json`")
   }
 
   /// Completes `finalMachines` with the dedicated etcd machines, and finds the retired machines.
@@ -93,13 +97,14 @@ struct MigrationSides {
       problemMembers.append(
         .init(
           name: member.name, before: Self.role(member), after: other.map(Self.role),
-          isAlive: member.isStarted && !dead.contains(member.name),
+          isAlive: member.canVote && !dead.contains(member.name),
           places: from.places(of: member).merging(other.map(to.places) ?? [:]) { first, _ in first }
         ))
       members.append(other.map { merged(element, MigrationElement($0, in: to)) } ?? element)
     }
     for (index, member) in to.etcd.members.enumerated() where pairs[index] == nil {
       var element = MigrationElement(member, in: to)
+      element.dropAddress(ofMovedMachineIn: from)
       let name = unusedName(element.name, besides: members.map(\.name), isMember: true)
       // A stacked member is known by its node, unless the input names it.
       if name != element.name, !element.isStacked || member.isNameStated {
@@ -129,6 +134,7 @@ struct MigrationSides {
     var element = new
     element.name = old.name
     element.isNameStated = old.isNameStated
+    element.usesNodeName = old.usesNodeName
     element.id = old.id
     return element
   }
@@ -177,6 +183,7 @@ struct MigrationSides {
     for (index, node) in new.enumerated() where pairs[index] == nil {
       guard let server = server(on: node, of: to) else { continue }
       var element = MigrationElement(node)
+      element.dropAddress(ofMovedMachineIn: from)
       element.name = unusedName(node.name, besides: servers.map(\.name), isMember: false)
       if !element.hasAddress { element.host = element.name }
       element.node = element.name

@@ -19,48 +19,28 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     }
   }
 
-  /// Returns the tool whose config files describe one of the clusters, if any.
-  static func detected(in clusters: [Cluster]) -> MigrationTool? {
-    if distribution(in: clusters) != nil { return nil }
-    let formats = clusters.flatMap(\.formats)
-    if formats.contains(.kops) { return .kops }
-    if formats.contains(.clusterAPI) { return .clusterAPI }
-    if formats.contains(.ansibleInventory) { return .kubespray }
-    if formats.contains(.kubeadm) || clusters.contains(where: hasKubeadmManifests) {
-      return .kubeadm
+  /// The tool's entry in the table of repairs.
+  var repairer: Repairer {
+    switch self {
+    case .kubeadm: .kubeadm
+    case .kubespray: .kubespray
+    case .kops: .kops
+    case .clusterAPI: .clusterAPI
+    case .none: .etcd
     }
-    return nil
   }
 
-  /// Returns whether the static pods use kubeadm's path for the etcd CA (EtcdCACertName in
-  /// cmd/kubeadm/app/constants).
-  private static func hasKubeadmManifests(_ cluster: Cluster) -> Bool {
-    cluster.formats.contains(.staticPod)
-      && [(Component.etcd, "trusted-ca-file"), (.apiServer, "etcd-cafile")].contains {
-        component, flag in
-        cluster.invocations(of: component).contains { invocation in
-          invocation.flag(flag)?.flag.text == "/etc/kubernetes/pki/etcd/ca.crt"
-        }
-      }
+  /// Returns the tool whose config files describe one of the clusters, if any.
+  static func detected(in clusters: [Cluster]) -> MigrationTool? {
+    if clusters.contains(where: { $0.detectedDistribution != nil }) { return nil }
+    let repairers = clusters.map(\.repairer)
+    return [.kops, .clusterAPI, .kubespray, .kubeadm].first { repairers.contains($0.repairer) }
   }
 
   /// Returns the name of an unsupported tool that manages etcd itself, if one is detected.
   static func unsupportedTool(in clusters: [Cluster]) -> String? {
-    distribution(in: clusters)?.rawValue
+    clusters.compactMap(\.detectedDistribution).first?.rawValue
       ?? clusters.flatMap(\.formats).first { $0.traits.membership == .otherTool }?.rawValue
-  }
-
-  /// Returns the distribution with embedded etcd that the inventory, version or paths indicate.
-  private static func distribution(in clusters: [Cluster]) -> Distribution? {
-    let told = clusters.lazy.compactMap { $0.stated.distribution?.value }.first
-    let files = clusters.flatMap { $0.invocations(of: .apiServer) }
-      .compactMap { $0.flag("client-ca-file")?.flag.text }
-    let builds: [(String, Distribution)] = [
-      ("+k3s", .k3s), ("-k3s", .k3s), ("rke2", .rke2), ("k0s", .k0s),
-    ]
-    let versions = clusters.compactMap(\.kubernetesVersion?.value)
-    let built = builds.first { build in versions.contains { $0.hasSubstring(build.0) } }?.1
-    return told ?? built ?? (files.contains { $0.hasPrefix("/system/secrets/") } ? .talos : nil)
   }
 
   /// Returns whether the tool adds a member as a learner first. kubeadm does by default since 1.29

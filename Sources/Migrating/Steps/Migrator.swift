@@ -58,7 +58,11 @@ package struct Migrator {
       default: step.change.machine == nil
       }
     }
-    return advised.map(\.text) + (isPlanned ? backendChanges(from) : []) + endpointChanges(from, to)
+    let settings = SettingChanges(from: from, to: to)
+    // A plan's flags and backends are those of its own files, not changes to FROM.
+    let differences =
+      isPlanned ? backendChanges(from) : advice == nil ? settings.flags + settings.backends : []
+    return advised.map(\.text) + differences + endpointChanges(from, to)
   }
 
   /// A plan assumes that every load balancer routes to every API server.
@@ -72,7 +76,8 @@ package struct Migrator {
 
   private func endpointChanges(_ from: Cluster, _ to: Cluster) -> [String] {
     guard let old = from.endpoint?.value else { return [] }
-    let stated = to.endpoint?.value
+    let shared = to.sharedEndpoint.flatMap { $0.isPlaceholder ? nil : $0.text }
+    let stated = shared ?? to.endpoint?.value
     // A plan omits an endpoint that is the address of one machine.
     let isOmitted = isPlanned && (from.endpointNode != nil || !from.endpointBalancers.isEmpty)
     guard let new = stated ?? (isOmitted ? "a VIP or DNS name for all API servers" : nil),
@@ -87,7 +92,7 @@ package struct Migrator {
   /// Returns the notes on machines that are replaced under another name.
   private func replacementNotices(_ sides: MigrationSides) -> [String] {
     let notices = sides.replacements.map { old, new in
-      "\(new) replaces \(old), and needs its own name because both exist for a while. You can "
+      "\(new) replaces \(old), and needs its own name and address because both exist for a while. You can "
         + "choose another name."
     }
     let moved = (advice ?? []).compactMap { step -> String? in
@@ -100,7 +105,7 @@ package struct Migrator {
     ]
   }
 
-  private static func cluster(
+  static func cluster(
     of source: MigrationSource, _ side: String
   ) throws(Refusal) -> Cluster {
     guard let cluster = source.clusters.first else {
@@ -113,26 +118,38 @@ package struct Migrator {
     return cluster
   }
 
+  /// Returns the members that `dead` names by member, node or address.
+  func deadMembers(of cluster: Cluster) throws(Refusal) -> [Member] {
+    let members = cluster.etcd.members
+    return try dead.map { text throws(Refusal) in
+      let name =
+        MachineNames([cluster]).member(text) ?? cluster.movedNodes.first { $0.node == text }?.member
+      if let member = members.first(where: { $0.name == name }) { return member }
+      guard !members.isEmpty else { throw MigrationSides.incomplete(cluster, side: "FROM") }
+      let known = members.map { cluster.machine(ofMember: $0.name) }.uniqued.joined(separator: ", ")
+      throw Refusal("--dead \(text): no such node or etcd member in FROM (available: \(known))")
+    }.uniqued(by: \.name)
+  }
+
+  func unsupported(in clusters: [Cluster]) -> Refusal {
+    Refusal(
+      "migrate does not support \(unsupportedInstaller(of: clusters) ?? "this installer"), which manages etcd itself. --tool none shows the "
+        + "order of steps, but do not run its commands")
+  }
+
   private func report(
     _ matching: MigrationMatching, source: MigrationSource
   ) throws(Refusal) -> MigrationReport {
     let (from, to) = (matching.from, matching.to)
-    let known = from.etcd.members.map(\.name)
-    let dead = try dead.map { name throws(Refusal) in
-      if let member = MachineNames([from]).member(name) { return member }
-      throw Refusal(
-        "--dead \(name): no such member in FROM (available: \(known.joined(separator: ", ")))")
-    }
+    let dead = try deadMembers(of: from).map(\.name)
     let live = LiveMembers(source)
-    if let name = dead.first(where: live.respondingNames.contains) {
+    if let name = dead.first(where: live.respondingNames.contains),
+      from.etcdFault?.fault != .corrupt
+    {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
-    if let unsupportedTool = unsupportedInstaller(of: [from, to]) {
-      throw Refusal(
-        "migrate does not support \(unsupportedTool), which manages etcd itself. --tool none shows the "
-          + "order of steps, but do not run its commands")
-    }
+    if unsupportedInstaller(of: [from, to]) != nil { throw unsupported(in: [from, to]) }
     let tool = self.tool ?? MigrationTool.detected(in: [from, to]) ?? .none
     let sides = try MigrationSides(
       matching, dead: Set(dead + live.unresponsiveNames + from.membersDown), tool: tool)
@@ -154,6 +171,11 @@ package struct Migrator {
       context.sides.notices + replacementNotices(context.sides) + context.balancerNotices
     report.unknowns = context.sides.unknowns
     report.isProven = context.migration.isProven
+    report.remainingWork = context.unsupportedWork
+    if !isPlanned, advice == nil {
+      report.remainingWork += SettingChanges(from: context.from, to: context.to)
+        .remainingWork(besides: context.balancers, retired: context.sides.retiredMachines)
+    }
     if let refusal = context.refusal {
       (report.reason, report.smallestChange) = refusal
       return report
@@ -189,7 +211,7 @@ package struct Migrator {
   }
 
   /// Returns a summary such as `3 voting members (stacked) and 3 API servers`.
-  private static func summary(_ cluster: Cluster) -> String {
+  static func summary(_ cluster: Cluster) -> String {
     let etcd = cluster.etcd
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters

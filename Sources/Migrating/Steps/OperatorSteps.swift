@@ -105,15 +105,29 @@ extension MigrationContext {
     step.run.append(removal(names, isAlive: isAlive))
     step.run += Shell.manual(
       "remove \(listed) from \"$INVENTORY\"", until: "the inventory is changed")
+    if let first = sides.servers.first, names.contains(first.name) {
+      step.run += [
+        "# replace the address of \(first.name) in `server` with that of the new first control-plane node",
+        "kubectl -n kube-public edit configmap cluster-info",
+      ]
+    }
     step.run += [
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
       Self.restartProxiesCommand,
     ]
+    // cluster.yml does not rewrite the manifests of existing nodes.
+    if step.before.voters != step.after.voters {
+      step.run += Shell.manual(
+        "on one control-plane node at a time, remove \(listed) from --etcd-servers in "
+          + "/etc/kubernetes/manifests/kube-apiserver.yaml", until: "every API server has restarted"
+      )
+    }
     step.verify = [
       Check("etcdctl member list -w table", expect: "\(step.after.voters) started"),
       self.listed(step.after.voters),
     ]
-    step.ifItFails = "check `etcdctl member list`; every voting member listed counts toward quorum"
+    step.ifItFails =
+      "check `etcdctl member list`, because every voting member listed counts toward quorum. If an API server still lists \(listed), edit its manifest"
     step.undo = ["# no direct undo: add the host again as a new one"]
   }
 

@@ -26,7 +26,9 @@ extension MigrationContext {
         expect: "--etcd-servers=\(urls)"), readyz(server),
     ]
     step.ifItFails = "run the undo command; the members in the old list are still running"
-    step.undo = [editCommand(server, self.urls(of: sides.problem.servers[index].before))]
+    let old =
+      sides.problem.servers[index].before ?? sides.problem.servers[index].companion.map { [$0] }
+    step.undo = old.map { [editCommand(server, self.urls(of: $0))] } ?? []
     step.typicalDuration = "1 min"
     // Drain the API server during the restart if others can serve.
     return left == 0
@@ -35,7 +37,7 @@ extension MigrationContext {
   }
 
   /// Returns the members' client URLs as an `--etcd-servers` value.
-  private func urls(of list: Set<Int>?) -> String {
+  func urls(of list: Set<Int>?) -> String {
     (list ?? []).sorted().map { member($0).clientURL }.joined(separator: ",")
   }
 

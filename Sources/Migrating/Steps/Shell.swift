@@ -45,8 +45,11 @@ enum Shell {
     "step_failed() { stop \"step $STEP is unfinished;\" "
       + "'run it again, or finish it by hand and run end_step'; }",
     "confirm() { printf 'Type yes when %s: ' \"$1\"; read -r answer && [ \"$answer\" = yes ]; }",
-    "again() { for try in $(seq 60); do \"$@\" && return; sleep 2; done; return 1; }",
+    again,
   ]
+
+  static let again =
+    "again() { for try in $(seq 60); do \"$@\" && return; sleep 2; done; return 1; }"
 
   /// Functions that look up a member's ID by name or peer URL, and find the leader. They retry
   /// because a member list can lag. The columns before `IS LEADER` vary by version, so it is found

@@ -168,12 +168,6 @@ extension MigrationContext {
         "update the inventory, Terraform or any other config that describes the machines",
       ]
     case .kubeadm:
-      if !sides.members.indices.allSatisfy({ member($0).isStacked }) {
-        list.append(
-          "run `kubectl -n kube-system edit configmap kubeadm-config`, list the current members under etcd.external "
-            + "and remove etcd.local; otherwise the next `kubeadm upgrade` brings the old etcd back"
-        )
-      }
       list.append("update your inventory or cluster spec with the new list of machines")
     case .kubespray: list.append("commit the inventory, keeping the first host of each group first")
     case .kops, .clusterAPI:
@@ -181,9 +175,9 @@ extension MigrationContext {
     }
     let dead = sides.members.indices.filter { !isAlive($0) }
     if !dead.isEmpty, tool == .none {
-      let names = dead.map { member($0).name }.joined(separator: ", ")
+      let names = dead.map { member($0).label }.joined(separator: ", ")
       list.insert(
-        "\(names): if the old machine comes back, empty /var/lib/etcd before starting etcd",
+        "\(names): if the old machine comes back, move /var/lib/etcd aside before starting etcd",
         at: 0)
     }
     return list + [

@@ -14,7 +14,7 @@ package enum PlanJSON {
         $0.plan.isFeasible
       }
       $0.key("optimal", .boolean, "Whether the placement is proven optimal.") {
-        $0.plan.isFeasible && $0.plan.isProven
+        $0.plan.meetsEveryRequirement && $0.plan.isProven
       }
       $0.key("cost", cost, "The cost of the placement.") { $0.plan.best?.cost }
       $0.optional(

@@ -86,6 +86,10 @@ package enum PlanText {
 
   /// Describes whether the placement is proven optimal, or how far from optimal it may be.
   package static func proof(_ plan: Plan, _ best: Candidate) -> String {
+    if plan.missesOtherRequirement { return "this plan does not meet every requirement" }
+    if plan.hasUncheckedRequirement {
+      return "not every requirement could be checked for this plan"
+    }
     guard !plan.isProven else {
       guard plan.request.minimizesChanges else { return "optimal within the search limits" }
       if plan.needsConfigChange {
@@ -212,7 +216,11 @@ package enum PlanText {
   private static func line(_ price: PlanComparison.Price, _ best: Candidate) -> String {
     let without = price.without
     guard without.cost < best.cost else {
-      return "  \(price.requirement): no extra cost"
+      guard let alone = price.alone, alone.millionths > 0 else {
+        return "  \(price.requirement): no extra cost"
+      }
+      return
+        "  \(price.requirement): adds \(alone.description) on its own, but the other requirements need as much"
     }
     let more = PlanCost(millionths: best.cost.millionths - without.cost.millionths)
     return "  \(price.requirement): adds \(more.description) to the cost; without it, "

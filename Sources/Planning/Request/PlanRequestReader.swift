@@ -124,9 +124,10 @@ package struct PlanRequestReader {
     }
   }
 
-  /// Reads `survive`, which may only name the request's failure-domain type and component types.
+  /// Reads `survive`, which may name component types and one failure-domain type.
   private mutating func readSurvive(_ node: DataNode) {
     request.survive = requirementsReader.survive(node)
+    request.inferDomainType()
     for entry in request.survive {
       problems += entry.failures.compactMap { request.objection(to: $0.className) }
         .map { InputProblem($0, entry.span) }

@@ -27,6 +27,8 @@ package struct Plan: Sendable {
   package private(set) var remainingFindings: [String] = []
   /// Whether one of `remainingFindings` is a requirement that is not met.
   package private(set) var missesOtherRequirement = false
+  /// Whether `check` can neither confirm nor refute one of the planned cluster's requirements.
+  private var hasUnknownRequirement = false
 
   /// The default step limit, which takes up to about ten seconds. A step is one partial or complete
   /// placement, or a fixed amount of availability arithmetic. Limiting steps instead of time makes
@@ -86,12 +88,27 @@ package struct Plan: Sendable {
         continue
       }
       remainingFindings.append("\(finding.message) [\(finding.rule)]")
-      missesOtherRequirement = missesOtherRequirement || isUnmet
+      // A component that cannot start leaves no failure to survive, which the search does not model.
+      let stopsComponent =
+        finding.severity == .error
+        && Catalog.rule(named: finding.rule)?.about.stopsComponent == true
+      missesOtherRequirement =
+        missesOtherRequirement || isUnmet
+        || stopsComponent && !(requirements?.survive ?? []).isEmpty
+      hasUnknownRequirement = hasUnknownRequirement || finding.category == .requirements && !isUnmet
     }
   }
 
   /// Whether a placement satisfies the request.
   package var isFeasible: Bool { best != nil && shortfall == nil }
+
+  /// Whether a stated requirement could not be checked.
+  package var hasUncheckedRequirement: Bool { lacksFailureRates || hasUnknownRequirement }
+
+  /// Whether the planned cluster is known to meet every stated requirement.
+  package var meetsEveryRequirement: Bool {
+    isFeasible && !missesOtherRequirement && !hasUncheckedRequirement
+  }
 
   /// The outcome in a few words, if the plan is not feasible.
   package var refusal: String {

@@ -6,8 +6,8 @@ internal import Syntax
 struct PlanComparison {
   /// The best placement of a kind such as `3 etcd members (stacked)`, or the reason there is none.
   typealias Alternative = (kind: String, candidate: Candidate?, shortfall: String)
-  /// One requirement, and the cheapest placement without it.
-  typealias Price = (requirement: String, without: Candidate)
+  /// One requirement, the cheapest placement without it, and what it would add if it were the only one.
+  typealias Price = (requirement: String, without: Candidate, alone: PlanCost?)
 
   /// The alternatives to the best placement: feasible ones from best to worst, then infeasible
   /// ones.
@@ -108,19 +108,30 @@ struct PlanComparison {
   }
 
   private func prices(_ request: PlanRequest) -> [Price] {
+    var bare = request
+    (bare.survive, bare.unavailability) = ([], nil)
     var questions = request.survive.enumerated().map { index, entry in
-      var relaxed = request
+      var (relaxed, only) = (request, bare)
       relaxed.survive.remove(at: index)
-      return (entry.failures.described, relaxed)
+      only.survive = [entry]
+      return (entry.failures.described, relaxed, only)
     }
     if request.unavailability != nil, request.assumptions != nil {
-      var relaxed = request
+      var (relaxed, only) = (request, bare)
       relaxed.unavailability = nil
-      questions.append(("availability", relaxed))
+      only.unavailability = request.unavailability
+      questions.append(("availability", relaxed, only))
     }
-    return questions.compactMap { requirement, relaxed in
-      let search = search(relaxed)
-      return search.isComplete ? search.best.map { (requirement, $0) } : nil
+    func best(_ request: PlanRequest) -> Candidate? {
+      let search = search(request)
+      return search.isComplete ? search.best : nil
+    }
+    let base = questions.count > 1 ? best(bare) : nil
+    return questions.compactMap { requirement, relaxed, only in
+      let alone = base.flatMap { base in
+        best(only).map { PlanCost(millionths: $0.cost.millionths - base.cost.millionths) }
+      }
+      return best(relaxed).map { (requirement, $0, alone) }
     }
   }
 }

@@ -40,6 +40,9 @@ package enum DiffJSON {
             $0.newFindings
           }
           $0.key("gone", .list(of: finding), "Findings that no longer occur.") { $0.gone }
+          $0.key("revealed", .list(of: finding), "Findings that a larger fault used to hide.") {
+            $0.revealed
+          }
           $0.key("suppressed", .list(of: finding), "New findings that are suppressed.") {
             $0.suppressed
           }

@@ -32,6 +32,7 @@ package enum DiffMarkdown {
     lines +=
       list("New findings", entry.newFindings) + list("New, suppressed findings", entry.suppressed)
     lines += entry.reasons.flatMap { ["Reason given: \(escaped($0))", ""] }
+    lines += list("Findings that a larger fault used to hide", entry.revealed)
     lines += list("Resolved findings", entry.gone)
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines

@@ -105,6 +105,8 @@ package struct DiffReport {
     package let gone: [LocatedFinding]
     /// New findings that are suppressed or in the baseline.
     package let suppressed: [LocatedFinding]
+    /// Findings for faults that were already there, but hidden by a larger one.
+    package var revealed: [LocatedFinding] = []
     /// The reasons that the change gives for what it suppresses or accepts.
     package let reasons: [String]
 
@@ -177,6 +179,7 @@ package struct DiffReport {
     /// Whether the entry has no changes to report.
     package var isUnchanged: Bool {
       change == .same && facts.isEmpty && newFindings.isEmpty && gone.isEmpty && suppressed.isEmpty
+        && revealed.isEmpty
     }
 
     /// Whether the entry is about a cluster, rather than about findings that belong to none.

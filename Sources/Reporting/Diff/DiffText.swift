@@ -37,6 +37,9 @@ package enum DiffText {
     for finding in entry.suppressed {
       add("new", .note, "\(findingLine(finding)) (suppressed)")
     }
+    for finding in entry.revealed {
+      add("still", .note, "\(findingLine(finding)) (was hidden by a larger fault)")
+    }
     for reason in entry.reasons { add("reason", .note, reason) }
     for finding in entry.gone { add("gone", .fix, findingLine(finding)) }
     return lines

@@ -42,13 +42,19 @@ package enum ImproveJSON {
       {
         Self.changes($0, \.best)
       }
+      $0.key("implied", .texts, "The updates to existing lists that the changes imply.") {
+        entry -> [String] in
+        guard case .change(let improvement, let best, _) = entry.answer else { return [] }
+        return ImprovementWording(improvement, best).impliedSteps
+      }
+      $0.key("losses", .texts, "The figures that the changes make worse.") { $0.lossPhrases }
       $0.key("then", .text, "The summary headline after the changes.") { entry in
         guard case .change(_, let best, _) = entry.answer else { return nil }
         return Assessment(best.cluster).verdict
       }
       $0.key("summaryAfter", Summary.form, "The summary after the changes.") { entry in
         guard case .change(_, let best, _) = entry.answer else { return nil }
-        return Assessment(best.cluster).summaryWithoutFix
+        return Assessment(best.cluster).designSummary
       }
       $0.key(
         "next", .list(of: change(files)),

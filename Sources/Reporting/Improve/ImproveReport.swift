@@ -22,11 +22,18 @@ package struct ImproveReport {
     /// The requirements that are not met yet, such as `any 1 zone`.
     package let asked: [String]
     package let answer: Answer
+    /// The figures that the changes make worse, as `diff` reports them.
+    package var losses: [DiffReport.Fact] = []
 
     package init(assessment: Assessment, asked: [String], answer: Answer) {
       self.assessment = assessment
       self.asked = asked
       self.answer = answer
+    }
+
+    /// The losses as phrases, such as `API servers that can be lost: 3 to 2`.
+    var lossPhrases: [String] {
+      losses.map { "\($0.subject ?? $0.title) from \($0.before.text) to \($0.after.text)" }.uniqued
     }
 
     /// The cluster's name.

@@ -30,6 +30,8 @@ package enum ImproveText {
     _ entry: ImproveReport.Entry, _ files: FileTexts, _ terminal: Terminal
   ) -> [String] {
     switch entry.answer {
+    case .kept where entry.assessment.damage != nil:
+      return terminal.paragraph("Repair the cluster first, then run `haplan improve` again.")
     case .kept(let improvement):
       return terminal.paragraph(unchanged(entry))
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
@@ -109,9 +111,17 @@ package enum ImproveText {
       lines += terminal.paragraph(
         step.text + place, first: first, rest: String(repeating: " ", count: first.count))
     }
+    let implied = words.impliedSteps
+    if !implied.isEmpty {
+      lines += terminal.paragraph("Also \(Words.listed(implied)).", first: "  ", rest: "  ")
+    }
+    let losses = entry.lossPhrases
     let spread = words.spread.map { " (\($0))" } ?? ""
     let notes = [
       result(entry, improvement.goals, best, spread: spread), quorum(improvement.goals, best),
+      losses.isEmpty
+        ? nil
+        : "The trade-off is a change in \(Words.listed(losses)), which `haplan diff` reports as a regression.",
       ImprovementWording.limit(of: improvement),
       improvement.needsWitnessAlone(best)
         ? "The new \(improvement.level ?? "zone") needs only an etcd member, on a small machine, "

@@ -98,7 +98,7 @@ struct PictureDrawing {
     let measure = frame.isWide ? TextMeasure.large : .answer
     y += frame.isWide ? 35 : 31
     y += bands.lines(
-      x, y, measure.wrapped(model.summary.headline.sentence, room), measure,
+      x, y, measure.wrapped(model.summary.sentence, room), measure,
       model.summary.standing == .fatal ? "hp-bad" : "hp-ink")
     let indent = (model.summary.lines.map { TextMeasure.bold.width($0.label) }.max() ?? 0) + 12
     for line in model.summary.columnLines {

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
 extension HealthEvidence {
@@ -79,6 +80,9 @@ extension Cluster {
   var nonVoters: [(member: Member, clause: String)] {
     etcd.members.filter { !$0.canVote || $0.isLearner }.map { member in
       let subject = "etcd member \(member.name)"
+      if let moved = movedNodes.first(where: { $0.member == member.name }) {
+        return (member, moved.clause)
+      }
       if member.isMachineGone {
         return (member, "\(subject) has no node but still counts toward quorum")
       }

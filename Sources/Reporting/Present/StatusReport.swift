@@ -120,7 +120,7 @@ extension Assessment {
 
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
   fileprivate var statusSummary: Summary {
-    let design = summaryWithoutFix
+    let (design, common) = (designSummary, summaryWithoutFix)
     let doubts = cluster.stated.presence.unconfirmed.doubts
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
@@ -131,7 +131,8 @@ extension Assessment {
       [webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence].compactMap(\.self)
       + cluster.maintenanceClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
-    let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
+    let leads = isAtRisk || !cluster.failures.isEmpty
+    let headline = leads && design.onceFixed == nil ? trouble : nil
     let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
     let calm =
       now == nil
@@ -142,8 +143,8 @@ extension Assessment {
       + irreplaceablePodClauses
     let standing: VerdictLevel =
       isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
-    let steps = (doubts.map(\.step) + failures.map { .collect(remedy: $0.remedy) } + design.next)
-      .uniqued
+    let questions = doubts.map(\.step) + failures.map { .collect(remedy: $0.remedy) }
+    let steps = (damage == nil ? questions + common.next : common.next + questions).uniqued
     return Summary(
       standing: standing, headline: headline ?? design.headline, unmet: design.unmet,
       errors: design.errors, source: design.source, readAs: design.readAs,
@@ -152,8 +153,8 @@ extension Assessment {
       hypothetical: design.hypothetical,
       assumed: design.assumed + [cluster.dumpAssumption].compactMap(\.self),
       unknown: doubts.map(\.unknown) + failures.map { .failedRequest(reason: $0.reason) }
-        + design.unknown,
-      unasked: design.unasked,
+        + common.unknown,
+      unasked: common.unasked,
       notChecked: cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
         ? [.api] : [],
       next: Array(steps.prefix(NextSteps.limit)))

@@ -1,4 +1,5 @@
 package import ClusterModel
+package import FaultTolerance
 
 /// The output of a command that lists nodes or etcd members.
 package enum Listing: Hashable, Sendable {
@@ -19,6 +20,8 @@ package enum NextStep: Hashable, Sendable {
     case allEtcdEndpoints
   }
 
+  /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
+  case repair(Damage, by: Repairer?, input: [String])
   case editStarterSpec
   /// State facts in the cluster's entry in `.haplan.yaml`.
   case declare([Setting], ClusterSite.Entry)

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
 extension NextStep {
@@ -14,6 +15,7 @@ extension NextStep {
     }
     let ending = ", with your own values:"
     switch self {
+    case .repair(let damage, let repairer, let input): return damage.advice(repairer, input: input)
     case .editStarterSpec: return "edit the spec to match your control plane"
     case .declare(_, let entry):
       return switch entry.existing {

@@ -11,8 +11,6 @@ struct NextSteps {
 
   /// A summary shows at most this many steps.
   static let limit = 2
-  /// The example of a VIP, from a range that is reserved for documentation.
-  private static let exampleAddress = "192.0.2.10"
 
   private let assessment: Assessment
   private let evidence: Evidence
@@ -135,7 +133,7 @@ struct NextSteps {
     let declaration = cluster.stated.declaration
     if evidence.unknown.contains(.endpoint) {
       guard cluster.endpoint == nil || entry != nil && declaration?.endpoint == nil else { return }
-      let address = cluster.controlPlaneNodes.first?.address?.value ?? Self.exampleAddress
+      let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
       return ask(.endpoint(Self.endpoint(at: address)))
     }
     let sharesNoVIP = evidence.assumed.contains {
@@ -153,7 +151,7 @@ struct NextSteps {
     let listener = sharedBalancers.flatMap(\.listenAddresses).lazy.compactMap {
       HostPort.parse($0.value)
     }.first
-    let vip = likelyVIP(listener: listener?.host) ?? Self.exampleAddress
+    let vip = likelyVIP(listener: listener?.host) ?? SharedEndpoint.exampleHost
     if cluster.endpoint == nil { ask(.endpoint(Self.endpoint(at: vip, port: listener?.port))) }
     ask(balancers(vip: vip))
   }

@@ -14,8 +14,8 @@ package struct Summary: Hashable, Sendable {
     var step: NextStep?
   }
 
-  package let standing: VerdictLevel
-  package let headline: String
+  package var standing: VerdictLevel
+  package var headline: String
   /// The requirements that are not met.
   package var unmet: [String] = []
   /// The rule of each error that `check` reports. The summaries of `check` itself leave this out.
@@ -62,7 +62,7 @@ package struct Summary: Hashable, Sendable {
       labelled("Not met", unmet) + labelled("Errors", errors.count > unmet.count ? [reported] : [])
     lines +=
       labelled("Source", [source]) + labelled("Read as", [readAs]) + labelled("Found", [found])
-      + labelled("Now", [now])
+      + labelled("Now", [now == headline ? nil : now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed.map(\.text)) + labelled("Unknown", unknown.map(\.text))
     lines += labelled("Not checked", notChecked.map(\.text))
@@ -88,8 +88,27 @@ extension Assessment {
     return summary
   }
 
-  /// The summary without the fix, which needs a search and is by far its most expensive part.
+  /// The summary without the fix, which needs a search and is by far its most expensive part. A
+  /// present failure comes first, and questions about the design wait until it is repaired.
   package var summaryWithoutFix: Summary {
+    var summary = designSummary
+    guard let repairStep else { return summary }
+    if !cluster.failures.isEmpty, let now = summary.now, summary.onceFixed == nil {
+      summary.onceFixed =
+        cluster.hasSupposed || !cluster.etcd.members.allSatisfy(\.canVote) ? nil : summary.headline
+      summary.headline = now
+      if isEndangered { summary.standing = .fatal }
+    }
+    func waits(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
+    summary.unasked += summary.unknown.filter(waits)
+    summary.unknown.removeAll(where: waits)
+    summary.furtherSteps = summary.next + summary.furtherSteps
+    summary.next = [repairStep]
+    return summary
+  }
+
+  /// The summary of the cluster with everything up, without the fix.
+  package var designSummary: Summary {
     let claim = Headline(self)
     let evidence = Evidence(self)
     let steps = NextSteps(self, evidence)
@@ -118,6 +137,7 @@ extension Assessment {
     if isStandaloneServer {
       return "start the server with --cluster-init and join two more servers to it"
     }
+    if case .moved = damage { return nil }
     return cluster.nodes.count <= Self.maxMachinesForFix ? ChangeSentence.fix(self) : nil
   }
 }

@@ -14,6 +14,9 @@ extension Summary {
     }
   }
 
+  /// The headline with a period. A present failure starts with a machine's name, which keeps its case.
+  var sentence: String { now == headline ? headline + "." : headline.sentence }
+
   /// Everything that the summary says, for comparing two summaries.
   package var texts: [String] { [mark + headline] + lines.map { "\($0.label): \($0.text)" } }
 

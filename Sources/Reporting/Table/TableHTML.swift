@@ -68,7 +68,7 @@ package enum TableHTML {
     _ table: ReviewTable, _ assessment: Assessment, isAlone: Bool, picture: String
   ) -> String {
     let (name, heading, part) = isAlone ? ("h1", "h1", "h2") : ("h2", "h2 class=\"headline\"", "h3")
-    let sentence = HTMLPage.text(table.summary.headline.sentence)
+    let sentence = HTMLPage.text(table.summary.sentence)
     let headline =
       table.summary.standing == .fatal ? "<span class=\"bad\">\(sentence)</span>" : sentence
     let version = assessment.cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? ""

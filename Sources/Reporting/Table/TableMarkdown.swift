@@ -43,7 +43,7 @@ package enum TableMarkdown {
   private static func text(_ table: ReviewTable) -> String {
     var parts = [
       ["## \(Markdown.escaped(table.title))"],
-      [Markdown.strong(Markdown.escaped(table.summary.headline.sentence))],
+      [Markdown.strong(Markdown.escaped(table.summary.sentence))],
     ]
     if !table.requirements.isEmpty { parts.append(requirements(table.requirements)) }
     if !table.summary.lines.isEmpty {

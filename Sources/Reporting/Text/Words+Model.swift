@@ -4,30 +4,6 @@ package import Syntax
 
 /// Names components, services and counts of them in messages.
 extension Words {
-  /// Returns the symptom of a service being down.
-  static func stopped(_ service: Service) -> String {
-    switch service {
-    case .etcdQuorum: "etcd has no quorum"
-    case .apiWrite: "clients cannot reach a working API server"
-    case .nodeHeartbeats: "kubelets cannot reach a working API server"
-    case .scheduling: "no scheduler can reach a working API server"
-    case .reconciliation: "no controller manager can reach a working API server"
-    case .controlPlane: "the control plane does not work"
-    }
-  }
-
-  /// Returns the singular noun for a component type, such as `load balancer` or `zone`.
-  static func noun(of failureClass: FailureClass) -> String {
-    switch failureClass {
-    case .etcdMember: "etcd member"
-    case .apiServer: "API server"
-    case .controllerManager: "controller manager"
-    case .loadBalancer: "load balancer"
-    case .dependency(let kind): kind.noun
-    case .node, .scheduler, .machine, .domain: failureClass.name
-    }
-  }
-
   /// Returns the plural noun for a component type, such as `load balancers`.
   package static func plural(of failureClass: FailureClass) -> String {
     plural(noun(of: failureClass))

@@ -16,6 +16,7 @@ package enum Catalog {
     CertificateExpiring.self,
     CertificateLacksEndpoint.self,
     ClientOnOneAPIServer.self,
+    ComponentDown.self,
     ConfigurationVersionRefused.self,
     ConflictingFacts.self,
     ControlPlaneEmpty.self,

@@ -67,6 +67,7 @@ struct Improve: ParsableCommand {
       case .yaml: spec.yaml
       }
     try Output.deliver(bytes, to: request.outputFile)
+    if output == .yaml { for notice in spec.yamlNotices { Output.notice(notice) } }
     try Output.exitOnProblems(of: reading)
     try end(report)
   }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Discovery
 import Migrating
 import Planning
 import Reporting
@@ -9,31 +10,36 @@ extension MigrationTool: ExpressibleByArgument {}
 struct Migrate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "migrate",
-    abstract: "List the steps to migrate safely from one topology to another.",
+    abstract: "List the steps to change a cluster's topology safely, or to repair it.",
     discussion: """
       EXAMPLES
         haplan migrate one.yaml three.yaml
         haplan migrate inventory/ new-inventory/ -o markdown > runbook.md
-        haplan migrate members.json three.yaml --dead etcd-2
         haplan migrate cluster.yaml --survive '1 zone'           the fewest changes
         haplan migrate one.yaml three.yaml --live members.json   where to resume
+        haplan migrate live: --dead m2                           replace a dead node
+        haplan migrate cluster.yaml --dead m2,m3 --recover       restore lost quorum
 
-      FROM and TO are files or directories that list the etcd members: a haplan spec, an inventory, \
-      or the output of `etcdctl member list -w json`. If the same directory has the output of \
-      `etcdctl endpoint status --cluster -w json`, members that did not respond are treated as dead.
+      FROM and TO are inputs that list the etcd members: a haplan spec, an inventory, or the output \
+      of `etcdctl member list -w json`. FROM can also be live:. If it includes the output of \
+      `etcdctl endpoint status --cluster -w json`, members that did not respond are treated as dead. \
+      With FROM alone, migrate prints the steps for a full etcd or expired certificates. See \
+      `haplan explain recovery`.
 
       EXIT STATUS
         0  steps were printed, or none are needed
-        1  the migration is not possible, or --live matches no step
+        1  the migration or recovery is refused, or --live matches no step
         2  the command failed, or an input is invalid
       """)
 
-  @Argument(help: "File or directory with the current cluster.", completion: .file())
-  var from: String
-
   @Argument(
-    help: "File or directory with the target cluster. Omit it with --survive.", completion: .file())
-  var to: String?
+    help: ArgumentHelp(
+      "The current cluster (FROM), and then the target cluster (TO), if any.", valueName: "input"),
+    completion: .file())
+  var inputs: [String] = []
+
+  @ArgumentParser.Flag(help: "Treat all inputs as the current cluster.")
+  var merge = false
 
   @Option(
     help: """
@@ -45,8 +51,15 @@ struct Migrate: ParsableCommand {
   @Option(name: .output, help: "Output format.")
   var output = PageFormat.text
 
-  @Option(help: "etcd member in FROM that is down. Comma-separated or repeated.")
+  @Option(
+    help: ArgumentHelp(
+      "Node, etcd member or address that is gone for good. Without TO, it is replaced. Comma-separated or repeated.",
+      valueName: "name"))
   var dead: [String] = []
+
+  @ArgumentParser.Flag(
+    help: "Print the recovery from a lost quorum, which can lose writes. Requires --dead.")
+  var recover = false
 
   @Option(
     help: """
@@ -72,9 +85,25 @@ struct Migrate: ParsableCommand {
   @Option(help: "When to use color; auto uses it on a terminal.")
   var color = ColorChoice.auto
 
+  @OptionGroup(title: "Running clusters") var running: LiveFlags
+
+  private var from: [String] { running.paths(merge ? inputs : Array(inputs.prefix(1))) }
+  private var to: String? { merge ? nil : inputs.dropFirst().first }
+
   func validate() throws {
-    guard (to == nil) != survive.isEmpty else {
+    if from.isEmpty, running.collectors.isEmpty {
+      throw ValidationError("pass the current cluster")
+    }
+    if !merge, inputs.count > 2 {
+      throw ValidationError(
+        "pass at most FROM and TO, or --merge if all inputs describe the current cluster")
+    }
+    if to != nil, !survive.isEmpty {
       throw ValidationError("pass either a target cluster or --survive")
+    }
+    if recover, dead.isEmpty || !survive.isEmpty || to != nil && to != inputs.first {
+      throw ValidationError(
+        "--recover requires --dead, and takes neither a target cluster nor --survive")
     }
   }
 
@@ -82,11 +111,15 @@ struct Migrate: ParsableCommand {
     var request = InputRequest()
     request.outputFile = outputFile
     request.color = color
-    var run = MigrationRun(from: [from], to: [to].compactMap(\.self), live: live)
+    var run = MigrationRun(from: from, to: [to].compactMap(\.self), live: live, running: running)
     run.migrator.dead = dead.flatMap { $0.split(separator: ",").map(String.init) }
     run.migrator.tool = tool
     run.migrator.acceptsOutage = acceptOutage
-    let report = survive.isEmpty ? try run.report() : try run.report(surviving: survive)
+    let isRepair = to == nil || to == inputs.first && !dead.isEmpty
+    let report =
+      !survive.isEmpty
+      ? try run.report(surviving: survive)
+      : isRepair ? try run.repair(recovers: recover) : try run.report()
     let bytes =
       switch output {
       case .text: MigrationText.render(report, on: request.terminal)

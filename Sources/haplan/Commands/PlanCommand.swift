@@ -152,7 +152,7 @@ struct PlanCommand: ParsableCommand {
     // Without -o, the list of generated files is the only output.
     if let writer, output == nil {
       try emission.write(writer, list: .results)
-      if plan.missesOtherRequirement { throw ExitStatus.found }
+      if !plan.meetsEveryRequirement { throw ExitStatus.found }
       return
     }
     let bytes =
@@ -172,7 +172,7 @@ struct PlanCommand: ParsableCommand {
       if format == .yaml { Output.notice("no safe migration path: \(way.reason ?? "")") }
       throw ExitStatus.found
     }
-    if plan.missesOtherRequirement { throw ExitStatus.found }
+    if !plan.meetsEveryRequirement { throw ExitStatus.found }
   }
 
   /// Returns the exit status when no plan was found, and prints the reason if the output lacks it.

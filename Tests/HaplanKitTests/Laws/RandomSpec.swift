@@ -5,18 +5,23 @@ struct RandomSpec {
   private let level: String
   private let domains: [String]
   private let nodeCount: Int
+  /// Whether the spec may also have racks, a learner, bad flags and an endpoint on one machine.
+  private let isRough: Bool
+  private var hasRacks = false
   private var lines = [
     "apiVersion: haplan.dev/v1alpha1", "kind: Cluster", "metadata: {name: design}", "spec:",
   ]
 
   var text: String { lines.joined(separator: "\n") + "\n" }
 
-  init(seed: UInt64) {
+  init(seed: UInt64, isRough: Bool = false) {
+    self.isRough = isRough
     var random = SeededRandom(seed)
     level = random.pick(["zone", "zone", "hypervisor"])
     domains = Array(["a", "b", "c", "d"].prefix(random.pick([1, 2, 2, 3, 3, 3, 3, 4])))
     nodeCount = random.pick([1, 2, 3, 3, 3, 3, 4, 5])
     self.random = random
+    hasRacks = isRough && level == "zone" && self.random.oneIn(2)
     addControlPlane()
     addLoadBalancers()
     addDependencies()
@@ -27,7 +32,9 @@ struct RandomSpec {
     let isSpread = !random.oneIn(4)
     let entries = (0..<count).map { index in
       let domain = isSpread ? domains[index % domains.count] : random.pick(domains)
-      return "{name: \(prefix)\(index + 1), \(keys)domains: {\(level): \(domain)}}"
+      let rack = hasRacks ? ", rack: \(domain)\(random.pick([1, 2]))" : ""
+      let learner = isRough && prefix == "db" && index == 3 ? "learner: true, " : ""
+      return "{name: \(prefix)\(index + 1), \(keys)\(learner)domains: {\(level): \(domain)\(rack)}}"
     }
     return "[\(entries.joined(separator: ", "))]"
   }
@@ -35,14 +42,20 @@ struct RandomSpec {
   private mutating func addControlPlane() {
     let nodes = machines("cp", nodeCount)
     lines += ["  controlPlane:", "    nodes: \(nodes)"]
-    if random.oneIn(4) {
+    if isRough, random.oneIn(6) { lines.append("    endpoint: cp1:6443") }
+    if isRough, random.oneIn(3) { lines.append("    etcdEndpoints: all") }
+    if isRough, random.oneIn(6) {
+      lines.append(
+        "    scheduler: {flags: {leader-elect-lease-duration: 10s, leader-elect-renew-deadline: 15s}}"
+      )
+    } else if random.oneIn(4) {
       let (lease, deadline) = random.pick([(60, 40), (30, 20), (137, 107)])
       lines.append(
         "    \(random.pick(["scheduler", "controllerManager"])): {flags: "
           + "{leader-elect-lease-duration: \(lease)s, leader-elect-renew-deadline: \(deadline)s}}")
     }
-    let members = machines("db", random.pick([1, 3, 3, 3, 4, 5]))
-    let topology = random.oneIn(4) ? "external, members: \(members)" : "stacked"
+    let members = machines("db", random.pick(isRough ? [1, 2, 3, 4, 4, 4] : [1, 3, 3, 3, 4, 5]))
+    let topology = random.oneIn(isRough ? 2 : 4) ? "external, members: \(members)" : "stacked"
     let backup = random.oneIn(3) ? ", backup: {every: \(random.pick(["1h", "24h"]))}" : ""
     lines.append("  etcd: {topology: \(topology)\(backup)}")
   }

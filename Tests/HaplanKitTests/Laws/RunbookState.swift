@@ -126,7 +126,8 @@ struct RunbookState {
       }
       guard let index else { return false }
       balancers.remove(at: index)
-    case .changeConfig: return moveDependency(commands)
+    case .changeConfig:
+      return step.target == "kubeadm-config" || moveDependency(commands) || changeSetting(commands)
     default: break
     }
     return true
@@ -135,6 +136,9 @@ struct RunbookState {
   private mutating func remove(_ name: String, parts: [MigrationReport.Action]) {
     let isNode = parts.contains(.removeAPIServer)
     if parts.contains(.removeMember) {
+      // The machine stays, and may get a member again.
+      let domains = members.first { $0["name"] as? String == name }?["domains"] as? Object
+      provisioned[name] = domains ?? provisioned[name]
       members.removeAll { $0[isNode ? "node" : "name"] as? String == name }
     }
     guard isNode else { return }
@@ -156,6 +160,32 @@ struct RunbookState {
         etcdServers.keys.contains)
     }
     balancers.append(balancer)
+    return true
+  }
+
+  /// Applies an instruction that sets the flags of a component on every machine, the endpoint, or the backends.
+  private mutating func changeSetting(_ commands: String) -> Bool {
+    var controlPlane = rest["controlPlane"] as? Object ?? [:]
+    defer { rest["controlPlane"] = controlPlane }
+    if let endpoint = commands.firstMatch(of: /add (\S+:\d+) to the API server certificates/) {
+      controlPlane["endpoint"] = String(endpoint.1)
+      return true
+    }
+    if commands.contains(/# make .* route to every API server\n/) {
+      for index in balancers.indices where balancers[index]["backends"] != nil {
+        balancers[index]["backends"] = etcdServers.keys.sorted()
+      }
+      return true
+    }
+    let keys = ["kube-scheduler": "scheduler", "kube-controller-manager": "controllerManager"]
+    guard let change = commands.firstMatch(of: /# for (\S+) on every machine, set (.*)/),
+      let key = keys[String(change.1)]
+    else { return false }
+    var flags = (controlPlane[key] as? Object)?["flags"] as? Object ?? [:]
+    for flag in change.2.matches(of: /--([a-z-]+)=([^\s,]+)/) {
+      flags[String(flag.1)] = String(flag.2)
+    }
+    controlPlane[key] = ["flags": flags]
     return true
   }
 

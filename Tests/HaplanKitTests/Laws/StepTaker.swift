@@ -60,6 +60,8 @@ struct StepTaker {
       }
     // Only `status` gives this step, and it needs a running cluster.
     case .collect: return false
+    // `RepairLawTests` follows this step.
+    case .repair: return false
     }
     return true
   }

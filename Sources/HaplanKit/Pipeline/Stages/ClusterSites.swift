@@ -34,6 +34,12 @@ struct ClusterSites {
       with: models.all.map { cluster in
         var stated = cluster.stated
         stated.site = sites.site(of: cluster)
+        stated.site?.paths =
+          models.all.count == 1 ? options.givenPaths : sites.ownPaths(of: cluster)
+        stated.site?.hasCommands = !options.collectors.commands.isEmpty
+        for host in options.collectors.hosts {
+          stated.site?.destinations[host.name] = host.destination
+        }
         return cluster.with(stated: stated)
       })
   }
@@ -75,6 +81,12 @@ struct ClusterSites {
 
   private func inputs(of cluster: Cluster) -> [FileReading] {
     cluster.files.flatMap { inputs[$0] ?? [] }.uniqued(by: \.file.id)
+  }
+
+  /// Returns the paths of one cluster among several.
+  private func ownPaths(of cluster: Cluster) -> [String] {
+    let own = inputs(of: cluster)
+    return paths(of: own, allowsRoot: false) ?? own.map(\.file.path)
   }
 
   private mutating func site(of cluster: Cluster) -> ClusterSite {
@@ -164,4 +176,9 @@ struct ClusterSites {
     }
     return paths.uniqued
   }
+}
+
+extension Options {
+  /// The paths of the run, with the default in place of none.
+  fileprivate var givenPaths: [String] { paths.isEmpty && collectors.isEmpty ? ["."] : paths }
 }

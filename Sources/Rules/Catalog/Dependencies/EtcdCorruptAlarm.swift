@@ -1,3 +1,5 @@
+import ClusterModel
+
 struct EtcdCorruptAlarm: Rule {
   static let about = RuleMetadata(
     name: "etcd-corrupt-alarm", category: .recovery, grades: [.refused],
@@ -15,7 +17,7 @@ struct EtcdCorruptAlarm: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard var violation = view.alarmViolation("CORRUPT", "a member's data is inconsistent") else {
+    guard var violation = view.alarmViolation(.corrupt, "a member's data is inconsistent") else {
       return []
     }
     violation.help = "replace the corrupt member, then run `etcdctl alarm disarm`"

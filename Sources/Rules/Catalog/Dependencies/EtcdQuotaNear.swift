@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdQuotaNear: Rule {
@@ -28,11 +29,11 @@ struct EtcdQuotaNear: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    if var violation = view.alarmViolation("NOSPACE", "a member has reached its quota") {
+    if var violation = view.alarmViolation(.noSpace, "a member has reached its quota") {
       violation.grade = Self.alarmRaisedGrade
+      let repairer = view.cluster.repairer ?? .etcd
       violation.help =
-        "run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes; then run "
-        + "`etcdctl alarm disarm`"
+        "free space or raise the quota, then disarm the alarm; `haplan explain \(repairer.page)` has the steps"
       return [violation]
     }
     let crowded = view.cluster.nearlyFullDatabases
@@ -56,17 +57,10 @@ struct EtcdQuotaNear: Rule {
 }
 
 extension ClusterView {
-  /// Returns a violation if etcd reports the alarm `name`, which it raises because of `reason`.
-  func alarmViolation(_ name: String, _ reason: String) -> Violation? {
-    let alarm = cluster.stated.outages?.first { outage in
-      if case .refusing(let words) = outage.cause {
-        words.hasSubstring("alarm \(name)")
-      } else {
-        false
-      }
-    }
-    return alarm.map {
-      Violation("etcd rejects writes because \(reason) (alarm \(name))", at: $0.span)
-    }
+  /// Returns a violation if etcd reports an alarm, which it raises because of `reason`.
+  func alarmViolation(_ alarm: EtcdFault, _ reason: String) -> Violation? {
+    guard let found = cluster.etcdFault, found.fault == alarm else { return nil }
+    let name = alarm == .noSpace ? "NOSPACE" : "CORRUPT"
+    return Violation("etcd rejects writes because \(reason) (alarm \(name))", at: found.span)
   }
 }

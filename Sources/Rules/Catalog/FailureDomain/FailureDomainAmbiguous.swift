@@ -2,9 +2,6 @@ import ClusterModel
 
 struct FailureDomainAmbiguous: Rule {
   /// The failure domain types with a conventional nesting order, widest first. Other types are
-  /// checked only if the spec declares their order.
-  private static let known = ["region", "zone", "rack", "hypervisor"]
-
   static let about = RuleMetadata(
     name: "failure-domain-ambiguous", category: .failureDomain, grades: [.warning],
     summary: "Two failure domains of the same type have the same name.",
@@ -43,7 +40,7 @@ struct FailureDomainAmbiguous: Rule {
   private func adjacentLevelPairs(_ cluster: Cluster) -> [(String, String)] {
     guard cluster.levels.count > 1 else { return [] }
     let declared = cluster.stated.levels.filter(cluster.levels.contains)
-    let order = declared.count > 1 ? declared : Self.known.filter(cluster.levels.contains)
+    let order = declared.count > 1 ? declared : Cluster.nestedLevels.filter(cluster.levels.contains)
     return Array(zip(order, order.dropFirst()))
   }
 

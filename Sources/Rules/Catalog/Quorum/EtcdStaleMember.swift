@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdStaleMember: Rule {
@@ -48,7 +49,17 @@ struct EtcdStaleMember: Rule {
       etcd.members.contains(where: { $0.id != nil || $0.isMachineGone })
     else { return [] }
     let stale = etcd.members.filter { !$0.canVote }
-    return stale.map { violation($0, stale.count { !$0.isLearner }, etcd) }
+    return stale.map { member in
+      var violation = violation(member, stale.count { !$0.isLearner }, etcd)
+      guard let moved = view.cluster.movedNodes.first(where: { $0.member == member.name }) else {
+        return violation
+      }
+      violation.message =
+        "etcd member \(member.name) is listed at \(moved.oldAddress), but node \(moved.node) is now at \(moved.newAddress)"
+      violation.help =
+        "give \(moved.node) the address \(moved.oldAddress) again, or remove the member and join \(moved.node) anew"
+      return violation
+    }
   }
 
   private func violation(_ member: Member, _ staleVoters: Int, _ etcd: EtcdCluster) -> Violation {

@@ -70,7 +70,24 @@ struct ServersJoinNobody: Rule {
       view.cluster.formats.contains(.k3s)
       ? "set `server: https://…` on every server except the first"
       : "initialize the cluster on the first server only, and join the others to it"
-    return [together].compactMap(\.self) + mismatches(servers) + servers.compactMap(violation)
+    return [together].compactMap(\.self) + mismatches(servers)
+      + servers.compactMap { unjoinedMember($0, view.cluster) ?? violation($0) }
+  }
+
+  /// Returns a violation for a server of an existing cluster that would start a new one on an empty
+  /// disk. `cluster-init` would not change that.
+  private func unjoinedMember(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
+    let others = cluster.etcd.members.filter { $0.id != nil }
+      .compactMap { $0.node.map { cluster.nodes[$0] } }.filter { $0.name != server.machine }
+    guard case .lacks = server.start, cluster.formats.contains(.k3s), let other = others.first
+    else { return nil }
+    var violation = Violation(
+      "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
+      at: server.place)
+    let address = HostPort(host: other.address?.value ?? other.name, port: StandardPort.apiServer)
+    violation.help =
+      "start \(server.machine) with `--server https://\(address.text)` and the cluster's token"
+    return violation
   }
 
   /// Returns one violation for each group of servers that differ from the first server in the same

@@ -1,0 +1,61 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Rules
+
+/// Recognizes the findings for faults that the base already had, but that a larger fault kept from
+/// being reported. It applies only to changes that make no figure worse.
+struct HiddenFindings {
+  private let base: Comparison.Side
+  private let before: Assessment
+  private let after: Assessment
+
+  init(_ base: Comparison.Side, _ before: Cluster, _ head: Comparison.Side, _ after: Cluster) {
+    (self.base, self.before, self.after) = (
+      base, base.assessment(of: before), head.assessment(of: after)
+    )
+  }
+
+  /// Returns whether the base had the fault behind a finding that only the head reports.
+  func contains(_ finding: Finding) -> Bool {
+    guard let rule = Catalog.rule(named: finding.rule) else { return false }
+    let wasSuppressed = base.report.suppressed.contains {
+      $0.finding.rule == finding.rule && $0.finding.cluster == before.cluster.name
+    }
+    return !wasSuppressed
+      && (reportsOldWeakness(rule.about) || wasSuperseded(rule, finding.severity))
+  }
+
+  /// Returns whether a rule reports single points of failure, all of which the base had too.
+  private func reportsOldWeakness(_ about: RuleMetadata) -> Bool {
+    let isFallback = about.name == OutageCause.fallbackRule
+    guard isFallback || !about.outages.isEmpty,
+      let old = (before.onceStarted ?? before).singlePointsOfFailure(of: .controlPlane),
+      let new = after.singlePointsOfFailure(of: .controlPlane)
+    else { return false }
+    let own = new.filter {
+      isFallback || OutageCause.canExplain(about.name, lossOf: $0.failureClass)
+    }
+    // A machine that is a single point of failure makes its domain one, whether or not that was known.
+    let hadMachine = old.contains { $0.failureClass == .machine }
+    return !own.isEmpty
+      && own.allSatisfy { old.contains($0) || hadMachine && $0.failureClass != .machine }
+  }
+
+  /// Returns whether the rule fires on the base once the rules that supersede it are left out.
+  private func wasSuperseded(_ rule: any Rule.Type, _ severity: Severity) -> Bool {
+    let cluster = before.cluster
+    let own = base.report.findings.filter { $0.cluster == cluster.name }.map(\.rule)
+    guard !own.contains(rule.about.name),
+      own.contains(where: {
+        Catalog.rule(named: $0)?.about.supersedes.contains(rule.about.name) == true
+      })
+    else { return false }
+    let view = ClusterView(
+      cluster: cluster, assessment: before, profile: base.settings.profile(of: cluster),
+      files: base.reading.files, namedFiles: [], offersAdvice: false)
+    return RuleEngine.findings(in: view, rules: [rule]) { _ in [] }.contains {
+      $0.severity >= severity
+    }
+  }
+}

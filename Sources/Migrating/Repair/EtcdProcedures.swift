@@ -1,0 +1,212 @@
+/// The repairs of clusters whose etcd is managed with etcdctl: plain etcd, kubeadm and kubespray.
+extension RepairProcedure {
+  static let etcd: [State: RepairProcedure] = [
+    .lostQuorum: .init(
+      steps: [snapshot, powerOff, stopAPIServers, stopEtcd, restore] + [
+        .init(
+          "Start etcd", on: .survivor, ["systemctl start etcd", "again etcdctl endpoint health"]),
+        .init(
+          "Start the API servers", on: .controlPlane,
+          note:
+            "The cluster accepts writes from here on, so you cannot go back to another member's data.",
+          ["{start-api}"], isIrreversible: true), restartClients,
+      ] + rejoin.repeated(for: .rejoining), link: recoveryPage, isTested: true),
+    .noSpace: freeSpace,
+    .expiredCertificates: .init(
+      steps: [
+        .init(
+          "Reissue the expired certificates", on: .workstation,
+          note:
+            "Sign them with the same CA, and restart the components that use them, one machine at a time."
+        )
+      ], link: "https://kubernetes.io/docs/setup/best-practices/certificates/"),
+  ]
+
+  static let kubeadm: [State: RepairProcedure] = [
+    .lostQuorum: .init(
+      steps: [snapshot, powerOff] + [
+        .init(
+          "Stop the control plane, and copy etcd's data", on: .live,
+          [
+            "mkdir -p \(stopped)",
+            "(cd \(manifests) && mv etcd.yaml \(controlPlanePods) \(stopped)/)",
+            "while pgrep -x etcd >/dev/null || pgrep -x kube-apiserver >/dev/null; do sleep 1; done",
+            copyData,
+          ]), restore,
+        .init(
+          "Start the control plane", on: .survivor,
+          note:
+            "The cluster accepts writes from here on, so you cannot go back to another member's data.",
+          [
+            "mv \(stopped)/*.yaml \(manifests)/", "again etcdctl endpoint health",
+            "export KUBECONFIG=/etc/kubernetes/admin.conf", "again kubectl get --raw=/readyz",
+          ], isIrreversible: true),
+        .init(
+          "Restart the kubelets", on: .workstation,
+          note: "Run `systemctl restart kubelet` on {survivor} and on every worker."),
+        .init(
+          "Delete the other control-plane nodes", on: .survivor,
+          ["kubectl delete node {rejoining} --ignore-not-found"]),
+        .init(
+          "Print a join command", on: .survivor, note: "It is valid for two hours.",
+          [
+            "KEY=$(kubeadm init phase upload-certs --upload-certs | tail -n 1)",
+            "kubeadm token create --certificate-key \"$KEY\" --print-join-command",
+          ]),
+      ]
+        + [
+          .init(
+            "Join {node} again", on: .node,
+            note:
+              "Bring up one machine at a time, and wait until its node is Ready. The reset empties {data}.",
+            ["kubeadm reset -f", "# then run the join command"], isIrreversible: true)
+        ].repeated(for: .rejoining),
+      link: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/",
+      isTested: true),
+    .noSpace: freeSpace, .expiredCertificates: renewal,
+  ]
+
+  static let kubespray: [State: RepairProcedure] = [
+    .lostQuorum: .init(
+      steps: [snapshot, powerOff, stopAPIServers, stopEtcd] + [
+        .init(
+          "Edit the inventory", on: .workstation,
+          note:
+            "Put {survivor} first in etcd and kube_control_plane, because the playbook recovers from the first host. "
+            + "Put the new hosts last. Move {dead} to broken_etcd, with etcd_member_name, and to broken_kube_control_plane. "
+            + "Copy the snapshot from {survivor} to snapshot.db."),
+        .init(
+          "Put the manifests back", on: .controlPlane,
+          note: "The playbook needs an API server once etcd is up.", ["{start-api}"]),
+        .init(
+          "Run the recovery playbook", on: .workstation,
+          note: "It deletes {data} on {survivor}, which leaves only the copy.",
+          [
+            "ansible-playbook -i INVENTORY -b recover-control-plane.yml --limit etcd,kube_control_plane "
+              + "-e etcd_retries=10 -e etcd_snapshot=\"$PWD/snapshot.db\""
+          ], isIrreversible: true), restartClients,
+      ],
+      link:
+        "https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/recover-control-plane.md"
+    ),
+    .staleMember: .init(
+      steps: [
+        .init(
+          "Remove member {member}", on: .survivor,
+          note: "remove-node.yml skips a member that matches no host.",
+          ["{etcdctl-setup}", "etcdctl member remove {id}"], isIrreversible: true)
+      ].repeated(for: .dead), link: "https://etcd.io/docs/v3.6/op-guide/runtime-configuration/"),
+    .noSpace: freeSpace, .expiredCertificates: renewal,
+  ]
+
+  // MARK: Shared steps
+
+  static let manifests = "/etc/kubernetes/manifests"
+  /// The directory in which static pod manifests wait while their pods are stopped.
+  static let stopped = "/etc/kubernetes/stopped"
+  static let controlPlanePods =
+    "kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml"
+  private static let recoveryPage = "https://etcd.io/docs/v3.6/op-guide/recovery/"
+  private static let copyData = "cp -a {data} {data}.copy-$(date +%s)"
+  private static let moveData = "mv {data}/member {data}.removed-$(date +%s)"
+
+  static let powerOff = Step(
+    "Power off {dead}", on: .workstation,
+    note:
+      "Not responding is not enough, because an old member that comes back can form a second cluster."
+  )
+
+  /// A member that was restarted without quorum never answers, hence the timeout.
+  private static let snapshot = Step(
+    "Save a snapshot before anything restarts", on: .survivor,
+    note:
+      "Install etcdctl and etcdutl of the cluster's etcd version, and keep this shell open. If the snapshot "
+      + "times out, go on: the restore then uses the database file.",
+    [
+      "{etcdctl-setup}", Shell.again, "SNAPSHOT={data}.snapshot-$(date +%s)",
+      "etcdctl snapshot save \"$SNAPSHOT\" --command-timeout=2m",
+    ])
+
+  private static let stopAPIServers = Step(
+    "Stop the API servers", on: .controlPlane, ["{stop-api}"])
+  private static let stopEtcd = Step(
+    "Stop etcd, and copy its data", on: .live, ["systemctl stop etcd", copyData])
+
+  /// The revision bump keeps Kubernetes' caches valid, and needs etcd 3.4.27 or 3.5.10.
+  private static let restore = Step(
+    "Restore the snapshot as a cluster of one member", on: .survivor,
+    [
+      "if [ -s \"${SNAPSHOT:?}\" ]; then set -- \"$SNAPSHOT\"; else set -- {data}/member/snap/db --skip-hash-check; fi",
+      "TOOL=$(command -v etcdutl || command -v etcdctl)",
+      "if \"$TOOL\" snapshot restore --help | grep -q bump-revision; then set -- \"$@\" --bump-revision=1000000000 --mark-compacted; fi",
+      "\"$TOOL\" snapshot restore \"$@\" --data-dir=\"$SNAPSHOT.restored\" --name={survivor-member} "
+        + "--initial-cluster={survivor-member}={survivor-peer-url} --initial-advertise-peer-urls={survivor-peer-url} "
+        + "--initial-cluster-token=recovery-$(date +%s)",
+      moveData, "mv \"$SNAPSHOT.restored/member\" {data}/",
+      "chown -R --reference={data} {data}/member",
+    ])
+
+  private static let restartClients = Step(
+    "Restart the kubelets", on: .workstation,
+    note:
+      "Run `systemctl restart kubelet` on every node, because their caches can be newer than the restored data."
+  )
+
+  /// A voting member that failed to start would cost the quorum again, so each joins as a learner.
+  private static let rejoin: [Step] = [
+    .init(
+      "Add {node} as a learner", on: .survivor,
+      ["again etcdctl member add {member} --learner --peer-urls={peer-url}"]),
+    .init(
+      "Start {node} without its old data", on: .node,
+      note:
+        "A new machine needs the same address, certificates and etcd unit. If the unit sets these two values "
+        + "elsewhere, change them there.",
+      [
+        "if [ -e {data}/member ]; then \(moveData); fi",
+        "echo ETCD_INITIAL_CLUSTER={initial-cluster} >>{env-file}",
+        "echo ETCD_INITIAL_CLUSTER_STATE=existing >>{env-file}", "systemctl start etcd",
+      ]),
+    .init(
+      "Promote {node}", on: .survivor,
+      [
+        "ID=$(etcdctl member list -w simple | grep ', true$' | cut -d, -f1)",
+        "again etcdctl member promote \"$ID\"", "again etcdctl endpoint health --cluster",
+      ]),
+  ]
+
+  static let compaction = Step(
+    "Compact the history", on: .survivor, note: "Keep this shell open for the other steps.",
+    [
+      "{etcdctl-setup}",
+      "REVISION=$(etcdctl endpoint status -w json | sed 's/.*\"revision\":\\([0-9]*\\).*/\\1/')",
+      "etcdctl compact \"$REVISION\"",
+    ], isIrreversible: true)
+
+  static let disarm = Step(
+    "Disarm the alarm", on: .survivor,
+    note:
+      "If the alarm returns, live data fills the quota: raise --quota-backend-bytes on every member.",
+    ["etcdctl alarm disarm"])
+
+  static let maintenancePage = "https://etcd.io/docs/v3.6/op-guide/maintenance/"
+
+  private static let freeSpace = RepairProcedure(
+    steps: [compaction]
+      + [
+        .init(
+          "Defragment {node}", on: .survivor, note: "The member does not respond while this runs.",
+          ["ETCDCTL_ENDPOINTS={client-url} etcdctl defrag --command-timeout=5m"])
+      ].repeated(for: .live) + [disarm], link: maintenancePage, isTested: true)
+
+  private static let renewal = RepairProcedure(
+    steps: [
+      .init(
+        "Renew the certificates, and restart the static pods", on: .controlPlane,
+        note: "The kubelet checks its manifests every 20 seconds.",
+        [
+          "kubeadm certs renew all", "mkdir -p \(stopped)", "mv \(manifests)/*.yaml \(stopped)/",
+          "sleep 20", "mv \(stopped)/*.yaml \(manifests)/",
+        ])
+    ], link: "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/")
+}

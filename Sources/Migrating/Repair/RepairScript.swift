@@ -1,0 +1,143 @@
+package import ClusterModel
+internal import Syntax
+
+/// A repair procedure with the user's names in it.
+package struct RepairScript: Sendable {
+  /// One step, with the machines to run it on.
+  package struct Step: Sendable {
+    package let title: String
+    package let note: String
+    /// The machines on each of which the commands run; empty for the user's own.
+    package let machines: [String]
+    /// The lines to paste. A failed command stops the rest.
+    package let commands: [String]
+    package let isIrreversible: Bool
+  }
+
+  package let repairer: Repairer
+  package let state: RepairProcedure.State
+  package let steps: [Step]
+  package let link: String
+  package let isTested: Bool
+  /// Who repairs the cluster, if there are no steps.
+  package let owner: String?
+
+  /// The sentence on the origin of the steps.
+  var provenance: String {
+    guard owner == nil else { return "See \(link)" }
+    return isTested
+      ? "Run the commands as root. They follow \(link)"
+      : "Run the commands as root. We have not run this procedure, so compare it with \(link)"
+  }
+}
+
+/// The machines and paths that fill in a procedure.
+struct RepairSubjects {
+  var survivor: MigrationElement
+  /// The members that are still there, including the survivor.
+  var live: [MigrationElement]
+  var dead: [MigrationElement]
+  /// The names of the control-plane nodes that are still there.
+  var controlPlane: [String]
+  var paths: RepairPaths
+
+  /// Returns made-up machines for the manual.
+  static func example(_ repairer: Repairer) -> RepairSubjects {
+    func machine(_ name: String) -> MigrationElement {
+      MigrationElement(
+        name: name, host: "\(name)_IP", clientURL: "https://\(name)_IP:2379",
+        peerURL: "https://\(name)_IP:2380")
+    }
+    let survivor = machine("SURVIVOR")
+    return RepairSubjects(
+      survivor: survivor, live: [survivor, machine("OTHER")], dead: [machine("DEAD")],
+      controlPlane: ["SURVIVOR", "OTHER"], paths: RepairPaths(repairer, of: nil, survivor: survivor)
+    )
+  }
+
+  /// Returns the procedure with every variable filled in and every repetition written out.
+  func script(_ procedure: RepairProcedure, _ repairer: Repairer, _ state: RepairProcedure.State)
+    -> RepairScript
+  {
+    var steps: [RepairScript.Step] = []
+    var rest = procedure.steps[...]
+    while let first = rest.first {
+      let run = rest.prefix { $0.group == first.group }
+      rest = rest.dropFirst(run.count)
+      for node in first.group.map(members) ?? [survivor] {
+        steps += run.compactMap { step($0, node) }
+      }
+    }
+    return RepairScript(
+      repairer: repairer, state: state, steps: steps, link: procedure.link,
+      isTested: procedure.isTested, owner: procedure.owner)
+  }
+
+  private func members(of group: RepairProcedure.Group) -> [MigrationElement] {
+    let others = live.filter { $0.name != survivor.name }
+    return switch group {
+    case .dead: dead
+    case .live: live
+    case .others: others
+    case .rejoining: others + dead
+    }
+  }
+
+  /// Returns a step for one member, or `nil` if it has no machine to run on.
+  private func step(_ step: RepairProcedure.Step, _ node: MigrationElement) -> RepairScript.Step? {
+    let machines: [String]? =
+      switch step.place {
+      case .workstation: nil
+      case .survivor: [survivor.machine]
+      case .node: [node.machine]
+      case .live: live.map(\.machine).uniqued
+      case .controlPlane: controlPlane
+      }
+    guard machines?.isEmpty != true else { return nil }
+    let names = names(node)
+    let prose = names.merging(["dead": Words.listed(dead.map(\.machine))]) { $1 }
+    let words = names.mapValues(ShellWord.quoted).merging([
+      "rejoining": members(of: .rejoining).map { ShellWord.quoted($0.machine) }.joined(
+        separator: " "),
+      "data-flag": paths.dataFlag,
+    ]) { $1 }
+    let commands = step.commands.flatMap { paths.commands[$0] ?? [Self.filled($0, words)] }
+    return RepairScript.Step(
+      title: Self.filled(step.title, prose), note: Self.filled(step.note, prose),
+      machines: machines ?? [], commands: Shell.chained(commands),
+      isIrreversible: step.isIrreversible)
+  }
+
+  private func names(_ node: MigrationElement) -> [String: String] {
+    let joined = [survivor] + members(of: .rejoining).prefix { $0.name != node.name } + [node]
+    return [
+      "survivor": survivor.machine, "survivor-address": survivor.host,
+      "survivor-member": survivor.label, "survivor-peer-url": survivor.peerURL,
+      "node": node.machine, "member": node.label, "id": node.id ?? "MEMBER_ID",
+      "address": node.host,
+      "peer-url": node.peerURL, "client-url": node.clientURL,
+      "peer-address": EndpointURL.parse(node.peerURL)?.host ?? node.host,
+      "initial-cluster": joined.map { "\($0.label)=\($0.peerURL)" }.joined(separator: ","),
+      "data": paths.data, "env-file": paths.environmentFile,
+    ]
+  }
+
+  /// Replaces each `{variable}` in one pass, so that a user's name is never expanded.
+  private static func filled(_ template: String, _ values: [String: String]) -> String {
+    let parts = template.split(separator: "{", omittingEmptySubsequences: false)
+    return parts.dropFirst().reduce(String(parts[0])) { text, part in
+      let name = part.prefix { $0 != "}" }
+      guard let value = values[String(name)] else { return text + "{" + part }
+      return text + value + part.dropFirst(name.count + 1)
+    }
+  }
+}
+
+extension Repairer {
+  /// The procedures with placeholder names, for the manual.
+  package var exampleScripts: [RepairScript] {
+    RepairProcedure.State.allCases.compactMap { state in
+      procedures[state].map { RepairSubjects.example(self).script($0, self, state) }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+internal import ClusterModel
+internal import Syntax
+
+extension Cluster {
+  /// Returns a sentence for each setting that would turn a repair into the next outage. `emptied` are the
+  /// machines that start with no data, and `survivor` is the machine that a recovery starts from.
+  func traps(emptied: [String], survivor: String?, _ repairer: Repairer) -> [String] {
+    var traps: [String] = []
+    let isRancher = repairer == .k3s || repairer == .rke2
+    for server in stated.starts where isRancher || repairer == .k0s {
+      switch server.start {
+      case .startsNewCluster, .lacks:
+        guard emptied.contains(server.machine) else { continue }
+        traps.append(
+          "The config of \(server.machine) joins no other server, so on an empty disk it starts a second cluster. "
+            + "Give it \(isRancher ? "`server` and the token" : "a join token") before it starts.")
+      case .joins where isRancher && server.machine == survivor:
+        traps.append("The config of \(server.machine) sets `server`. Remove that for the reset.")
+      default: continue
+      }
+    }
+    for etcd in invocations(of: .etcd) where !isRancher {
+      let machine = etcd.machine ?? "the members"
+      if let flag = etcd.flag("force-new-cluster")?.flag, flag.text != "false" {
+        traps.append(
+          "The etcd config of \(machine) has --force-new-cluster, which removes all other members at every start. Remove it first."
+        )
+      }
+      let peers = etcd.flag("initial-cluster")?.flag.text
+      if emptied.contains(machine), peers?.contains(",") == false,
+        etcd.flag("initial-cluster-state")?.flag.text != "existing"
+      {
+        traps.append(
+          "The etcd config of \(machine) lists only itself, so on an empty disk it starts a second cluster. Do not start it with that config."
+        )
+      }
+    }
+    return traps.uniqued
+  }
+}

@@ -1,0 +1,83 @@
+package import ClusterModel
+package import FaultTolerance
+internal import Syntax
+
+extension Assessment {
+  /// The step that repairs the cluster; `nil` if the input shows no damage.
+  package var repairStep: NextStep? {
+    damage.map { .repair($0, by: cluster.repairer, input: repairInput($0)) }
+  }
+
+  /// Returns the arguments that read the cluster again, without the sources that cannot answer.
+  private func repairInput(_ damage: Damage) -> [String] {
+    guard let site = cluster.stated.site else { return ["INPUT"] }
+    let down = MachineNames([cluster])
+    let silent = cluster.failures.filter { $0.failureClass == .node }.map(\.name)
+    let hosts = site.destinations.filter { !silent.contains(down.machine($0.key) ?? "") }.values
+      .sorted()
+    return (site.paths.count > 1 ? ["--merge"] : []) + site.paths
+      + (hosts.isEmpty ? [] : ["--ssh", hosts.joined(separator: ",")])
+      + (site.hasCommands ? ["--from-command", "COMMAND"] : [])
+  }
+}
+
+extension Damage {
+  /// Returns the repair as an instruction. Bringing a machine back always comes before replacing it.
+  package func advice(_ repairer: Repairer?, input: [String]) -> String {
+    func migrate(_ flags: [String] = []) -> String {
+      guard repairer != nil else { return "see `haplan explain recovery`" }
+      return "run `haplan migrate \((input + flags).map(ShellWord.quoted).joined(separator: " "))`"
+    }
+    func dead(_ names: [String]) -> [String] { ["--dead", names.joined(separator: ",")] }
+    switch self {
+    case .rejectsWrites(.noSpace):
+      return "free space in etcd and disarm the alarm: for the steps, \(migrate())"
+    case .expiredCertificates: return "renew the expired certificates: for the steps, \(migrate())"
+    case .rejectsWrites(.corrupt):
+      return
+        "find the corrupt member with `etcdctl alarm list`, then \(migrate(dead(["MEMBER"]))) and `etcdctl alarm disarm`"
+    case .rejectsWrites(.split):
+      return
+        "stop the API servers, save a snapshot of each etcd cluster, and choose the one to keep"
+    case .rejectsWrites(.noLeader), .rejectsWrites(.stalled):
+      return
+        "bring back any etcd member that is down, and check that the members can reach each other"
+    case .moved(let moved):
+      return
+        "bring \(moved.node) back at \(moved.oldAddress); if it has to stay at \(moved.newAddress), "
+        + "\(migrate(dead([moved.member]))), then join it again"
+    case .noQuorum(let silent, let needed):
+      let some =
+        needed >= silent.count
+        ? Words.listed(silent)
+        : needed == 1 && silent.count == 2
+          ? silent.joined(separator: " or ") : "\(needed) of \(Words.listed(silent))"
+      let method = repairer?.recoveryMethod.map { ", which uses \($0)" } ?? ""
+      return
+        "bring \(some) back, which restores quorum; only if \(silent.count == 1 ? "it is" : "they are") gone for good, "
+        + migrate(dead(silent) + ["--recover"]) + method
+    case .down(let outages, let stale, let replaceable):
+      let subjects = outages.map(\.subject).uniqued + stale.map { "etcd member \($0)" }
+      let back = "bring \(Words.few(subjects)) back"
+      guard !replaceable.isEmpty else { return back }
+      let isAll = subjects.count == replaceable.count
+      let gone =
+        (isAll ? replaceable.count == 1 ? "it" : "they" : Words.listed(replaceable))
+        + (replaceable.count == 1 ? " is" : " are")
+      return "\(back); if \(gone) gone for good, \(migrate(dead(replaceable)))"
+    }
+  }
+}
+
+extension Outage {
+  /// The thing that is down, such as `m3` or `the scheduler on m3`.
+  fileprivate var subject: String {
+    switch (failureClass, cause) {
+    case (.node, _), (_, .stopped(.kubeVIP)): name
+    case (_, .stopped(let program)): "\(program.rawValue) on \(name)"
+    case (_, .silentStore(let store)): "the \(store) etcd member on \(name)"
+    case (.etcdMember, _): "etcd member \(name)"
+    default: "the \(Words.noun(of: failureClass)) on \(name)"
+    }
+  }
+}

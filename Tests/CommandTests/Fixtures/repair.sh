@@ -1,0 +1,88 @@
+# Helpers for running haplan's repairs on real etcd, on top of replay.sh. Each member stands for a
+# machine, whose paths are mapped into the lab directory.
+true &
+writer=$!
+export ETCDCTL_API=3
+touch "$lab/writes"
+
+client() { echo "http://127.0.0.1:$((base + $1 * 2))"; }
+peer() { echo "http://127.0.0.1:$((base + $1 * 2 + 1))"; }
+on() {
+  url=$(client "$1")
+  shift
+  ETCDCTL_ENDPOINTS=$url etcdctl "$@"
+}
+
+# start SIZE [SETTING]: starts a cluster, describes it in input/, and writes some keys.
+start() {
+  size=$1
+  all=$(for n in $(seq "$size"); do echo "e$n=$(peer "$n")"; done | paste -sd,)
+  endpoints=$(for n in $(seq "$size"); do client "$n"; done | paste -sd,)
+  for n in $(seq "$size"); do
+    printf '%s\n' "ETCD_NAME=e$n" "ETCD_INITIAL_CLUSTER=$all" "${2:-}" \
+      ETCD_{LISTEN,INITIAL_ADVERTISE}_PEER_URLS="$(peer "$n")" \
+      ETCD_{LISTEN,ADVERTISE}_CLIENT_URLS="$(client "$n")" >"e$n.env"
+    launch "e$n.env"
+  done
+  for n in $(seq "$size"); do serves "$(client "$n")"; done
+  for n in $(seq 10); do on 1 put "key-$n" value >/dev/null; done
+  mkdir input
+  on 1 member list >input/members.txt
+}
+
+keys() { on "$1" get key --prefix --keys-only --consistency=s | grep .; }
+
+# Saves what the members report now.
+collect() {
+  ETCDCTL_ENDPOINTS=$endpoints etcdctl endpoint status --command-timeout=2s >input/status.txt 2>&1
+}
+
+# leaderless N: waits until a member has noticed that quorum is lost.
+leaderless() {
+  for _ in $(seq 100); do
+    on "$1" endpoint status 2>&1 | grep -q 'no leader' && return
+    sleep 0.2
+  done
+  fail "e$1 still has a leader"
+}
+
+systemctl() {
+  case "$*" in
+  "stop etcd") halt TERM "$target" ;;
+  "start etcd") launch "$lab/$target.env" ;;
+  esac
+}
+
+# repair ARGUMENTS: runs every command that `haplan migrate` prints.
+repair() {
+  "$HAPLAN" migrate input "$@" -o json >repair.json || fail "migrate: $(cat repair.json)"
+  python3 - "$lab" >repair-steps.sh <<'PYTHON'
+import json, shlex, sys
+report = json.load(open("repair.json"))
+for line in report["environment"]:
+    print(line)
+for step in report["steps"]:
+    for run in step["run"]:
+        print(f"target={shlex.quote(step['target'])}\n{run}\n[ -z \"$STEP\" ] || fail {shlex.quote(step['title'])}")
+for step in report.get("procedure", {}).get("steps", []):
+    for machine in step["machines"]:
+        for run in step["run"]:
+            run = run.replace("/var/lib/etcd", f"{sys.argv[1]}/{machine}.data")
+            run = run.replace("/etc/default/etcd", f"{sys.argv[1]}/{machine}.env")
+            print(f"target={shlex.quote(machine)}\n{{\n{run}\n}} || fail {shlex.quote(step['title'])}")
+PYTHON
+  # shellcheck source=/dev/null
+  . ./repair-steps.sh
+}
+
+# Fails unless the cluster has its original size, accepts writes, and every member has the saved keys.
+verify() {
+  export ETCDCTL_ENDPOINTS
+  ETCDCTL_ENDPOINTS=$(client 1)
+  expect "$size" 0
+  for n in $(seq "$size"); do
+    serves "$(client "$n")"
+    on "$n" put written value >/dev/null || fail "e$n accepts no write"
+    keys "$n" | cmp - kept || fail "e$n lacks keys"
+  done
+}
