@@ -8,4 +8,20 @@ package struct Takeover: Sendable, Hashable {
 
   /// A failover whose duration is unknown.
   package static let unknown = Takeover()
+
+  /// Returns the range that covers all of these; unknown if one of them is, or if there are none.
+  static func covering(_ times: [Takeover]) -> Takeover {
+    guard times.allSatisfy({ $0.latestSeconds != nil }) else { return .unknown }
+    return Takeover(
+      earliestSeconds: times.compactMap(\.earliestSeconds).min(),
+      latestSeconds: times.compactMap(\.latestSeconds).max())
+  }
+
+  /// Returns the time with a further delay in seconds.
+  func delayed(by delay: ClosedRange<Double>) -> Takeover {
+    Takeover(
+      earliestSeconds: earliestSeconds.map { $0 + delay.lowerBound },
+      meanSeconds: meanSeconds.map { $0 + (delay.lowerBound + delay.upperBound) / 2 },
+      latestSeconds: latestSeconds.map { $0 + delay.upperBound })
+  }
 }

@@ -113,6 +113,9 @@ struct HAProxySettings {
     }
     // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
     check.timeout = timeout("check") ?? check.interval
+    // With both timeouts set, the shorter one limits a check's connect (tcpcheck.c, `tcpcheck_eval_connect`).
+    let connect = timeout("check") == nil ? nil : timeout("connect")?.value
+    check.connectTimeout = check.interval.value.map { min($0, connect ?? $0) }
     // A connect timeout of a few milliseconds expires first.
     if let connectTimeout = timeout("connect"), connectTimeout.value.map({ 1..<50 ~= $0 }) == true {
       check.timeout = connectTimeout

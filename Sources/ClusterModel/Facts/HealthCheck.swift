@@ -47,6 +47,8 @@ public struct HealthCheck: Sendable {
   public var rise: Fact<Int>
   /// The timeout of one check in milliseconds; `nil` if the load balancer defines none.
   public var timeout: Fact<Int64>?
+  /// The time in milliseconds that a check waits for a connection, if that differs from `timeout`.
+  public var connectTimeout: Int64?
   /// The settings for the fastest failure detection, in the load balancer's own syntax; empty if
   /// there are none.
   public var fastestDetectionSettings = ""
@@ -76,6 +78,17 @@ public struct HealthCheck: Sendable {
       fall <= Self.maximumCount
     else { return nil }
     return interval + wait + (retry + wait) * Int64(fall - 1)
+  }
+
+  /// The range of times in milliseconds until a failed backend is marked down. A refused connection fails a
+  /// check at once, and a machine without power only after the connect timeout.
+  public var ejection: ClosedRange<Int64>? {
+    guard let detection, let interval = interval.value, let fall = fall.value.map(Int64.init) else {
+      return nil
+    }
+    let pauses = (retryInterval?.value ?? interval) * (fall - 1)
+    let connecting = min(connectTimeout ?? 0, Self.maximumDuration) * fall
+    return pauses...max(detection, interval + pauses + connecting)
   }
 
   /// The largest plausible time and count. Values within these limits cannot overflow.

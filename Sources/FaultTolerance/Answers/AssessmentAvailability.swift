@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import Reliability
+internal import Syntax
 
 extension Assessment {
   /// Returns the fraction of time that a service is down, assuming independent failures at the
@@ -71,6 +72,14 @@ extension Assessment {
     else { return nil }
     let assumed = model.events.map { failing(of: $0)?.unavailability }
     return assumed.allSatisfy { $0 == nil } ? nil : assumed.map { $0 ?? 0 }
+  }
+
+  /// The failure rates that apply, each with the elements that have it.
+  package var failureRates: [(rate: Assumptions.FailureRate, elements: [Element])] {
+    let rated = model.events.compactMap { element in failing(of: element).map { (element, $0) } }
+    return rated.uniqued { "\($0.0.failureClass.name) \($0.1)" }.map { first, rate in
+      (rate, rated.filter { $0.0.failureClass == first.failureClass && $0.1 == rate }.map(\.0))
+    }
   }
 
   /// Returns an element's failure rate. For a node, the `node` rate overrides the `machine` rate.

@@ -57,3 +57,31 @@ extension Assessment {
     return true
   }
 }
+
+/// The effect of cutting one site or zone off from the others.
+package struct Isolation: Sendable {
+  package let domain: Element
+  /// The status of each service within the domain, and in the rest of the cluster.
+  package let inside: [Service: ServiceStatus]
+  package let outside: [Service: ServiceStatus]
+}
+
+extension Assessment {
+  /// The failure-domain types that are connected by links of their own.
+  private static let linkedLevels = ["region", "site", "datacenter", "dc", "zone"]
+
+  /// The isolation of each domain of the widest such type that has several, as `what-if --partition` evaluates it.
+  package var isolations: [Isolation] {
+    let domains =
+      cluster.levelsWidestFirst.filter(Self.linkedLevels.contains).map { elements(of: .domain($0)) }
+      .first { $0.count > 1 } ?? []
+    guard domains.count <= FailureMatrix.maxDomainRows, status(of: .controlPlane) == .works else {
+      return []
+    }
+    return domains.map { domain in
+      Isolation(
+        domain: domain, inside: afterFailing(domains.filter { $0 != domain }),
+        outside: afterFailing([domain]))
+    }
+  }
+}

@@ -78,6 +78,18 @@ package struct ExportedModel {
   }
 }
 
+extension Assessment {
+  /// Returns every element that is down after these fail, by its own failure or by another.
+  package func elementsDown(afterFailing elements: [Element]) -> [Element] {
+    guard !elements.isEmpty else { return [] }
+    // The conditions add formulas, so they need a model of their own.
+    let (model, failed) = (SystemModel(cluster), Set(elements.compactMap(event)))
+    return (classes.flatMap(self.elements) + workers).uniqued.filter { element in
+      event(of: element).map { model.formulas.isDown(model.isDown($0), failed: failed) } == true
+    }
+  }
+}
+
 extension SystemModel {
   /// Returns the condition under which an element is down, by its own failure or by another.
   fileprivate func isDown(_ event: Int) -> Formula {
@@ -91,8 +103,13 @@ extension SystemModel {
     let electors = zip(
       inventory.controllerManagers + inventory.schedulers,
       cluster.controllerManagers + cluster.schedulers)
+    // A dedicated etcd machine is in the failure domains that its member names.
+    let dedicated = cluster.etcd.members.filter { member in
+      member.node.map { !cluster.isControlPlaneNode($0) && inventory.nodes[$0] == event } == true
+    }
     let causes =
-      pairs.filter { $0.0 == event }.map(\.1) + optional.filter { $0.0 == event }.map(\.1)
+      dedicated.map { down($0.domains) } + pairs.filter { $0.0 == event }.map(\.1)
+      + optional.filter { $0.0 == event }.map(\.1)
       + electors.filter { $0.0 == event }.map { down(node: $1.node) }
     return formulas.any(of: [failed(event)] + causes)
   }

@@ -10,9 +10,9 @@ extension Assessment {
     case .etcdElection: etcdElection
     case .etcdEndpointFailover: etcdEndpointFailover
     case .kubernetesEndpointRemoval: kubernetesEndpointRemoval
-    // The ejection time is not computed.
-    case .balancerEjection: .unknown
-    case .nodeToEviction: nodeToEviction
+    case .balancerEjection: balancerEjection
+    case .vipFailover: vipFailover
+    case .nodeToEviction: nodeToEviction(defaultGrace: cluster.defaultNodeGracePeriod)
     case .clientReconnect: clientReconnect
     case .takeoverAfterHang: takeoverAfterHang
     }
@@ -67,23 +67,33 @@ extension Assessment {
       earliestSeconds: 5, meanSeconds: 10 + 10 / Double(servers), latestSeconds: 25)
   }
 
-  /// The time until a failed node's pods are evicted. A kubelet renews its lease every 10 s, the
-  /// controller manager checks once per monitor period, and then the pods' toleration runs out.
-  private var nodeToEviction: Takeover {
+  /// Returns the time until a failed node is NotReady. A kubelet renews its lease every 10 s, and the
+  /// controller manager checks once per monitor period.
+  func nodeToNotReady(defaultGrace: Int64?) -> Takeover {
     let managers = cluster.invocations(of: .controllerManager)
+    guard let grace = commonValue(managers.map { graceSeconds($0, defaultGrace) }),
+      let period = commonValue(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
+      grace >= 10
+    else { return .unknown }
+    return Takeover(
+      earliestSeconds: grace - 10, meanSeconds: grace - 5 + period / 2,
+      latestSeconds: grace + period)
+  }
+
+  /// The seconds for which pods tolerate an unreachable node by default; `nil` if unknown.
+  var tolerationSeconds: Double? {
     let tolerations = cluster.invocations(of: .apiServer).map { invocation in
       invocation.value("default-unreachable-toleration-seconds", default: 300) {
         GoInt.parse($0).map { Double($0) }
       }.value
     }
-    guard let grace = commonValue(managers.map(graceSeconds)),
-      let period = commonValue(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
-      let toleration = commonValue(tolerations), grace >= 10, toleration >= 0
-    else { return .unknown }
-    return Takeover(
-      earliestSeconds: grace - 10 + toleration,
-      meanSeconds: grace - 5 + period / 2 + toleration,
-      latestSeconds: grace + period + toleration)
+    return commonValue(tolerations).flatMap { $0 >= 0 ? $0 : nil }
+  }
+
+  /// Returns the time until a failed node's pods are evicted, which is when their toleration runs out.
+  func nodeToEviction(defaultGrace: Int64?) -> Takeover {
+    tolerationSeconds.map { nodeToNotReady(defaultGrace: defaultGrace).delayed(by: $0...$0) }
+      ?? .unknown
   }
 
   /// Returns the value that all share, or `nil` if one is unknown or differs.
@@ -94,10 +104,10 @@ extension Assessment {
     return values.allSatisfy { $0 == first } ? first : nil
   }
 
-  private func graceSeconds(_ invocation: Invocation) -> Double? {
+  private func graceSeconds(_ invocation: Invocation, _ standard: Int64?) -> Double? {
     let flag = "node-monitor-grace-period"
-    if cluster.defaultNodeGracePeriod == nil, invocation.flag(flag) == nil { return nil }
-    return Self.seconds(invocation, flag, Double(cluster.defaultNodeGracePeriod ?? 0))
+    if standard == nil, invocation.flag(flag) == nil { return nil }
+    return Self.seconds(invocation, flag, Double(standard ?? 0))
   }
 
   private static func seconds(

@@ -21,7 +21,7 @@ extension Assessment {
   }
 
   /// The known load balancers that have another API server to fail over to.
-  private var failoverBalancers: [LoadBalancer] {
+  var failoverBalancers: [LoadBalancer] {
     model.clientPath.knownBalancers(in: cluster).filter { Set(model.backends[$0]).count > 1 }
       .map { cluster.balancers[$0] }
   }

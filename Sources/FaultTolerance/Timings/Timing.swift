@@ -17,4 +17,6 @@ package enum Timing: String, CaseIterable, Sendable {
   case clientReconnect
   /// From the power loss of the leader's node to a takeover by a standby whose connection hangs.
   case takeoverAfterHang
+  /// From the power loss of the VIP's holder until another machine has the VIP.
+  case vipFailover
 }

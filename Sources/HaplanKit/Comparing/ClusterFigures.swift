@@ -153,12 +153,18 @@ struct ClusterFigures {
       (.schedulerTakeover, "worst-case scheduler failover"),
       (.etcdElection, "worst-case etcd election"),
     ]
-    return names.map { timing, title in
+    // These differ between healthy designs, and no requirement limits them.
+    let neutral: [(Timing, String)] = [
+      (.vipFailover, "worst-case VIP failover"),
+      (.balancerEjection, "worst-case time to drop a backend"),
+      (.nodeToEviction, "worst-case time to pod eviction"),
+    ]
+    return (names + neutral).map { timing, title in
       let latest = assessment.timing(timing).latestSeconds
       return Figure(
         metric: .latestSeconds(timing), subject: title,
         value: .init(latest.map { "\(Self.formatNumber($0)) s" } ?? "unknown", number: latest),
-        meaning: .lessIsBetter)
+        meaning: neutral.contains { $0.0 == timing } ? .neither : .lessIsBetter)
     }
   }
 

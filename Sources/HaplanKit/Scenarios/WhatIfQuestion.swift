@@ -73,7 +73,12 @@ package struct WhatIfQuestion: Sendable {
         memberAliases: assessment.cluster.memberAliases)
       (entry.assumed, entry.unknown) = assessment.caveats(
         besides: supposed == nil ? [] : assessment.cluster.conditions)
-      if isOfServices { entry.cutOff = ClientWords.cutOff(assessment, afterFailing: all) }
+      if isOfServices {
+        entry.cutOff = ClientWords.cutOff(assessment, afterFailing: all)
+        entry.down = assessment.elementsDown(afterFailing: all)
+        // A drain is orderly, so it has no failover.
+        if !failed.isEmpty { entry.timeline = assessment.timeline(afterFailing: all) }
+      }
       entry.lostBalancers = assessment.lostBalancersClause(afterFailing: all)
       entries.append(entry)
     }

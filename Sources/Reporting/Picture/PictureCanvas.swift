@@ -10,9 +10,13 @@ struct PictureCanvas {
 
   /// Starts a group. If it shows an element that can fail, its first shape must be a `box`, which
   /// the report's script uses as the outline.
-  mutating func open(_ title: String, showing element: Element? = nil) {
+  /// It is also lost if all of `places` are.
+  mutating func open(_ title: String, showing element: Element? = nil, in places: [Element] = []) {
+    let list = String(
+      decoding: JSONValue.texts(places.map(\.label)).render(isCompact: true), as: UTF8.self)
+    let within = places.isEmpty ? "" : " data-places=\"\(XMLText.escaped(list.trimmedEnd))\""
     let label = element.map { " data-element=\"\(XMLText.escaped($0.label))\"" } ?? ""
-    elements.append("<g\(label)><title>\(XMLText.escaped(title))</title>")
+    elements.append("<g\(label)\(within)><title>\(XMLText.escaped(title))</title>")
   }
 
   /// Starts a group for results that assume no other failure, which a report hides during a selection.

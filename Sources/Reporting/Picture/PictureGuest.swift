@@ -13,6 +13,8 @@ struct PictureGuest {
   /// The failure domain of the picture's main type; `nil` if it is unknown.
   let domain: String?
   let isFatal: Bool
+  /// The failure domains that a replica without a machine is lost with.
+  var places: [Element] = []
 
   /// More would hide the control plane, so they are counted in a note.
   static let maxCount = 16
@@ -34,13 +36,17 @@ struct PictureGuest {
         // One of several replicas is lost with its machine.
         let element =
           replicas.count > 1 || node == nil ? host ?? dependency.element : dependency.element
+        let isSingle = replicas.count == 1 && (host != nil || place?.names.count == 1)
         let whereabouts =
           replica.machine.map { " on \($0)" } ?? (place == nil ? ", location unknown" : "")
         return PictureGuest(
           name: dependency.name,
           note: dependency.kind.noun + (dependency.hasFailed ? ", down" : whereabouts),
           element: element, domain: place?.names.joined(separator: " + "),
-          isFatal: points.contains(element))
+          isFatal: points.contains(element) && (element != dependency.element || isSingle),
+          places: host == nil
+            ? place.map { place in place.names.map { Element(.domain(place.level), $0) } } ?? []
+            : [])
       }
     }
     return guests.filter(\.isFatal) + guests.filter { !$0.isFatal } + clients(of: cluster)
@@ -76,7 +82,7 @@ struct PictureGuest {
 
   func draw(_ canvas: inout PictureCanvas, _ x: Double, _ top: Double, _ width: Double) {
     let ((name, below), height) = (lines(width), height(width))
-    canvas.open("\(self.name), \(note)", showing: element)
+    canvas.open("\(self.name), \(note)", showing: element, in: places)
     canvas.box(
       x, top, width, height, isFatal ? "hp-dead" : "hp-card", radius: element == nil ? 14 : 4)
     let y = top + 21.5 + canvas.lines(x + 10, top + 21.5, name, .bold, "hp-ink")
@@ -91,7 +97,9 @@ struct PictureGuest {
 extension PictureCanvas {
   /// Draws the cross that marks a single point of failure, centered on the given point.
   mutating func fatalBadge(_ x: Double, _ y: Double) {
+    openDesignResult()
     box(x - 9, y - 9, 18, 18, "hp-bad", radius: 3)
     mark(x, y, .cross, "hp-onmark", size: 4)
+    close()
   }
 }

@@ -38,6 +38,7 @@ enum ExplorerData {
       "voters": numbers(model.voters), "quorum": .integer(assessment.cluster.etcd.quorum),
       "masks": .list(model.masks.map { numbers([$0.event, $0.when]) }),
       "worstCase": model.worstCase.map(worstCase), "rows": .list(rows),
+      "timeline": .list(assessment.timelineEvents.map { timelineEvent($0, events) }),
     ]
     // Without `<`, no name can end the block or start a comment.
     let json = String(decoding: data.render(isCompact: true), as: UTF8.self)
@@ -63,13 +64,26 @@ enum ExplorerData {
     let isMachine = type == .node || type == .machine
     let isComponent = [.etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer]
       .contains(type)
+    let isDependency = if case .dependency = type { true } else { false }
     return [
       "label": .text(element.label),
       "name": .text(
         Visible.text(isMachine ? element.name : "\(Words.noun(of: type)) \(element.name)")),
       "argument": .text(ShellWord.quoted("\(type.name)=\(element.name)")),
-      "kind": isMachine ? "machine" : isComponent ? "component" : "other",
+      "kind": isMachine
+        ? "machine" : isComponent ? "component" : isDependency ? "dependency" : "other",
       "event": .integer(part.event), "down": .integer(part.down),
+    ]
+  }
+
+  /// Writes each trigger as its event, followed by those that rule it out.
+  private static func timelineEvent(_ event: TimelineEvent, _ events: [String: Int]) -> JSONValue {
+    let triggers = event.triggers.filter { events[$0.element.label] != nil }.map {
+      numbers(([$0.element] + $0.unless).compactMap { events[$0.label] })
+    }
+    return [
+      "cells": .texts(event.cells.map(Visible.text)), "triggers": .list(triggers),
+      "errors": event.kind.endsClientErrors ? .text(event.time.clientErrorSentence) : nil,
     ]
   }
 

@@ -6,6 +6,10 @@
   const SIGNS = { up: "✓", down: "✕", unknown: "?" };
   const MAX_TRIED = 5000;
   const MAX_LISTED = 40;
+  const GAP = 8;
+  // A narrower box has its badge below its label, unless it is also too low for that.
+  const MIN_BADGE_WIDTH = 100;
+  const MIN_BADGE_HEIGHT = 62;
 
   // Evaluation
 
@@ -131,13 +135,18 @@
         node.append(outline);
         node.setAttribute("role", "button");
         node.setAttribute("tabindex", "0");
-        node.addEventListener("click", () => this.toggle(part));
+        const toggle = () => {
+          this.toggle(part);
+          this.uncover(node);
+        };
+        node.addEventListener("click", toggle);
         node.addEventListener("keydown", (event) => {
           if (event.key !== "Enter" && event.key !== " ") return;
           event.preventDefault();
-          this.toggle(part);
+          toggle();
         });
-        this.controls.push({ node, part, outline });
+        const places = JSON.parse(node.dataset.places ?? "[]").map((label) => this.part(label));
+        this.controls.push({ node, part, outline, places });
       }
     }
 
@@ -163,7 +172,7 @@
         const heading = row.cells[0];
         const show = (events) => {
           this.select(events.map((event) => this.byEvent.get(event)));
-          this.root.scrollIntoView({ block: "nearest" });
+          this.reveal();
         };
         const showExample = () => show(this.failing(choices, 1).found[0] ?? scenarios(choices).next().value);
         const button = createButton("show", "", showExample);
@@ -201,6 +210,23 @@
       this.select(this.selected.includes(part) ? this.selected.filter((p) => p !== part) : [...this.selected, part]);
     }
 
+    // Scrolls until the result no longer covers a box. If both do not fit, the result stops following the view.
+    uncover(node) {
+      const box = node.getBoundingClientRect();
+      this.result.classList.toggle("still", box.height + this.result.offsetHeight + GAP > innerHeight);
+      const overlap = box.bottom + GAP - this.result.getBoundingClientRect().top;
+      if (overlap > 0) scrollBy(0, overlap);
+    }
+
+    // Brings the picture and its first selected box into view.
+    reveal() {
+      this.root.scrollIntoView({ block: "nearest" });
+      const node = [...this.root.querySelectorAll(".selected")].find((one) => one.getBoundingClientRect().height);
+      if (!node) return;
+      node.scrollIntoView({ block: "nearest" });
+      this.uncover(node);
+    }
+
     select(parts) {
       this.selected = parts;
       this.render();
@@ -211,11 +237,12 @@
       const { holds, services, whole } = simulate(this.model, this.selected);
       const isIdle = !this.selected.length;
       const critical = whole.status === "down" ? [] : this.model.parts.filter((part) =>
-        !holds[part.down] && simulate(this.model, [...this.selected, part]).whole.status === "down");
+        part.kind !== "dependency" && !holds[part.down] && simulate(this.model, [...this.selected, part]).whole.status === "down");
       for (const control of this.controls) {
-        const { part } = control;
+        const { part, places } = control;
+        const isPlaceLost = places?.length && places.every((place) => place && holds[place.down]);
         const state = this.selected.includes(part) ? "failed"
-          : holds[part.down] ? "down"
+          : holds[part.down] || isPlaceLost ? "down"
           : !isIdle && critical.includes(part) ? "critical" : "";
         this.renderControl(control, state);
       }
@@ -224,7 +251,21 @@
       this.root.classList.toggle("active", !isIdle);
       this.status.replaceChildren(...this.describe(holds, services, whole, critical));
       const command = this.selected.map((part) => ` --fail ${part.argument}`).join("");
-      this.details.replaceChildren(isIdle ? "" : create("p", "", create("code", "command", this.model.command + command)));
+      const timeline = whole.status === "up" ? this.createTimeline(holds) : [];
+      this.details.replaceChildren(...(isIdle ? [] : [...timeline, create("p", "", create("code", "command", this.model.command + command))]));
+    }
+
+    // Returns the events that the selection causes. They are sorted, so the last one that ends errors takes longest.
+    createTimeline(holds) {
+      const before = simulate(this.model, []).holds;
+      const isDown = (event, state) => state[this.byEvent.get(event).down];
+      const events = this.model.timeline.filter((one) => one.triggers.some(([event, ...unless]) =>
+        isDown(event, holds) && !isDown(event, before) && !unless.some((other) => isDown(other, holds))));
+      if (!events.length) return [];
+      const rows = events.map(({ cells: [time, text, setting] }) =>
+        create("tr", "", create("td", "", time), create("td", "", text, create("small", "", setting))));
+      const errors = events.findLast((one) => one.errors)?.errors ?? "";
+      return [create("p", "", create("b", "", "After the failure. "), errors), create("table", "timeline", create("tbody", "", ...rows))];
     }
 
     renderControl({ node, part, outline }, state) {
@@ -234,11 +275,12 @@
       node.setAttribute("aria-label", word ? `${part.name}, ${word}` : part.name);
       node.setAttribute("class", { failed: "lost selected", down: "lost" }[state] ?? state);
       node.querySelector(".flag")?.remove();
-      if (!state) return;
+      if (!state || outline.width.baseVal.value < MIN_BADGE_WIDTH && outline.height.baseVal.value < MIN_BADGE_HEIGHT) return;
       const text = state === "critical" ? "needed" : state;
       const width = 7 * text.length + 6;
       const x = outline.x.baseVal.value + outline.width.baseVal.value - width - 4;
-      const y = outline.y.baseVal.value - 6;
+      const isNarrow = outline.width.baseVal.value < MIN_BADGE_WIDTH;
+      const y = outline.y.baseVal.value + (isNarrow ? outline.height.baseVal.value - 18 : -6);
       node.append(createShape("g", { class: "flag" },
         createShape("rect", { x, y, width, height: 14, rx: 3 }),
         createShape("text", { x: x + width / 2, y: y + 11, "text-anchor": "middle" }, text)));
@@ -301,7 +343,7 @@
       explorer.selected = [...new Set(parts.filter(Boolean))];
       explorer.render();
     }
-    explorers.find((explorer) => explorer.selected.length)?.root.scrollIntoView({ block: "nearest" });
+    explorers.find((explorer) => explorer.selected.length)?.reveal();
   }
 
   const explorers = [...document.querySelectorAll("script.model")].map((data, index) => new Explorer(data, index + 1));

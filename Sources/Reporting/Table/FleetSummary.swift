@@ -71,19 +71,36 @@ package struct FleetSummary {
       .map { rows[$0] }
   }
 
-  /// Returns aligned columns. Rows never wrap, so that `grep` and `head` see whole clusters.
+  /// The narrowest last column that is still easy to read.
+  private static let minVerdictWidth = 34
+
+  /// Returns aligned columns. If they are too wide, the path and then the profile and the requirements are
+  /// omitted, and the last column wraps.
   package func text(on terminal: Terminal) -> [UInt8] {
     let grid = [Self.header.map { $0.uppercased() }] + rows.map { $0.cells.map(terminal.shown) }
     let widths = Self.header.indices.map { column in
       grid.map { DisplayWidth.of($0[column]) }.max() ?? 0
     }
-    let lines = grid.map { cells in
-      zip(cells, widths).map { Terminal.padded($0, $1) }.joined(separator: "  ").trimmedEnd
+    func indent(_ columns: [Int]) -> Int { columns.reduce(2) { $0 + widths[$1] + 2 } }
+    let columns = [[0, 1, 2, 3], [0, 2, 3], [0, 3], [0]].first {
+      indent($0) + min(widths[4], Self.minVerdictWidth) <= terminal.width
     }
-    let body = zip(rows, lines.dropFirst()).map { row, line in
-      row.summary.mark + terminal.theme.paint(line, row.summary.standing == .fatal ? .error : nil)
+    func lines(_ cells: [String], mark: String, _ role: Theme.Role?) -> [String] {
+      guard let columns else {
+        return terminal.paragraph("\(cells[0]): \(cells[4])", first: mark, rest: "    ", role)
+      }
+      let lead = columns.map { Terminal.padded(cells[$0], widths[$0] + 2) }.joined()
+      return Terminal.wrapped(cells[4], terminal.width - indent(columns)).enumerated().map {
+        index, text in
+        index == 0
+          ? mark + terminal.theme.paint(lead + text, role)
+          : Terminal.padded("", indent(columns)) + terminal.theme.paint(text, role)
+      }
     }
-    return Self.bytes(["  " + terminal.theme.paint(lines[0], .strong)] + body)
+    let body = zip(rows, grid.dropFirst()).flatMap { row, cells in
+      lines(cells, mark: row.summary.mark, row.summary.standing == .fatal ? .error : nil)
+    }
+    return Self.bytes(lines(grid[0], mark: "  ", .strong) + body)
   }
 
   /// Returns a Markdown table in which failing results are bold.

@@ -4,17 +4,23 @@ internal import Syntax
 
 /// The prose around the review tables.
 enum ReviewFacts {
-  /// One labeled line of the topology section.
+  /// One labeled line below a table.
   typealias Fact = (label: String, text: String)
 
-  /// Returns the topology: etcd, the API servers, and how clients reach them.
-  static func facts(_ assessment: Assessment) -> [Fact] {
+  /// Returns the facts about the topology. With `hasComponents`, it omits those in the table of components.
+  static func facts(_ assessment: Assessment, hasComponents: Bool) -> [Fact] {
     let cluster = assessment.cluster
-    var facts = cluster.etcdClusters.map { (label: $0.title, text: etcd(cluster, $0)) }
+    let stores = cluster.etcdClusters.filter { !hasComponents || $0.name != nil || !$0.isComplete }
+    var facts = stores.map { (label: $0.title, text: etcd(cluster, $0)) }
     if let store = cluster.stated.otherDatastore {
       facts = [("Datastore", "\(store.value) instead of etcd")]
     }
-    facts.append(("API servers", apiServers(cluster)))
+    let lists = endpoints(cluster).dropFirst(2)
+    if !hasComponents || !cluster.isControlPlaneComplete {
+      facts.append(("API servers", apiServers(cluster)))
+    } else if !lists.isEmpty {
+      facts.append(("API servers", String(lists)))
+    }
     let unnamed = cluster.nodes.filter(\.isUnnamed).map(\.name)
     if !unnamed.isEmpty {
       facts.append(
@@ -33,28 +39,7 @@ enum ReviewFacts {
     facts += ClientWords.facts(assessment)
     if let version = cluster.kubernetesVersion { facts.append(("Kubernetes", version.value)) }
     facts += assessment.maintenanceFacts
-    if assessment.status(of: .apiWrite) == .works,
-      let share = assessment.unavailability(of: .apiWrite)
-    {
-      // A requirement shows the figure with two decimals, and a page must not have two figures.
-      let minutes =
-        cluster.stated.requirements?.unavailability == nil
-        ? "about \(SignificantDigits.two(share * Requirements.minutesPerYear)) minutes a year"
-        : RequirementResult.minutes(share)
-      facts.append(
-        (
-          "Availability",
-          "API writes down \(minutes) (based on your assumptions and "
-            + "independent failures\(neverFailingClause(assessment)))"
-        ))
-    }
     return facts
-  }
-
-  /// Returns a clause naming the components that the availability figure assumes never fail.
-  private static func neverFailingClause(_ assessment: Assessment) -> String {
-    let nouns = assessment.classesWithoutFailureRate(by: .apiWrite).map { Words.noun(of: $0) }
-    return nouns.isEmpty ? "" : "; assumes that no \(Words.listed(nouns, "or")) fails"
   }
 
   /// Returns a sentence on the first fatal failure domain, or else on the domains whose loss leaves
@@ -187,9 +172,9 @@ enum ReviewFacts {
 
   // MARK: Footnotes
 
-  /// The timings that `takeover` prints.
+  /// The timings that a table prints.
   static let shownTimings: Set<Timing> = [
-    .controllerManagerTakeover, .schedulerTakeover, .etcdElection,
+    .controllerManagerTakeover, .schedulerTakeover, .etcdElection, .vipFailover, .balancerEjection,
   ]
 
   /// Returns the footnote on leader failover times for the controllers and etcd.

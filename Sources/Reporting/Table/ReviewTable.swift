@@ -18,7 +18,8 @@ struct ReviewTable {
   let ground: String?
   let scenarios: ScenarioTable
   /// `nil` if only part of the cluster is described, so that no figure would be reliable.
-  let tolerances: ToleranceTable?
+  let components: ComponentTable?
+  let availability: [ReviewFacts.Fact]
   /// The assumptions and unknowns that the summary does not mention.
   let conditions: [String]
 
@@ -33,11 +34,12 @@ struct ReviewTable {
     title = "\(name): control plane fault tolerance"
     requirements = RequirementResult.all(of: assessment)
     detail = ReviewFacts.detail(assessment)
-    facts = ReviewFacts.facts(assessment)
     ground = assessment.typicalTopology?.words
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     scenarios = ScenarioTable(evaluated)
-    tolerances = evaluated.isPartial ? nil : ToleranceTable(evaluated)
+    components = evaluated.isPartial ? nil : ComponentTable(evaluated)
+    facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
+    availability = assessment.availabilityFacts
 
     var summary = assessment.summary
     summary.fix = summary.fix ?? ChangeSentence.fix(assessment)
@@ -61,9 +63,6 @@ struct ReviewTable {
       message + (confirmation.map { " (to confirm, provide \($0))" } ?? "")
     }
   }
-
-  /// The topology as sentences.
-  var topologyText: String { facts.map { "\($0.label): \($0.text)." }.joined(separator: " ") }
 
   private static func isAboutCount(_ gap: MissingFact) -> Bool {
     gap.topic == .nodeCount || gap.topic == .members

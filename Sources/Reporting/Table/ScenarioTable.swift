@@ -6,7 +6,7 @@ internal import Syntax
 struct ScenarioTable {
   /// The sections of the table, in display order.
   enum Group: CaseIterable {
-    case fatal, survived, multipleFailures, unknown
+    case fatal, survived, multipleFailures, unknown, cutLinks, dependencies
 
     var title: String {
       switch self {
@@ -14,6 +14,8 @@ struct ScenarioTable {
       case .survived: "Survived"
       case .multipleFailures: "Multiple failures not survived"
       case .unknown: "Unknown"
+      case .cutLinks: "Cut links"
+      case .dependencies: "External services needed"
       }
     }
   }
@@ -95,12 +97,15 @@ struct ScenarioTable {
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
         }, choices: whole.choices(for: row.failure))
     }
-    groups = sorted.map {
+    let rows: [(group: Group, rows: [Row])] = sorted.map {
       (
         $0.group,
         $0.rows.map(row) + ($0.group == .multipleFailures ? Self.restartRows(assessment) : [])
       )
     }
+    let links = Self.linkRows(assessment)
+    let position = rows.firstIndex { $0.group == .dependencies } ?? rows.count
+    groups = rows[..<position] + (links.isEmpty ? [] : [(.cutLinks, links)]) + rows[position...]
     let hasOutage = matrix.contains { $0.controllers.needsHighlight }
     footnotes =
       zip(Self.footnoteMarkers, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
@@ -108,6 +113,7 @@ struct ScenarioTable {
   }
 
   private static func group(of row: FailureMatrix.Row) -> Group {
+    if row.failure.dependencies != nil { return .dependencies }
     if row.outcomes.contains(where: \.needsHighlight) {
       return row.failure.isSingleFailure ? .fatal : .multipleFailures
     }
@@ -206,6 +212,11 @@ struct ScenarioTable {
 
   /// Returns the cause of the outage, or the further failures that can be tolerated.
   private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
+    if let elements = row.failure.dependencies {
+      let own = assessment.cluster.dependencies.filter { elements.contains($0.element) }
+      return own.map { (own.count > 1 ? "\($0.name) " : "") + $0.failureCondition }.joined(
+        separator: "; ")
+    }
     if row.outcomes.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
       let reasons = Set(elements.map { Words.left(assessment.aftermath(of: [$0])) })
@@ -262,6 +273,15 @@ extension FailureMatrix.Row {
 }
 
 extension FailureMatrix.Failure {
+  /// The dependencies that fail; `nil` for any other failure.
+  fileprivate var dependencies: [Element]? {
+    guard case .each(let elements, _) = self,
+      case .dependency(let kind)? = elements.first?.failureClass,
+      [.external, .webhook].contains(kind)
+    else { return nil }
+    return elements
+  }
+
   /// Whether exactly one element fails.
   fileprivate var isSingleFailure: Bool {
     switch self {

@@ -88,6 +88,14 @@ package enum TableHTML {
       }
       lines.append("<dl class=\"summary\">\(items.joined())</dl>")
     }
+    func list(_ facts: [ReviewFacts.Fact]) -> [String] {
+      let items = facts.map {
+        "<dt>\(HTMLPage.text($0.label))</dt><dd>\(HTMLPage.prose($0.text))</dd>"
+      }
+      return items.isEmpty ? [] : ["<dl class=\"facts\">\(items.joined())</dl>"]
+    }
+    lines.append(headerRow(table.components == nil ? "Topology" : "Components\(ground)"))
+    lines += (table.components.map(components) ?? []) + list(table.facts)
     // The picture says the same.
     if let detail = table.detail, picture.isEmpty {
       lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>")
@@ -96,13 +104,9 @@ package enum TableHTML {
     if !table.scenarios.groups.isEmpty {
       lines += [headerRow("Failure scenarios\(ground)")] + scenarios(table.scenarios)
     }
-    if let tolerances = table.tolerances {
-      lines += [headerRow("Failures tolerated\(ground)")] + self.tolerances(tolerances)
+    if !table.availability.isEmpty {
+      lines += [headerRow("Availability")] + list(table.availability)
     }
-    let facts = table.facts.map {
-      "<dt>\(HTMLPage.text($0.label))</dt><dd>\(HTMLPage.prose($0.text))</dd>"
-    }
-    lines += [headerRow("Topology"), "<dl class=\"facts\">\(facts.joined())</dl>"]
     if !table.conditions.isEmpty {
       let items = table.conditions.map { "<li>\(HTMLPage.prose($0))</li>" }.joined()
       lines += [headerRow(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
@@ -166,21 +170,17 @@ package enum TableHTML {
       + "\(answer.word + answer.footnoteMarker)</td>"
   }
 
-  private static func tolerances(_ table: ToleranceTable) -> [String] {
-    func row(_ title: String, _ cells: [ToleranceTable.Cell]) -> String {
-      "<tr><th scope=\"row\">\(HTMLPage.text(title))</th>"
-        + cells.map {
-          "<td\($0.isFatal ? " class=\"none\"" : "")>\(HTMLPage.text($0.text))</td>"
-        }.joined() + "</tr>"
+  private static func components(_ table: ComponentTable) -> [String] {
+    let rows = table.rows.map { row in
+      let cells = row.cells.enumerated().dropFirst().map {
+        "<td\(row.isFatal && $0 == 3 ? " class=\"none\"" : "")>\(HTMLPage.text($1))</td>"
+      }
+      return "<tr><th scope=\"row\">\(HTMLPage.text(row.cells[0]))</th>\(cells.joined())</tr>"
     }
-    return ["<table class=\"limits\">\(headerRow(["Out of"] + table.columns.map(\.title)))<tbody>"]
-      + table.rows.enumerated().map { index, title in
-        row(
-          title.replacing(" ", with: "\u{A0}", maxReplacements: 1),
-          table.columns.map { $0.cells[index] })
-      } + [
-        row(ToleranceTable.weakest.capitalizedFirst, table.columns.map(\.weakest)),
+    return ["<table class=\"limits\">\(headerRow(ComponentTable.headings))<tbody>"] + rows
+      + [
         "</tbody></table>",
+        "<p class=\"totals\">\(HTMLPage.text(table.totals.joined(separator: " ")))</p>",
       ]
   }
 

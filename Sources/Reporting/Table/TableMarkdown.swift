@@ -52,16 +52,27 @@ package enum TableMarkdown {
           "- \(Markdown.strong($0.label + ":")) \(Markdown.prose($0.text))"
         })
     }
-    if let detail = table.detail { parts.append([Markdown.escaped(detail)]) }
     if let ground = table.ground { parts.append([Markdown.strong(ground.capitalizedFirst + ":")]) }
+    func list(_ facts: [ReviewFacts.Fact]) -> [[String]] {
+      facts.isEmpty
+        ? []
+        : [
+          facts.map {
+            "- \(Markdown.strong(Markdown.escaped($0.label) + ":")) \(Markdown.escaped($0.text))"
+          }
+        ]
+    }
+    parts += (table.components.map(components) ?? []) + list(table.facts)
+    if let detail = table.detail { parts.append([Markdown.escaped(detail)]) }
     if !table.scenarios.groups.isEmpty { parts.append(scenarios(table.scenarios)) }
     if !table.scenarios.footnotes.isEmpty {
       // Two trailing spaces make a line break, which the last line does not need.
       let notes = table.scenarios.footnotes.map(Markdown.escaped)
       parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
     }
-    if let tolerances = table.tolerances { parts.append(self.tolerances(tolerances)) }
-    parts.append([Markdown.escaped(table.topologyText)])
+    if !table.availability.isEmpty {
+      parts += [[Markdown.strong("Availability:")]] + list(table.availability)
+    }
     if !table.conditions.isEmpty {
       parts += [
         [Markdown.strong(ReviewTable.conditionsTitle + ":")],
@@ -100,15 +111,16 @@ package enum TableMarkdown {
     return Markdown.grid(["Failure"] + table.columnHeadings, rows)
   }
 
-  private static func tolerances(_ table: ToleranceTable) -> [String] {
-    func cell(_ cell: ToleranceTable.Cell) -> String {
-      cell.isFatal ? Markdown.strong(Markdown.escaped(cell.text)) : Markdown.escaped(cell.text)
+  private static func components(_ table: ComponentTable) -> [[String]] {
+    let rows = table.rows.map { row in
+      row.cells.map(Markdown.escaped).enumerated().map {
+        row.isFatal && $0 == 3 ? Markdown.strong($1) : $1
+      }
     }
-    return Markdown.grid(
-      ["Failures tolerated"] + table.columns.map(\.title),
-      table.rows.enumerated().map { index, title in
-        [Markdown.escaped(title)] + table.columns.map { cell($0.cells[index]) }
-      } + [[ToleranceTable.weakest] + table.columns.map { cell($0.weakest) }])
+    return [
+      Markdown.grid(ComponentTable.headings, rows),
+      [Markdown.escaped(table.totals.joined(separator: " "))],
+    ]
   }
 }
 

@@ -32,8 +32,15 @@ package enum TableText {
       parts = [headline, requirements(table.requirements, terminal), rest].filter { !$0.isEmpty }
     }
     func add(_ text: String) { parts.append(terminal.paragraph(text, rest: "  ")) }
-    if let detail = table.detail { add(detail) }
+    func add(_ facts: [ReviewFacts.Fact], title: String? = nil) {
+      var grid = TextGrid(on: terminal)
+      for fact in facts { grid.add([fact.label, fact.text]) }
+      if !facts.isEmpty { parts.append((title.map { [heading($0, terminal)] } ?? []) + grid.lines) }
+    }
     if let ground = table.ground { add("\(ground.capitalizedFirst):") }
+    if let components = table.components { parts.append(Self.components(components, terminal)) }
+    add(table.facts)
+    if let detail = table.detail { add(detail) }
     if !table.scenarios.groups.isEmpty {
       parts.append(ScenarioText(table.scenarios, terminal).lines)
     }
@@ -43,10 +50,7 @@ package enum TableText {
           terminal.paragraph(note, first: "  ", rest: note.first?.isLetter == true ? "  " : "    ")
         })
     }
-    if let tolerances = table.tolerances { parts.append(Self.tolerances(tolerances, terminal)) }
-    var facts = TextGrid(on: terminal)
-    for fact in table.facts { facts.add([fact.label, fact.text]) }
-    parts.append([heading("TOPOLOGY", terminal)] + facts.lines)
+    add(table.availability, title: "AVAILABILITY")
     if !table.conditions.isEmpty {
       parts.append(
         [heading(ReviewTable.conditionsTitle.uppercased(), terminal)]
@@ -75,24 +79,23 @@ package enum TableText {
     "  " + terminal.theme.paint(text, .strong)
   }
 
-  /// Returns the tolerance table, split into one block per column if it is too wide.
-  private static func tolerances(_ tolerances: ToleranceTable, _ terminal: Terminal) -> [String] {
-    func grid(_ columns: [ToleranceTable.Column]) -> TextGrid {
-      var grid = TextGrid(on: terminal)
-      grid.add(["FAILURES TOLERATED"] + columns.map(\.title), .strong)
-      for (index, title) in tolerances.rows.enumerated() {
-        grid.add([.init(title)] + columns.map { cell($0.cells[index]) })
-      }
-      grid.add([.init(ToleranceTable.weakest)] + columns.map { cell($0.weakest) })
-      return grid
+  private static func components(_ table: ComponentTable, _ terminal: Terminal) -> [String] {
+    var grid = TextGrid(on: terminal)
+    grid.add(ComponentTable.headings.map { $0.uppercased() }, .strong)
+    for row in table.rows {
+      grid.add(
+        row.cells.enumerated().map {
+          row.isFatal && $0 == 3 ? .init($1.uppercased(), .error) : .init($1)
+        })
     }
-    let whole = grid(tolerances.columns)
-    if whole.fits { return whole.lines }
-    return Array(tolerances.columns.map { grid([$0]).lines }.joined(separator: [""]))
-  }
-
-  /// Returns a cell that is highlighted if it is fatal.
-  private static func cell(_ cell: ToleranceTable.Cell) -> TextGrid.Cell {
-    cell.isFatal ? .init(cell.text == "none" ? "NONE" : cell.text, .error) : .init(cell.text)
+    let narrow = table.rows.flatMap { row in
+      let cells = zip(ComponentTable.headings, row.cells).dropFirst().map {
+        "\($0.lowercased()) \($1)"
+      }
+      return terminal.paragraph(
+        "\(row.cells[0]): \(cells.joined(separator: ", "))", first: "  ", rest: "    ")
+    }
+    return (grid.fits ? grid.lines : narrow)
+      + terminal.paragraph(table.totals.joined(separator: " "), first: "  ", rest: "  ")
   }
 }

@@ -35,6 +35,15 @@ package enum WhatIfJSON {
       $0.optional("cutOff", .texts, "The clients with their own address that lose the API.") {
         $0.cutOff.isEmpty ? nil : $0.cutOff
       }
+      $0.optional("down", .elements, "Every element that is down, as class:name.") { $0.down }
+      $0.optional("timeline", .list(of: event), "The events that follow the failure, in order.") {
+        $0.timeline.isEmpty ? nil : $0.timeline
+      }
+      $0.optional(
+        "clientErrors", range("The time for which new requests fail if every event happens.")
+      ) {
+        $0.timeline.clientErrors
+      }
       $0.optional("leftToLose", .map(of: .count, keys: "class")) {
         guard case .services(_, let left) = $0.answer else { return nil }
         return left.map { ($0.failureClass.name, $0.count) }
@@ -55,6 +64,26 @@ package enum WhatIfJSON {
       $0.optional("scenarios", .list(of: scenario), "The result of each set of failures.") {
         if case .scenarios(let scenarios) = $0.answer { scenarios } else { nil }
       }
+    }
+  }
+
+  private static func range(_ summary: String) -> JSONForm<Takeover> {
+    .object(summary) {
+      $0.key("atLeastSeconds", .number, "The shortest time; null if unknown.") {
+        $0.earliestSeconds
+      }
+      $0.key("atMostSeconds", .number, "The longest time; null if unknown.") { $0.latestSeconds }
+    }
+  }
+
+  private static var event: JSONForm<TimelineEvent> {
+    .object("An event after the failure.") {
+      $0.key("event", .word, "The kind of event.") { $0.kind }
+      $0.key("after", range("The time from the failure to the event.")) { $0.time }
+      $0.key("setting", .text, "The setting behind the time, or the reason why it is unknown.") {
+        $0.setting
+      }
+      $0.key("default", .boolean, "Whether the setting is a default.") { $0.isDefault }
     }
   }
 

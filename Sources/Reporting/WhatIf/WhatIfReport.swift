@@ -28,6 +28,10 @@ package struct WhatIfReport {
     package var unknown: [Unknown] = []
     /// The clients with their own address that lose the API, although an API server is up.
     package var cutOff: [String] = []
+    /// Every element that is down; `nil` for a partition or a sweep.
+    package var down: [Element]?
+    /// The events that follow the failure.
+    package var timeline: [TimelineEvent] = []
 
     package init(
       name: String, failed: [Element], maintained: [Element], answer: Answer,

@@ -22,6 +22,7 @@ package enum WhatIfText {
     /// The start of one side of a partition.
     case side(String)
     case services([Outcome], side: [String]?, adding: String?)
+    case timeline([TimelineEvent])
   }
 
   /// The report as UTF-8.
@@ -43,7 +44,20 @@ package enum WhatIfText {
     case .omitted(let text): ["  \(text)"]
     case .side(let text): [""] + terminal.paragraph(text)
     case .services(let outcomes, _, let cause): rows(outcomes, terminal, adding: cause)
+    case .timeline(let events): timeline(events, terminal)
     }
+  }
+
+  private static func timeline(_ events: [TimelineEvent], _ terminal: Terminal) -> [String] {
+    let width = events.map { DisplayWidth.of(terminal.shown($0.cells[0])) }.max() ?? 0
+    let rest = Terminal.padded("", width + 4)
+    let rows = events.map(\.cells).flatMap { cells in
+      terminal.paragraph(
+        cells[1], first: "  " + Terminal.padded(terminal.shown(cells[0]), width + 2), rest: rest)
+        + terminal.paragraph(cells[2], first: rest + "  ", rest: rest + "  ", .faint)
+    }
+    return ["", terminal.theme.paint("After the failure", .strong)] + rows
+      + (events.clientErrors.map { terminal.paragraph($0.clientErrorSentence) } ?? [])
   }
 
   /// Returns the report as Markdown, with a table of the services in each scenario or side.
@@ -63,6 +77,10 @@ package enum WhatIfText {
             tables.append(["### Side \(Markdown.escaped(side.joined(separator: ", ")))"])
           }
           tables.append(table(outcomes, adding: cause))
+        case .timeline(let events):
+          tables.append(
+            Markdown.grid(["After", "Event", "Setting"], events.map { $0.cells.map(escaped) }))
+          tables.append([events.clientErrors?.clientErrorSentence].compactMap(\.self))
         }
       }
       return [title, items] + tables
@@ -88,6 +106,7 @@ package enum WhatIfText {
         entry.doubt.map { .caveat("\($0.sentence).") },
         ClientWords.sentence(cutOff: entry.cutOff).map { .sentence($0) },
         remainingTolerance(left).map { .sentence($0) },
+        entry.timeline.isEmpty ? nil : .timeline(entry.timeline),
       ]
       return [.heading(heading(entry))] + caveats(of: entry) + consequences.compactMap(\.self)
     case .sides(let sides, let shared):

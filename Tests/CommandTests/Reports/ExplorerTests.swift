@@ -8,7 +8,14 @@ import Testing
   struct Shown: Decodable {
     let services: [String: String]
     let verdict, quorum, cause, clients, command, fragment: String
-    let critical, drawn: [String]
+    let critical, drawn, timeline: [String]
+    let boxes: [Box]
+  }
+
+  struct Box: Decodable {
+    let element: String
+    let places: [String]
+    let isLost: Bool
   }
 
   struct Seen: Decodable {
@@ -83,6 +90,15 @@ import Testing
     try directory.write(
       "sites/cilium-values.yaml", "k8sServiceHost: 10.0.0.11\nk8sServicePort: 6443\n")
     let own = directory.file("sites").path
+    let external = try directory.write(
+      "external.yaml",
+      Specs.spec(
+        named: "external", "controlPlane: {zones: {a: 1, b: 1, c: 1}}",
+        "loadBalancers: [{name: api, kind: cloud}]",
+        "etcd:", "  topology: external", "  members:", "    - {name: e1, domains: {zone: a}}",
+        "    - {name: e2, domains: {zone: b}}", "    - {name: e3, domains: {zone: c}}",
+        "dependencies: [{name: vault, kind: kms, domains: {zone: [a, b, c]}}]")
+    ).path
     // Every third example, and those with dependencies, unknowns, outages or a VIP that can stick.
     let special = [
       "key-service", "kms-plugin", "etcd-files", "webhook", "stale-member", "live-dump",
@@ -91,7 +107,7 @@ import Testing
     let examples = Example.all.enumerated().filter { $0 % 3 == 0 || special.contains($1.name) }
     var inputs: [(path: String, page: Page)] = []
     var seed: UInt64 = 48
-    for (index, path) in ([own] + examples.map(\.element.path)).enumerated() {
+    for (index, path) in ([own, external] + examples.map(\.element.path)).enumerated() {
       guard let labels = try report(path, as: "\(index).html", in: directory) else { continue }
       let combinations = (0..<8).map { number in
         Set(
@@ -110,6 +126,22 @@ import Testing
         let answer = try whatIf(path, labels)
         let comment: Comment = "\(path) --fail \(labels.joined(separator: ","))"
         #expect(shown.services == statuses(answer), comment)
+        let down = Set(answer["down"] as? [String] ?? [])
+        for box in shown.boxes {
+          let isPlaceLost = !box.places.isEmpty && down.isSuperset(of: box.places)
+          #expect(box.isLost == (down.contains(box.element) || isPlaceLost), "\(box): \(comment)")
+        }
+        // A machine that runs only etcd is lost with the zone that its member names.
+        if path == external, labels == ["zone:a"] {
+          let lost = Set(shown.boxes.filter(\.isLost).map(\.element))
+          #expect(
+            lost.contains("node:e1") && lost.isDisjoint(with: ["node:e2", "dependency:vault"]))
+          counts["external", default: 0] += 1
+        }
+        let timeline = (answer["timeline"] as? [[String: Any]] ?? []).compactMap {
+          $0["setting"] as? String
+        }
+        #expect(shown.timeline == timeline || shown.services["control-plane"] == "unknown", comment)
         #expect(shown.cause.isEmpty == (shown.services["control-plane"] != "down"), comment)
         let why = "\((answer["services"] as? [[String: Any]])?.first?["why"] ?? "")"
         if let count = why.prefixMatch(of: /\d+ of \d+\s/) {
@@ -134,7 +166,7 @@ import Testing
       counts["combination", default: 0] += seen.combinations.count
     }
     #expect(inputs.count >= 20 && inputs.map(\.page.scenarios.count).reduce(0, +) >= 500)
-    #expect(counts["client"] ?? 0 >= 2)
+    #expect(counts["client"] ?? 0 >= 2 && counts["external"] == 1)
     for kind in ["up", "down", "unknown", "dependency", "combination"] {
       #expect(counts[kind] ?? 0 >= 8, "\(counts)")
     }
@@ -146,7 +178,9 @@ import Testing
     let sweep = try whatIf(path, page.scenarios[0], "--all-single")["scenarios"] as? [[String: Any]]
     let fatal = (sweep ?? []).filter { statuses($0)["control-plane"] == "down" }
       .flatMap { $0["failed"] as? [String] ?? [] }
-    #expect(Set(shown.critical) == Set(fatal).intersection(shown.drawn), "\(path)")
+    // A dependency is needed by definition, so only the machines and domains behind it are marked.
+    let drawn = shown.drawn.filter { !$0.hasPrefix("dependency:") && !$0.hasPrefix("webhook:") }
+    #expect(Set(shown.critical) == Set(fatal).intersection(drawn), "\(path)")
   }
 
   @Test func `a link restores a scenario, and hostile names stay text`() throws {

@@ -1,0 +1,85 @@
+internal import ClusterModel
+internal import Syntax
+
+extension Assessment {
+  /// The health checks of the backends that get traffic; an entry is `nil` if its check is unknown.
+  var backendChecks: [HealthCheck?] {
+    failoverBalancers.filter {
+      ![.kubeVIP, .keepalived].contains($0.kind) || !$0.listedBackends.isEmpty
+    }
+    .flatMap { balancer -> [HealthCheck?] in
+      let backends = balancer.listedBackends.filter { !$0.fact.isDisabled }
+      return backends.isEmpty ? [balancer.check] : backends.map(balancer.check)
+    }
+  }
+
+  /// The time until every load balancer has marked a failed API server down.
+  var balancerEjection: Takeover {
+    .covering(
+      backendChecks.map { check in
+        check?.ejection.map {
+          Takeover(
+            earliestSeconds: Double($0.lowerBound) / 1000,
+            latestSeconds: Double($0.upperBound) / 1000)
+        } ?? .unknown
+      })
+  }
+
+  /// The load balancers that can hold the clients' VIP; empty unless it can move.
+  var vipHolders: [LoadBalancer] {
+    let holders = model.clientPath.knownBalancers(in: cluster).map { cluster.balancers[$0] }
+      .filter { $0.vip != nil && $0.kind.isSelfHosted }
+    return Set(holders.map(\.machineName)).count > 1 || holders.count > 1 ? holders : []
+  }
+
+  /// The VRRP instances of the VIP's holders.
+  var vipInstances: [VRRPInstance] {
+    vipHolders.flatMap { holder in
+      holder.vrrp.filter { $0.addresses.contains { $0.value == holder.vip?.value } }
+    }
+  }
+
+  /// The time until another machine has the VIP after its holder loses power.
+  var vipFailover: Takeover {
+    // A machine without a config of its own is assumed to be like the others.
+    .covering(vipInstances.map(\.masterDownTime) + vipHolders.compactMap(\.kubeVIP).map(\.takeover))
+  }
+
+  /// The time until the VIP moves after only its holder's proxy has failed. A track script has to notice
+  /// first. Without a weight, the holder then resigns at once.
+  var vipFailoverAfterProxy: Takeover {
+    let scripts = vipInstances.flatMap(\.scripts)
+    guard let slowest = scripts.compactMap(\.detection).max(),
+      scripts.allSatisfy({ $0.detection != nil }),
+      let latest = vipFailover.latestSeconds
+    else { return vipInstances.isEmpty ? vipFailover : .unknown }
+    return Takeover(earliestSeconds: 0, latestSeconds: latest + Double(slowest) / 1000)
+  }
+}
+
+extension VRRPInstance {
+  /// A backup waits three advert intervals plus a skew of (256 − priority) / 256, which counts seconds in
+  /// VRRPv2 and intervals in v3 (keepalived vrrp.h, `VRRP_MS_DOWN_TIMER`). The last advert is up to one interval old.
+  fileprivate var masterDownTime: Takeover {
+    guard let milliseconds = advertInterval.value, milliseconds > 0, !isIncomplete else {
+      return .unknown
+    }
+    let interval = Double(milliseconds) / 1000
+    let unit = comparesIntervals ? 1 : interval
+    let skew = healthyPriority.value.map { Double(256 - min(255, max(1, $0))) / 256 * unit }
+    return Takeover(
+      earliestSeconds: 2 * interval + (skew ?? 0), latestSeconds: 3 * interval + (skew ?? unit))
+  }
+}
+
+extension KubeVIPFact {
+  /// kube-vip elects the holder with client-go, and announces the VIP up to 3 s later (pkg/arp/arp.go).
+  fileprivate var takeover: Takeover {
+    guard electsLeader.value == true, let lease = lease.value.map(Double.init),
+      let retry = retryPeriod.value.map(Double.init), lease > retry, retry > 0
+    else { return .unknown }
+    return Takeover(
+      earliestSeconds: lease - retry,
+      latestSeconds: lease + 2 * (1 + LeaseTimings.jitterFactor) * retry + 3)
+  }
+}

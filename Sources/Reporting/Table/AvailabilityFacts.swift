@@ -1,0 +1,64 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension Assessment {
+  /// The availability of API writes, with the rates behind it; empty without failure rates.
+  var availabilityFacts: [ReviewFacts.Fact] {
+    guard status(of: .apiWrite) == .works, let share = unavailability(of: .apiWrite) else {
+      return []
+    }
+    // A requirement shows the figure with two decimals, and a page must not have two figures.
+    let minutes =
+      cluster.stated.requirements?.unavailability == nil
+      ? "about \(SignificantDigits.two(share * Requirements.minutesPerYear)) minutes a year"
+      : RequirementResult.minutes(share)
+    let unrated = classesWithoutFailureRate(by: .apiWrite).map { failureClass in
+      [.etcdMember, .apiServer, .loadBalancer].contains(failureClass)
+        ? "crashes of \(Words.plural(of: failureClass)) on working machines"
+        : "failures of \(Words.plural(of: failureClass))"
+    }
+    let omissions =
+      unrated + ["failover time", "maintenance", "shared causes other than the failure domains"]
+    return [
+      ("API writes", "\(Self.percentage(1 - share, leaving: share)) available, down \(minutes)"),
+      ("Failure rates", failureRates.map(phrase).joined(separator: "; ")),
+      ("Left out", Words.listed(omissions)),
+    ] + (largestContributor.map { [("Largest factor", $0)] } ?? [])
+  }
+
+  /// Formats a share as a percentage with enough decimals to show two digits of `leaving`. It rounds down.
+  private static func percentage(_ share: Double, leaving rest: Double) -> String {
+    var scale = 10
+    while scale < 1_000_000_000, rest * 100 * Double(scale) < 10 { scale *= 10 }
+    return Int((share * 100 * Double(scale) + 1e-6).rounded(.down)).decimals(per: scale) + "%"
+  }
+
+  private func phrase(_ rate: Assumptions.FailureRate, _ elements: [Element]) -> String {
+    let noun = elements.first.map { Words.noun(of: $0.failureClass) } ?? ""
+    let isAll =
+      elements.first.map { self.elements(of: $0.failureClass).count == elements.count } ?? false
+    let subject =
+      isAll && elements.count > 1 ? "each \(noun)" : "\(noun) \(Words.few(elements.map(\.name)))"
+    let share = "down \(SignificantDigits.two(rate.unavailability * 100))% of the time"
+    guard let repair = rate.repairHours, rate.unavailability > 0 else {
+      return "\(subject) \(share)"
+    }
+    func duration(_ hours: Double) -> String {
+      Timestamp.duration(Int(min(1e15, hours * 3600).rounded()))
+    }
+    return
+      "\(subject) \(share) (MTBF \(duration(repair * (1 - rate.unavailability) / rate.unavailability)), MTTR \(duration(repair)))"
+  }
+
+  /// The elements whose failures are needed for the largest share of the downtime.
+  private var largestContributor: String? {
+    let importance = availability(of: .apiWrite)?.importance ?? []
+    guard let share = importance.first?.critical, share > 0 else { return nil }
+    let labels = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }.map(\.event)
+    let names = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }.map(
+      Words.nameWithType)
+    return
+      "\(Words.few(names)), \(names.count == 1 ? "" : "each ")involved in \(Int((share * 100).rounded()))% of the downtime"
+  }
+}

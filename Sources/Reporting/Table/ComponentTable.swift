@@ -1,0 +1,107 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// The table of components: how many instances there are, how many the control plane needs, and how long
+/// a failover takes.
+struct ComponentTable {
+  struct Row {
+    /// One cell for each of `headings`.
+    let cells: [String]
+    /// Whether the loss of one instance can cause an outage.
+    let isFatal: Bool
+  }
+
+  static let headings = ["Component", "Instances", "Needed", "Can lose", "Failover"]
+
+  let rows: [Row]
+  /// The sentences on whole machines, failure domains and the smallest outage.
+  let totals: [String]
+
+  init(_ assessment: Assessment) {
+    let cluster = assessment.cluster
+    let events = assessment.timelineEvents
+    func failover(_ kind: TimelineEvent.Kind, _ label: String? = nil) -> String {
+      guard
+        let event = events.first(where: {
+          $0.kind == kind && $0.triggers.contains(where: \.unless.isEmpty)
+        })
+      else { return "–" }
+      let remarks = [label, event.isDefault ? "default" : nil].compactMap(\.self)
+      return (event.time.spoken ?? "unknown")
+        + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))")
+    }
+    let topology =
+      ["unknown": "", "mixed": " (partly stacked)"][EtcdFacts(cluster).topology]
+      ?? " (\(EtcdFacts(cluster).topology))"
+    let hasProxy = events.contains { $0.kind == .backendDropped }
+    let components: [(String, FailureClass, String)] = [
+      ("etcd\(topology)", .etcdMember, failover(.etcdElection)),
+      (
+        "API servers", .apiServer, hasProxy ? failover(.backendDropped) : failover(.vipMoves, "VIP")
+      ),
+      ("controller manager", .controllerManager, failover(.controllerManagerTakeover)),
+      ("scheduler", .scheduler, failover(.schedulerTakeover)),
+      ("load balancers", .loadBalancer, failover(.vipMoves, "VIP")),
+    ]
+    rows = components.compactMap { Self.row($0, $1, failover: $2, assessment) }
+    totals = Self.totals(assessment)
+  }
+
+  private static func row(
+    _ title: String, _ failureClass: FailureClass, failover: String, _ assessment: Assessment
+  ) -> Row? {
+    let cluster = assessment.cluster
+    let learners = failureClass == .etcdMember ? cluster.etcd.members.count(where: \.isLearner) : 0
+    let count = assessment.elements(of: failureClass).count - learners
+    guard count > 0 else {
+      let managed =
+        failureClass == .loadBalancer ? cluster.balancers.count { $0.kind != .nodeLocal } : 0
+      return managed == 0
+        ? nil : Row(cells: [title, "\(managed)", "–", "assumed up", "–"], isFatal: false)
+    }
+    let instances = "\(count)" + (learners > 0 ? " + \(Words.counted(learners, "learner"))" : "")
+    let row = assessment.tolerance(of: .controlPlane, against: failureClass)
+    let isUnlisted = failureClass == .loadBalancer && cluster.stated.balancersStatedAt == nil
+    guard let figures = row?.figures, !isUnlisted else {
+      let isDown = assessment.status(of: .controlPlane) == .down
+      return Row(
+        cells: [title, instances, "–", isDown ? "down" : "unknown", failover], isFatal: isDown)
+    }
+    let spare = figures.weakestCut == nil ? count : min(count, figures.guaranteed)
+    let bound = row?.isUpperBound == true ? "≤ " : ""
+    return Row(
+      cells: [
+        title, instances, "\(count - spare)", spare == 0 ? "none" : "\(bound)\(spare)",
+        figures.bestCase == 0 && spare == 0 ? "–" : failover,
+      ],
+      isFatal: spare == 0)
+  }
+
+  private static func totals(_ assessment: Assessment) -> [String] {
+    switch assessment.status(of: .controlPlane) {
+    case .down: return ["The control plane is already down."]
+    case .unknown(let reason): return ["The fault tolerance is unknown: \(reason)."]
+    case .works: break
+    }
+    let classes =
+      [FailureClass.machine] + assessment.cluster.levelsWidestFirst.map(FailureClass.domain)
+    let rows = classes.compactMap { assessment.tolerance(of: .controlPlane, against: $0) }
+    let sentences = rows.map { row in
+      let title =
+        row.failureClass == .machine
+        ? "Whole machines" : Words.plural(of: row.failureClass).capitalizedFirst
+      guard let figures = row.figures, figures.weakestCut != nil || !row.isUpperBound else {
+        return "\(title): unknown."
+      }
+      guard figures.weakestCut != nil else { return "\(title): any." }
+      return
+        "\(title): \(figures.guaranteed == 0 ? "none" : "\(row.isUpperBound ? "at most" : "any") \(figures.guaranteed)")."
+    }
+    // In a tie, machines come before domains.
+    let smallest = rows.compactMap(\.figures?.weakestCut).min { $0.count < $1.count }
+    return sentences
+      + (smallest.map { ["Smallest outage: \($0.map(Words.spoken).joined(separator: " + "))."] }
+        ?? [])
+  }
+}

@@ -1,0 +1,77 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension ScenarioTable {
+  /// Returns a row for each site or zone that is cut off, with the status on the side that keeps quorum.
+  static func linkRows(_ assessment: Assessment) -> [Row] {
+    let all = assessment.isolations
+    // With two domains, isolating either one cuts the same link.
+    let effects = all.prefix(all.count == 2 ? 1 : all.count).map { isolation in
+      (
+        name: isolation.domain.name,
+        effect: effect(of: isolation, other: all.count == 2 ? all[1].domain : nil)
+      )
+    }
+    let level = all.first?.domain.failureClass.name ?? ""
+    func key(_ effect: (remark: String, outcomes: [MatrixOutcome])) -> String { "\(effect)" }
+    return effects.map(\.effect).uniqued(by: key).map { effect in
+      let names = effects.filter { key($0.effect) == key(effect) }.map(\.name)
+      return Row(
+        title: all.count == 2
+          ? "link between \(Words.listed(all.map(\.domain.name)))"
+          : "\(level) \(Words.listed(names, "or")) isolated",
+        contents: "", remark: effect.remark,
+        answers: effect.outcomes.map { Answer(outcome: $0, footnoteMarker: "") })
+    }
+  }
+
+  private static func effect(of isolation: Isolation, other: Element?) -> (
+    remark: String, outcomes: [MatrixOutcome]
+  ) {
+    let level = isolation.domain.failureClass.name
+    let sides = [
+      (
+        name: other == nil ? "the isolated \(level)" : Words.spoken(isolation.domain),
+        status: isolation.inside
+      ),
+      (name: other.map(Words.spoken) ?? "the rest", status: isolation.outside),
+    ]
+    let working = sides.filter { $0.status[.etcdQuorum] != .down }
+    guard let side = working.first else {
+      return ("neither side has quorum", [.down, .down, .down])
+    }
+    guard working.count == 1, side.status[.etcdQuorum] == .works else {
+      return ("it is unknown which side keeps quorum", [.unknown, .unknown, .unknown])
+    }
+    let outcomes = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+      service -> MatrixOutcome in
+      side.status[service] == .works ? .works : side.status[service] == .down ? .down : .unknown
+    }
+    let clients =
+      outcomes[0] == .works
+      ? "and only clients on that side can write"
+      : outcomes[0] == .down
+        ? "but clients cannot reach an API server there"
+        : "but it is unknown whether clients reach it"
+    return ("\(side.name) keeps quorum, \(clients)", outcomes)
+  }
+}
+
+extension Dependency {
+  /// The failures that take it down, as a clause without a subject.
+  var failureCondition: String {
+    let places = replicas.map { replica in
+      let domains = replica.domains.map {
+        "\(Words.noun($0.level, for: $0.names.count)) \($0.names.joined(separator: " plus "))"
+      }
+      return replica.machine ?? (domains.isEmpty ? nil : Words.listed(domains, "or"))
+    }
+    guard !places.isEmpty, !places.contains(nil) else { return "runs in an unknown location" }
+    let isRedundant =
+      replicas.count > 1
+      || replicas[0].machine == nil && replicas[0].domains.allSatisfy { $0.names.count > 1 }
+    return
+      "goes down \(isRedundant ? "only " : "")with \(places.compactMap(\.self).joined(separator: " plus "))"
+  }
+}

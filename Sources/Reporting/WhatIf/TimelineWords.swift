@@ -1,0 +1,41 @@
+internal import FaultTolerance
+
+extension Takeover {
+  /// The range in whole seconds, rounded outward, such as `13–24 s`; `nil` if it is unknown.
+  var spoken: String? {
+    guard let earliestSeconds, let latestSeconds else { return nil }
+    let (from, to) = (
+      Self.whole(earliestSeconds.rounded(.down)), Self.whole(latestSeconds.rounded(.up))
+    )
+    return from == 0 ? "up to \(to) s" : from == to ? "\(to) s" : "\(from)–\(to) s"
+  }
+
+  private static func whole(_ seconds: Double) -> Int { Int(min(max(0, seconds), 1e12)) }
+
+  /// The sentence for this time as that of client errors.
+  var clientErrorSentence: String {
+    latestSeconds.map { "Clients can see errors for up to \(Self.whole($0.rounded(.up))) s." }
+      ?? "It is unknown how long clients can see errors."
+  }
+}
+
+extension TimelineEvent {
+  /// The event as a clause.
+  var clause: String {
+    switch kind {
+    case .etcdElection: "etcd elects a new leader, if it lost its leader"
+    case .vipMoves: "the VIP moves, if its holder was lost"
+    case .backendDropped: "the load balancer drops the backend"
+    case .connectionsTimeOut: "clients give up connections that the load balancer left open"
+    case .controllerManagerTakeover: "a standby controller manager takes over, if needed"
+    case .schedulerTakeover: "a standby scheduler takes over, if needed"
+    case .nodeNotReady: "the node turns NotReady"
+    case .podsEvicted: "its pods are evicted"
+    }
+  }
+
+  /// The time, the event, and the setting behind it.
+  var cells: [String] {
+    [time.spoken ?? "unknown", clause, setting + (isDefault ? " (default)" : "")]
+  }
+}
