@@ -67,7 +67,9 @@ import Testing
     try directory.write("c/pay.yaml", Self.zoned("pay", "a: 2, b: 1", "profile: prod"))
     let paths = ["c/pay.yaml", "b/shop.yaml", "a/dev.yaml", "b/open.yaml", "a/web.yaml"]
     func run(_ words: String...) throws -> Haplan.Result {
-      try Haplan.run(["table", "--summary"] + words + ["a", "b", "c"], cwd: directory.url)
+      try Haplan.run(
+        ["table", "--summary"] + words + ["a", "b", "c"], env: ["COLUMNS": "400"],
+        cwd: directory.url)
     }
     for (format, header) in [("text", 1), ("markdown", 2), ("csv", 1)] {
       let rows = try run("-o", format).stdout.split(whereSeparator: \.isNewline).dropFirst(header)

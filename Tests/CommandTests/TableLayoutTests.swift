@@ -80,7 +80,7 @@ import Testing
     ("78f6d2c", "**down**", "works"), ("18fc2673", "**stops**", "works"),
     ("4e77c547", "**down**", "up"),
     ("current", "**down**", "up"), ("current", "**not met**", "met"),
-    ("current", "**none**", "any"),
+    ("current", "Zones: none", "Zones: any"),
   ])
   func `an edited outcome fails`(_ release: String, _ old: String, _ new: String) throws {
     let sample = try Sample(release, "md")
@@ -125,6 +125,6 @@ import Testing
     #expect(try sample.run("--update").status == 0)
     let page = try sample.directory.read(sample.file)
     #expect(
-      page.contains("our design</title>") && page.contains("<!-- haplan table v5 -->\n<header"))
+      page.contains("our design</title>") && page.contains("<!-- haplan table v6 -->\n<header"))
   }
 }

@@ -40,7 +40,7 @@ import Testing
     #expect(try status("control-plane nodes", "hosts") == 0)
     #expect(try status("| 1 |", "| 2 |") == 1)
     #expect(try status("| up |", "| down |") == 1)
-    #expect(try status("can lose 1", "can lose 2") == 1)
+    #expect(try status("Zones: any 1", "Zones: any 2") == 1)
     #expect(try status("control-plane works", "control-plane down") == 1)
     #expect(try status("cluster prod\n", "cluster test\n") == 1)
     #expect(try status("<!-- haplan facts v1", "<!-- nothing") == 1)
@@ -150,7 +150,7 @@ import Testing
   @Test func `the table shows the smallest fix and the unknowns`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\n    Fix +move .*zone/) != nil)
-    #expect(text.firstMatch(of: /your\s+assumptions/) != nil)
+    #expect(text.firstMatch(of: /Your assumptions +each node down/) != nil)
     #expect(text.contains("  - machines in the same zone may share a rack or hypervisor\n"))
   }
 

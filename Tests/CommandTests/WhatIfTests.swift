@@ -34,7 +34,7 @@ import Testing
         "control-plane",
       ])
     #expect(list.allSatisfy { $0["status"] == "works" })
-    #expect(list[0]["why"] == "2 of 3 etcd members up (etcd-1, etcd-2), quorum 2")
+    #expect(list[0]["why"] == "2 of 3 etcd members up (master-1, master-2), quorum 2")
     #expect(list[1]["why"] == "2 of 3 etcd members up, quorum 2; master-1 is serving through lb-2")
     #expect(cluster["leftToLose"] as? [String: Int] == ["node": 0, "load-balancer": 0, "zone": 0])
   }

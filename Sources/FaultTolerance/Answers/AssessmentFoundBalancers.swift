@@ -25,6 +25,19 @@ extension Assessment {
   }
 }
 
+extension Assessment {
+  /// How many of the load balancers that were found can fail, if they share the clients' VIP. More load
+  /// balancers could only raise it.
+  package var foundBalancerTolerance: Int? {
+    guard model.hasRedundantKnownBalancers, let events = model.elementClass(.loadBalancer)?.events,
+      events.count <= Self.maxQueryElements,
+      let diagram = try? DecisionDiagram(
+        model.formulas, root: model.knownBalancersLost, order: model.inOrder(events))
+    else { return nil }
+    return diagram.smallestCut().map { $0 - 1 }
+  }
+}
+
 extension SystemModel {
   /// Whether the known load balancers are managed, or share the clients' VIP between several machines.
   fileprivate var hasRedundantKnownBalancers: Bool {

@@ -84,9 +84,11 @@ extension Assessment {
     guard !elements.isEmpty else { return [] }
     // The conditions add formulas, so they need a model of their own.
     let (model, failed) = (SystemModel(cluster), Set(elements.compactMap(event)))
-    return (classes.flatMap(self.elements) + workers).uniqued.filter { element in
-      event(of: element).map { model.formulas.isDown(model.isDown($0), failed: failed) } == true
+    let conditions = (classes.flatMap(self.elements) + workers).uniqued.compactMap { element in
+      event(of: element).map { (element: element, down: model.isDown($0)) }
     }
+    let states = model.formulas.states(failed: failed)
+    return conditions.filter { states.holds($0.down) }.map(\.element)
   }
 }
 

@@ -74,8 +74,10 @@ extension VRRPInstance {
 
 extension KubeVIPFact {
   /// kube-vip elects the holder with client-go, and announces the VIP up to 3 s later (pkg/arp/arp.go).
+  /// In ARP mode it holds the election even without `vip_leaderelection` (pkg/manager/worker/arp.go).
   fileprivate var takeover: Takeover {
-    guard electsLeader.value == true, let lease = lease.value.map(Double.init),
+    guard electsLeader.value == true || usesBGP.value == false,
+      let lease = lease.value.map(Double.init),
       let retry = retryPeriod.value.map(Double.init), lease > retry, retry > 0
     else { return .unknown }
     return Takeover(

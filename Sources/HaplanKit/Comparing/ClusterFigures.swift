@@ -154,18 +154,28 @@ struct ClusterFigures {
       (.etcdElection, "worst-case etcd election"),
     ]
     // These differ between healthy designs, and no requirement limits them.
-    let neutral: [(Timing, String)] = [
-      (.vipFailover, "worst-case VIP failover"),
-      (.balancerEjection, "worst-case time to drop a backend"),
-      (.nodeToEviction, "worst-case time to pod eviction"),
+    let neutral: [(Timing, String, TimelineEvent.Kind)] = [
+      (.vipFailover, "worst-case VIP failover", .vipMoves),
+      (.balancerEjection, "worst-case time to drop a backend", .backendDropped),
+      (.nodeToEviction, "worst-case time to pod eviction", .podsEvicted),
     ]
-    return (names + neutral).map { timing, title in
+    func figure(_ timing: Timing, _ title: String, _ meaning: Figure.Meaning, remark: String = "")
+      -> Figure
+    {
       let latest = assessment.timing(timing).latestSeconds
       return Figure(
         metric: .latestSeconds(timing), subject: title,
-        value: .init(latest.map { "\(Self.formatNumber($0)) s" } ?? "unknown", number: latest),
-        meaning: neutral.contains { $0.0 == timing } ? .neither : .lessIsBetter)
+        value: .init(
+          latest.map { "\(Self.formatNumber($0)) s\(remark)" } ?? "unknown", number: latest),
+        meaning: meaning)
     }
+    // A default can change with the next version, so pinning it is a change too.
+    let events = assessment.timelineEvents
+    return names.map { figure($0, $1, .lessIsBetter) }
+      + neutral.map { timing, title, kind in
+        let isDefault = events.contains { $0.kind == kind && $0.isDefault }
+        return figure(timing, title, .neither, remark: isDefault ? " (default)" : "")
+      }
   }
 
   /// Formats a number with at most two decimal places and no trailing zeros.

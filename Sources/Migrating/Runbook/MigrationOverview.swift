@@ -20,8 +20,16 @@ extension MigrationReport {
 
     /// The title, cut off if it is a long instruction.
     var title: String {
-      let words = main.headline.split(separator: " ")
-      let count = words.indices.last { words[...$0].joined(separator: " ").count <= 44 } ?? 0
+      // Among steps that change no component, none stands for the others.
+      if range.count > 2, weight <= 1 {
+        return Self.cut(main.headline, at: 32) + ", and \(range.count - 1) more"
+      }
+      return Self.cut(main.headline, at: 44)
+    }
+
+    private static func cut(_ text: String, at width: Int) -> String {
+      let words = text.split(separator: " ")
+      let count = words.indices.last { words[...$0].joined(separator: " ").count <= width } ?? 0
       return words[...count].joined(separator: " ") + (count + 1 < words.count ? " …" : "")
     }
 

@@ -12,6 +12,9 @@ extension MigrationMatching {
     let moved = old.filter { part in new.contains { $0.name == part.name } }.map(\.name)
     return old.filter { moved.contains($0.name) }.map { part in
       let target = new.first { $0.name == part.name }?.place
+      guard target != part.place || target == nil else {
+        return "move \(part.name) to another machine in \(target ?? "")"
+      }
       return "move \(part.name)" + (part.place.map { " from \($0)" } ?? "")
         + (target.map { " to \($0)" } ?? " to another machine")
     }

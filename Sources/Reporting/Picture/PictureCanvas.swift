@@ -14,7 +14,8 @@ struct PictureCanvas {
   mutating func open(_ title: String, showing element: Element? = nil, in places: [Element] = []) {
     let list = String(
       decoding: JSONValue.texts(places.map(\.label)).render(isCompact: true), as: UTF8.self)
-    let within = places.isEmpty ? "" : " data-places=\"\(XMLText.escaped(list.trimmedEnd))\""
+    let within =
+      places.isEmpty ? "" : " data-places=\"\(XMLText.escaped(list.filter { $0 != "\n" }))\""
     let label = element.map { " data-element=\"\(XMLText.escaped($0.label))\"" } ?? ""
     elements.append("<g\(label)\(within)><title>\(XMLText.escaped(title))</title>")
   }

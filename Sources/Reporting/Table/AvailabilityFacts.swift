@@ -22,7 +22,7 @@ extension Assessment {
       unrated + ["failover time", "maintenance", "shared causes other than the failure domains"]
     return [
       ("API writes", "\(Self.percentage(1 - share, leaving: share)) available, down \(minutes)"),
-      ("Failure rates", failureRates.map(phrase).joined(separator: "; ")),
+      ("Your assumptions", failureRates.map(phrase).joined(separator: "; ")),
       ("Left out", Words.listed(omissions)),
     ] + (largestContributor.map { [("Largest factor", $0)] } ?? [])
   }

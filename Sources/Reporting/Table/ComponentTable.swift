@@ -13,6 +13,8 @@ struct ComponentTable {
   }
 
   static let headings = ["Component", "Instances", "Needed", "Can lose", "Failover"]
+  /// The start of the totals. The checksum finds their line by it, so it must not change.
+  static let machinesTitle = "Whole machines"
 
   let rows: [Row]
   /// The sentences on whole machines, failure domains and the smallest outage.
@@ -65,6 +67,11 @@ struct ComponentTable {
     let isUnlisted = failureClass == .loadBalancer && cluster.stated.balancersStatedAt == nil
     guard let figures = row?.figures, !isUnlisted else {
       let isDown = assessment.status(of: .controlPlane) == .down
+      if isUnlisted, !isDown, let spare = assessment.foundBalancerTolerance, spare > 0 {
+        return Row(
+          cells: [title, "\(instances) found", "\(count - spare)", "\(spare)", failover],
+          isFatal: false)
+      }
       return Row(
         cells: [title, instances, "–", isDown ? "down" : "unknown", failover], isFatal: isDown)
     }
@@ -90,7 +97,7 @@ struct ComponentTable {
     let sentences = rows.map { row in
       let title =
         row.failureClass == .machine
-        ? "Whole machines" : Words.plural(of: row.failureClass).capitalizedFirst
+        ? machinesTitle : Words.plural(of: row.failureClass).capitalizedFirst
       guard let figures = row.figures, figures.weakestCut != nil || !row.isUpperBound else {
         return "\(title): unknown."
       }

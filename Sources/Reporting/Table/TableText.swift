@@ -33,7 +33,7 @@ package enum TableText {
     }
     func add(_ text: String) { parts.append(terminal.paragraph(text, rest: "  ")) }
     func add(_ facts: [ReviewFacts.Fact], title: String? = nil) {
-      var grid = TextGrid(on: terminal)
+      var grid = TextGrid(on: terminal, hasLabels: true)
       for fact in facts { grid.add([fact.label, fact.text]) }
       if !facts.isEmpty { parts.append((title.map { [heading($0, terminal)] } ?? []) + grid.lines) }
     }

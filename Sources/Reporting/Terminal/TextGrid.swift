@@ -14,9 +14,12 @@ package struct TextGrid {
   private let terminal: Terminal
   /// The indentation of every line, in columns.
   private let indent: Int
+  private let hasLabels: Bool
   private var rows: [[Cell]] = []
 
-  package init(on terminal: Terminal, indent: Int = 2) {
+  /// With `hasLabels`, the first column is never wrapped.
+  package init(on terminal: Terminal, indent: Int = 2, hasLabels: Bool = false) {
+    self.hasLabels = hasLabels
     self.terminal = terminal
     self.indent = indent
   }
@@ -37,8 +40,11 @@ package struct TextGrid {
 
   /// Returns the minimum width of a column, which is that of its longest word.
   private func minWidth(_ column: Int) -> Int {
-    rows.flatMap { $0[column].text.split(separator: " ") }.map { DisplayWidth.of(String($0)) }.max()
-      ?? 0
+    let texts = rows.map { $0[column].text }
+    let words =
+      hasLabels && column == 0
+      ? texts : texts.flatMap { $0.split(separator: " ") }.map { String($0) }
+    return words.map(DisplayWidth.of).max() ?? 0
   }
 
   private var availableWidth: Int {

@@ -144,8 +144,10 @@ import Testing
     (["from.yaml", "no-such-file"], "cannot be opened"),
     (["from.yaml", "empty.txt"], "the file is empty"),
     (["kubeadm.yaml", "from.yaml"], "FROM (kubeadm) does not list every etcd member"),
-    (["from.yaml", "to.yaml", "--dead", "e9"], "no such member in FROM (available: e1"),
-    (["from.yaml", "to.yaml", "--tool", "salt"], "salt"), (["from.yaml"], "to"),
+    (
+      ["from.yaml", "to.yaml", "--dead", "e9"], "no such node or etcd member in FROM (available: e1"
+    ),
+    (["from.yaml", "to.yaml", "--tool", "salt"], "salt"), (["from.yaml"], "pass a target cluster"),
   ])
   func `inputs that cannot be compared exit 2`(_ words: [String], _ message: String) throws {
     let directory = try TemporaryDirectory()

@@ -247,7 +247,7 @@ import Testing
     #expect(result.stdout.contains("sudo mv /etc/kubernetes/manifests/etcd.yaml"))
     #expect(!result.stdout.contains("disable --now etcd\n       ssh 10.8.0"))
     #expect(result.stdout.contains("ETCD_FILE=/etc/default/etcd"))
-    #expect(result.stdout.contains("issue-certificates etcd-4"))
+    #expect(result.stdout.contains("Prepare etcd-4 for etcd"))
   }
 
   @Test func `changes that Cluster API cannot make are declined`() throws {

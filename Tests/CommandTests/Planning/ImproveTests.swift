@@ -107,7 +107,7 @@ import Testing
     let way = try Haplan.run(["migrate", "ring.yaml", "--survive", "1 zone"], cwd: directory.url)
     #expect(way.status == 0, "\(way.stderr)")
     #expect(way.stdout.contains("move etcd-2 from zone a to zone c\n"), "\(way.stdout)")
-    #expect(way.stdout.contains("remove-member etcd-2"))
+    #expect(way.stdout.contains("Remove etcd-2 from etcd"))
     #expect(try Haplan.run(["migrate", "ring.yaml"], cwd: directory.url).status == 2)
   }
 

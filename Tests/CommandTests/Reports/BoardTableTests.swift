@@ -26,10 +26,11 @@ import Testing
     ]
     for number in 1...2 {
       files["lb\(number)/haproxy.cfg"] =
-        "listen api\n  bind :6443\n  mode tcp\n  timeout connect 5s\n  timeout check 1s\n"
+        "global\n  daemon\ndefaults\n  mode tcp\n  timeout connect 5s\n  timeout check 1s\nlisten api\n  bind :6443\n"
         + (1...3).map { "  server m\($0) 10.0.0.\($0):6443 check \(check)\n" }.joined()
       files["lb\(number)/keepalived.conf"] =
-        "vrrp_instance api {\n  interface eth0\n  virtual_router_id 7\n  priority \(192 - 64 * number)\n"
+        "vrrp_script proxy {\n  script \"/usr/bin/killall -0 haproxy\"\n}\n"
+        + "vrrp_instance api {\n  track_script {\n    proxy\n  }\n  interface eth0\n  virtual_router_id 7\n  priority \(192 - 64 * number)\n"
         + "  advert_int \(advert)\n  virtual_ipaddress {\n    10.0.0.9\n  }\n}\n"
     }
     return files
@@ -48,6 +49,39 @@ import Testing
   @Test func `the time of client errors follows from the load balancers' settings`() throws {
     #expect(try Self.errors(afterLosing: "lb1", Self.pair(advert: 2)) == [4.5, 6.75])
     #expect(try Self.errors(afterLosing: "m2", Self.pair(advert: 2)) == [4, 12])
+  }
+
+  @Test func `load balancers that were found but not listed have their figures`() throws {
+    let table = try Self.run(["table", ".", "--merge", "-o", "markdown"], Self.pair(advert: 2))
+      .stdout
+    #expect(table.contains("| load balancers | 2 found | 1 | 1 | 4–7 s (VIP) |"), "\(table)")
+  }
+
+  /// In ARP mode kube-vip elects a leader without `vip_leaderelection`. Its default lease grew in v1.1.
+  @Test(arguments: [("v1.0.3", "4–13 s"), ("v1.1.0", "13–27 s")])
+  func `kube-vip's time follows from its version's defaults`(_ version: String, _ time: String)
+    throws
+  {
+    let nodes =
+      "NAME STATUS ROLES AGE VERSION\n"
+      + (1...3).map { "s\($0) Ready control-plane,etcd 9d v1.33.1+k3s1\n" }.joined()
+    let daemonSet = """
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: kube-vip}
+      spec:
+        template:
+          spec:
+            nodeSelector: {node-role.kubernetes.io/control-plane: "true"}
+            containers:
+              - name: kube-vip
+                image: ghcr.io/kube-vip/kube-vip:\(version)
+                env: [{name: vip_arp, value: "true"}, {name: cp_enable, value: "true"}, {name: address, value: 10.0.0.9}]
+      """
+    let table = try Self.run(
+      ["table", ".", "-o", "markdown"], ["nodes.txt": nodes, "vip.yaml": daemonSet]
+    ).stdout
+    #expect(table.contains("\(time) (VIP, default)"), "\(table)")
   }
 
   @Test func `a slower VIP is a change, but not a regression`() throws {

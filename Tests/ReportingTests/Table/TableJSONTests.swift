@@ -141,7 +141,7 @@ import Testing
       Set(timings.keys) == [
         "controllerManagerTakeover", "schedulerTakeover", "etcdElection", "etcdEndpointFailover",
         "kubernetesEndpointRemoval", "balancerEjection", "nodeToEviction", "clientReconnect",
-        "takeoverAfterHang",
+        "takeoverAfterHang", "vipFailover",
       ])
     for timing in timings.values {
       #expect(

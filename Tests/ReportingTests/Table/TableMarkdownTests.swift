@@ -25,11 +25,10 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v5 -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v6 -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
-    #expect(
-      text.hasSubstring("\netcd: 3 members, stacked, quorum 2, can lose 1. API servers: 3, each "))
+    #expect(text.hasSubstring("\nWhole machines: any 1. Zones: none. Smallest outage: zone a.\n"))
     let stops = ["down", "down", "down"]
     let expected = [
       ["*Single points of failure*"],
@@ -47,17 +46,13 @@ import Testing
       ["*Multiple failures not survived*"],
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
       ["1 control-plane node while another is in maintenance"] + stops,
-      ["3 control-plane nodes", "1", "1"], ["2 load balancers", "1", "any"],
-      ["2 zones", "**none**", "**none**"],
-      ["smallest outage", "zone a", "zone a"],
+      ["etcd (stacked)", "3", "2", "1", "up to 2 s (default)"],
+      ["API servers", "3", "1", "2", "unknown"],
+      ["load balancers", "2", "1", "1", "unknown (VIP)"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
     #expect(text.hasSubstring("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
-    #expect(
-      text.hasSubstring(
-        "\n| Failures tolerated | API writes, node heartbeats | scheduling, controllers, etcd quorum |\n"
-      )
-    )
+    #expect(text.hasSubstring("\n| Component | Instances | Needed | Can lose | Failover |\n"))
     #expect(
       text.hasSubstring("¹ A standby controller manager or scheduler takes over after 13–24 s"))
     #expect(text.hasSubstring("\n³ Kubelets cannot reach the API"))
@@ -67,8 +62,9 @@ import Testing
   @Test func `external etcd in three zones is described`() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
-    #expect(text.hasSubstring("etcd: 5 members, external, quorum 3, can lose 2."))
-    #expect(text.hasSubstring("API servers: 3, each lists all 5 etcd members."))
+    #expect(
+      text.hasSubstring("Whole machines: any 2. Zones: any 1. Smallest outage: zone a + zone b."))
+    #expect(text.hasSubstring("**API servers:** each lists all 5 etcd members"))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
     let expected = [
@@ -82,8 +78,8 @@ import Testing
           + "1 more control-plane node"
       ] + works,
       ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
-      ["5 etcd members", "2", "2"], ["3 control-plane nodes", "2", "any"], ["3 zones", "1", "1"],
-      ["smallest outage", "zone a + zone b", "zone a + zone b"],
+      ["etcd (external)", "5", "3", "2", "up to 2 s (default)"],
+      ["API servers", "3", "1", "2", "unknown"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
     #expect(!text.hasSubstring("*Single points of failure*"))
@@ -104,33 +100,29 @@ import Testing
 
   @Test func `each member count shows its quorum and tolerance`() {
     let expected = [
-      "1 member, external, quorum 1, can lose 0", "2 members, external, quorum 2, can lose 0",
-      "3 members, external, quorum 2, can lose 1", "4 members, external, quorum 3, can lose 1",
-      "5 members, external, quorum 3, can lose 2", "6 members, external, quorum 4, can lose 2",
-      "7 members, external, quorum 4, can lose 3", "8 members, external, quorum 5, can lose 3",
-      "9 members, external, quorum 5, can lose 4",
+      "1 | **none**", "2 | **none**", "2 | 1", "3 | 1", "3 | 2", "4 | 2", "4 | 3", "5 | 3", "5 | 4",
     ]
     for (index, facts) in expected.enumerated() {
       let members = [String?](repeating: nil, count: index + 1)
       let cluster = SampleCluster.external(members: members, masters: [nil])
-      #expect(rendered(cluster).hasSubstring("\netcd: \(facts). API servers: 1"))
+      #expect(rendered(cluster).hasSubstring("\n| etcd (external) | \(index + 1) | \(facts) |"))
     }
   }
 
   @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
-    #expect(row("2 zones", text)?.contains("≤ 1") == true)
+    #expect(text.hasSubstring("Zones: at most 1."))
     #expect(text.hasSubstring("- **Unknown:** zone tolerance (master-3 has no zone)"))
   }
 
   /// The assumed topology is stated above the tables, and the recorded facts stay unknown.
   @Test func `a partial view is evaluated with a typical topology`() throws {
     let text = rendered(SampleCluster.lone())
-    #expect(text.hasSubstring("etcd: member count unknown (at least 1)"))
+    #expect(text.hasSubstring("**etcd:** member count unknown (at least 1)"))
     #expect(text.hasSubstring("- **Next:** pass --control-planes 3"))
     let ground = try #require(text.rangeOfSubstring("**With --control-planes 3:**"))
     #expect(!text[..<ground.lowerBound].hasSubstring("|"))
-    #expect(row("3 control-plane nodes", text)?.contains("1") == true)
+    #expect(row("etcd (stacked)", text)?[1...3] == ["3", "2", "1"])
     #expect(text.hasSubstring("\ncontrol-plane unknown\n"))
   }
 
@@ -164,7 +156,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v5 -->\n"
+        "<!-- haplan table v6 -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(

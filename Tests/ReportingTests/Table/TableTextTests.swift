@@ -105,7 +105,7 @@ import Testing
     // 0.00010194 × 525,960 = 53.6 minutes.
     #expect(
       rendered(cluster, on: Terminal(width: 200)).hasSubstring(
-        "API writes down about 54 minutes a year (based on your assumptions and independent failures"
+        "99.989% available, down about 54 minutes a year"
       ))
   }
 

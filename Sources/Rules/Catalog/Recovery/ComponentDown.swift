@@ -18,15 +18,15 @@ struct ComponentDown: Rule {
       """,
     sources: ["etcd.io docs, Runtime reconfiguration: replace a failed machine"],
     examples: [
-      .bad(exampleNodes("⟦NotReady⟧"), file: "nodes.txt"),
-      .good(exampleNodes("Ready   "), file: "nodes.txt"),
+      .bad(exampleNodes("⟦s2⟧     NotReady"), file: "nodes.txt"),
+      .good(exampleNodes("s2     Ready   "), file: "nodes.txt"),
     ])
 
-  private static func exampleNodes(_ status: String) -> String {
+  private static func exampleNodes(_ second: String) -> String {
     """
     NAME   STATUS     ROLES                       AGE   VERSION
     s1     Ready      control-plane,etcd,master   41d   v1.33.4+k3s1
-    s2     \(status)   control-plane,etcd,master   41d   v1.33.4+k3s1
+    \(second)   control-plane,etcd,master   41d   v1.33.4+k3s1
     s3     Ready      control-plane,etcd,master   41d   v1.33.4+k3s1
 
     """
