@@ -63,7 +63,7 @@ extension Dependency {
   var failureCondition: String {
     let places = replicas.map { replica in
       let domains = replica.domains.map {
-        "\(Words.noun($0.level, for: $0.names.count)) \($0.names.joined(separator: " plus "))"
+        "\(Words.noun($0.level, for: $0.names.count)) \(Words.listed($0.names))"
       }
       return replica.machine ?? (domains.isEmpty ? nil : Words.listed(domains, "or"))
     }
@@ -71,7 +71,7 @@ extension Dependency {
     let isRedundant =
       replicas.count > 1
       || replicas[0].machine == nil && replicas[0].domains.allSatisfy { $0.names.count > 1 }
-    return
-      "goes down \(isRedundant ? "only " : "")with \(places.compactMap(\.self).joined(separator: " plus "))"
+    let all = Words.listed(places.compactMap(\.self))
+    return isRedundant ? "goes down only if \(all) fail together" : "goes down with \(all)"
   }
 }

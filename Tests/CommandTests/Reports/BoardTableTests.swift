@@ -132,7 +132,7 @@ import Testing
       "assumptions: {node: {mtbf: 99d, mttr: 1d}}")
     #expect(
       !table.contains("Single points")
-        && table.contains("goes down only with zones a plus b plus c"), "\(table)")
+        && table.contains("goes down only if zones a, b and c fail together"), "\(table)")
     // Two of three nodes are down 3 × 0.01² × 0.99 + 0.01³ of the time.
     #expect(table.contains("99.97% available") && table.contains("(MTBF 99d, MTTR 1d)"), "\(table)")
   }
