@@ -6,8 +6,9 @@ import Testing
 @Suite struct ConvertTests {
   /// Returns the table without the parts that a conversion may change: source locations, current
   /// outages, and notes on unknowns (a spec states facts that were guesses before).
-  private func table(_ words: [String], text: String = "", cwd: URL = Haplan.root) throws -> String
-  {
+  private func table(
+    _ words: [String], text: String = "", cwd: URL = Haplan.root, hasHeadline: Bool = true
+  ) throws -> String {
     let result = try Haplan.run(["table", "-o", "json"] + words, text: text, cwd: cwd)
     var root = try result.json()
     let clusters = try #require(root["clusters"] as? [[String: Any]])
@@ -15,11 +16,11 @@ import Testing
       var cluster = cluster
       cluster["unknown"] = nil
       cluster["now"] = nil
-      // A spec cannot say whether a load balancer closes connections to a dead node.
+      // A spec has no health checks or VIP timings, and `convert` says that it drops them.
       cluster["timings"] = (cluster["timings"] as? [String: Any])?.filter {
-        $0.key != "clientReconnect"
+        !["clientReconnect", "balancerEjection", "vipFailover"].contains($0.key)
       }
-      cluster["summary"] = (cluster["summary"] as? [String: Any])?["headline"]
+      cluster["summary"] = hasHeadline ? (cluster["summary"] as? [String: Any])?["headline"] : nil
       return cluster
     }
     let data = try JSONSerialization.data(
@@ -34,8 +35,11 @@ import Testing
   func `the converted spec gives the same table`(_ example: Example) throws {
     let converted = try Haplan.run(["convert", example.path])
     #expect(converted.status == 0, "\(converted.stderr)")
+    // The headline of a broken cluster says what is down, which a spec does not record.
+    let isIntact = !converted.stderr.contains("down right now")
     #expect(
-      try table([example.path]) == table(["-"], text: converted.stdout), "\(converted.stdout)")
+      try table([example.path], hasHeadline: isIntact)
+        == table(["-"], text: converted.stdout, hasHeadline: isIntact), "\(converted.stdout)")
     let again = try Haplan.run(["convert", "-"], text: converted.stdout)
     #expect(again.stdout == converted.stdout)
     #expect(again.status == 0)

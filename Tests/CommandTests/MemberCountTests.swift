@@ -33,9 +33,10 @@ import Testing
     #expect(row["cuts"] as? Int == Self.choose(count, tolerance + 1))
 
     let text = try Haplan.run(["table", "-o", "text", "-"], text: spec).stdout
-    let voters = count == 1 ? "1 member" : "\(count) members"
+    let words = text.split(separator: " ").joined(separator: " ")
     #expect(
-      text.contains("  \(voters), \(topology), quorum \(quorum), can lose \(tolerance)\n"))
+      words.contains(
+        "etcd (\(topology)) \(count) \(quorum) \(tolerance == 0 ? "NONE" : "\(tolerance)") "))
   }
 
   /// Returns the binomial coefficient `n` choose `k`.

@@ -81,7 +81,6 @@ package struct ExportedModel {
 extension Assessment {
   /// Returns every element that is down after these fail, by its own failure or by another.
   package func elementsDown(afterFailing elements: [Element]) -> [Element] {
-    guard !elements.isEmpty else { return [] }
     // The conditions add formulas, so they need a model of their own.
     let (model, failed) = (SystemModel(cluster), Set(elements.compactMap(event)))
     let conditions = (classes.flatMap(self.elements) + workers).uniqued.compactMap { element in

@@ -66,7 +66,9 @@ package enum ConversionLosses {
       ),
       (!dependencies.isEmpty, "\(Words.listed(dependencies.map(\.kind.noun).uniqued)) data"),
       (
-        before.timing(.clientReconnect) != after.timing(.clientReconnect),
+        [Timing.clientReconnect, .balancerEjection, .vipFailover].contains {
+          before.timing($0) != after.timing($0)
+        },
         "the load balancers' health checks and timeouts"
       ),
       (!rules.isEmpty, "the settings that \(Words.listed(rules)) reported"),

@@ -237,7 +237,8 @@ import Testing
     Question("improve", "-", of: members("a", "b"), "With 3 voting members, etcd would survive", 2),
     // Every command reports the node that must be recovered.
     Question(
-      "improve", "-", of: table("Ready", "NotReady", "Ready"), "Now elk2 is down: until it is", 0),
+      "improve", "-", of: table("Ready", "NotReady", "Ready"), "x stdin: elk2 is down: until it is",
+      0),
     // The later table takes precedence.
     Question(
       "can-drain", "elk3", "-",

@@ -141,7 +141,7 @@ import Testing
     let words = ["plan", "--zones", "a,b,c", "--survive", "zone=1", "--availability", "99.99%"]
     for output in ["yaml", "json"] {
       let result = try Haplan.run(words + ["-o", output])
-      #expect(result.status == 0 && result.stderr.contains("availability was not checked"))
+      #expect(result.status == 1 && result.stderr.contains("availability was not checked"))
     }
     let text = try Haplan.run(words + ["-o", "text"])
     #expect(text.stdout.contains("availability was not checked") && text.stderr.isEmpty)

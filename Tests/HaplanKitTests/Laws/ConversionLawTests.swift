@@ -13,8 +13,12 @@ import Testing
     let spec = try LawCase(item.name, spec: String(decoding: bytes, as: UTF8.self))
     #expect(spec.cluster != nil, "\(item.comment)\nbecame \(spec.comment)")
     guard let converted = spec.cluster else { return nil }
+    // A spec describes a design, so it cannot keep a headline about what is down right now.
+    let original = item.reading.evaluate([cluster])[0]
+    var before = original.summary
+    before.headline = original.designSummary.headline
     return (
-      item.reading.evaluate([cluster])[0].summary, spec.reading.evaluate([converted])[0].summary,
+      before, spec.reading.evaluate([converted])[0].summary,
       ConversionLosses.notices(item.reading, converted: bytes).joined(separator: "\n")
     )
   }
