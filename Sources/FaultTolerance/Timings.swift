@@ -17,7 +17,7 @@ package struct Takeover: Sendable, Hashable {
       latestSeconds: times.compactMap(\.latestSeconds).max())
   }
 
-  /// Returns the time with a further delay in seconds.
+  /// Returns the time with an additional delay in seconds.
   func delayed(by delay: ClosedRange<Double>) -> Takeover {
     Takeover(
       earliestSeconds: earliestSeconds.map { $0 + delay.lowerBound },

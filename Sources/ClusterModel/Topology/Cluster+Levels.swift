@@ -22,7 +22,7 @@ extension Cluster {
     nodes.map(\.domains) + etcd.members.map(\.domains) + balancers.map(\.domains)
   }
 
-  /// Whether each failure domain lies in one domain of the next wider type.
+  /// Whether each failure domain belongs to exactly one domain of the next wider type.
   public var areLevelsNested: Bool {
     let order = levelsWidestFirst
     return zip(order, order.dropFirst()).allSatisfy { wide, narrow in
