@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test(.slow) func `the properties hold for random fragments`() throws {
-    var random = SeededRandom(state: 20_261_218)
+    var random = SeededRandom(20_261_218)
     for _ in 0..<400 {
       let parts = try (0..<Int.random(in: 1...4, using: &random)).map {
         try FragmentLine(Self.part(&random), number: $0)
@@ -134,15 +134,4 @@ import Testing
     return "\(format) all nodes \(nodes.joined(separator: " "))\(version)"
   }
 
-  /// A SplitMix64 generator, so that every run has the same cases.
-  private struct SeededRandom: RandomNumberGenerator {
-    var state: UInt64
-
-    mutating func next() -> UInt64 {
-      state &+= 0x9E37_79B9_7F4A_7C15
-      var mixed = (state ^ (state >> 30)) &* 0xBF58_476D_1CE4_E5B9
-      mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-      return mixed ^ (mixed >> 31)
-    }
-  }
 }

@@ -51,13 +51,8 @@ import Testing
 
   /// Returns the spec for a round, which is the same on every run.
   static func spec(_ round: Int) -> String {
-    var state = UInt64(round) &* 0x9E37_79B9_7F4A_7C15 &+ 0x1234_5678_9ABC_DEF1
-    func number(_ range: ClosedRange<Int>) -> Int {
-      state ^= state << 13
-      state ^= state >> 7
-      state ^= state << 17
-      return range.lowerBound + Int(state >> 33) % range.count
-    }
+    var random = SeededRandom(UInt64(round))
+    func number(_ range: ClosedRange<Int>) -> Int { random.number(range) }
     func domains() -> String {
       let zone = ["a", "b", "c", "[a, b]"][number(0...3)]
       return "domains: {zone: \(zone), rack: r\(number(1...4))}"

@@ -1,4 +1,5 @@
 import ClusterModel
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -8,7 +9,7 @@ import Testing
   @Test func `tolerance over a subset of machines matches brute force`() {
     var compared = 0
     for round in 0..<200 {
-      var random = SeededRandom(seed: UInt64(round + 7_000))
+      var random = SeededRandom(UInt64(round + 7_000))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
       let names = sketch.machines.map(\.name).sorted().filter { _ in random.chance(0.6) }

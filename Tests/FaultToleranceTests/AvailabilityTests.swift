@@ -19,7 +19,7 @@ import Testing
   {
     var known = 0
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
-      var random = SeededRandom(seed: UInt64(round + 900_000))
+      var random = SeededRandom(UInt64(round + 900_000))
       let sketch = Sketch(from: &random)
       let assumed = Assumed(of: sketch, &random)
       let truth = WeightedFailureSets(sketch, assumed)

@@ -13,7 +13,7 @@ import Testing
 
   @Test(arguments: 0..<4) func `every figure matches brute force`(of quarter: Int) {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
-      var random = SeededRandom(seed: UInt64(round))
+      var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
       let classes = Simulator(sketch: sketch).classes
@@ -41,7 +41,7 @@ import Testing
   @Test(.slow) func `observed and assumed machines match declared ones`() {
     var count = 0
     for round in 0..<(Self.rounds / 2) {
-      var random = SeededRandom(seed: UInt64(round))
+      var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       // Addresses of unlisted machines would count as additional machines.
       let isClosed =
@@ -71,7 +71,7 @@ import Testing
   /// Covers simultaneous failures of two types, with and without a drained node.
   @Test func `combined failures match brute force`() {
     for round in 0..<(Self.rounds / 3) {
-      var random = SeededRandom(seed: UInt64(round))
+      var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
       let simulator = Simulator(sketch: sketch)

@@ -1,4 +1,5 @@
 import ClusterModel
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -17,7 +18,7 @@ import Testing
     let dependent: String
 
     init(seed: UInt64) {
-      var random = SeededRandom(seed: seed)
+      var random = SeededRandom(seed)
       func hosts() -> [String] {
         Array((nodes + workers).shuffled(using: &random).prefix(random.number(1...3)))
       }

@@ -30,7 +30,7 @@ import Testing
   ]
 
   @Test(.slow) func `the number of changes matches an exhaustive search`() throws {
-    var random = SeededRandom(seed: 20)
+    var random = SeededRandom(20)
     var (changed, compared) = (0, 0)
     for round in 0..<Self.count {
       let start = Self.sketch(&random)

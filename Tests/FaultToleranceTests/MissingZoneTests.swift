@@ -1,4 +1,5 @@
 import ClusterModel
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -8,7 +9,7 @@ import Testing
   @Test func `a row is an upper bound if some zone assignment lowers it`() {
     var (bounds, others) = (0, 0)
     for round in 0..<300 {
-      var random = SeededRandom(seed: UInt64(round))
+      var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let unzoned = sketch.withoutZone
       guard let zones = Simulator(sketch: sketch).classes.first(where: { $0.name == "zone" }),

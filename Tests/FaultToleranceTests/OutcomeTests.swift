@@ -17,7 +17,7 @@ import Testing
     var random: SeededRandom
 
     init(_ round: Int) {
-      random = SeededRandom(seed: UInt64(round + 50_000))
+      random = SeededRandom(UInt64(round + 50_000))
       sketch = Sketch(from: &random)
       assessment = Assessment(cluster(sketch.spec))
     }

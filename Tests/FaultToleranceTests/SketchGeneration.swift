@@ -1,3 +1,5 @@
+import TestSupport
+
 extension Sketch {
   /// Generates a random cluster with at most seven machines and three load balancers.
   init(from random: inout SeededRandom) {

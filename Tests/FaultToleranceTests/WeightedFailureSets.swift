@@ -1,3 +1,5 @@
+import TestSupport
+
 /// Failure probabilities and repair times in hours, by label.
 struct Assumed {
   struct Failing {

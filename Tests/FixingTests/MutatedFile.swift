@@ -1,4 +1,5 @@
 import Rules
+import TestSupport
 
 /// A file with one fault, and the same file without it. Both are generated independently of haplan.
 struct MutatedFile {

@@ -1,3 +1,5 @@
+import TestSupport
+
 /// Adds comments, blank lines, different line endings and a byte order mark to a file, identically
 /// before and after a fix.
 struct NoiseInjector {

@@ -37,7 +37,7 @@ struct MigrationPropertyTests {
   }
 
   @Test func `random migrations match the search`() {
-    var generator = SplitMix(state: 20_261_126)
+    var generator = SeededRandom(20_261_126)
     var possible = 0
     for _ in 0..<Self.count {
       let problem = Self.problem(&generator)
@@ -60,7 +60,7 @@ struct MigrationPropertyTests {
     return naive != nil
   }
 
-  private static func problem(_ random: inout SplitMix) -> MigrationProblem {
+  private static func problem(_ random: inout SeededRandom) -> MigrationProblem {
     let marks = ["", "", "-", "+", "+", "!", "*"]
     let words = (1...(2 + random.below(3))).map { "\(marks[random.below(marks.count)])e\($0)" }
     let members = MigrationSamples.members(words.joined(separator: " "))

@@ -4,6 +4,7 @@ import ClusterModel
 import FaultTolerance
 import Reporting
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Planning
@@ -12,7 +13,7 @@ import Testing
 struct PlannedSpecTests {
   @Test("the verdict, downtime and placement match")
   func stranger() throws {
-    var generator = SplitMix(state: 7)
+    var generator = SeededRandom(7)
     var seen = 0
     for number in 0..<40 {
       let plan = Plan(RandomRequestTests.request(&generator))

@@ -18,7 +18,7 @@ struct RandomRequestTests {
 
   @Test("cost, machine count and unavailability match", .slow)
   func random() {
-    var generator = SplitMix(state: 20_261_125)
+    var generator = SeededRandom(20_261_125)
     var feasible = 0
     for number in 0..<Self.count {
       let request = Self.request(&generator)
@@ -38,7 +38,7 @@ struct RandomRequestTests {
 
   @Test("the fewest changes to an existing cluster match")
   func fewestChanges() throws {
-    var generator = SplitMix(state: 20)
+    var generator = SeededRandom(20)
     var changed = 0
     for number in 0..<Self.count {
       var request = Self.request(&generator)
@@ -61,7 +61,7 @@ struct RandomRequestTests {
     #expect(changed > Self.count / 8)
   }
 
-  static func request(_ random: inout SplitMix) -> PlanRequest {
+  static func request(_ random: inout SeededRandom) -> PlanRequest {
     var request = Sample.request(zones: 1 + random.below(3))
     request.maxMembers = [1, 3, 5][random.below(3)]
     request.maxNodes = 3 + random.below(3)
@@ -91,18 +91,5 @@ struct RandomRequestTests {
       }
     }
     return request
-  }
-}
-
-/// Steele, Lea and Flood 2014.
-struct SplitMix {
-  var state: UInt64
-
-  mutating func below(_ bound: Int) -> Int {
-    state &+= 0x9E37_79B9_7F4A_7C15
-    var value = state
-    value = (value ^ (value >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    value = (value ^ (value >> 27)) &* 0x94D0_49BB_1331_11EB
-    return Int((value ^ (value >> 31)) % UInt64(bound))
   }
 }

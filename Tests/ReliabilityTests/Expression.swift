@@ -1,4 +1,5 @@
 import Reliability
+import TestSupport
 
 /// A coherent formula as a plain tree that is evaluated by its definition.
 indirect enum Expression {
@@ -35,7 +36,7 @@ indirect enum Expression {
 
   /// Returns a random formula over `0..<events`, sometimes with constants, repeated parts and
   /// out-of-range thresholds.
-  static func random(events: Int, depth: Int, using random: inout SeededGenerator) -> Expression {
+  static func random(events: Int, depth: Int, using random: inout SeededRandom) -> Expression {
     let kind = Int.random(in: 0..<20, using: &random)
     if depth == 0 || (depth == 1 && kind < 12) {
       if kind == 19 { return .constant(Bool.random(using: &random)) }

@@ -13,10 +13,10 @@ struct RandomFormulaTests {
     let diagram: DecisionDiagram
     let truth: BruteForce
     let ranking: [Int]
-    var random: SeededGenerator
+    var random: SeededRandom
 
     init(seed: Int) throws {
-      random = SeededGenerator(seed: seed)
+      random = SeededRandom(UInt64(seed))
       let count = max(
         Int.random(in: 1...10, using: &random), Int.random(in: 1...10, using: &random))
       let expression = Expression.random(events: count, depth: 3, using: &random)

@@ -1,5 +1,6 @@
 import ClusterModel
 import Rules
+import TestSupport
 import Testing
 
 /// A lease, renew deadline and retry period in nanoseconds.
@@ -78,11 +79,8 @@ struct LeaseTableTests {
         }
       }
     }
-    var state: UInt64 = 42
-    func next(_ bound: UInt64) -> Int64 {
-      state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-      return Int64((state >> 33) % bound)
-    }
+    var random = SeededRandom(42)
+    func next(_ bound: Int) -> Int64 { Int64(random.below(bound)) }
     for _ in 0..<300 {
       triples.append(
         Triple(

@@ -1,17 +1,13 @@
 import Foundation
+import TestSupport
 
 /// Generates seeded random inventories that cover common syntax and some that Ansible rejects.
 struct InventoryGenerator {
-  private var state: UInt64
+  private var random: SeededRandom
 
-  init(seed: UInt64) { state = seed &* 0x9E37_79B9_7F4A_7C15 | 1 }
+  init(seed: UInt64) { random = SeededRandom(seed) }
 
-  private mutating func next(_ bound: Int) -> Int {
-    state ^= state << 13
-    state ^= state >> 7
-    state ^= state << 17
-    return Int(state >> 33) % bound
-  }
+  private mutating func next(_ bound: Int) -> Int { random.below(bound) }
 
   private mutating func pick<Element>(_ items: [Element]) -> Element { items[next(items.count)] }
 

@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Syntax
+import TestSupport
 import Testing
 
 @testable import ClusterFormats
@@ -99,11 +100,8 @@ struct DetectionTests {
 
   @Test func `the scanner finds the same words as a search for each`() {
     let words = Formats.signatures.words.filter { !$0.isKey }
-    var seed: UInt64 = 7
-    func next(_ limit: Int) -> Int {
-      seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-      return Int(seed >> 33) % limit
-    }
+    var random = SeededRandom(7)
+    func next(_ limit: Int) -> Int { random.below(limit) }
     // Each word alone touches both ends of the text. The mixtures overlap whole and cut words.
     let mixtures = (0..<100).map { _ in
       (0..<6).map { _ in String(words[next(words.count)].text.dropFirst(next(2)).dropLast(next(2)))

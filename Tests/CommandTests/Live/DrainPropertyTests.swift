@@ -3,17 +3,6 @@ import Testing
 
 /// Random faults and random request failures, checked against quorum arithmetic.
 @Suite struct DrainPropertyTests {
-  /// SplitMix64, so that a failure can be reproduced from its seed.
-  private struct Generator: RandomNumberGenerator {
-    var state: UInt64
-
-    mutating func next() -> UInt64 {
-      state &+= 0x9E37_79B9_7F4A_7C15
-      let mixed = (state ^ (state >> 30)) &* 0xBF58_476D_1CE4_E5B9
-      let value = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-      return value ^ (value >> 31)
-    }
-  }
 
   private enum Fault: CaseIterable {
     /// The machine has been off long enough for every object to show it.
@@ -59,7 +48,7 @@ import Testing
   func `the answer is never yes if quorum would be lost`(
     _ distribution: Distribution, seed: UInt64
   ) throws {
-    var random = Generator(state: seed)
+    var random = SeededRandom(seed)
     for round in 0..<16 {
       let count = round.isMultiple(of: 4) ? 5 : 3
       var cluster = RecordedCluster(count)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// A plan that haplan has emitted for a set of tools into its own directory.
 final class EmittedPlan: Sendable, CustomStringConvertible {
@@ -141,7 +142,7 @@ extension EmittedPlan {
           name, ["examples/good/\(name)/cluster.yaml"], "", balancers: true, turn)
       }
     }
-    var random = RandomRequests(state: 6)
+    var random = RandomRequests(random: SeededRandom(6))
     for number in 0..<40 {
       let request = random.next()
       try add(
@@ -151,17 +152,11 @@ extension EmittedPlan {
   }
 }
 
-/// Generates requests from a fixed seed with SplitMix64 (Steele, Lea and Flood, 2014).
+/// Generates requests from a fixed seed.
 struct RandomRequests {
-  var state: UInt64
+  var random: SeededRandom
 
-  mutating func below(_ bound: Int) -> Int {
-    state &+= 0x9E37_79B9_7F4A_7C15
-    var value = state
-    value = (value ^ (value >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    value = (value ^ (value >> 27)) &* 0x94D0_49BB_1331_11EB
-    return Int((value ^ (value >> 31)) % UInt64(bound))
-  }
+  private mutating func below(_ bound: Int) -> Int { random.below(bound) }
 
   mutating func next() -> (text: String, hasBalancers: Bool) {
     let count = 1 + below(5)

@@ -106,15 +106,12 @@ import Testing
     ]
     let examples = Example.all.enumerated().filter { $0 % 3 == 0 || special.contains($1.name) }
     var inputs: [(path: String, page: Page)] = []
-    var seed: UInt64 = 48
+    var random = SeededRandom(48)
     for (index, path) in ([own, external] + examples.map(\.element.path)).enumerated() {
       guard let labels = try report(path, as: "\(index).html", in: directory) else { continue }
       let combinations = (0..<8).map { number in
         Set(
-          (0..<2 + number % 3).map { _ in
-            seed = seed &* 6_364_136_223_846_793_005 &+ 1
-            return labels[Int(seed >> 33) % labels.count]
-          }
+          (0..<2 + number % 3).map { _ in random.pick(labels) }
         ).sorted()
       }
       inputs.append(

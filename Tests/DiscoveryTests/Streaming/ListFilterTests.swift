@@ -1,5 +1,6 @@
 import Syntax
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Discovery

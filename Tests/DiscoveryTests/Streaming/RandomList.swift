@@ -1,3 +1,5 @@
+import TestSupport
+
 /// A random Kubernetes List that can be written in several styles.
 struct RandomList {
   indirect enum Value: ExpressibleByStringLiteral, ExpressibleByArrayLiteral,

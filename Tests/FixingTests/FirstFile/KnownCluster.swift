@@ -1,3 +1,5 @@
+import TestSupport
+
 /// A random control plane whose faults are known, and the files that people might write for it.
 struct KnownCluster {
   /// How much the file says about each machine.

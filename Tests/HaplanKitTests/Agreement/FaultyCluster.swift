@@ -1,3 +1,5 @@
+import TestSupport
+
 /// A control plane with random faults. The simulator reads it directly, and haplan reads it as
 /// config files.
 struct FaultyCluster {

@@ -2,6 +2,7 @@ import ClusterModel
 import Discovery
 import Settings
 import Syntax
+import TestSupport
 
 @testable import HaplanKit
 

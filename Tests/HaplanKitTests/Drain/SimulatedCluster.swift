@@ -1,3 +1,5 @@
+import TestSupport
+
 /// The true state of a cluster. It knows what survives a drain without any of haplan's model.
 struct SimulatedCluster {
   enum Layout: CaseIterable {

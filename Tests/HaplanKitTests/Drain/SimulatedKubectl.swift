@@ -1,5 +1,6 @@
 import Discovery
 import Syntax
+import TestSupport
 
 @testable import SystemCalls
 

@@ -2,6 +2,7 @@ import ClusterModel
 import FaultTolerance
 import Reporting
 import Rules
+import TestSupport
 import Testing
 
 /// The laws for clients with their own address. The truth comes from the generated addresses.

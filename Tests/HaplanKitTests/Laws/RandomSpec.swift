@@ -1,3 +1,5 @@
+import TestSupport
+
 /// A seeded random spec with every kind of element and requirement. A new kind belongs here, so
 /// that the laws cover it.
 struct RandomSpec {

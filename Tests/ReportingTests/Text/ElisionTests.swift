@@ -1,4 +1,5 @@
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -59,12 +60,9 @@ import Testing
       "name", "--x", "=", ":", " ", "\"", "'", "\\", "{", "}", "[", "]", "://", "@", "?", ",", "$",
       "args", "é", "{{", "server ", ": ",
     ]
-    var seed: UInt64 = 49
+    var random = SeededRandom(49)
     for _ in 0..<3000 {
-      let text = (0..<8).map { _ in
-        seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-        return pieces[Int(seed >> 33) % pieces.count]
-      }.joined()
+      let text = (0..<8).map { _ in random.pick(pieces) }.joined()
       #expect(Self.elided(text).utf8.count == text.utf8.count, "\(text)")
     }
   }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -5,7 +6,7 @@ import Testing
 /// Checks the diff against a longest common subsequence computed by dynamic programming.
 struct LineDiffTests {
   @Test func `the diff is correct and minimal`() {
-    var generator = Numbers()
+    var generator = SeededRandom(1)
     for _ in 0..<2000 {
       let old = (0..<Int.random(in: 0...12, using: &generator)).map { _ in
         Int.random(in: 0...3, using: &generator)
@@ -39,15 +40,5 @@ struct LineDiffTests {
       row = next
     }
     return row[new.count]
-  }
-}
-
-/// The same numbers on every machine (Knuth's MMIX generator).
-private struct Numbers: RandomNumberGenerator {
-  private var state: UInt64 = 1
-
-  mutating func next() -> UInt64 {
-    state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-    return state ^ (state >> 33)
   }
 }

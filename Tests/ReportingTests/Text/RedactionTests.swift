@@ -1,5 +1,6 @@
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -64,12 +65,9 @@ import Testing
       "token", "--key", "=", ":", " ", "\n", "\"", "'", "\\", "{", "|", "&", "://", "@", "name: ",
       "value", "K10", "::", " -t ", "Bearer ", "-----BEGIN PRIVATE KEY", "${", ":-", ".", "é",
     ]
-    var seed: UInt64 = 35
+    var random = SeededRandom(35)
     for _ in 0..<3000 {
-      let text = (0..<7).map { _ in
-        seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-        return pieces[Int(seed >> 33) % pieces.count]
-      }.joined()
+      let text = (0..<7).map { _ in random.pick(pieces) }.joined()
       let masked = FileTexts.Secrets(Array(text.utf8)).masked
       #expect(LineMap(masked).lineStarts == LineMap(Array(text.utf8)).lineStarts, "\(text)")
     }

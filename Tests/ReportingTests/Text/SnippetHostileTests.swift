@@ -1,23 +1,12 @@
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Reporting
 
 /// Tests that arbitrary bytes and ranges produce safe output of bounded size.
 @Suite struct SnippetHostileTests {
-  /// SplitMix64, seeded: the same inputs in every run.
-  private struct Generator: RandomNumberGenerator {
-    var state: UInt64
-
-    mutating func next() -> UInt64 {
-      state &+= 0x9E37_79B9_7F4A_7C15
-      var mixed = state
-      mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-      mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-      return mixed ^ (mixed >> 31)
-    }
-  }
 
   private static let pieces: [[UInt8]] = [
     [0x0A], [0x0D, 0x0A], [0x0D], [0x09], [0x20], [0x61], Array("lease: 10s".utf8), [0xFF], [0xC3],
@@ -28,7 +17,7 @@ import Testing
 
   @Test(arguments: 0..<300)
   func `arbitrary input gives safe, bounded output`(_ seed: UInt64) {
-    var random = Generator(state: seed)
+    var random = SeededRandom(seed)
     let count = Int.random(in: 0..<30, using: &random)
     let bytes = (0..<count).flatMap { _ in Self.pieces.randomElement(using: &random) ?? [] }
     let input = SourceFile(id: FileID(0), path: "a.yaml", bytes: bytes)
