@@ -8,7 +8,8 @@ private let names = [
 ]
 
 /// The entry point for libFuzzer. An even first byte selects a file name for format detection and
-/// the readers, and an odd one selects a parser. The other bytes are the file.
+/// the readers, and an odd one selects a parser. The other bytes are the file. From 224 on, they
+/// generate an Ansible repository instead.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> CInt {
   guard count > 0 else { return 0 }
@@ -16,6 +17,10 @@ public func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> CInt {
   let file = SourceFile(
     id: FileID(0), path: names[choice % names.count],
     bytes: Array(UnsafeBufferPointer(start: start + 1, count: count - 1)))
+  guard start[0] < 224 else {
+    Repository(file.bytes).read()
+    return 0
+  }
   guard !start[0].isMultiple(of: 2) else {
     _ = Formats.read(FormatInput(file))
     return 0

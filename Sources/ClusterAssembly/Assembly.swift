@@ -93,7 +93,7 @@ package struct Assembly {
     let assumed = options.controlPlanes
     let models = options.map(merged.count) { index in
       let documents = merged[index]
-      let declared = documents.lazy.compactMap(\.part.stated.declaration?.machines?.value).first
+      let declared = documents.firstResult(\.part.stated.declaration?.machines?.value)
       return Cluster(
         merging: documents, name: names[index].name, formerName: names[index].former,
         assuming: assumed ?? declared ?? Self.provisionedMachines(documents), file: file)

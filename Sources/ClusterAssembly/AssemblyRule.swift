@@ -32,7 +32,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case helperScript = "helper-script"
   case alternativeScript = "alternative-script"
   case repeatedPage = "repeated-page"
-  case inactive
+  case inactive, leftover
 
   // Rules that keep a file out of every cluster.
   case backup, example, documentation, template, encrypted, kubelet
@@ -65,7 +65,8 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .backends: "routes to the cluster's nodes"
     case .specMachines: "configures a machine that the haplan spec lists"
     case .ansibleRole: "part of an Ansible role next to the inventory"
-    case .ansibleTemplate: "a playbook applies the template, and only its addresses are read"
+    case .ansibleTemplate:
+      "a playbook applies the template, which is read with the variables of each host"
     case .clientAddress: "a client that uses an address of the cluster"
     case .similarPath: "the path is most similar to the cluster's"
     case .onlyCluster: "there is no other cluster nearby"
@@ -85,8 +86,9 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .alternativeScript: "another script bootstraps the same node"
     case .repeatedPage: "another page shows the same components"
     case .inactive: "another file configures the same component on this node"
+    case .leftover: "configures a machine that the complete host list beside it does not have"
     case .backup: "named like a backup or an older copy"
-    case .example: "named like an example, and other files describe a cluster"
+    case .example: "an example or a blank form, and other files describe a cluster"
     case .documentation: "other files describe a cluster, so documentation is not used"
     case .template: "templates must be rendered first"
     case .encrypted: "encrypted files must be decrypted first"

@@ -98,7 +98,7 @@ struct Reference {
   /// mapping that its value may contain. Returns `nil` for an unknown key.
   func text(of key: String) -> String? {
     let key = Self.dottedPath(key)
-    let own = sections.lazy.compactMap { section in
+    let own = sections.compactMap { section in
       section.entries.first { Self.dottedPath(section.path, $0.name) == key }
     }
     let mappings = sections.filter { Self.dottedPath($0.path) == key }

@@ -72,7 +72,7 @@ package struct Fixer {
   }
 
   private mutating func run() {
-    for file in result.reading.files { originals[file.path] = file.bytes }
+    for file in result.reading.files where file.origin == nil { originals[file.path] = file.bytes }
     for finding in result.report.findings {
       labeledUnsafe.formUnion(
         finding.fixes.filter { $0.safety == .unsafe }.map { label(finding, $0) })
@@ -176,7 +176,7 @@ package struct Fixer {
   }
 
   private func reasonToRefuse(_ fix: Finding.FixEdits) -> String? {
-    fix.edits.lazy.compactMap { refusal(path($0.span.file)) ?? reasonNotToEdit($0.span.file) }.first
+    fix.edits.firstResult { refusal(path($0.span.file)) ?? reasonNotToEdit($0.span.file) }
   }
 
   /// Only part of a filtered dump is in memory, so it cannot be written back.

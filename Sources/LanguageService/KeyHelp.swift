@@ -38,7 +38,7 @@ struct KeyHelp {
     let end = units.dropFirst(character).firstIndex { !Self.isWordUnit($0) } ?? units.endIndex
     let cursorContext = cursorContext(line, String(lines[line][..<end]))
     let key = cursorContext.key ?? cursorContext.typed
-    guard let found = objects(at: cursorContext.path).lazy.compactMap({ $0.key(key) }).first else {
+    guard let found = objects(at: cursorContext.path).firstResult({ $0.key(key) }) else {
       return nil
     }
     return "**\(key)**: \(found.about)\n\nType: \(found.shape.typeName)"

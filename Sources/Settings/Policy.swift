@@ -77,7 +77,7 @@ package struct PolicyOverride: Sendable {
       $0 != "."
     }
     return patterns.verdict(path: path, isDirectory: false)
-      ?? directories.lazy.compactMap { patterns.verdict(path: $0, isDirectory: true) }.first
+      ?? directories.firstResult { patterns.verdict(path: $0, isDirectory: true) }
       ?? false
   }
 }

@@ -119,6 +119,17 @@ import Testing
     }
   }
 
+  /// A lazy `compactMap` calls its closure twice for an element, and traps if the results differ.
+  @Test func `no lazy sequence uses compactMap`() {
+    for file in Sources.all {
+      let code = file.lines.filter { !Self.isComment($0) }.joined(separator: "\n")
+      guard code.contains("lazy") else { continue }
+      #expect(
+        !code.contains(/\.lazy(\s*\.(map|filter|flatMap) \{[^{}]*\})*\s*\.compactMap/),
+        "\(file.path) should use firstResult")
+    }
+  }
+
   /// With such a method, an import would decide which of the two implementations runs.
   @Test func `no extension of a string type shadows the standard library`() {
     let names = """

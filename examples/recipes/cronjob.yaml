@@ -1,5 +1,5 @@
-# Fails when the cluster cannot survive another failure. Apply rbac.yaml first, and push the image from
-# `bin/release` to your registry (see docs/installation.md).
+# Fails when something is down and the cluster cannot survive another failure. Apply rbac.yaml first, and
+# push the image from `bin/release` to your registry (see docs/installation.md).
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: haplan, namespace: kube-system}

@@ -46,7 +46,7 @@ struct BalancerDrafts {
     _ documents: [Document], declared: [LoadBalancerFact]?, endpoint: Located<String>?,
     nodeNames: [String: String]
   ) {
-    var described: [Draft] = []
+    var (described, rendered): ([Draft], [Draft]) = ([], [])
     lazy var servers = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
     for document in documents {
@@ -62,12 +62,24 @@ struct BalancerDrafts {
         // Every machine's config repeats the same node-local load balancer.
         let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
         if isKnown, !fact.name.isEmpty { continue }
-        if draft.isDeclared { described.append(draft) } else { all.append(draft) }
+        if fact.template != nil {
+          rendered.append(draft)
+        } else if draft.isDeclared {
+          described.append(draft)
+        } else {
+          all.append(draft)
+        }
       }
     }
     mergeKeepalived(endpoint)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
+    // A template stands for the config on the machines, unless that config is in the input.
+    if all.allSatisfy({ $0.fact.kind == .nodeLocal }) {
+      all += rendered
+    } else {
+      described += rendered
+    }
     if let declared {
       described.removeAll { $0.fact.kind != .nodeLocal }
       // If there is none, those that were found serve something else.
@@ -77,8 +89,8 @@ struct BalancerDrafts {
       }
     }
     if declared == nil {
-      assignUnplacedConfigs(
-        over: described.filter { $0.format == .ansibleInventory && $0.fact.kind == .haproxy })
+      let listed = described.filter { $0.format == .ansibleInventory || $0.fact.template != nil }
+      assignUnplacedConfigs(over: listed.filter { $0.fact.kind == .haproxy })
       // A spec that only counts its load balancers does not say which is which.
       let counted = described.filter {
         $0.format == .haplan && $0.host == nil && $0.fact.address == nil && $0.fact.backends == nil
@@ -175,11 +187,12 @@ struct BalancerDrafts {
     let own = fact.name.isEmpty ? machine ?? fact.kind.rawValue : fact.name
     var fact = fact
     if fact.name.isEmpty { fact.address = fact.address ?? document.part.machineHint }
-    let isNamed = !fact.name.isEmpty
+    let config = fact.template?.span ?? (fact.name.isEmpty ? document.part.anchor : nil)
     return Draft(
       name: fact.section.map { "\(own)/\($0)" } ?? own,
-      program: isNamed ? nil : .init(name: own, place: document.part.anchor), fact: fact,
-      format: document.part.format,
+      program: fact.placement != nil && fact.template != nil
+        ? nil : config.map { .init(name: own, place: $0) }, fact: fact,
+      format: fact.template?.value ?? document.part.format,
       host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
       isDeclared: document.part.declaresIntendedState)
   }
@@ -207,6 +220,15 @@ struct BalancerDrafts {
         }
     }
     return isHeard ? own : Located(.listensElsewhere, first.span)
+  }
+
+  /// Returns whether a draft is a proxy whose known ports all differ from the API server's.
+  func listensOnlyOnOtherPorts(_ draft: Draft) -> Bool {
+    let ports = all.filter { $0.process == draft.process }.flatMap(\.fact.listenAddresses).map {
+      $0.value.split(separator: ":").last.flatMap { Int($0) }
+    }
+    return draft.format.has(.configuresProxy) && !ports.isEmpty
+      && ports.allSatisfy { $0 != nil && $0 != StandardPort.apiServer }
   }
 
   /// Returns whether all backends are other load balancers that have backends.
@@ -287,6 +309,7 @@ struct BalancerDrafts {
     let (name, areEqual) = (draft.name, all[twin].isDeclared)
     // The declared kind wins, because a loopback-only listener may be a mistake.
     if main.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
+    if main.vrrp.isEmpty { all[twin].fact.vrrp = draft.fact.vrrp }
     all[twin].fact.vip = choose("vip of \(name)", main.vip, draft.fact.vip, areEqual, false) {
       [$0]
     }

@@ -10,7 +10,7 @@ extension Cluster {
     merging parts: [ClusterFragment], name: String, assuming machines: AssumedMachines? = nil,
     file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
-    let own = parts.lazy.compactMap { $0.name?.value }.first
+    let own = parts.firstResult { $0.name?.value }
     self.init(
       merging: parts.map { Document($0) }, name: ClusterName(own ?? name), assuming: machines,
       file: file)

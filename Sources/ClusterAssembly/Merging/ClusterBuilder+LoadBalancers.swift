@@ -56,6 +56,9 @@ extension ClusterBuilder {
       let isOutdated = mismatch?.value == .refused && fact.isRunning[draft.format] == true
       fact.mismatch =
         isOutdated || isOnControlPlane && mismatch?.value == .listensElsewhere ? nil : mismatch
+      if !fact.vrrp.isEmpty, drafts.listensOnlyOnOtherPorts(draft) {
+        fact.vrrp = fact.vrrp.map { $0.behindProxyOnAnotherPort() }
+      }
       // Backends whose addresses are all unknown are not absent.
       let areUnknown = fact.mayHaveMoreBackends && fact.backends?.value.isEmpty == true
       let backends =

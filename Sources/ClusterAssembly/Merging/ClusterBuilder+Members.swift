@@ -126,7 +126,7 @@ extension ClusterBuilder {
     let span =
       document.part.memberList.statedAt ?? etcd?.flag("initial-cluster")?.valueSpan
       ?? members[0].span
-    let ownName = document.part.flagSets.lazy.filter { $0.component == .etcd }
+    let ownName = document.part.flagSets.filter { $0.component == .etcd }
       .compactMap { $0.flag("name")?.text }.last
     var facts = members
     if let machine = node(of: document), etcd != nil, nodes.contains(where: { $0.name == machine })

@@ -99,7 +99,7 @@ extension ClusterBuilder {
     func members(_ facts: [NodeFact]) -> Set<Int> {
       Set(
         facts.filter { !$0.runsOnlyEtcd }.compactMap {
-          hosts[$0.name] ?? $0.addresses.lazy.compactMap { hosts[$0.value] }.first
+          hosts[$0.name] ?? $0.addresses.firstResult { hosts[$0.value] }
         })
     }
     let indices = members(first.facts)
@@ -160,7 +160,7 @@ struct NodeGatherer {
     let known = hosts
     let own = document.part.nodes.filter { !$0.name.isEmpty }
     let found = own.map { fact in
-      known[fact.name] ?? fact.addresses.lazy.compactMap { known[$0.value] }.first
+      known[fact.name] ?? fact.addresses.firstResult { known[$0.value] }
     }
     let isKnown = found.contains { $0 != nil }
     let taken = document.part.isLive ? placeholderMatches(for: document, own, found) : [:]
@@ -254,7 +254,7 @@ struct NodeGatherer {
     hosts[machine.name].flatMap {
       nodes[$0].name == machine.name || canMatch($0, to: machine) ? $0 : nil
     }
-      ?? (machine.hints.map(\.value) + [machine.member].compactMap(\.self)).lazy
+      ?? (machine.hints.map(\.value) + [machine.member].compactMap(\.self))
       .compactMap { hosts[$0] }.first { canMatch($0, to: machine) }
   }
 

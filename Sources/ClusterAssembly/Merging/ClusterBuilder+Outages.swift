@@ -94,7 +94,7 @@ extension ClusterBuilder {
     func found(_ documents: [Document]) -> Set<Int> {
       Set(
         documents.flatMap(\.part.nodes).compactMap { node in
-          hosts[node.name] ?? node.addresses.lazy.compactMap { hosts[$0.value] }.first
+          hosts[node.name] ?? node.addresses.firstResult { hosts[$0.value] }
         })
     }
     let lists = documents.filter { isList($0.part) }

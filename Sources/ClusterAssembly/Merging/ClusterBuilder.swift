@@ -327,5 +327,8 @@ extension StatedFacts {
     clients += other.clients
     guesses += other.guesses
     marks += other.marks
+    uncheckedTemplates += other.uncheckedTemplates
+    kubeadmTemplateWithoutEndpoint =
+      kubeadmTemplateWithoutEndpoint ?? other.kubeadmTemplateWithoutEndpoint
   }
 }

@@ -18,9 +18,9 @@ enum ClusterNames {
     if let context = documents.first(where: { $0.path == candidate.path })?.context {
       return context
     }
-    let stated = documents.lazy.compactMap { document in
+    let stated = documents.firstResult { document in
       isFormer && document.part.stated.formerName != nil ? nil : document.part.name?.value
-    }.first
+    }
     if let stated { return stated }
     let isGeneric =
       PathClassifier.isMachineCollection(candidate.name)

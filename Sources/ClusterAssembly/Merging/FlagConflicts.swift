@@ -31,7 +31,7 @@ extension ClusterBuilder {
     var seen: Set<String> = []
     for name in set.flags.map(\.name) where seen.insert(name).inserted {
       guard !Self.memberListFlags.contains(name), let actual = set.flag(name),
-        let told = layers.lazy.compactMap({ $0.flag(name) }).first,
+        let told = layers.firstResult({ $0.flag(name) }),
         let value = actual.text, let other = told.text, !Self.areEquivalent(value, other)
       else { continue }
       conflicts.append(
@@ -65,7 +65,7 @@ extension ClusterBuilder {
       // etcd ignores its other flags if it has a config file, which then replaces this one.
       let flags = process.flags.filter { $0.name != "config-file" }
       let pairs = flags.compactMap { flag in
-        files.reversed().lazy.compactMap { [flagSets] in flagSets[$0].flag(flag.name) }.first.map {
+        files.reversed().firstResult { [flagSets] in flagSets[$0].flag(flag.name) }.map {
           (flag, $0)
         }
       }

@@ -72,7 +72,7 @@ extension ClusterBuilder {
     // Iterating over indices avoids copying the large facts.
     return facts.indices.map { index -> Int? in
       if let stated = facts[index].node { return hosts[stated.value] }
-      let known = Self.hosts(of: facts[index]).lazy.compactMap { hosts[$0] }
+      let known = Self.hosts(of: facts[index]).compactMap { hosts[$0] }
       if isApart { return known.first { [nodes] in !nodes[$0].isControlPlane } }
       return known.first ?? (topology == .stacked ? hosts[names[index]] : nil)
     }
@@ -207,9 +207,9 @@ extension ClusterBuilder {
   private func worker(of fact: borrowing MemberFact) -> String? {
     if documents.allSatisfy({ $0.part.workers.isEmpty }) { return nil }
     let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
-    return documents.lazy.compactMap { document in
-      own.lazy.compactMap { document.part.workers[$0] }.first
-    }.first
+    return documents.firstResult { document in
+      own.firstResult { document.part.workers[$0] }
+    }
   }
 
   /// Returns the members that a running etcd still counts, but whose machines no longer exist. This

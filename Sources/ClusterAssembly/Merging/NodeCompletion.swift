@@ -44,7 +44,7 @@ extension ClusterBuilder {
     guard mayHaveMore else { return }
     adoptNamedNodes()
     let seen = nodes.filter(\.isControlPlane)
-    let single = documents.lazy.compactMap(\.part.stated.start).first(where: \.value.isSingle)
+    let single = documents.compactMap(\.part.stated.start).first(where: \.value.isSingle)
     if let single, seen.count == 1 {
       number = (.stated, single.span)
     } else if let machines,
@@ -128,7 +128,7 @@ extension ClusterBuilder {
     let places = machines.map { hosts[$0.host.value] }
     var right = known.flatMap { index in
       let own = zip(places, machines).filter { $0.0 == index }.map(\.1)
-      let label = own.lazy.compactMap(\.label).first ?? nodes[index].name
+      let label = own.firstResult(\.label) ?? nodes[index].name
       return nodes[index].addresses.map {
         NamedMachine(host: $0, label: label, balancers: Set(own.flatMap(\.balancers)))
       }

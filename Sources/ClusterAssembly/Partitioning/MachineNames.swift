@@ -14,7 +14,7 @@ enum MachineNames {
     }
     let parts = open.map { documents[$0] }
     guard spansMultipleMachines(parts) else {
-      let hint = parts.lazy.compactMap(\.machineHintName).first
+      let hint = parts.firstResult(\.machineHintName)
       let name = hint ?? proxyName(of: parts) ?? fallback
       for index in open {
         result[index].machine = name
@@ -95,7 +95,7 @@ enum MachineNames {
     return labels.map { label in
       guard let label, let parts = machines[label] else { return nil }
       // A bare number is a poor name, so prefer a hint.
-      let hint = Int(label) == nil ? nil : parts.lazy.compactMap(\.part.machineHint?.value).first
+      let hint = Int(label) == nil ? nil : parts.firstResult(\.part.machineHint?.value)
       return hint ?? label
     }
   }

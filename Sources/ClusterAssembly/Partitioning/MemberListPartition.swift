@@ -104,8 +104,7 @@ struct MemberListPartition {
     var last: (file: FileID, place: Int)?
     for (document, leader) in zip(documents, leaders).dropFirst(start) {
       let neighbours =
-        PathName.ancestorDirectories(from: document.directory).lazy.compactMap { byDirectory[$0] }
-        .first
+        PathName.ancestorDirectories(from: document.directory).firstResult { byDirectory[$0] }
         ?? []
       let near = last.flatMap { $0.file == document.file ? $0.place : nil }
       let only = start > 0 ? 0 : neighbours.count == 1 ? neighbours.first : nil

@@ -51,7 +51,7 @@ struct PageDeduplicator {
 
   /// Returns the value of an etcd flag.
   private static func etcd(_ flag: String, _ part: ClusterFragment) -> String? {
-    part.flagSets.lazy.filter { $0.component == .etcd }.compactMap { $0.flag(flag)?.text }.first
+    part.flagSets.filter { $0.component == .etcd }.compactMap { $0.flag(flag)?.text }.first
   }
 
   private mutating func isNew(_ document: Document) -> Bool {

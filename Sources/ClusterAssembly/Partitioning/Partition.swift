@@ -140,7 +140,7 @@ struct Partition {
     var candidates: [Candidate] = []
     var byPath: [String: Int] = [:]
     for set in sets {
-      let index = set.lazy.compactMap { [byPath] in byPath[$0.path] }.first ?? candidates.count
+      let index = set.firstResult { [byPath] in byPath[$0.path] } ?? candidates.count
       if index == candidates.count {
         candidates += [Candidate([], path: set[0].path, kind: .explicit)]
       }
@@ -226,8 +226,7 @@ struct Partition {
   }
 
   private static func firstNode(in documents: [Document]) -> String? {
-    documents.lazy.compactMap { $0.part.nodes.first?.name ?? $0.part.members.first?.name?.value }
-      .first
+    documents.firstResult { $0.part.nodes.first?.name ?? $0.part.members.first?.name?.value }
   }
 
   /// Adds a hint to documents that could belong to any of several clusters.

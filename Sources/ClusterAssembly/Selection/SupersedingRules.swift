@@ -16,7 +16,7 @@ enum SupersedingRules {
   /// Each rule sees the documents that the rules before it kept, so no two replace each other.
   static let all: [Rule] = [
     markers, repeatedMarkers, terraformCounts, generatedConfigs, scriptLists,
-    repeatedCommands, HelperScripts.supersessions,
+    repeatedCommands, leftovers, HelperScripts.supersessions,
   ]
 
   /// A marker shows only that a control plane exists, so any other description replaces it.
@@ -93,6 +93,35 @@ enum SupersedingRules {
         Supersession(document: $0, replacements: [best], rule: .repeatedCommand)
       }
     }.sorted { $0.document < $1.document }
+  }
+
+  /// A scanned config of one machine lies beside a complete host list that lacks its address. It is
+  /// left over if the list's installer writes that config itself, or if the address is in another
+  /// network. Otherwise the list may have missed a node, which is a conflict.
+  private static func leftovers(_ documents: [Document]) -> [Supersession] {
+    let lists = documents.indices.filter { index in
+      let part = documents[index].part
+      return part.isWhole && part.nodesStatedAt != nil && !part.nodes.isEmpty
+        && part.nodes.allSatisfy { $0.addresses.contains { IPAddress.parse($0.value) != nil } }
+    }
+    guard !lists.isEmpty, lists.count < documents.count else { return [] }
+    let byDirectory = Dictionary(grouping: lists) { documents[$0].directory }
+    return documents.indices.compactMap { index in
+      let (document, part) = (documents[index], documents[index].part)
+      guard document.root != nil, !part.isWhole, !part.isLive, part.explicitMachine == nil,
+        part.roles.contains(Component.apiServer.program), let host = part.machineHint?.value,
+        IPAddress.parse(host) != nil, let beside = byDirectory[document.directory]
+      else { return nil }
+      let mayBelong = beside.contains { other in
+        let list = documents[other].part
+        return documents[other].file == document.file
+          || list.nodes.flatMap(\.addresses).contains { address in
+            HostName.key(address.value) == HostName.key(host)
+              || list.format != part.format && HostName.areInSameSubnet(address.value, host)
+          }
+      }
+      return mayBelong ? nil : Supersession(document: index, replacements: beside, rule: .leftover)
+    }
   }
 
   /// Returns a key that is equal for documents with the same flags for the same machine.

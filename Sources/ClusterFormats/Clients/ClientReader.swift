@@ -10,8 +10,8 @@ package enum ClientReader {
   package static let configMaps = ["kube-proxy", "kubernetes-services-endpoint", "cilium-config"]
 
   private static let serviceHost = "KUBERNETES_SERVICE_HOST"
-  /// Clients beyond this number in one file are skipped.
-  private static let maxClients = 64
+  /// The most clients in one file. `clients(in:)` returns one more, so that the excess can be reported.
+  package static let maxClients = 64
 
   private static let objects: Signature = .any(
     "KUBERNETES_SERVICE_HOST", "kubeconfigServers", .all("clusters", "server", "Config"))
@@ -28,7 +28,9 @@ package enum ClientReader {
       APIClient(.networkAgent, name: "cilium", setting: "k8sServiceHost", servers: [$0])
     }
     for variable: StaticString in ["K3S_URL", "RKE2_URL"] {
-      found += assigned(variable, in: input.file).map { joining(kind, "\(variable)", $0) }
+      found += assigned(variable, in: input.file).map {
+        joining(kind, "\(variable)", $0, isRKE2: "\(variable)" == "RKE2_URL")
+      }
     }
     if input.matches(objects), input.hasObjects {
       let objects = input.documents.documents.flatMap(\.root.objects)
@@ -36,11 +38,13 @@ package enum ClientReader {
     } else if input.mayBe(K3sFormat.self),
       let server = address(input.documents.documents.first?.root.located("server"))
     {
-      found.append(joining(kind, "server", server))
+      found.append(
+        joining(kind, "server", server, isRKE2: input.file.path.hasSubstring("rancher/rke2/")))
     }
     if ciliumFailsOver(input.file) { found.removeAll { $0.name == "cilium" } }
     return Array(
-      found.uniqued { [$0.name, $0.machine ?? ""] + $0.servers.map(\.value) }.prefix(maxClients))
+      found.uniqued { [$0.name, $0.machine ?? ""] + $0.servers.map(\.value) }.prefix(maxClients + 1)
+    )
   }
 
   /// Returns whether Cilium has several API server URLs, which it prefers to the Service host
@@ -57,12 +61,14 @@ package enum ClientReader {
     }
   }
 
-  private static func joining(_ kind: APIClient.Kind, _ setting: String, _ server: Located<String>)
-    -> APIClient
-  {
-    APIClient(
+  private static func joining(
+    _ kind: APIClient.Kind, _ setting: String, _ server: Located<String>, isRKE2: Bool
+  ) -> APIClient {
+    var client = APIClient(
       kind, name: kind == .joiningAgent ? "new agents" : "new servers", setting: setting,
       servers: [server])
+    client.joinsRKE2 = isRKE2
+    return client
   }
 
   /// Returns a host or URL as `host` or `host:port`, or `nil` if it is not a literal address.

@@ -141,8 +141,8 @@ package enum CloudInitFormat: Format {
     let hostFile = root["storage"]?["files"]?.children.first {
       $0["path"]?.text == "/etc/hostname"
     }?["contents"]?["inline"]
-    let name = [root["hostname"], root["fqdn"], installer?["identity"]?["hostname"], hostFile].lazy
-      .compactMap { $0?.located }.first
+    let name = [root["hostname"], root["fqdn"], installer?["identity"]?["hostname"], hostFile]
+      .firstResult { $0?.located }
     if let rejection = ScriptLimit.rejection(of: [commands], in: input.file) { return rejection }
     var reader = ScriptReader(input, on: name)
     reader.readScript(commands, isPage: false, besides: files(in: root, of: input))

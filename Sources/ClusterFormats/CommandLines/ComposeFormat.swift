@@ -12,7 +12,7 @@ package enum ComposeFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var reader = ScriptReader(input)
-    for (name, service) in input.documents.documents.first?.root["services"]?.mergedEntries ?? [] {
+    for (name, service) in (input.documents.documents.first?.root["services"]).entries {
       reader.readScript(command(name, service), isPage: false)
     }
     // A single-member etcd probably belongs to an application.
@@ -36,7 +36,7 @@ package enum ComposeFormat: Format {
     }
     add("docker run --name ", name)
     let variables = service["environment"]
-    for (key, value) in variables?.mergedEntries ?? [] { add(" -e \(key.text)=", quoted: value) }
+    for (key, value) in variables.entries { add(" -e \(key.text)=", quoted: value) }
     for item in variables?.children ?? [] { add(" -e ", quoted: item) }
     for field in ["image", "entrypoint", "command"].compactMap({ service[$0] }) {
       if field.kind == .scalar { add(" ", field) }

@@ -97,7 +97,7 @@ struct InstallCommand {
     var list = HostList(field: "the script")
     for command in commands { command.add(to: &list) }
     guard let first = list.entries.first(where: \.isControlPlane) else {
-      return commands.lazy.compactMap(\.marker).first
+      return commands.firstResult(\.marker)
     }
     let facts = FactReader(input, isRunnable: false)
     var part = ClusterFragment(format: .commandLine, anchor: first.place, isWhole: true)

@@ -157,7 +157,7 @@ struct MachineCaption {
     let own = words.compactMap { Self.orders[$0] }
     if rest.isEmpty { return own.contains(0) ? [] : own }
     guard own.isEmpty, rest.contains(where: Self.remainderWords.contains),
-      let number = rest.lazy.compactMap({ Self.numberWords[$0] }).first,
+      let number = rest.firstResult({ Self.numberWords[$0] }),
       rest.allSatisfy({ Self.remainderWords.contains($0) || Self.numberWords[$0] != nil })
     else { return [] }
     return Array(2...(number + 1))

@@ -24,8 +24,7 @@ package enum ProcessListFormat: Format {
       RunningCommand.start(in: $0, of: input.file) != nil
     }
     var parts = file.lines.compactMap { RunningCommand.running(in: $0, of: file) }
-    for words in file.lines.lazy.compactMap({ RunningCommand.exitedCommandWords(in: $0, of: file) })
-    {
+    for words in file.lines.compactMap({ RunningCommand.exitedCommandWords(in: $0, of: file) }) {
       // Ignore an exited process if the machine has a running one.
       guard var part = RunningCommand.part(of: words, in: file),
         !parts.contains(where: { $0.machineHint?.value == part.machineHint?.value }),

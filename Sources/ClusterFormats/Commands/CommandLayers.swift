@@ -46,8 +46,9 @@ struct CommandLayers {
   /// flag itself cannot be combined with that setting.
   private mutating func addAnonymousAccess() {
     guard let file = own.flag("authentication-config")?.text.flatMap(facts.input.environmentFile),
-      let setting = FormatInput(file).documents.documents.lazy
-        .compactMap({ $0.root["anonymous"]?["enabled"] }).first, setting.bool() == false
+      let setting = FormatInput(file).documents.documents.firstResult({
+        $0.root["anonymous"]?["enabled"]
+      }), setting.bool() == false
     else { return }
     let flag = Flag("anonymous-auth", .text("false"), at: setting.valueSpan)
     sets.insert(
@@ -59,7 +60,7 @@ struct CommandLayers {
 
   /// Adds the kubeconfig's server address, unless `--master` overrides it.
   private mutating func addKubeconfig() {
-    let path = own.flag("kubeconfig")?.text ?? files.lazy.compactMap(Kubeconfig.path).first
+    let path = own.flag("kubeconfig")?.text ?? files.firstResult(Kubeconfig.path)
     guard own.flag("master") == nil, let file = path.flatMap(facts.input.environmentFile),
       let layer = Kubeconfig.layer(of: file, for: own, facts)
     else { return }

@@ -33,7 +33,7 @@ struct ComponentCommand {
       if command?.component == .etcd { command?.variables = ContainerCommand.variables(of: words) }
       return command
     }
-    var command = script.commands.lazy.compactMap { find(in: $0.words) }.first
+    var command = script.commands.firstResult { find(in: $0.words) }
     command?.isInScript = true
     command?.image = container.map { Located($0.image.text, $0.image.span) }
     return command

@@ -32,8 +32,9 @@ enum Kubeconfig {
 
   /// Returns the kubeconfig path in a scheduler's config file.
   static func path(in configuration: SourceFile) -> String? {
-    FormatInput(configuration).documents.documents.lazy
-      .compactMap { $0.root["clientConnection"]?["kubeconfig"]?.text }.first
+    FormatInput(configuration).documents.documents.firstResult {
+      $0.root["clientConnection"]?["kubeconfig"]?.text
+    }
   }
 
   private static func named(_ name: String?, in list: DataNode?) -> DataNode? {

@@ -103,7 +103,7 @@ struct ComponentConfigReader {
       }
     }
     // kube-scheduler rejects the capitalized key, but the intent is clear.
-    let entry = ["leaderElection", "LeaderElection"].lazy.compactMap(root.entry).first
+    let entry = ["leaderElection", "LeaderElection"].firstResult(root.entry)
     var flags: [Flag] = []
     if let section = facts.mapping(entry?.value, "leaderElection") {
       for (key, value) in section.entries where key.kind == .scalar {

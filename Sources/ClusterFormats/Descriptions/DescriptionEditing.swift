@@ -127,7 +127,7 @@ struct DescriptionEditing {
       let isRole = model.located.map { HostReference($0).host == nil } ?? !model.isNull
       return isNamed ? (isRole ? copy(model) : "{}") : text.scalar(name)
     }
-    let fields = model.mergedEntries.compactMap { field in
+    let fields = model.entries.compactMap { field in
       KeyTerms(field.key.text).map { (field, $0) }
     }
     let nameKey =

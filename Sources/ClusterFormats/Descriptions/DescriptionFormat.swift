@@ -102,9 +102,9 @@ package enum DescriptionFormat: Format {
         return [whole]
       }
       // The cluster may be under its own name, or be one of several.
-      let candidates = root.mergedEntries.flatMap { entry -> [(key: DataNode?, value: DataNode)] in
+      let candidates = root.entries.flatMap { entry -> [(key: DataNode?, value: DataNode)] in
         guard entry.key.text.inLowercase == "clusters" else { return [(entry.key, entry.value)] }
-        return entry.value.children.map { (nil, $0) } + entry.value.mergedEntries.map { ($0, $1) }
+        return entry.value.children.map { (nil, $0) } + entry.value.entries.map { ($0, $1) }
       }.filter { $0.value.kind == .mapping && !($0.key?.text.hasPrefix("x-") ?? false) }
       let nested = candidates.prefix(maxCandidates).filter {
         $0.key.flatMap { KeyTerms($0.text) } == nil
@@ -115,7 +115,7 @@ package enum DescriptionFormat: Format {
         return own.lists.contains { $0.role == .nodes && !$0.isGuess } || own.isPlainSpec
           ? own : nil
       }
-      if nested.count == 1, root.mergedEntries.contains(where: { $0.value == nested[0].root }),
+      if nested.count == 1, root.entries.contains(where: { $0.value == nested[0].root }),
         !nested[0].isPlainSpec
       {
         let joined = description(of: root, entering: nested[0].root, input)

@@ -162,7 +162,7 @@ extension DescriptionReader {
   }
 
   private mutating func readFlags(in mapping: DataNode, _ scope: Scope) {
-    var entries = mapping.mergedEntries[...]
+    var entries = Array(mapping.entries)[...]
     while let entry = entries.popFirst() {
       let own = KeyTerms(entry.key.text)
       // A key such as `scheduler` or `leaderElection` groups more flags.

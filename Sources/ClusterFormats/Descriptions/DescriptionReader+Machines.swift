@@ -21,11 +21,11 @@ extension DescriptionReader {
     guard scope.role != nil || own.has(.machines), scope.machine == nil, mapping.count > 0 else {
       return false
     }
-    return mapping.mergedEntries.allSatisfy { key, value in
+    return mapping.entries.allSatisfy { key, value in
       guard KeyTerms(key.text) == nil else { return false }
       guard let text = value.located else {
         return value.isNull || key.text.contains(where: \.isNumber)
-          || value.mergedEntries.contains { field in
+          || value.entries.contains { field in
             KeyTerms(field.key.text).map { $0.has(.address) || $0.has(.role) || $0.level != nil }
               == true
           }
@@ -79,7 +79,7 @@ extension DescriptionReader {
     case .sequence:
       // An entry such as `- m1: 10.0.0.1` has the name as its key.
       return node.children.compactMap { child in
-        let only = child.count == 1 ? child.mergedEntries.first : nil
+        let only = child.count == 1 ? child.entries.first { _ in true } : nil
         var item =
           if let only, KeyTerms(only.key.text) == nil {
             self.item(only.value, named: only.key.located)
@@ -90,7 +90,7 @@ extension DescriptionReader {
         return item
       }
     case .mapping:
-      return node.mergedEntries.compactMap { key, value in
+      return node.entries.compactMap { key, value in
         var item = self.item(value, named: key.located)
         item?.machine.origins = [.item(of: node, key: key, value)]
         return item
@@ -110,7 +110,7 @@ extension DescriptionReader {
     var item = Item(machine: Machine(span: name?.span ?? node.valueSpan))
     if let name { Self.identify(&item.machine, by: name) }
     if node.kind == .mapping {
-      for field in node.mergedEntries where !read(field, into: &item) { item.others.append(field) }
+      for field in node.entries where !read(field, into: &item) { item.others.append(field) }
       item.machine.span = item.machine.label?.span ?? node.span
     } else if name != nil, case let roles = node.oneOrMore.flatMap({ Self.roles(in: $0.value) }),
       !roles.isEmpty
@@ -147,7 +147,7 @@ extension DescriptionReader {
     guard let own = KeyTerms(String(key.split(separator: "/").last ?? "")) else { return false }
     if value.kind == .mapping {
       guard own.hasOnly(.layout), own.subject == nil else { return false }
-      for inner in value.mergedEntries where !read(inner, into: &item) { item.others.append(inner) }
+      for inner in value.entries where !read(inner, into: &item) { item.others.append(inner) }
     } else if let isOn = value.boolean {
       if own.has(.learner) {
         item.machine.isLearner = isOn
@@ -264,16 +264,16 @@ extension DescriptionReader {
       for item in value.items {
         guard
           let name = item.located("name")
-            ?? item.mergedEntries.first(where: { KeyTerms($0.key.text)?.level != nil })?.value
+            ?? item.entries.first(where: { KeyTerms($0.key.text)?.level != nil })?.value
             .located
         else { return false }
-        for field in item.mergedEntries where field.value.valueSpan != name.span {
+        for field in item.entries where field.value.valueSpan != name.span {
           visit(field, inner(name))
         }
       }
       return true
     }
-    for field in value.mergedEntries {
+    for field in value.entries {
       guard let name = field.key.located else { continue }
       if field.value.kind == .mapping {
         descend(field.value, inner(name))

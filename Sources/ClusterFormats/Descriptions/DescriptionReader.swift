@@ -39,7 +39,7 @@ struct DescriptionReader {
     _ facts: FactReader
   ) -> Description {
     var reader = DescriptionReader(body, facts, wrapper: wrapper, skipped: skipped)
-    for entry in root.mergedEntries {
+    for entry in root.entries {
       let isHeader = root["apiVersion"] != nil && ["apiVersion", "kind"].contains(entry.key.text)
       if !isHeader { reader.visit(entry, Scope()) }
     }
@@ -70,7 +70,7 @@ struct DescriptionReader {
   }
 
   mutating func descend(_ mapping: DataNode, _ scope: Scope) {
-    for entry in mapping.mergedEntries { visit(entry, scope) }
+    for entry in mapping.entries { visit(entry, scope) }
   }
 
   /// Returns whether the entry was understood when its key is spelled as `key`.
@@ -98,7 +98,7 @@ struct DescriptionReader {
   // MARK: Collections
 
   private mutating func readMapping(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    let isDisabled = entry.value.mergedEntries.contains {
+    let isDisabled = entry.value.entries.contains {
       KeyTerms($0.key.text)?.terms == [.enabled] && $0.value.boolean == false
     }
     if isDisabled, !own.has(.election) {
@@ -108,9 +108,9 @@ struct DescriptionReader {
     if own.topology != nil { _ = readTopology(true, entry, own, scope) }
     if let kind = own.balancerKind, scope.role == .balancers { setBalancerKind(kind, entry.key) }
     // In `placement: {east: {masters: 2}, west: {masters: 1}}`, the keys are places.
-    let arePlaces = entry.value.mergedEntries.allSatisfy { key, value in
+    let arePlaces = entry.value.entries.allSatisfy { key, value in
       KeyTerms(key.text)?.subject == nil && KeyTerms(key.text)?.hasOnly(.machines) != true
-        && value.mergedEntries.contains { KeyTerms($0.key.text)?.subject != nil }
+        && value.entries.contains { KeyTerms($0.key.text)?.subject != nil }
     }
     if own.has(.layout), arePlaces, entry.value.count > 1 {
       return readDomains(entry, level: "zone", scope)
@@ -134,7 +134,7 @@ struct DescriptionReader {
     if scope.terms.subject == nil, own.hasOnly(), !components.isEmpty {
       for (item, name) in components {
         let inner = scope.entering(name, at: entry.key)
-        for field in item.mergedEntries where field.key.text != "name" { visit(field, inner) }
+        for field in item.entries where field.key.text != "name" { visit(field, inner) }
       }
       return true
     }

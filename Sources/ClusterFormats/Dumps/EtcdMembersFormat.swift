@@ -36,7 +36,7 @@ package enum EtcdMembersFormat: Format {
   /// Reads `talosctl etcd alarm list`.
   private static func talosAlarms(_ file: SourceFile) -> ClusterFragment? {
     let rows = TextTable.tables(in: file) { $0.contains("ALARM") }.flatMap(\.rows)
-    let alarm = rows.lazy.compactMap { $0["ALARM"]?.map { "alarm:\($0)" } }
+    let alarm = rows.compactMap { $0["ALARM"]?.map { "alarm:\($0)" } }
       .compactMap(EtcdWriteOutage.alarm).first
     guard let alarm else { return nil }
     var part = ClusterFragment(format: .etcdctl, anchor: alarm.span, isWhole: false)
@@ -70,7 +70,7 @@ package enum EtcdMembersFormat: Format {
     part?.stated.memberStatuses = answers
     part?.stated.outages =
       EtcdWriteOutage.outages(
-        alarm: complete.flatMap(\.values).lazy.compactMap(EtcdWriteOutage.alarm).first,
+        alarm: complete.flatMap(\.values).firstResult(EtcdWriteOutage.alarm),
         leaderless: leaderless, isAll: leaderless.count == answers.count)
       + EtcdEndpointStatus.outages(answers)
     return part

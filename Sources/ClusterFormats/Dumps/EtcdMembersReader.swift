@@ -48,7 +48,7 @@ struct EtcdMembersReader {
     }
     part.stated.outages =
       EtcdWriteOutage.outages(
-        alarm: errors.joined().lazy.compactMap(EtcdWriteOutage.alarm).first, leaderless: leaderless,
+        alarm: errors.joined().firstResult(EtcdWriteOutage.alarm), leaderless: leaderless,
         isAll: leaderless.count == answers.count) + EtcdEndpointStatus.outages(told)
     return part
   }
@@ -100,7 +100,7 @@ struct EtcdMembersReader {
     part.stated.memberStatuses = part.stated.respondingEndpoints.map {
       .init(endpoint: $0, hasLeader: true)
     }
-    let alarm = answers.lazy.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
+    let alarm = answers.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
       .first
     part.stated.outages =
       EtcdWriteOutage.outages(alarm: alarm, leaderless: [], isAll: true)

@@ -158,9 +158,9 @@ extension ClusterFragment {
     let controlPlaneNodes = records.filter(\.isControlPlane)
     // Such builds also run in self-managed clusters, such as EKS Anywhere.
     part.stated.managedProvider =
-      records.lazy.compactMap(\.manager).first
-      ?? (controlPlaneNodes.isEmpty ? records.lazy.compactMap(\.inferredManagedService).first : nil)
-    part.stated.distribution = records.lazy.compactMap(\.distribution).first
+      records.firstResult(\.manager)
+      ?? (controlPlaneNodes.isEmpty ? records.firstResult(\.inferredManagedService) : nil)
+    part.stated.distribution = records.firstResult(\.distribution)
     part.nodes = controlPlaneNodes.map { record in
       var fact = NodeFact(name: record.name.value, span: record.name.span)
       let others = record.addresses.filter { $0.value != record.name.value }

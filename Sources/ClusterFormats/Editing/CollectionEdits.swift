@@ -43,7 +43,7 @@ extension EditedText {
   /// would become negative. An entry that reaches zero is removed.
   func edits(ofCounts zones: DataNode, _ changes: [(name: String, by: Int)]) -> [TextEdit]? {
     guard !zones.hasMergeKey else { return nil }
-    let entries = Array(zones.entries)
+    let entries = Array(zones.writtenEntries)
     var counts = entries.map { (name: $0.key.text, count: $0.value.int() ?? 0) }
     for change in changes {
       if let index = counts.firstIndex(where: { $0.name == change.name }) {

@@ -32,7 +32,7 @@ package struct SpecPatch {
   }
 
   private func edits(ofMapping node: DataNode, _ old: Entries, _ new: Entries) -> [TextEdit]? {
-    let written = Array(node.entries)
+    let written = Array(node.writtenEntries)
     guard !node.hasMergeKey, let last = written.last, let first = written.first else { return nil }
     func range(_ entry: (key: DataNode, value: DataNode)) -> Span {
       entry.key.span.union(entry.value.span)

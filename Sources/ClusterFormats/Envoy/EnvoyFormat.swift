@@ -92,7 +92,7 @@ struct EnvoyReader {
     fact.kind = fact.isNodeLocal ? .nodeLocal : .envoy
     fact.check = check
     fact.idleTimeout = own.map(\.idleTimeout).min { ($0.value ?? .max) < ($1.value ?? .max) }
-    fact.endsTLS = own.lazy.compactMap(\.endsTLS).first
+    fact.endsTLS = own.firstResult(\.endsTLS)
     let accepts = own.map { $0.endsTLS != nil }
     if let first = accepts.first, accepts.allSatisfy({ $0 == first }) {
       let own = cluster.entry("transport_socket")

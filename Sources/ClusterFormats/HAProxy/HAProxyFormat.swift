@@ -60,13 +60,14 @@ package enum HAProxyFormat: Format {
         isWhole: !layers.lacksDefaultsAndGlobal, isVerifying: isVerifying,
         besides: refused.compactMap(\.span))
     }
-    let fault = all.count == pools.count ? result.problems.lazy.compactMap(\.span).first : nil
+    let fault = all.count == pools.count ? result.problems.firstResult(\.span) : nil
     for pool in pools {
       guard let place = pool.firstSkippedServer else { continue }
       result.problems.report(
         "\(pool.name.value) has more than \(ClusterSchema.maxListCount) servers; the rest were "
           + "skipped", place)
     }
+    result.problems += own.uniqued(by: \.header.span).compactMap(HAProxyRequest.limitProblem)
     let reader = HAProxyReader(input, beside: everything)
     let shared = HAProxySharing(layers, besides: pools).places.sorted()
     var part = reader.part(of: pools, shared)

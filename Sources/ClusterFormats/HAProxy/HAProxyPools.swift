@@ -147,7 +147,7 @@ struct HAProxyPool {
 
     /// The `ssl` option on one of its `bind` lines, if any.
     var tls: Located<String>? {
-      section.lines.lazy.filter { $0.keyword == "bind" }
+      section.lines.filter { $0.keyword == "bind" }
         .compactMap { $0.arguments.dropFirst().first { $0.text == "ssl" } }.first?.located
     }
   }
@@ -168,10 +168,10 @@ struct HAProxyPool {
     modes = [settings.mode].compactMap(\.self) + frontendListeners.compactMap(\.settings.mode)
     conflictingMode =
       [nil, "tcp"].contains(settings.mode?.text)
-      ? frontends.lazy.compactMap(\.settings.mode).first { $0.text == "http" } : nil
+      ? frontends.compactMap(\.settings.mode).first { $0.text == "http" } : nil
     acceptsTLS = frontendListeners.contains { $0.tls != nil }
     let http = settings.mode.flatMap { $0.text == "http" ? $0.located : nil }
-    endsTLS = http ?? frontendListeners.lazy.compactMap(\.tls).first
+    endsTLS = http ?? frontendListeners.firstResult(\.tls)
     mismatch = Self.mismatch(frontendListeners, servers, http: http)
     let faults = frontendListeners.compactMap { $0.faults[section.name] }
     if mismatch == nil, http == nil, faults.count == frontendListeners.count {
@@ -210,7 +210,7 @@ struct HAProxyPool {
       return waiting.count == binds.count
         ? waiting.first.map { Located(.awaitsHeader, $0.span) } : nil
     }
-    let word = servers.lazy.compactMap { $0.line.words.last { $0.text == "ssl" } }.first
+    let word = servers.firstResult { $0.line.words.last { $0.text == "ssl" } }
     let sign = http?.span ?? tls.first?.span ?? word?.span ?? servers[0].line.span
     return Located(mismatch, sign)
   }

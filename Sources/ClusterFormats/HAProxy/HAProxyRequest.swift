@@ -15,6 +15,14 @@ struct HAProxyRequest {
   /// The maximum number of steps read. It bounds the cost, because each applies to every server.
   static let maxSteps = 100
 
+  /// Returns the problem of a section that has more steps than are read.
+  static func limitProblem(of section: HAProxyConfig.Section) -> InputProblem? {
+    let steps = section.lines.filter { ["http-check", "tcp-check"].contains($0.keyword) }
+    return steps.dropFirst(maxSteps).first.map {
+      InputProblem("more than \(maxSteps) health check steps; the rest were skipped", $0.span)
+    }
+  }
+
   /// The `http-check` keywords that are settings rather than steps.
   private static let settingKeywords: Set<String> = ["disable-on-404", "send-state"]
 

@@ -142,9 +142,9 @@ enum HAProxyValues {
     case "log":
       // Check the levels after the facility, whatever precedes it.
       return arguments.firstIndex { logFacilities.contains($0.text) }.flatMap { place in
-        arguments[(place + 1)...].lazy.compactMap {
+        arguments[(place + 1)...].firstResult {
           logLevels.problem(of: "HAProxy", arguments[place], $0)
-        }.first
+        }
       }
     case "http-check":
       return checkStepConstraint.problem(of: "HAProxy", word, arguments.first) ?? step(arguments)
@@ -219,7 +219,7 @@ enum HAProxyValues {
 enum HAProxyAddressCheck {
   /// Checks the comma-separated addresses of a `bind` line, each of which needs a port.
   static func problem(listening word: ConfigWord) -> InputProblem? {
-    word.text.split(separator: ",").lazy.compactMap { piece -> InputProblem? in
+    word.text.split(separator: ",").firstResult { piece -> InputProblem? in
       guard let address = removingFamilyPrefix(piece) else { return nil }
       if let problem = problem(address, word) { return problem }
       guard port(of: address) == nil else { return nil }
@@ -228,7 +228,7 @@ enum HAProxyAddressCheck {
         "HAProxy requires a port here"
           + (isPort ? "; did you mean `*:\(address)`?" : ", such as `\(address):6443`"),
         word.span)
-    }.first
+    }
   }
 
   static func problem(server word: ConfigWord, named name: ConfigWord) -> InputProblem? {

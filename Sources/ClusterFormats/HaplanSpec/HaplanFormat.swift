@@ -39,7 +39,7 @@ package enum HaplanFormat: Format {
   private static func affectTopology(_ problems: [InputProblem], _ spec: DataNode) -> Bool {
     if problems.isEmpty { return false }
     let sections = ["controlPlane", "etcd", "loadBalancers"]
-    let places = spec.mergedEntries.compactMap { entry -> Span? in
+    let places = spec.entries.compactMap { entry -> Span? in
       let key = entry.key.text
       if sections.contains(key) { return entry.key.span.union(entry.value.span) }
       let meant =
@@ -142,7 +142,7 @@ struct ClusterSpecReader {
       part.nodes.flatMap(\.domains) + part.members.flatMap(\.domains)
       + part.balancers.flatMap(\.domains)
     let known = FailureClass.names + part.stated.levels + places.map(\.level)
-    for entry in node.mergedEntries where !known.contains(entry.key.text) {
+    for entry in node.entries where !known.contains(entry.key.text) {
       guard let guess = Spelling.nearest(to: entry.key.text, among: known) else { continue }
       facts.report(
         "unknown component type `\(entry.key.text)` in assumptions; did you mean `\(guess)`?",

@@ -42,7 +42,7 @@ package struct RequirementsReader {
       return survive(failures, service: nil, node)
     }
     guard node.kind == .mapping else { return nil }
-    let failures = node.mergedEntries.compactMap { entry in failure(entry.key, entry.value) }
+    let failures = node.entries.compactMap { entry in failure(entry.key, entry.value) }
     return survive(failures, service: node.located("of"), node)
   }
 
@@ -99,7 +99,7 @@ package struct RequirementsReader {
 
   private mutating func readMaintenance(_ node: DataNode?) -> Located<[Requirements.Failures]>? {
     guard let node, node.kind == .mapping else { return nil }
-    return Located(node.mergedEntries.compactMap { failure($0.key, $0.value) }, node.span)
+    return Located(node.entries.compactMap { failure($0.key, $0.value) }, node.span)
   }
 
   /// Returns the maximum unavailability that `99.95%` or `{minutesPerYear: 260}` allows.
@@ -167,11 +167,11 @@ package struct RequirementsReader {
     guard let node, node.kind == .mapping else { return nil }
     var classes: [String: Assumptions.FailureRate] = [:]
     var elements: [String: [String: Assumptions.FailureRate]] = [:]
-    for entry in node.mergedEntries where entry.value.kind == .mapping {
+    for entry in node.entries where entry.value.kind == .mapping {
       let name = entry.key.text
       if let failing = readFailureRate(entry.value, name) { classes[name] = failing }
       guard let events = entry.value["events"], events.kind == .mapping else { continue }
-      for event in events.mergedEntries where event.value.kind == .mapping {
+      for event in events.entries where event.value.kind == .mapping {
         if let failing = readFailureRate(event.value, "\(name).\(event.key.text)") {
           elements[name, default: [:]][event.key.text] = failing
         }

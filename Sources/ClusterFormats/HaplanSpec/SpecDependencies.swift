@@ -20,6 +20,17 @@ extension ClusterSpecReader {
     let items = (section("dependencies")?.children ?? []).prefix(ClusterSchema.maxListCount)
     for item in items { readDependency(item) }
     checkUnique(items.compactMap { $0.located("name") }, "dependency")
+    let placed =
+      part.stated.webhooks.filter { $0.failsClosed && !$0.blocks.isEmpty }.map {
+        ($0.span, $0.replicas ?? [])
+      }
+      + part.stated.dependencies.map { ($0.span, $0.replicas) }
+    let most = ClusterObjects.maxBlockingWebhooks
+    let redundant = placed.filter { $0.1.count { $0.machine != nil } > 1 }
+    guard redundant.count > most else { return }
+    facts.report(
+      "more than \(most) dependencies and webhooks run on several machines, which is too many "
+        + "for an exact answer", redundant[most].0)
   }
 
   private mutating func readDependency(_ item: DataNode) {

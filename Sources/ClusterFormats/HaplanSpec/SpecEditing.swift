@@ -123,7 +123,9 @@ struct SpecEditing {
   }
 
   private func add(_ key: String, _ value: String, to mapping: DataNode) -> TextEdit? {
-    guard let last = Array(mapping.entries).last, let first = Array(mapping.entries).first else {
+    guard let last = Array(mapping.writtenEntries).last,
+      let first = Array(mapping.writtenEntries).first
+    else {
       return nil
     }
     let entry = "\(text.scalar(key)): \(value)"

@@ -9,7 +9,7 @@ extension ClusterSpecReader {
     let style: FlagSet.Style
     if entry.value.kind == .mapping {
       style = .mapping(stringsOnly: false)
-      flags = entry.value.mergedEntries.map(Self.flag)
+      flags = entry.value.entries.map(Self.flag)
     } else if entry.value.kind == .sequence {
       style = .argumentList
       flags = entry.value.items.compactMap { argument($0) }
@@ -67,7 +67,7 @@ extension ClusterSpecReader {
   /// Reads `domains: {zone: a, feed: [a1, a2]}`.
   mutating func readDomains(_ node: DataNode?) -> [FailureDomain] {
     guard let node, node.kind == .mapping else { return [] }
-    return node.mergedEntries.compactMap { entry in
+    return node.entries.compactMap { entry in
       guard checkDomainType(Located(entry.key.text, entry.key.span)) else { return nil }
       let names =
         entry.value.kind == .sequence
@@ -104,7 +104,7 @@ extension ClusterSpecReader {
 
   /// Returns one zone per machine, in the order written.
   private mutating func expand(zones: DataNode) -> [FailureDomain] {
-    let total = zones.mergedEntries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
+    let total = zones.entries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
     if total > ClusterSchema.maxListCount {
       facts.report(
         "the zone counts add up to \(total), which exceeds the limit of "
@@ -112,7 +112,7 @@ extension ClusterSpecReader {
         zones.span)
     }
     var places: [FailureDomain] = []
-    for entry in zones.mergedEntries {
+    for entry in zones.entries {
       guard let number = boundedCount(entry.value) else { continue }
       let span = entry.key.span.union(entry.value.span)
       for _ in 0..<number where places.count < ClusterSchema.maxListCount {

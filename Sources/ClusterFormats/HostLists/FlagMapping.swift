@@ -11,7 +11,7 @@ extension ClusterFragment {
   ) {
     guard let entry, let mapping = facts.mapping(entry.value, name) else { return }
     add(
-      mapping.mergedEntries.compactMap { facts.flag($0.key, $0.value, name) }, of: component,
+      mapping.entries.compactMap { facts.flag($0.key, $0.value, name) }, of: component,
       .mapping(stringsOnly: true), at: entry.key.span,
       absence: component.electsLeader ? .isDefault : .isUnknown("\(tool) sets additional flags"))
   }

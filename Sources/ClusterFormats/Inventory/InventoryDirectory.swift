@@ -11,17 +11,29 @@ enum InventoryDirectory {
 
   /// Returns the other inventories in the same directory, if it is an inventory directory.
   static func others(beside input: FormatInput) -> [Inventory] {
-    let path = input.file.path
-    guard let directory = PathName.directory(of: path), isReadByAnsible(input.file.name) else {
-      return []
+    let names = siblings(of: input)
+    guard !input.directory.isEmpty, isReadByAnsible(input.file.name), names.count <= maxFiles
+    else { return [] }
+    return names.compactMap(input.companion).compactMap(read)
+  }
+
+  /// Returns a file beside the inventory that configures a plugin, which finds more hosts at run time.
+  static func plugin(beside input: FormatInput) -> SourceFile? {
+    siblings(of: input).compactMap(input.peek).first { file in
+      file.bytes.contains("plugin:")
+        && YAMLParser.parse(file).documents.first?.root["plugin"]?.isNonEmptyScalar == true
     }
+  }
+
+  /// Returns the paths of the other files that Ansible reads, if the input is in an inventory directory.
+  private static func siblings(of input: FormatInput) -> [String] {
+    let directory = PathName.directory(of: input.file.path) ?? "."
     let entries = input.companionNames(inDirectory: directory)
     let isInventory =
       entries.directories.contains { ["group_vars", "host_vars"].contains($0) }
       || directory.split(separator: "/").suffix(2).contains { $0.hasPrefix("inventor") }
     let names = entries.files.filter { $0 != input.file.name && isReadByAnsible($0) }
-    guard isInventory, names.count <= maxFiles else { return [] }
-    return names.compactMap { input.companion("\(directory)/\($0)") }.compactMap(read)
+    return isInventory ? names.map { input.directory + $0 } : []
   }
 
   private static func isReadByAnsible(_ name: String) -> Bool {

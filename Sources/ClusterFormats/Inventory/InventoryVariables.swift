@@ -18,7 +18,7 @@ final class InventoryVariables {
   /// Returns a host's effective variable. `groups` are additional groups that the installer adds it
   /// to.
   func variable(_ name: String, of host: String, groups: [String] = []) -> InventoryVariable? {
-    layers(of: host, groups).reversed().lazy.compactMap { $0(name) }.first
+    layers(of: host, groups).reversed().firstResult { $0(name) }
   }
 
   /// Returns the variables file that defines a variable.

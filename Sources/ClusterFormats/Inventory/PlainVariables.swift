@@ -1,68 +1,110 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Substitutes the Jinja expressions that only look up a value: `name`, `name.key`, `groups['a'][0]`
-/// and `hostvars[…].name`. Any other expression is unknown.
+/// Substitutes the Jinja expressions that only look up a value: `name`, `name.key`, `groups['a'][0]`,
+/// `hostvars[…].name`, and a choice between two of them. Any other expression is unknown.
 struct PlainVariables {
   /// The text that replaces an unknown expression. Every format treats it as a placeholder.
   static let unknown = "__unknown__"
   /// The most lookups for one expression, which ends cycles and exponential growth.
   private static let maxLookups = 64
   private static let maxLength = 512
+  /// The most items of a loop whose body is repeated.
+  private static let maxItems = 1_000
 
-  let inventory: Inventory
+  /// Returns the hosts of a group, or `nil` if there is no such group.
+  let hosts: (String) -> GroupHosts?
   /// Returns a host's variable, by variable name and host.
   let variable: (String, String) -> InventoryVariable?
+  /// The names that a template binds with `for` or `set`. A value of `nil` is unknown.
+  var locals: [String: Value?] = [:]
 
-  private enum Value {
+  enum Value {
     case text(String)
     case node(DataNode)
-    case hosts([String])
+    case hosts(GroupHosts)
     case groups, allHostVariables
     case variables(of: String)
+    /// The `loop` variable of Jinja.
+    case loop(index: Int, count: Int)
+  }
+
+  /// The state of one evaluation.
+  private struct Search {
+    var budget = maxLookups
+    /// The last definition that supplied text.
+    var definition: Span?
   }
 
   /// Returns a value with its expressions replaced, or `nil` if any of them is unknown.
   func substituting(_ text: String, for host: String) -> String? {
-    var budget = Self.maxLookups
-    return substituting(text[...], host, &budget)
+    var search = Search()
+    return substituting(text[...], host, &search)
   }
 
-  /// Returns the value of one expression, without its braces.
-  func value(of expression: Substring, for host: String) -> String? {
-    var budget = Self.maxLookups
-    return text(evaluate(expression, host, &budget), host, &budget)
+  /// Returns the text of one expression without its braces, and the place that defines it.
+  func text(of expression: Substring, for host: String) -> (text: String, definition: Span?)? {
+    var search = Search()
+    return text(of: expression, host, &search).map { ($0, search.definition) }
   }
 
-  /// Evaluates a condition of the form `a`, `not a`, `a == b`, `a != b` or `a in groups['b']`, or
-  /// several joined by `and`. Returns `nil` for any other.
+  /// Returns the value of one expression without its braces.
+  func value(of expression: Substring, for host: String) -> Value? {
+    var search = Search()
+    return evaluate(expression, host, &search)
+  }
+
+  /// Returns the items of a group or list.
+  func items(of expression: Substring, for host: String) -> [Value]? {
+    switch value(of: expression, for: host) {
+    case .hosts(let hosts) where hosts.names.count <= Self.maxItems: hosts.names.map(Value.text)
+    case .node(let node) where node.kind == .sequence && node.count <= Self.maxItems:
+      node.items.map(Value.node)
+    default: nil
+    }
+  }
+
+  /// Evaluates a condition of the form `a`, `not a`, `a == b`, `a != b`, `a is defined` or
+  /// `a in groups['b']`, or several joined by `and`. Returns `nil` for any other.
   func holds(_ condition: Substring, for host: String) -> Bool? {
+    var search = Search()
+    return holds(condition, host, &search)
+  }
+
+  private func holds(_ condition: Substring, _ host: String, _ search: inout Search) -> Bool? {
     guard condition.utf8.count <= Self.maxLength, !condition.hasSubstring(" or ") else {
       return nil
     }
-    let results = condition.split(separator: " and ").map { holds(term: $0.trimmed, host) }
+    let results = condition.split(separator: " and ").map { holds(term: $0.trimmed, host, &search) }
     return results.contains(false) ? false : results.contains(nil) ? nil : true
   }
 
-  private func holds(term: Substring, _ host: String) -> Bool? {
-    if term.hasPrefix("not ") { return holds(term: term.dropFirst(4).trimmed, host).map(!) }
+  private func holds(term: Substring, _ host: String, _ search: inout Search) -> Bool? {
+    if term.hasPrefix("not ") {
+      return holds(term: term.dropFirst(4).trimmed, host, &search).map(!)
+    }
+    // The command line may define a variable that no file does.
+    for (test, result) in [(" is defined", true), (" is not defined", false)]
+    where term.hasSuffix(test) {
+      return evaluate(term.dropLast(test.count), host, &search).map { _ in result }
+    }
     for operation in ["==", "!=", " not in ", " in "] {
       guard let range = term.rangeOfSubstring(operation) else { continue }
-      guard let left = value(of: term[..<range.lowerBound], for: host) else { return nil }
+      guard let left = text(of: term[..<range.lowerBound], host, &search) else { return nil }
       let right = term[range.upperBound...]
       guard operation.hasSuffix("in ") else {
-        return value(of: right, for: host).map {
+        return text(of: right, host, &search).map {
           ($0.inLowercase == left.inLowercase) == (operation == "==")
         }
       }
-      var budget = Self.maxLookups
-      guard case .hosts(let hosts)? = evaluate(right, host, &budget) else { return nil }
+      guard case .hosts(let hosts)? = evaluate(right, host, &search) else { return nil }
       return hosts.contains(left) == (operation == " in ")
     }
-    return value(of: term, for: host).flatMap(InventoryVariable.bool)
+    return text(of: term, host, &search).flatMap(InventoryVariable.bool)
   }
 
-  private func substituting(_ written: Substring, _ host: String, _ budget: inout Int) -> String? {
+  private func substituting(_ written: Substring, _ host: String, _ search: inout Search) -> String?
+  {
     guard written.utf8.count <= Self.maxLength, !written.hasSubstring("{%") else { return nil }
     // In INI files, the spaces in an expression have been replaced to keep it one word.
     let restored = PlaceholderWords.written(String(written)).replacing("_|_", with: "|")
@@ -70,7 +112,7 @@ struct PlainVariables {
     while let open = rest.rangeOfSubstring("{{") {
       let after = rest[open.upperBound...]
       guard let close = after.rangeOfSubstring("}}"),
-        let value = text(evaluate(after[..<close.lowerBound], host, &budget), host, &budget)
+        let value = text(of: after[..<close.lowerBound], host, &search)
       else { return nil }
       result += rest[..<open.lowerBound] + value
       rest = after[close.upperBound...]
@@ -78,30 +120,45 @@ struct PlainVariables {
     return result + rest
   }
 
-  private func text(_ value: Value?, _ host: String, _ budget: inout Int) -> String? {
+  private func text(of expression: Substring, _ host: String, _ search: inout Search) -> String? {
+    text(evaluate(expression, host, &search), host, &search)
+  }
+
+  private func text(_ value: Value?, _ host: String, _ search: inout Search) -> String? {
     switch value {
-    case .text(let text): text
-    case .node(let node) where node.isNonEmptyScalar: substituting(node.text[...], host, &budget)
-    default: nil
+    case .text(let text): return text
+    case .node(let node) where node.isNonEmptyScalar:
+      search.definition = node.valueSpan
+      return substituting(node.text[...], host, &search)
+    default: return nil
     }
   }
 
-  /// The filters that leave a defined address, name or Boolean as it is.
+  /// The filters that leave a defined address, name, list or Boolean as it is.
   private static let neutralFilters: Set<Substring> = [
-    "default", "d", "string", "trim", "bool", "int", "mandatory", "ipwrap", "ansible.utils.ipwrap",
+    "default", "d", "string", "trim", "bool", "int", "list", "mandatory", "ipwrap",
+    "ansible.utils.ipwrap",
   ]
 
-  private func evaluate(_ expression: Substring, _ host: String, _ budget: inout Int) -> Value? {
+  private func evaluate(_ expression: Substring, _ host: String, _ search: inout Search) -> Value? {
     guard expression.utf8.count <= Self.maxLength else { return nil }
+    if let start = expression.rangeOfSubstring(" if "),
+      let end = expression[start.upperBound...].rangeOfSubstring(" else ")
+    {
+      let result = holds(expression[start.upperBound..<end.lowerBound], host, &search)
+      search.definition = nil
+      let (first, second) = (expression[..<start.lowerBound], expression[end.upperBound...])
+      return result.flatMap { evaluate($0 ? first : second, host, &search) }
+    }
     var rest = expression.trimmed
-    var value = lookUp(&rest, host, &budget)
+    var value = lookUp(&rest, host, &search)
     let filters = rest.split(separator: "|", omittingEmptySubsequences: false).map(\.trimmed)
     guard filters[0].isEmpty else { return nil }
     for filter in filters.dropFirst() {
       let name = filter.prefix { $0 != "(" }
       guard name == filter || filter.hasSuffix(")") else { return nil }
       if name == "first" {
-        value = member("0", of: value, &budget)
+        value = member("0", of: value, &search)
       } else if !Self.neutralFilters.contains(name) {
         return nil
       }
@@ -110,14 +167,14 @@ struct PlainVariables {
   }
 
   /// Consumes a literal or a name, and the keys and indices that follow it.
-  private func lookUp(_ rest: inout Substring, _ host: String, _ budget: inout Int) -> Value? {
+  private func lookUp(_ rest: inout Substring, _ host: String, _ search: inout Search) -> Value? {
     func takeName() -> String {
       let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
       rest = rest.dropFirst(name.count)
       return String(name)
     }
-    budget -= 1
-    guard budget > 0, let first = rest.first else { return nil }
+    search.budget -= 1
+    guard search.budget > 0, let first = rest.first else { return nil }
     if first == "'" || first == "\"" {
       let literal = rest.dropFirst().prefix { $0 != first }
       rest = rest.dropFirst(literal.count + 2)
@@ -126,29 +183,31 @@ struct PlainVariables {
     let name = takeName()
     var value: Value? =
       switch name {
+      case _ where locals.keys.contains(name): locals[name] ?? nil
       case "groups": .groups
       case "hostvars": .allHostVariables
       case _ where first.isNumber || ["true", "false"].contains(name.inLowercase): .text(name)
-      default: member(name, of: .variables(of: host), &budget)
+      default: member(name, of: .variables(of: host), &search)
       }
     while value != nil, rest.first == "." || rest.first == "[" {
       guard rest.removeFirst() == "[" else {
-        value = member(takeName(), of: value, &budget)
+        value = member(takeName(), of: value, &search)
         continue
       }
-      guard let key = text(lookUp(&rest, host, &budget), host, &budget), rest.popFirst() == "]"
+      guard let key = text(lookUp(&rest, host, &search), host, &search), rest.popFirst() == "]"
       else { return nil }
-      value = member(key, of: value, &budget)
+      search.definition = nil
+      value = member(key, of: value, &search)
     }
     return value
   }
 
-  private func member(_ key: String, of value: Value?, _ budget: inout Int) -> Value? {
+  private func member(_ key: String, of value: Value?, _ search: inout Search) -> Value? {
     switch value {
-    case .groups: return inventory.has(key) ? .hosts(inventory.hosts(of: key).map(\.value)) : nil
+    case .groups: return hosts(key).map(Value.hosts)
     case .allHostVariables: return .variables(of: key)
     case .hosts(let hosts):
-      return Int(key).flatMap { hosts.indices.contains($0) ? .text(hosts[$0]) : nil }
+      return Int(key).flatMap { hosts.names.indices.contains($0) ? .text(hosts.names[$0]) : nil }
     case .node(let node):
       let isList = node.kind == .sequence
       return (isList ? Int(key).flatMap { $0 < 0 ? nil : node.item($0) } : node[key]).map(
@@ -158,85 +217,31 @@ struct PlainVariables {
         return key == "inventory_hostname" || key == "ansible_host" ? .text(host) : nil
       }
       if let collection = found.collection { return .node(collection) }
-      return found.text.flatMap { substituting($0.value[...], host, &budget) }.map(Value.text)
+      search.definition = found.text?.span
+      return found.text.flatMap { substituting($0.value[...], host, &search) }.map(Value.text)
+    case .loop(let index, let count):
+      let members = [
+        "index": "\(index + 1)", "index0": "\(index)", "first": "\(index == 0)",
+        "last": "\(index == count - 1)",
+      ]
+      return members[key].map(Value.text)
     case .text, nil: return nil
     }
   }
 }
 
-extension PlainVariables {
-  /// Returns a template with its expressions replaced, and whether anything in it stayed unknown. An
-  /// `if` with an unknown condition is left out with all its branches, and a loop's body appears once.
-  func rendering(_ template: MappedText, for host: String) -> (text: MappedText, isComplete: Bool) {
-    var (result, isComplete) = (MappedText(anchor: template.anchor), true)
-    // For each open block: whether its text is used, and whether a later branch may be.
-    var blocks: [(isUsed: Bool, isOpen: Bool)] = []
-    var locals: Set<Substring> = []
-    var position = 0
-    while position < template.count {
-      guard let (mark, inner, end) = Self.tag(in: template.bytes, at: position) else {
-        if blocks.last?.isUsed ?? true {
-          result.append(template.bytes[position], template.places[position])
-        }
-        position += 1
-        continue
-      }
-      defer { position = end }
-      let code = template.string(inner).replacing("\n", with: " ")[...].trimmed
-      let words = code.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
-      let isPlain = locals.isDisjoint(with: words)
-      let isUsed = blocks.last?.isUsed ?? true
-      if mark == "{", isUsed {
-        let value = isPlain ? value(of: code, for: host) : nil
-        isComplete = isComplete && value != nil
-        result.append((value ?? Self.unknown).utf8, from: template.span(of: position..<end))
-      }
-      guard mark == "%", let keyword = words.first else { continue }
-      switch keyword {
-      case "if", "elif", "else":
-        guard keyword == "if" ? isUsed : blocks.popLast()?.isOpen == true else {
-          blocks.append((false, false))
-          continue
-        }
-        let result =
-          keyword == "else" ? true : isPlain ? holds(code.dropFirst(keyword.count), for: host) : nil
-        isComplete = isComplete && result != nil
-        blocks.append((result == true, result == false))
-      case "for", "macro":
-        locals.formUnion(words.dropFirst().prefix { $0 != "in" })
-        blocks.append((isUsed && keyword == "for", false))
-        isComplete = false
-      case "endif", "endfor", "endmacro": _ = blocks.popLast()
-      case "set": locals.formUnion(words.dropFirst().prefix(1))
-      default: isComplete = false
-      }
-    }
-    return (result, isComplete)
-  }
+/// The names of a group's hosts, in order.
+final class GroupHosts {
+  let names: [String]
+  private lazy var members = Set(names)
 
-  /// Returns the `{{ … }}`, `{% … %}` or `{# … #}` that starts at an offset: its second character,
-  /// its content without trim markers, and its end.
-  private static func tag(in bytes: [UInt8], at start: Int) -> (Unicode.Scalar, Range<Int>, Int)? {
-    guard bytes[start] == UInt8(ascii: "{"), start + 3 < bytes.count,
-      "{%#".utf8.contains(bytes[start + 1])
-    else { return nil }
-    let mark = bytes[start + 1]
-    let close = mark == UInt8(ascii: "{") ? UInt8(ascii: "}") : mark
-    // Stopping at the next tag of the same kind keeps the search linear.
-    let next = (start + 2..<bytes.count - 1).first { bytes[$0] == 0x7B && bytes[$0 + 1] == mark }
-    let limit = next ?? bytes.count - 1
-    guard
-      let end = (start + 2..<limit).first(where: { bytes[$0] == close && bytes[$0 + 1] == 0x7D })
-    else { return nil }
-    var inner = bytes[start + 2..<end]
-    if inner.first == UInt8(ascii: "-") { inner = inner.dropFirst() }
-    if inner.last == UInt8(ascii: "-") { inner = inner.dropLast() }
-    return (Unicode.Scalar(mark), inner.indices, end + 2)
-  }
+  init(_ names: [String]) { self.names = names }
+
+  func contains(_ host: String) -> Bool { members.contains(host) }
 }
 
 extension Substring {
-  fileprivate var trimmed: Substring {
+  var trimmed: Substring {
     var text = drop(while: \.isWhitespace)
     while text.last?.isWhitespace == true { text = text.dropLast() }
     return text

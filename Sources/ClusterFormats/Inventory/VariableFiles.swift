@@ -50,10 +50,10 @@ final class VariableFiles {
       let roles = input.companionNames(inDirectory: "\(base)roles").directories
         .map { "\(base)roles/\($0)/tasks" }
       let own = directories + directories.map { "\($0)/tasks" }
-      return ([home] + roles + own).prefix(Self.maxPlaybooks).contains { directory in
+      return ([home] + roles + own).contains { directory in
         let names = input.companionNames(inDirectory: directory).files
         let plays = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
-        return plays.prefix(Self.maxPlaybooks).contains { name in
+        return plays.contains { name in
           let text = input.companion(directory == "." ? name : "\(directory)/\(name)")?.bytes ?? []
           return Self.installerMarkers.contains { ByteSearch.contains($0, in: text) }
         }
@@ -61,8 +61,6 @@ final class VariableFiles {
     }
   }()
 
-  /// The maximum number of directories searched, and of playbooks in each.
-  private static let maxPlaybooks = 32
   private static let installerMarkers: [StaticString] = [
     "kubeadm", "kube-apiserver", "k3s server", "get.k3s.io", "get.rke2.io",
   ]
@@ -84,7 +82,8 @@ final class VariableFiles {
   /// Returns the documents of several groups, from lowest to highest precedence: all those beside the
   /// inventory, then all those beside the playbook.
   func variables(in kind: String, ofAll names: [String]) -> [DataNode] {
-    searchDirectories.flatMap { home -> [DataNode] in
+    let playbooks = searchDirectories.suffix(1).map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
+    return (searchDirectories + playbooks).flatMap { home -> [DataNode] in
       let directory = home == "." ? kind : "\(home)/\(kind)"
       guard exists(directory) else { return [] }
       return names.filter { !$0.hasSubstring("/") }.flatMap { name -> [DataNode] in
@@ -117,7 +116,12 @@ final class VariableFiles {
   }
 
   private func filesBelow(_ path: String, depth: Int) -> [SourceFile] {
-    guard depth < Self.maxDepth else { return [] }
+    guard depth < Self.maxDepth else {
+      let message = "\(path) was not read, because it is \(Self.maxDepth) directories deep"
+      missingFacts.append(
+        MissingFact(about: "cluster", fact: "variables", message: message, span: input.file.span))
+      return []
+    }
     let names = input.companionNames(inDirectory: path)
     let entries = names.files.map { ($0, false) } + names.directories.map { ($0, true) }
     return entries.sorted { ByteSearch.isOrdered($0.0, $1.0) }.flatMap { name, isDirectory in

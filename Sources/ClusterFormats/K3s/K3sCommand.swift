@@ -136,7 +136,7 @@ struct K3sCommand {
 
   /// Returns the version in the installer's environment variables.
   private func version(_ environment: [String: MappedText]) -> Located<String>? {
-    ["VERSION", "CHANNEL"].lazy.compactMap {
+    ["VERSION", "CHANNEL"].compactMap {
       environment["INSTALL_\(tool.uppercased())_\($0)"]
     }.map { Located($0.string, $0.span) }.first { KubernetesVersion.parse($0.value) != nil }
   }

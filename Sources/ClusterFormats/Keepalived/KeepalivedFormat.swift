@@ -114,7 +114,7 @@ struct KeepalivedReader {
     let isProcess = directive.name == "track_process"
     guard isProcess || directive.name == "track_script", !mayIncludeScripts else { return nil }
     let known = isProcess ? processes : scripts
-    return (directive.children ?? []).lazy.compactMap { child in
+    return (directive.children ?? []).firstResult { child in
       guard known[child.name] == nil, !child.name.hasPrefix("include"),
         !ValueConstraint.containsPlaceholder(child.name)
       else { return nil }
@@ -123,7 +123,7 @@ struct KeepalivedReader {
         "\(isProcess ? "vrrp_track_process" : "vrrp_script") `\(child.name.prefix(60))` is not "
           + "defined, so it is not tracked"
           + (meant.map { "; did you mean `\($0)`?" } ?? ""), child.nameSpan)
-    }.first
+    }
   }
 
   /// Returns the cluster fragment, or `nil` if the file has no VIP and fronts no API servers.
@@ -333,6 +333,9 @@ struct KeepalivedReader {
     if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
     if let word = block.last("rise")?.argument { script.rise = value(word) { Int($0) } }
     script.check = block.last("script").flatMap(Self.request)
+    script.probesOnlyAPIServer =
+      block.last("script").map { KeepalivedScript($0, besides: facts.input).probesOnlyAPIServer }
+      ?? false
     if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
       let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
     {

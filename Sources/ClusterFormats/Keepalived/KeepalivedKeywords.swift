@@ -128,7 +128,7 @@ enum KeepalivedKeywords {
     }
     if word.text == "real_server", let problem = place(directive)?.first { return problem }
     let own = ["real_server", "url"].contains(word.text) ? word.text : "check"
-    return directive.children?.lazy.compactMap { problem(ofServer: $0, own) }.first
+    return directive.children?.firstResult { problem(ofServer: $0, own) }
   }
 
   /// Reports `10.0.0.1:6443`, because keepalived expects the address and port as separate words.
@@ -182,11 +182,11 @@ enum KeepalivedKeywords {
     }
     switch directive.name {
     case "authentication":
-      return (directive.children ?? []).lazy.compactMap { child in
+      return (directive.children ?? []).firstResult { child in
         guard let word = child.words.first else { return nil }
         return authenticationKeywords.problem(word)
           ?? values[child.name]?.form.problem(of: "keepalived", word, child.argument)
-      }.first
+      }
     case "virtual_ipaddress":
       return addresses(of: directive) ?? ignoredAddressProblem(in: directive)
     case "unicast_peer": return addresses(of: directive)
@@ -206,13 +206,13 @@ enum KeepalivedKeywords {
         "keepalived ignores this address because its IP version differs from the first one; "
           + "move it to `virtual_ipaddress_excluded`", other.nameSpan)
     }
-    if let label = addresses.lazy.compactMap({ $0.words.word(behind: "label") })
+    if let label = addresses.compactMap({ $0.words.word(behind: "label") })
       .first(where: { $0.text.count > 15 })
     {
       return InputProblem(
         "keepalived ignores this address because its label exceeds 15 characters", label.span)
     }
-    return addresses.lazy.compactMap(\.argument).first { word in
+    return addresses.compactMap(\.argument).first { word in
       word.text.last?.isNumber == true
         && (word.text.first?.isLetter == true || word.text.hasSubstring("."))
     }.map { word in
@@ -228,7 +228,7 @@ enum KeepalivedKeywords {
     guard let children = block.children else {
       return InputProblem("keepalived requires `{` and `}` around the addresses", block.nameSpan)
     }
-    return children.lazy.compactMap { child -> InputProblem? in
+    return children.firstResult { child -> InputProblem? in
       guard let word = child.words.first, !word.text.hasPrefix("@"),
         !word.text.hasPrefix("include"),
         !ValueConstraint.containsPlaceholder(word.text), !word.text.allSatisfy(\.isLetter)
@@ -240,6 +240,6 @@ enum KeepalivedKeywords {
       guard address == nil || !isRight else { return nil }
       return InputProblem(
         "keepalived ignores `\(word.text.prefix(60))`, which is not a valid address", word.span)
-    }.first
+    }
   }
 }

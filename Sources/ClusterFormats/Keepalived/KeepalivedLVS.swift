@@ -104,12 +104,12 @@ extension KeepalivedReader {
   private mutating func seconds(
     _ name: String, in places: [BlockConfig.Directive], default standard: Int64
   ) -> Fact<Int64> {
-    let word = places.lazy.compactMap { $0.last(name)?.argument }.first
+    let word = places.firstResult { $0.last(name)?.argument }
     return word.map { value($0, Self.milliseconds) } ?? .defaulted(standard)
   }
 
   private mutating func retries(in places: [BlockConfig.Directive]) -> Fact<Int> {
-    let word = places.lazy.compactMap { $0.last("retry")?.argument }.first
+    let word = places.firstResult { $0.last("retry")?.argument }
     return word.map { value($0) { Self.number($0, in: 0...1_000_000) } } ?? .defaulted(1)
   }
 

@@ -54,9 +54,9 @@ struct KindReader {
       nil, version: .v1beta3, anchor: place, into: &part, facts: facts)
     part.name = part.name ?? facts.fact(named, "name")
     part.kubernetesVersion =
-      (document["nodes"]?.children ?? []).lazy.compactMap {
+      (document["nodes"]?.children ?? []).firstResult {
         ContainerReader.version(in: $0.located("image"), of: "node")
-      }.first
+      }
     if let gates = document.entry("featureGates"), gates.value.kind == .mapping {
       part.add(
         gates: gates.value.entries.map { Located("\($0.text)=\($1.text)", $0.valueSpan) },

@@ -93,7 +93,7 @@ struct KopsClusterReader {
     }
     guard let (members, isComplete) = members(entry, path) else { return }
     part.members = members
-    for group in members.lazy.compactMap(\.node) {
+    for group in members.compactMap(\.node) {
       var node = NodeFact(name: group.value, span: group.span)
       node.group = group.value
       node.hasPlaceholderName = true

@@ -97,7 +97,7 @@ enum KopsFields {
     _ settings: DataNode, key: DataNode, component: Component, facts: FactReader
   ) -> FlagSet {
     var flags: [Flag] = []
-    for entry in settings.mergedEntries {
+    for entry in settings.entries {
       guard entry.key.kind == .scalar, let name = flag(of: entry.key.text), !entry.value.isNull,
         let value = text(of: entry.value)
       else { continue }

@@ -33,7 +33,9 @@ package enum KubeVIPCommandFormat: Format {
     fact.vip = vip
     var settings = KubeVIPFact(span: place)
     settings.electsLeader = .defaulted(has("--leaderElection"))
-    settings.isLoadBalancingEnabled = .defaulted(has("--enableLoadBalancer"))
+    let method = words.value(of: "--lbForwardingMethod")?.value.inLowercase ?? ""
+    settings.forwardsToOtherNodes = .defaulted(
+      has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
     settings.usesBGP = .defaulted(has("--bgp"))
     fact.kubeVIP = settings
     if words[index + 1].value == "daemonset" {

@@ -64,7 +64,12 @@ struct KubeVIPReader {
     vip.renewDeadline = seconds(values["vip_renewdeadline"], default: standard?.renewDeadline)
     vip.retryPeriod = seconds(values["vip_retryperiod"], default: standard?.retryPeriod)
     vip.electsLeader = flag(values["vip_leaderelection"])
-    vip.isLoadBalancingEnabled = flag(values["lb_enable"])
+    let method = values["lb_fwdmethod"]?.text ?? ""
+    if Placeholder.isUnknown(method) {
+      vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
+    } else if KubeVIPFact.forwardingMethods.contains(method.inLowercase) {
+      vip.forwardsToOtherNodes = flag(values["lb_enable"])
+    }
     vip.usesBGP = flag(values["bgp_enable"])
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)

@@ -33,7 +33,7 @@ struct KubeadmArguments {
       if listsArguments, node.count > 0 {
         reportWrongShape("must be a list of name/value pairs in v1beta4 and later", node)
       }
-      return node.mergedEntries.flatMap(arguments)
+      return node.entries.flatMap(arguments)
     case .sequence:
       if !listsArguments, node.count > 0 {
         reportWrongShape("must be a mapping\(allowsListValues ? "" : " before v1beta4")", node)

@@ -28,7 +28,7 @@ struct KubeadmClusterReader {
   }
 
   private mutating func readFields() {
-    part.name = facts.fact(document?["clusterName"], "clusterName")
+    part.name = facts.label(document?["clusterName"], "clusterName")
     readVersion()
     let api = facts.mapping(document?["api"], "api")
     part.endpoint =
@@ -97,7 +97,7 @@ struct KubeadmClusterReader {
       part.flagSets.append(KubeadmDefaults.etcd(at: place))
     }
     if let local { readLocalEtcd(local.value) }
-    if let tag = facts.known(local?.value["imageTag"], "etcd.local.imageTag"),
+    if let tag = facts.label(local?.value["imageTag"], "etcd.local.imageTag"),
       KubernetesVersion.parse(tag.value) != nil
     {
       part.flagSets = part.flagSets.map { $0.component == .etcd ? $0.of(version: tag) : $0 }

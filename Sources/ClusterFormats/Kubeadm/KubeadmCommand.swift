@@ -71,7 +71,7 @@ struct KubeadmCommand {
 
   /// The name or address that identifies the command's node.
   private var machine: Located<String>? {
-    [value("node-name"), value("apiserver-advertise-address"), host].lazy.compactMap(\.self)
+    [value("node-name"), value("apiserver-advertise-address"), host].compactMap(\.self)
       .first { !Placeholder.isUnknown($0.value) && !$0.value.hasSubstring("$") }
   }
 

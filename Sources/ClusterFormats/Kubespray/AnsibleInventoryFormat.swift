@@ -14,9 +14,30 @@ package enum AnsibleInventoryFormat: Format {
     Inventory.roleSignature, .all(.any("k3s", "rke2"), .mark("["), .test { isINI($0.file) }))
   package static let signature: Signature = .any(
     .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
-    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)))
+    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), mayBeInventory)
+  private static let mayBeInventory: Signature = .any(
+    "ansible_host", .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
 
   package static func detect(_ input: FormatInput) -> Detection {
+    let written = detect(asWritten: input)
+    return written == .none ? inLowercase(input).map(detect(asWritten:)) ?? .none : written
+  }
+
+  /// Returns a likely inventory in lowercase, because groups are recognized in any letter case.
+  private static func inLowercase(_ input: FormatInput) -> FormatInput? {
+    let file = input.file
+    guard input.matches(mayBeInventory), !input.isPage,
+      file.lines.contains(where: { line in
+        let word = file.bytes[line].drop(while: \.isBlank).prefix { !$0.isWhitespace }
+        return (word.first == UInt8(ascii: "[") || word.last == UInt8(ascii: ":"))
+          && word.contains(where: \.isUppercase)
+      })
+    else { return nil }
+    let bytes = file.bytes.map { $0.isUppercase ? $0 | 0x20 : $0 }
+    return input.with(SourceFile(id: file.id, path: file.path, bytes: bytes))
+  }
+
+  private static func detect(asWritten input: FormatInput) -> Detection {
     if isDynamicInventory(input) { return .possible }
     let hasDistributionMarkers = hasDistributionMarkers(input)
     if hasDistributionMarkers || input.matches(sections)
@@ -87,7 +108,8 @@ package enum AnsibleInventoryFormat: Format {
     var inventory: Inventory
     var places: [Span] = []
     if hasClusterSection(input.file)
-      || (declared != nil || hasDistributionMarkers(input)) && isINI(input.file)
+      || (declared != nil || hasDistributionMarkers(input)
+        || inLowercase(input).map(hasDistributionMarkers) == true) && isINI(input.file)
     {
       let reader = INIInventoryReader.read(input.file)
       inventory = reader.inventory
@@ -187,6 +209,7 @@ package enum AnsibleInventoryFormat: Format {
         let close = line.firstIndex(where: { $0 == UInt8(ascii: "]") || $0 == UInt8(ascii: ":") })
       {
         let name = String(decoding: line[(line.startIndex + 1)..<close], as: UTF8.self)
+          .inLowercase
         isBegun = name == "etcd" || InventoryGroups.isControlPlane(name)
         hasClusterGroup = hasClusterGroup || isBegun
         if isBegun || InventoryGroups.isWorkers(name) || others.contains(name) { signs += 1 }

@@ -166,6 +166,9 @@ struct InventoryGroups {
   /// inventory is not for Kubernetes; a `controlPlaneGroups` group alone is not enough.
   init?(_ inventory: Inventory, files: VariableFiles) {
     func known(_ names: [String]) -> [String] { names.filter { inventory[$0] != nil } }
+    func known(inAnyCase names: [String]) -> [String] {
+      inventory.groups.map(\.name).filter { names.contains($0.inLowercase) }
+    }
     let usual = known(Self.controlPlane)
     let isNamed = usual.contains { $0.hasPrefix("kube") }
     let variables = isNamed ? [] : inventory.variableNames(files)
@@ -202,7 +205,8 @@ struct InventoryGroups {
     }
     etcd =
       isNamed
-      ? known(Self.etcd) : names.filter { Self.customEtcdNames.contains(Self.baseGroupName($0)) }
+      ? known(inAnyCase: Self.etcd)
+      : names.filter { Self.customEtcdNames.contains(Self.baseGroupName($0)) }
     if usual.contains("kube_control_plane") || usual.contains("kube-master") {
       tool = .kubespray
     } else if usual.contains("kube_master") {

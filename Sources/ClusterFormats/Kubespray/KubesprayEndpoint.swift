@@ -19,8 +19,9 @@ extension KubesprayReader {
   private mutating func vipHolder() -> LoadBalancer.Kind? {
     if clusterVariable("apiserver_endpoint") != nil { return .kubeVIP }
     guard flag("rke2_ha_mode", default: false) else { return nil }
-    if flag("rke2_ha_mode_kubevip", default: false) { return .kubeVIP }
-    return flag("rke2_ha_mode_keepalived", default: true) ? .keepalived : nil
+    // The role installs kube-vip only if keepalived is off (tasks/main.yml).
+    if flag("rke2_ha_mode_keepalived", default: true) { return .keepalived }
+    return flag("rke2_ha_mode_kubevip", default: false) ? .kubeVIP : nil
   }
 
   /// Reads how clients and workers reach the API servers.

@@ -23,7 +23,10 @@ extension KubesprayReader {
     guard !isAbsent || groups.tool != .other else { return }
     let hosts = isAbsent ? controlPlane : etcd
     let place = statedAt(isAbsent ? groups.controlPlane : groups.etcd, "members")
-    guard let place else { return addMembers(hosts) }
+    guard let place else {
+      if part.stated.isPartialView { part.memberList = .open }
+      return addMembers(hosts)
+    }
     part.memberList = .complete(place)
     addMembers(hosts)
     let isStacked = hosts.allSatisfy { controlPlaneNames.contains($0.value) }

@@ -17,6 +17,8 @@ struct KubesprayReader {
   let groups: InventoryGroups
   let files: VariableFiles
   let variables: InventoryVariables
+  /// The config of an inventory plugin that Ansible reads together with the inventory.
+  private let plugin: SourceFile?
   var facts: FactReader
   var part: ClusterFragment
   /// The known control-plane and etcd hosts, without duplicates.
@@ -31,6 +33,7 @@ struct KubesprayReader {
     self.inventory = inventory
     self.groups = groups
     self.files = files
+    plugin = InventoryDirectory.plugin(beside: input)
     variables = InventoryVariables(inventory, files: files)
     facts = FactReader(input, isRunnable: false)
     let anchor = (groups.controlPlane + groups.etcd).compactMap { inventory[$0]?.span }.first
@@ -83,9 +86,9 @@ struct KubesprayReader {
       ("rke2_version", .rke2), ("rke2_type", .rke2), ("k3s_version", .k3s),
       ("k3s_release_version", .k3s), ("k0s_version", .k0s),
     ]
-    return signs.lazy.compactMap { name, tool in
+    return signs.firstResult { name, tool in
       clusterVariable(name).map { Located(tool, $0.nameSpan) }
-    }.first ?? (groups.tool == .k3s ? Located(.k3s, part.anchor) : nil)
+    } ?? (groups.tool == .k3s ? Located(.k3s, part.anchor) : nil)
   }
 
   /// Adds the hosts of load balancer groups, which are detected by name. A single host is not
@@ -155,6 +158,14 @@ struct KubesprayReader {
       facts.addMissingFact(fact, "a host in \(group) is an unresolved placeholder", open.span)
       return nil
     }
+    if let plugin {
+      let message =
+        "the inventory plugin in \(plugin.path) may add hosts; to list them, run "
+        + "`ansible-inventory -i \(ShellWord.quoted(PathName.directory(of: plugin.path) ?? ".")) --list`"
+      facts.addMissingFact(fact, message, span)
+      part.stated.isPartialView = true
+      return nil
+    }
     if all.isEmpty {
       facts.addMissingFact(fact, "no hosts are listed in \(group)", span)
       return nil
@@ -172,8 +183,7 @@ struct KubesprayReader {
     // Only kubespray, kubeasz, k0s-ansible and MicroK8s's role prescribe the group's name.
     if let place = part.nodesStatedAt, [.k3s, .other].contains(groups.tool), !groups.isDeclared {
       let names = groups.controlPlane.filter { !inventory.hosts(of: $0).isEmpty }
-      let variable = names.lazy.compactMap { [inventory] in inventory.roleVariableByGroup[$0] }
-        .first
+      let variable = names.firstResult { [inventory] in inventory.roleVariableByGroup[$0] }
       part.stated.countSource = .name(
         variable.map { .inventoryVariable($0) } ?? .inventoryGroups(names), at: place)
     }
@@ -196,7 +206,7 @@ struct KubesprayReader {
     guard groups.tool == .kubespray, isEmpty(groups.controlPlane),
       !isEmpty(groups.etcd) || !isEmpty(groups.workers)
     else { return nil }
-    return groups.controlPlane.lazy.compactMap { inventory[$0]?.span }.first
+    return groups.controlPlane.firstResult { inventory[$0]?.span }
   }
 
   /// Returns a node with the host's addresses and the failure domains from its labels.

@@ -18,7 +18,10 @@ extension KubesprayReader {
 
   private func substituted(_ text: Located<String>, for host: String) -> Located<String>? {
     guard InventoryVariable.isExpression(text.value) else { return text }
-    return PlainVariables(inventory: inventory, variable: variable)
+    func hosts(_ group: String) -> GroupHosts? {
+      inventory.has(group) ? GroupHosts(inventory.hosts(of: group).map(\.value)) : nil
+    }
+    return PlainVariables(hosts: hosts, variable: variable)
       .substituting(text.value, for: host).map { Located($0, text.span) }
   }
 
@@ -63,7 +66,7 @@ extension KubesprayReader {
 
   /// Reads the Kubernetes version and the component flags.
   mutating func readServerVariables() {
-    part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"].lazy
+    part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"]
       .compactMap { [self] in clusterVariable($0)?.text }
       .first { KubernetesVersion.parse($0.value) != nil }
     var parts: [ClusterFragment?] = []

@@ -1,201 +1,125 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The addresses in the templates and commands of playbooks, once plain variables are substituted.
-///
-/// Nothing else is taken from them, because a partly rendered file cannot be linted or fixed.
+/// The configs that the templates and commands of playbooks give each host.
 struct PlaybookAccess {
-  /// A load balancer or VIP holder, and the hosts that get its config.
+  /// A config, and the host that gets it.
   struct Installed {
-    var fact: LoadBalancerFact
-    let hosts: [String]
-    let assumedCondition: Span?
+    let config: RenderedConfig
+    let host: String
+    let step: Playbooks.Step
   }
 
   private(set) var endpoints: [Located<String>] = []
   /// The kubeadm config or command that leaves etcd on the control-plane nodes.
   private(set) var stackedEtcd: Span?
-  private(set) var holders: [Installed] = []
-  private(set) var proxies: [Installed] = []
+  /// The configs of load balancers and VIP holders.
+  private(set) var balancers: [Installed] = []
+  /// The kubeadm, k3s and RKE2 configs of the control-plane nodes.
+  private(set) var servers: [Installed] = []
   private(set) var clients: [APIClient] = []
   /// The files that contributed a fact.
   private(set) var files: [FileID] = []
+  /// Whether any template or command has kubeadm's setting for the endpoint.
+  private(set) var mentionsEndpoint = false
+  private(set) var limit: Located<PlaybookLimit>?
 
-  init(_ steps: [Playbooks.Step], controlPlane: Set<String>) {
-    for step in steps {
-      // The first and the last server often differ, as one starts the cluster and the other joins.
-      let servers = step.hosts.filter(controlPlane.contains)
-      let samples = [step.hosts.first, servers.last, step.hosts.last].compactMap(\.self).uniqued
-      var seen: Set<[UInt8]> = []
-      for host in samples {
-        let (text, isComplete) = step.variables.rendering(step.text, for: host)
-        let isServer = controlPlane.contains(host)
-        guard seen.insert(text.bytes + [isServer ? 1 : 0]).inserted else { continue }
-        read(text, of: step, isComplete: isComplete, isServer: isServer)
-      }
-    }
-    let mayBeExternal = steps.contains {
-      $0.text.bytes.contains("ClusterConfiguration") && $0.text.bytes.contains("external:")
-    }
-    if mayBeExternal { stackedEtcd = nil }
+  /// A rendering that has been parsed.
+  private struct Sample: Hashable {
+    let template: Span
+    let text: [UInt8]
+    let isServer: Bool
   }
 
-  private mutating func read(
-    _ text: MappedText, of step: Playbooks.Step, isComplete: Bool, isServer: Bool
+  private var purposes: [Sample: (isBalancer: Bool, isServerConfig: Bool)] = [:]
+  private let input: FormatInput
+  private let controlPlane: Set<String>
+  private var templates: [Span: JinjaTemplate] = [:]
+  private var remainingBytes = PlaybookLimit.maxRenderedBytes
+
+  init(_ steps: [Playbooks.Step], controlPlane: Set<String>, input: FormatInput) {
+    (self.input, self.controlPlane) = (input, controlPlane)
+    for step in steps where limit == nil { read(step) }
+    let texts = templates.values.map(\.source.bytes)
+    mentionsEndpoint = texts.contains {
+      $0.contains("controlPlaneEndpoint") || $0.contains("control-plane-endpoint")
+    }
+    if texts.contains(where: { $0.contains("ClusterConfiguration") && $0.contains("external:") }) {
+      stackedEtcd = nil
+    }
+  }
+
+  private mutating func read(_ step: Playbooks.Step) {
+    // The first and the last server often differ, as one starts the cluster and the other joins.
+    let all = step.scope.hosts.names
+    let servers = all.prefix(while: controlPlane.contains)
+    let samples = [
+      all.first(where: step.runs), servers.last(where: step.runs), all.last(where: step.runs),
+    ]
+    var (isBalancer, isServerConfig) = (false, false)
+    for host in samples.compactMap(\.self).uniqued {
+      guard let rendering = render(step, for: host) else { return }
+      let isServer = controlPlane.contains(host)
+      let key = Sample(template: step.span, text: rendering.origin.text.bytes, isServer: isServer)
+      if purposes[key] == nil {
+        let config = config(rendering, of: step, for: host, id: step.file.id)
+        purposes[key] = (!config.balancers.isEmpty, isServer && config.serverConfig != nil)
+        addAddresses(of: config, step, isServer: isServer)
+      }
+      isBalancer = isBalancer || purposes[key]?.isBalancer == true
+      isServerConfig = isServerConfig || purposes[key]?.isServerConfig == true
+    }
+    if step.scope.lacksHosts, isBalancer || samples[0] == nil { limit = Located(.hosts, step.span) }
+    // The rules need a file of its own for each host, as they would get from the machines.
+    for host in isBalancer ? step.hosts : isServerConfig ? servers.filter(step.runs) : [] {
+      guard let rendering = render(step, for: host),
+        let id = input.add(rendering.origin, of: step.file)
+      else { continue }
+      let config = config(rendering, of: step, for: host, id: id)
+      let installed = Installed(config: config, host: host, step: step)
+      if isBalancer { balancers.append(installed) } else { self.servers.append(installed) }
+      files.append(step.file.id)
+    }
+  }
+
+  private mutating func render(_ step: Playbooks.Step, for host: String) -> TemplateRendering? {
+    if step.span.range.count > PlaybookLimit.maxTemplateBytes {
+      limit = limit ?? Located(.templateSize, step.span)
+    }
+    guard limit == nil else { return nil }
+    let template =
+      templates[step.span] ?? JinjaTemplate(step.node?.mappedText ?? MappedText(step.file))
+    templates[step.span] = template
+    let rendering = TemplateRendering(
+      template, variables: step.variables, host: host, budget: remainingBytes)
+    remainingBytes -= rendering.cost
+    if remainingBytes < 0 { limit = Located(.renderedSize, step.span) }
+    return limit == nil ? rendering : nil
+  }
+
+  private func config(
+    _ rendering: TemplateRendering, of step: Playbooks.Step, for host: String, id: FileID
+  ) -> RenderedConfig {
+    // keepalived's `@host` conditions are resolved by the name of the directory.
+    let path = step.name.hasPrefix("keepalived") ? "\(host)/\(step.name)" : step.name
+    return RenderedConfig(
+      rendering, as: SourceFile(id: id, path: path, bytes: rendering.origin.text.bytes),
+      of: step.file, isServer: controlPlane.contains(host))
+  }
+
+  private mutating func addAddresses(
+    of config: RenderedConfig, _ step: Playbooks.Step, isServer: Bool
   ) {
-    func place(_ span: Span) -> Span { text.span(of: span.range) }
-    func moved(_ value: Located<String>) -> Located<String> {
-      Located(value.value, place(value.span))
-    }
-    let input = FormatInput(SourceFile(id: step.file.id, path: step.name, bytes: text.bytes))
-    let parts = Formats.read(input).parts
-    var isUsed = false
-    for part in parts where isServer && part.format.has(.initializesCluster) {
-      if let endpoint = part.endpoint, !Placeholder.isUnknown(endpoint.value) {
-        endpoints.append(moved(endpoint))
+    let initializers = isServer ? config.initializers : []
+    for part in initializers {
+      if let endpoint = config.located(part.endpoint), !Placeholder.isUnknown(endpoint.value) {
+        endpoints.append(endpoint)
       }
-      if part.topology?.value == .stacked { stackedEtcd = stackedEtcd ?? place(part.anchor) }
-      isUsed = true
-    }
-    for found in parts.flatMap(\.balancers) where found.kind != .nodeLocal {
-      var fact = LoadBalancerFact(found.kind, found.kind.rawValue, at: place(found.span))
-      fact.placement = found.placement.map { NodeSelection(terms: $0.terms, span: place($0.span)) }
-      if let settings = found.kubeVIP {
-        fact.kubeVIP = KubeVIPFact(span: fact.span)
-        fact.kubeVIP?.isLoadBalancingEnabled =
-          settings.isLoadBalancingEnabled.value.map { .defaulted($0) }
-          ?? .unknown("a template sets it")
+      if part.topology?.value == .stacked {
+        stackedEtcd = stackedEtcd ?? config.place(of: part.anchor)
       }
-      if let list = found.backends, isComplete, !found.mayHaveMoreBackends {
-        fact.backends = Located(
-          list.value.map { BackendFact(text: moved($0.text), entry: place($0.entry)) },
-          place(list.span))
-      }
-      let addresses = found.vip.map { [$0] } ?? found.vrrp.flatMap(\.addresses)
-      for address in addresses {
-        fact.vip = moved(address)
-        holders.append(
-          Installed(fact: fact, hosts: step.hosts, assumedCondition: step.assumedCondition))
-      }
-      if [.haproxy, .nginx, .envoy].contains(found.kind) {
-        proxies.append(
-          Installed(fact: fact, hosts: step.hosts, assumedCondition: step.assumedCondition))
-      }
-      isUsed = true
     }
-    for var client in ClientReader.clients(in: input, startsServer: isServer) {
-      client.servers = client.servers.map(moved)
-      clients.append(client)
-      isUsed = true
-    }
-    if isUsed { files.append(step.file.id) }
-  }
-}
-
-extension KubesprayReader {
-  /// Reads the path to the API from the playbooks, and else from the names of groups.
-  mutating func readPlaybooks() {
-    let playbooks = Playbooks(
-      facts.input, homes: files.searchDirectories, inventory: inventory,
-      controlPlane: controlPlaneNames, variable: { [variables] in variables.variable($0, of: $1) })
-    let access = PlaybookAccess(playbooks.steps, controlPlane: controlPlaneNames)
-    part.includedFiles += access.files.uniqued
-    part.stated.clients += access.clients.uniqued { [$0.name] + $0.servers.map(\.value) }
-    if groups.tool == .other, groups.etcd.isEmpty, let place = access.stackedEtcd {
-      part.setStacked(at: place)
-    }
-    let stated = access.endpoints.uniqued { HostName.addressKey($0.value) }
-    // A server may join through any other, so only a shared join address is an endpoint.
-    let joined = access.clients.filter(\.isJoining).flatMap(\.servers).filter { !isHost($0.value) }
-      .map { $0.map(HostName.addressKey) }.uniqued(by: \.value)
-    if part.endpoint == nil, stated.count == 1 { part.endpoint = stated[0] }
-    if part.endpoint == nil, joined.count == 1 {
-      part.endpoint = joined[0].withPort(String(StandardPort.apiServer))
-    }
-    guard controlPlane.count > 1, part.balancers.isEmpty else { return }
-    if !addInstalledBalancers(access) { readBalancers(apiAddress: apiAddress(playbooks)) }
-  }
-
-  /// Returns whether an address or name is that of a control-plane node.
-  private func isHost(_ address: String) -> Bool {
-    let host = HostName.addressKey(address)
-    return IPAddress.isLoopback(host)
-      || part.nodes.contains { node in
-        HostName.areEquivalent(node.name, host) || node.addresses.contains { $0.value == host }
-      }
-  }
-
-  /// Returns the IP address that the endpoint has, or else a variable that is named like the API's VIP.
-  private func apiAddress(_ playbooks: Playbooks) -> String? {
-    if let endpoint = part.endpoint {
-      return IPAddress.parse(HostName.addressKey(endpoint.value)).map(\.description)
-    }
-    let inPlays = playbooks.playVariables.flatMap(\.entries).map { ($0.key.text, $0.value.text) }
-    let inInventory = inventory.variableNames(files).sorted().lazy.filter(Self.namesAPIAddress).map
-    {
-      ($0, clusterVariable($0)?.text?.value ?? "")
-    }
-    return (inPlays + inInventory).first { name, value in
-      Self.namesAPIAddress(name) && IPAddress.parse(value) != nil
-    }?.1
-  }
-
-  private static func namesAPIAddress(_ variable: String) -> Bool {
-    let words = Set(variable.inLowercase.split(separator: "_"))
-    return words.contains("vip") && !words.isDisjoint(with: ["api", "apiserver", "kube", "plane"])
-  }
-
-  /// Adds the holders of the clients' VIP, or else the proxy that has the endpoint's address. Returns
-  /// whether there are any.
-  private mutating func addInstalledBalancers(_ access: PlaybookAccess) -> Bool {
-    let endpoint = part.endpoint.map { HostName.addressKey($0.value) }
-    func proxy(on host: String) -> LoadBalancerFact? {
-      access.proxies.first { $0.hosts.contains(host) }?.fact
-    }
-    var holders = access.holders.filter {
-      $0.fact.vip.map { HostName.addressKey($0.value) } == endpoint
-    }
-    if holders.isEmpty, endpoint.flatMap(IPAddress.parse) == nil {
-      // keepalived also holds addresses for other services.
-      holders = access.holders.filter { holder in
-        holder.fact.kind == .kubeVIP || holder.hosts.allSatisfy { proxy(on: $0) != nil }
-      }
-      if Set(holders.map(\.fact.vip?.value)).count > 1 { return false }
-    }
-    if let condition = holders.first?.assumedCondition, let kind = holders.first?.fact.kind,
-      holders.allSatisfy({ $0.assumedCondition != nil })
-    {
-      part.stated.guesses.append(
-        Located(
-          "the Ansible task for \(kind.rawValue) runs (its `when` was not evaluated)", condition))
-    }
-    if let daemonSet = holders.first(where: { $0.fact.placement != nil }) {
-      part.balancers = [daemonSet.fact]
-      return true
-    }
-    let everyHost = inventory.groups.flatMap(\.hosts).uniqued(by: \.value)
-    let held = Set(holders.flatMap(\.hosts))
-    part.balancers = everyHost.compactMap { host in
-      let isNode = controlPlaneNames.contains(host.value)
-      let isEndpoint =
-        held.isEmpty && !isNode && proxy(on: host.value) != nil
-        && ([host] + addresses(of: host)).contains { HostName.key($0.value) == endpoint }
-      guard held.contains(host.value) || isEndpoint,
-        var fact = holders.first?.fact ?? proxy(on: host.value),
-        isNode || fact.kind != .kubeVIP
-      else { return nil }
-      if fact.kind == .keepalived, let proxy = proxy(on: host.value) {
-        (fact.kind, fact.backends) = (proxy.kind, proxy.backends)
-      }
-      fact.name = isNode ? "\(fact.kind.rawValue)-\(host.value)" : host.value
-      fact.node = isNode ? host : nil
-      fact.address = isNode ? nil : addresses(of: host).first
-      return fact
-    }
-    // Another task may copy a single node's config to the others.
-    if part.nodesStatedAt != nil, part.balancers.count > 1 || part.balancers.first?.node == nil {
-      part.stated.balancersStatedAt = part.balancers.first?.span
-    }
-    return !part.balancers.isEmpty
+    clients += config.clients
+    if !initializers.isEmpty || !config.clients.isEmpty { files.append(step.file.id) }
   }
 }

@@ -34,10 +34,10 @@ enum ListedMachines {
     for (name, node) in named + nodes.value.items.map({ (nil, $0) }) {
       guard node.kind == .mapping else { return nil }
       var entry = HostEntry(place: node.span)
-      entry.name = name ?? ["name", "hostname", "host"].lazy.compactMap { node.known($0) }.first
+      entry.name = name ?? ["name", "hostname", "host"].firstResult { node.known($0) }
       entry.add(
-        address: ["ip", "address", "ipAddress", "ipaddr"].lazy.compactMap { node.known($0) }.first)
-      let role = roleKeys.lazy.compactMap { node[$0]?.text }.first ?? ""
+        address: ["ip", "address", "ipAddress", "ipaddr"].firstResult { node.known($0) })
+      let role = roleKeys.firstResult { node[$0]?.text } ?? ""
       if loadBalancerRoleNames.contains(role), let name = entry.name ?? entry.addresses.first {
         var balancer = LoadBalancerFact(.haproxy, name.value, at: name.span)
         balancer.address = entry.addresses.first
@@ -53,7 +53,7 @@ enum ListedMachines {
     }
     guard list.entries.contains(where: \.isControlPlane) else { return nil }
     var part = ClusterFragment(format: .machinePools, anchor: nodes.key.span, isWhole: true)
-    part.name = facts.known(root["clusterName"] ?? root["cluster_name"], "clusterName")
+    part.name = facts.label(root["clusterName"] ?? root["cluster_name"], "clusterName")
     part.kubernetesVersion = facts.known(root["kubernetesVersion"], "kubernetesVersion")
     list.addNodes(to: &part, facts: facts, statedAt: nodes.key.span)
     part.setStacked(at: nodes.key.span)

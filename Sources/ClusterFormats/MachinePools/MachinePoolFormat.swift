@@ -51,7 +51,7 @@ struct MachinePoolReader {
           "Rancher did not provision this cluster, so no machines are listed")
       }
       var reader = Self(at: kind.valueSpan, facts)
-      reader.part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
+      reader.part.name = facts.label(root["metadata"]?["name"], "metadata.name")
       reader.part.kubernetesVersion = facts.fact(
         root["spec"]?["kubernetesVersion"], "spec.kubernetesVersion")
       reader.readRancher(settings)
@@ -65,7 +65,7 @@ struct MachinePoolReader {
       let masters = facts.mapping(pool.value, "masters_pool")
     else { return nil }
     var reader = Self(at: pool.key.span, facts)
-    reader.part.name = facts.fact(root["cluster_name"], "cluster_name")
+    reader.part.name = facts.label(root["cluster_name"], "cluster_name")
     reader.part.kubernetesVersion = facts.fact(root["k3s_version"], "k3s_version")
     reader.readHetzner(masters, root)
     return [reader.part]
@@ -167,7 +167,7 @@ struct MachinePoolReader {
     let cluster = facts.input.documents.documents.map(\.root).first {
       $0["kind"]?.text == "Cluster"
     }
-    part.name = facts.fact(cluster?["name"], "name")
+    part.name = facts.label(cluster?["name"], "name")
     part.kubernetesVersion = facts.fact(cluster?["kubernetes"]?["version"], "kubernetes.version")
     return true
   }
@@ -229,7 +229,7 @@ struct CountedMachines {
       return nil
     }
     var part = ClusterFragment(format: .machinePools, anchor: count.span, isWhole: true)
-    part.name = facts.fact(root["metadata"]?["name"] ?? root["name"], "name")
+    part.name = facts.label(root["metadata"]?["name"] ?? root["name"], "name")
     part.kubernetesVersion = facts.known(root["spec"]?["kubernetesVersion"], "kubernetesVersion")
     var list = HostList(field: tool.masters.joined(separator: "."))
     let masters = facts.number(count, list.field)

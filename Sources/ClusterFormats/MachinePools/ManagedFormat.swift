@@ -28,7 +28,7 @@ package enum ManagedFormat: Format {
         let provider = provider(root["apiVersion"]?.text ?? "", kind.text)
       else { return nil }
       var part = ClusterFragment(format: .managed, anchor: kind.valueSpan, isWhole: true)
-      part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
+      part.name = facts.label(root["metadata"]?["name"], "metadata.name")
       part.stated.managedProvider = Located(provider, kind.valueSpan)
       return [part]
     }

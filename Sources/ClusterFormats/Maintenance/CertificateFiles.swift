@@ -141,6 +141,6 @@ struct CertificateFiles {
     let candidates = input.ancestorDirectories.prefix(depth + 2).flatMap { directory in
       ["certs", "certificates", "pki", "ssl", "tls"].map { "\(directory)\($0)/\(name)" }
     }
-    return candidates.lazy.compactMap(input.companion).first
+    return candidates.firstResult(input.companion)
   }
 }

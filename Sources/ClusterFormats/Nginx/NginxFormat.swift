@@ -36,10 +36,11 @@ package enum NginxFormat: Format {
     var reader = NginxReader(input)
     var part = reader.part(of: pools)
     part.includedFiles = source.includedFiles
+    result.problems += [source.limitProblem].compactMap(\.self)
     part.discardSettings(refusedAt: refused.compactMap(\.span))
     result.template = input.controlFlow
     if result.template == nil {
-      part.markConfigurationRejected(at: (source.problems + refused).lazy.compactMap(\.span).first)
+      part.markConfigurationRejected(at: (source.problems + refused).firstResult(\.span))
     }
     result.parts = [part]
     return result

@@ -52,7 +52,7 @@ enum NginxKeywords {
     let isWhole = blocks.contains { ["stream", "http"].contains($0.name) }
     let isHTTP = blocks.contains { !$0.all("location").isEmpty }
     if isWhole {
-      found += blocks.lazy.compactMap(ofMainBlock).prefix(SyntaxLimits.problems)
+      found += blocks.compactMap(ofMainBlock).prefix(SyntaxLimits.problems)
       found += [missingEventsProblem(blocks)].compactMap(\.self)
     }
     for block in blocks {
@@ -84,10 +84,9 @@ enum NginxKeywords {
   private static func ofMainBlock(_ directive: BlockConfig.Directive) -> InputProblem? {
     if let problem = NginxValues.missingSemicolonProblem(directive) { return problem }
     if directive.name == "events" {
-      return directive.children?.lazy
-        .compactMap {
-          NginxValues.missingSemicolonProblem($0) ?? eventsKeywords.problem($0.words[0])
-        }.first
+      return directive.children?.firstResult {
+        NginxValues.missingSemicolonProblem($0) ?? eventsKeywords.problem($0.words[0])
+      }
     }
     if directive.name == "error_log" { return NginxValues.level(of: directive) }
     if directive.name == "worker_processes" {
@@ -138,8 +137,8 @@ enum NginxKeywords {
           "nginx allows `\(server.name)` only on a `server` line, such as `server m1:6443 "
             + "\(server.words.map(\.text).joined(separator: "="));`", server.nameSpan) : nil
     }
-    return server.arguments.dropFirst().lazy.compactMap { word in
+    return server.arguments.dropFirst().firstResult { word in
       serverKeywords.problem(word, word.text.split(separator: "=").first.map(String.init))
-    }.first
+    }
   }
 }

@@ -10,6 +10,8 @@ struct NginxSource {
   /// The files that were included.
   private(set) var includedFiles: [FileID] = []
   private let input: FormatInput
+  /// The first `include` that was not followed, because there are too many.
+  private(set) var limitProblem: InputProblem?
   private var includesLeft = NginxSource.maxIncludes
 
   init(_ input: FormatInput) {
@@ -96,6 +98,10 @@ struct NginxSource {
               && (isThere || !directives.contains { Self.proxyBlockNames.contains($0.name) })
           }
         if files.isEmpty { result.append(directive) }
+        if files.count > includesLeft, limitProblem == nil {
+          limitProblem = InputProblem(
+            "more than \(Self.maxIncludes) included files; the rest were skipped", directive.span)
+        }
         for (file, directives) in files where includesLeft > 0 {
           includesLeft -= 1
           includedFiles.append(file.id)

@@ -151,12 +151,12 @@ enum NginxValues {
 
   /// Reports the first variable in a `stream` log format that exists only in `http`.
   private static func httpVariableProblem(in arguments: [ConfigWord]) -> InputProblem? {
-    arguments.lazy.compactMap { word in
+    arguments.firstResult { word in
       word.text.split(separator: "$").lazy.map { $0.drop { $0 == "{" }.prefix(while: isName) }
         .first { httpOnlyVariables.contains(String($0)) || $0.hasPrefix("http_") }.map {
           InputProblem("nginx defines `$\($0)` only in `http`, not in `stream`", word.span)
         }
-    }.first
+    }
   }
 
   /// Returns the problem with the level argument of `error_log`, if any.
@@ -169,7 +169,7 @@ enum NginxValues {
   private static func server(_ arguments: [ConfigWord], isHTTP: Bool) -> InputProblem? {
     guard let place = arguments.first else { return nil }
     if let problem = address(place, needsPort: !isHTTP) { return problem }
-    return arguments.dropFirst().lazy.compactMap { word -> InputProblem? in
+    return arguments.dropFirst().firstResult { word -> InputProblem? in
       let parts = word.text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       let name = String(parts[0])
       if ValueConstraint.containsPlaceholder(word.text) || valuelessParameters.contains(word.text) {
@@ -189,7 +189,7 @@ enum NginxValues {
       if form.acceptsValue(value) { return nil }
       return InputProblem(
         "nginx expects \(form.name) for `\(name)`, not `\(value.prefix(60))`", word.span)
-    }.first
+    }
   }
 
   /// Reports a stream server without `listen` or `proxy_pass`, unless a typo or include may hide it.

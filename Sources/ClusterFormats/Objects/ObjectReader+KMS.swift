@@ -49,7 +49,7 @@ extension ObjectReader {
       + (volumes + projected).compactMap { $0["secret"] }
     // `optional` covers only a Secret that does not exist, not one that cannot be decrypted.
     host.secret =
-      references.lazy.compactMap { $0.located("name") ?? $0.located("secretName") }.first
+      references.firstResult { $0.located("name") ?? $0.located("secretName") }
     objects.socketHosts.append(host)
   }
 }

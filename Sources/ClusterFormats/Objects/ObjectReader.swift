@@ -53,7 +53,7 @@ package struct ObjectReader {
       objects.endpoints[service] = [Dependency.Replica(machine: nil)]
     case "Node":
       let domains = NodeRecord.levels.compactMap { level, labels in
-        labels.lazy.compactMap { metadata["labels"]?.located($0) }.first.map {
+        labels.firstResult { metadata["labels"]?.located($0) }.map {
           FailureDomain(level: level, names: [$0.value], span: $0.span)
         }
       }

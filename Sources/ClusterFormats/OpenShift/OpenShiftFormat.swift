@@ -117,8 +117,8 @@ struct InstallConfigReader {
 
   /// Returns the pool's zones, or else the platform's default. Machines are assigned round-robin.
   private func zones(of pool: DataNode) -> [FailureDomain] {
-    let own = (pool["platform"]?.mergedEntries ?? []).map { $0.value["zones"] }
-    let standard = (document["platform"]?.mergedEntries ?? []).map {
+    let own = pool["platform"].entries.map { $0.value["zones"] }
+    let standard = document["platform"].entries.map {
       $0.value["defaultMachinePlatform"]?["zones"]
     }
     return (own + standard).lazy.map(facts.zones).first { !$0.isEmpty } ?? []
@@ -129,7 +129,7 @@ struct InstallConfigReader {
       part.endpoint = Located(
         "api.\(name.value).\(domain.value):\(StandardPort.apiServer)", name.span)
     }
-    for platform in document["platform"]?.mergedEntries ?? [] {
+    for platform in document["platform"].entries {
       let kind = platform.key.text
       if Self.cloudPlatforms.contains(kind) {
         part.balancers = [LoadBalancerFact(.cloud, "api-load-balancer", at: platform.key.span)]

@@ -59,18 +59,24 @@ enum LookalikeCharacters {
     return result
   }
 
-  /// Reports a Unicode space used as indentation, which YAML treats as part of the key.
+  /// Reports a Unicode space before or after a key, which YAML and Ansible treat as part of the key.
   static func indentation(in file: SourceFile) -> InputProblem? {
     guard !ByteSearch.isASCII(file.bytes) else { return nil }
-    return file.lines.lazy.compactMap { line -> InputProblem? in
+    return file.lines.firstResult { line -> InputProblem? in
       let text = file.bytes[line]
-      guard let start = text.firstIndex(where: { $0 > 0x20 }), text[start] >= 0x80,
-        text.contains(0x3A),
+      let entry = text.drop { $0 <= 0x20 }
+      let key = entry.first?.isLowercase == true ? entry.prefix(while: \.isNamePart) : []
+      let rest = entry.dropFirst(key.count)
+      let start = rest.startIndex + (!key.isEmpty && rest.first == 0x3A ? 1 : 0)
+      // After a key without a colon, only `key :` and `host name=value` are settings.
+      let next = rest.dropFirst(2).drop(while: \.isNamePart).first
+      guard start < text.endIndex, text[start] >= 0x80,
+        key.isEmpty ? text.contains(0x3A) : rest.first == 0x3A || next == 0x3A || next == 0x3D,
         let first = file.text(start..<line.upperBound).unicodeScalars.first,
         lookalikeInfo(of: first)?.plain == " "
       else { return nil }
       return problem(in: file, start..<start + UTF8.width(first))
-    }.first
+    }
   }
 
   /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`

@@ -66,7 +66,7 @@ struct PastedCommand {
         let resource = words.firstIndex {
           ["nodes", "node", "no"].contains($0.value.prefix { $0 != "/" })
         }
-        let selector = ["-l", "--selector", "--field-selector"].lazy.compactMap(words.value).first
+        let selector = ["-l", "--selector", "--field-selector"].firstResult(words.value)
         var command = PastedCommand(
           line.lowerBound, context: context ?? standing,
           selector: resource == nil ? nil : selector?.value)
@@ -74,7 +74,7 @@ struct PastedCommand {
           command.names = Set(words[resource...].map { String($0.value.trimmingPrefix("node/")) })
           let head = words.firstIndex { $0.value == "head" }
           command.lines = head.map { place in
-            words[(place + 1)...].lazy.compactMap { Int($0.value.filter(\.isNumber)) }.first ?? 10
+            words[(place + 1)...].firstResult { Int($0.value.filter(\.isNumber)) } ?? 10
           }
         }
         commands.append(command)

@@ -139,14 +139,14 @@ enum Repairs {
 
   /// Reads a well-formed document that is surrounded by other text, if there is one.
   private static func readDocument(in input: FormatInput) -> ReadResult? {
-    PastedDocument.ranges(in: input.file).lazy.compactMap { range in
+    PastedDocument.ranges(in: input.file).firstResult { range in
       let excerpt = input.file.excerpt(range)
       let block = PastedText.withoutIndentation(excerpt)
       let text = input.with(block ?? excerpt)
       let result = Formats.readWholeFile(text)
       let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty
       return result.isRecognized && isWhole ? result : nil
-    }.first
+    }
   }
 
   /// Whether the text parses cleanly into mappings or playbooks, which rules out a paste.

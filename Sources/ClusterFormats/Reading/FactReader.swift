@@ -138,6 +138,13 @@ final class FactReader {
     return text
   }
 
+  /// Returns the text of a scalar that only names something, or `nil` for a placeholder. No check
+  /// needs such a value, so the placeholder is not reported.
+  func label(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
+    guard node?.isTemplateExpression == false, let text = scalar(node, name()) else { return nil }
+    return Placeholder.isUnknown(text.value) ? nil : text
+  }
+
   /// Returns a flag's value, which is unknown and marked if it is a placeholder.
   func flagValue(_ text: Located<String>) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text.value) { return limited }

@@ -78,6 +78,11 @@ package final class FormatInput {
   /// Returns the nearby file at `path` as it is written, without recording it as a companion.
   func peek(_ path: String) -> SourceFile? { companions?.file(path) }
 
+  /// Adds a rendering of a template to the files of the run, and returns its ID.
+  func add(_ rendering: TemplateOrigin, of template: SourceFile) -> FileID? {
+    companions?.add(rendering, at: template.path)
+  }
+
   /// Returns the files in a directory whose names end in `ending`, sorted by name.
   func companionsInDirectory(_ directory: String, _ ending: String) -> [SourceFile] {
     let directory =
@@ -177,12 +182,16 @@ package protocol Companions: AnyObject {
   func file(_ path: String) -> SourceFile?
   func files(inDirectory directory: String, ending: String) -> [SourceFile]
   func names(inDirectory directory: String) -> (files: [String], directories: [String])
+  func add(_ rendering: TemplateOrigin, at path: String) -> FileID?
   var terraform: TerraformWorkspace? { get }
 }
 
 extension Companions {
   /// Without a workspace, each Terraform file is read by itself.
   package var terraform: TerraformWorkspace? { nil }
+
+  /// Keeps no rendered templates by default.
+  package func add(_ rendering: TemplateOrigin, at path: String) -> FileID? { nil }
 
   /// Returns no entries by default.
   package func names(inDirectory directory: String) -> (files: [String], directories: [String]) {

@@ -84,6 +84,7 @@ extension Formats {
       result.parts[index].markKubelet(besides: input)
     }
     cutShort(&result, input)
+    result.readTypedAddresses(of: input.file)
     result.problems += FlagListLimit.problems(in: result.parts)
     result.problems += addresses(in: result, of: input.file.id)
     let misspelt = KindSpelling.problems(in: input)

@@ -83,7 +83,7 @@ struct KeyTable {
 
   private func fault(in value: DataNode, at path: String, _ key: ConfigWord) -> InputProblem? {
     let end = consequence.isEmpty ? "" : "," + consequence
-    if let form = types.lazy.compactMap({ $0.fault(in: value, of: path) }).first {
+    if let form = types.compactMap({ $0.fault(in: value, of: path) }).first {
       let wanted: [RefusedValue.Form: String] = [
         .truth: "true or false", .number: "an unquoted number", .list: "a list",
       ]
@@ -91,9 +91,9 @@ struct KeyTable {
         "\(program) expects \(wanted[form] ?? "a mapping") for `\(key.text)`\(end)",
         value.kind == .scalar ? value.valueSpan : key.span)
     }
-    return value.oneOrMore.lazy.compactMap { text in
+    return value.oneOrMore.firstResult { text in
       choices[path]?.problem(
         of: program, key, ConfigWord(text: text.value, span: text.span), end)
-    }.first
+    }
   }
 }

@@ -84,7 +84,7 @@ package struct ReadResult: Sendable {
     guard isRecognized || (isCertain && !syntax.isEmpty) else { return }
     isRecognized = true
     var place = TemplateScan.firstControlFlow(in: input.file)
-    if place == nil, let broken = syntax.lazy.compactMap(\.span).first {
+    if place == nil, let broken = syntax.compactMap(\.span).first {
       place =
         TemplateScan.firstPlaceholderLine(in: input.file, above: broken)
         ?? TemplateScan.expression(in: input.file, before: broken)

@@ -18,7 +18,7 @@ extension Shape {
     case .boolean: return "true"
     case .nullable(let inner): return inner.example
     case .choice(let words): return words.first
-    case .either(let shapes): return shapes.lazy.compactMap(\.example).first
+    case .either(let shapes): return shapes.firstResult(\.example)
     case .map, .scalar: return nil
     }
   }

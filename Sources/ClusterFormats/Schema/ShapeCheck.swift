@@ -52,7 +52,7 @@ package struct ShapeCheck {
     case .object(let object): compareObject(node, object, depth)
     case .map(let value, _):
       guard expectMapping(node, shape) else { return }
-      for entry in node.mergedEntries {
+      for entry in node.entries {
         compare(entry.value, value, at: .entry(entry.key), depth: depth)
       }
     case .list(let item, let least, let most):
@@ -73,8 +73,8 @@ package struct ShapeCheck {
     enclosing.append((object, path.count))
     defer { enclosing.removeLast() }
     // Merged entries come last. Their mapping may be shared, so it may have other keys too.
-    let ownCount = node.entries.count { !$0.key.textEquals("<<") }
-    for (index, entry) in node.mergedEntries.enumerated() {
+    let ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
+    for (index, entry) in node.entries.enumerated() {
       if let known = object.keys.first(where: { entry.key.textEquals($0.name) }) {
         compare(entry.value, known.shape, at: .key(known), depth: depth)
       } else if index < ownCount, !entry.key.text.hasPrefix("x-") {

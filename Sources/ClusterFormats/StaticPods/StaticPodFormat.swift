@@ -58,9 +58,9 @@ package enum StaticPodFormat: Format {
   /// Returns the kube-proxy version from a Pod or a pod template.
   private static func proxyVersion(_ object: DataNode) -> RunningVersion? {
     let spec = object["spec"]?["template"]?["spec"] ?? object["spec"]
-    return (spec?["containers"]?.children ?? []).lazy.compactMap { container in
+    return (spec?["containers"]?.children ?? []).firstResult { container in
       ContainerReader.version(in: container.located("image"), of: "kube-proxy")
-    }.first.map { RunningVersion(.kubeProxy, of: "", $0) }
+    }.map { RunningVersion(.kubeProxy, of: "", $0) }
   }
 
 }

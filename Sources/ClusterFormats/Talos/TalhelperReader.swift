@@ -30,7 +30,7 @@ struct TalhelperReader {
   func read(_ document: DataNode) -> ClusterFragment {
     let anchor = document.entry("nodes")?.key.span ?? document.span
     var part = ClusterFragment(format: .talos, anchor: anchor, isWhole: true)
-    part.name = facts.fact(document["clusterName"], "clusterName")
+    part.name = facts.label(document["clusterName"], "clusterName")
     part.endpoint = TalosEndpoint.read(document["endpoint"], "endpoint", facts: facts)
     part.kubernetesVersion = facts.fact(document["kubernetesVersion"], "kubernetesVersion")
     TalosDocument.mark(version: document.located("talosVersion"), facts)

@@ -36,7 +36,7 @@ struct TalosDocument {
     if isMainConfig {
       Self.mark(version: root["machine"]?["install"]?.located("image"), facts)
     }
-    part.name = part.name ?? facts.fact(base?["clusterName"], "clusterName")
+    part.name = part.name ?? facts.label(base?["clusterName"], "clusterName")
     let plane = facts.mapping(cluster?["controlPlane"], "cluster.controlPlane")
     let endpoint = isMainConfig ? plane?["endpoint"] : base?["endpoint"]
     part.endpoint =
@@ -65,7 +65,7 @@ struct TalosDocument {
   private var version: Located<String>? {
     let kubelet = facts.mapping(machine?["kubelet"], "machine.kubelet")
     let node = kind == "KubeletConfig" ? root["image"] : kubelet?["image"]
-    guard let image = facts.fact(node, "machine.kubelet.image"),
+    guard let image = facts.label(node, "machine.kubelet.image"),
       let tag = image.value.split(separator: "@").first?.split(separator: ":").last,
       tag.hasPrefix("v"), tag.hasSubstring(".")
     else { return nil }
@@ -208,7 +208,7 @@ enum TalosMachineReader {
     for root in documents { settings.apply(root) }
     TalosCluster.setStacked(at: etcd ?? place, access: settings.healthAccess, &part)
     // A config that names no installer image is checked against the newest release.
-    let image = documents.lazy.compactMap { $0["machine"]?["install"]?["image"] }.first
+    let image = documents.firstResult { $0["machine"]?["install"]?["image"] }
     let isRecent = image.map { TalosDeniedArguments.isRecent($0.text) } ?? true
     // Read the hostname first, because the VIP entry is named after it.
     let names = documents.filter { $0["kind"]?.text == "HostnameConfig" }

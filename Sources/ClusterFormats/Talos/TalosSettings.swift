@@ -51,7 +51,7 @@ struct TalosSettings {
       hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
       override(HostEntry.domains(machine?["nodeLabels"]))
       let interfaces = machine?["network"]?["interfaces"]?.children ?? []
-      vip = interfaces.lazy.compactMap(Self.vip).first ?? vip
+      vip = interfaces.firstResult(Self.vip) ?? vip
       for (_, key, component) in Self.leaderElectedComponents {
         guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
         isEnabled[component] = !isOff
@@ -73,8 +73,7 @@ struct TalosSettings {
 
   /// Returns the VIP of an interface or of one of its VLANs.
   static func vip(of interface: DataNode) -> Located<String>? {
-    ([interface] + (interface["vlans"]?.children ?? [])).lazy.compactMap { $0["vip"]?.known("ip") }
-      .first
+    ([interface] + (interface["vlans"]?.children ?? [])).firstResult { $0["vip"]?.known("ip") }
   }
 
   /// Applies one operation of a JSON patch (RFC 6902).

@@ -16,11 +16,11 @@ extension TerraformReader {
       let own = listeners[group.address] ?? []
       let ports = own.compactMap { $0.int("port") }
       guard frontsAPIServers(group, to: [group.int("port")], at: ports) else { return nil }
-      let lb = own.lazy.compactMap { $0.target("load_balancer_arn") }.first
+      let lb = own.firstResult { $0.target("load_balancer_arn") }
         .flatMap { resources[$0] }
       var fact = balancer(lb ?? group, port: ports.first)
       fact.check = check(of: group)
-      fact.endsTLS = own.lazy.compactMap { $0.endsTLS("protocol", "TLS", "HTTPS", "HTTP") }.first
+      fact.endsTLS = own.firstResult { $0.endsTLS("protocol", "TLS", "HTTPS", "HTTP") }
       fact.mismatch =
         group.announces("proxy_protocol_v2")
         ?? Self.mismatch(fact.endsTLS, to: group.text("protocol"))
@@ -55,10 +55,10 @@ extension TerraformReader {
 
   /// Returns the address of the target group that a listener forwards to.
   private static func target(of listener: TerraformResource) -> String? {
-    let reference = listener.body.all("default_action").lazy.compactMap { action in
+    let reference = listener.body.all("default_action").firstResult { action in
       action.body["target_group_arn"]?.reference
         ?? action.body.all("forward").first?.body.all("target_group").first?.body["arn"]?.reference
-    }.first
+    }
     return reference.flatMap(TerraformResources.address)
   }
 
@@ -93,10 +93,10 @@ extension TerraformReader {
       guard frontsAPIServers(elb, to: targets, at: binds) else { return nil }
       var fact = balancer(elb, port: binds.first)
       fact.check = elb.body.all("health_check").first.map(classicCheck)
-      fact.endsTLS = listeners.lazy.compactMap { $0.body["lb_protocol"]?.text }
+      fact.endsTLS = listeners.compactMap { $0.body["lb_protocol"]?.text }
         .first { ["SSL", "HTTPS", "HTTP"].contains($0.value.uppercased()) }
       fact.mismatch = Self.mismatch(
-        fact.endsTLS, to: listeners.lazy.compactMap { $0.body["instance_protocol"]?.text }.first)
+        fact.endsTLS, to: listeners.firstResult { $0.body["instance_protocol"]?.text })
       let instances = elb.body["instances"]?.items ?? []
       setBackends(
         instances.map { (machine($0), targets.first??.value, $0.span) }, isPartial: true, in: &fact)

@@ -36,7 +36,7 @@ extension TerraformReader {
       by: backendService)
     return services.compactMap { service in
       let references = (service.body["health_checks"]?.items ?? []).compactMap(\.reference)
-      let check = references.lazy.compactMap(TerraformResources.address)
+      let check = references.compactMap(TerraformResources.address)
         .compactMap { resources[$0] }.first
       let ports = (forwardingRules[service.address] ?? []).flatMap { rule in
         ["port_range", "ports"].compactMap { rule.body[$0] }.flatMap(\.items)
@@ -70,13 +70,13 @@ extension TerraformReader {
   ]
 
   private static func probedPort(_ check: TerraformResource) -> Located<Int>? {
-    googleKinds.lazy.compactMap { check.body.all($0.block).first?.body["port"]?.int }.first
+    googleKinds.firstResult { check.body.all($0.block).first?.body["port"]?.int }
   }
 
   private func googleCheck(_ check: TerraformResource) -> HealthCheck? {
-    let found = Self.googleKinds.lazy.compactMap { item in
+    let found = Self.googleKinds.firstResult { item in
       check.body.all(item.block).first.map { (block: $0, kind: item.kind) }
-    }.first
+    }
     guard let found else { return nil }
     var result = TerraformCheck(
       body: check.body, span: found.block.type.span, interval: "check_interval_sec",
@@ -159,7 +159,7 @@ extension TerraformReader {
       var fact = balancer(lb, port: binds.first)
       fact.mayHaveMoreBackends = true
       fact.mismatch = lb.announces("enable_proxy_protocol")
-      fact.endsTLS = rules.lazy.filter { $0.body["tls_passthrough"] == nil }
+      fact.endsTLS = rules.filter { $0.body["tls_passthrough"] == nil }
         .compactMap { $0.body["entry_protocol"]?.text }
         .first { ["https", "http", "http2", "http3"].contains($0.value) }
       if let block = lb.body.all("healthcheck").first {

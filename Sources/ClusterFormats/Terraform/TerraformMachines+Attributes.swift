@@ -16,7 +16,7 @@ extension TerraformMachines {
   static func address(of machine: HCLValue, _ fields: [Setting]) -> Located<String>? {
     let named = fields.filter { addressKeys.contains($0.key.value) }.map(\.value)
     // An address may have the length of its network's prefix.
-    return ([machine] + named).lazy.compactMap { $0.text?.map { String($0.prefix { $0 != "/" }) } }
+    return ([machine] + named).compactMap { $0.text?.map { String($0.prefix { $0 != "/" }) } }
       .first { IPAddress.parse($0.value) != nil }
   }
 

@@ -73,6 +73,11 @@ struct TerraformMachines {
     words.mayHaveMachines ? createdCluster(by: body.all("resource")) ?? marker(in: body) : nil
   }
 
+  /// Returns whether the name of a variable says that it counts control-plane nodes.
+  func countsControlPlane(_ setting: Setting) -> Bool {
+    setting.value.int != nil && isNamed(setting, for: .controlPlane)
+  }
+
   /// Returns the cluster of the resource instances in a state or plan, which lists them all.
   func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
     func list(_ role: Role) -> HostList {
@@ -117,7 +122,7 @@ struct TerraformMachines {
     let label = resources.first { $0.labels.last?.span == first.place }?.labels.last?.value ?? ""
     let isOne =
       controlPlaneNodes.entries.count == 1
-      && (label.contains(where: \.isNumber)
+      && (kind(of: label)?.contains(where: \.isNumber) == true
         || Self.bootstrapOrderWords.contains(where: label.hasSubstring))
     return isCountUnknown || isOne || etcd.isCountUnknown
       ? marker(at: first.place)

@@ -92,7 +92,7 @@ struct TerraformMachine {
 
   /// Returns the IP address that the attributes of a machine resource give.
   static func address(in body: HCLBody) -> Located<String>? {
-    ["private_ip", "private_ip_address", "ipv4_address", "access_ip_v4", "ip"].lazy
+    ["private_ip", "private_ip_address", "ipv4_address", "access_ip_v4", "ip"]
       .compactMap { body[$0]?.text }.first { IPAddress.parse($0.value) != nil }
   }
 

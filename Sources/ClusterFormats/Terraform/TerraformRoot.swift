@@ -109,7 +109,9 @@ final class TerraformRoot {
       }
     }
     let counted = found.filter { !$0.nodes.isEmpty }
-    let created = machines.created(in: HCLBody(blocks: blocks + resources))
+    let counts = settings.filter(machines.countsControlPlane).map(\.key.value)
+    let named = blocks.map { Self.naming($0, byCountIn: module, variables: counts) }
+    let created = machines.created(in: HCLBody(blocks: named + resources))
     // The count of a resource outranks a variable that is merely named like a count.
     let isOutranked =
       counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
@@ -120,6 +122,22 @@ final class TerraformRoot {
     var made = created ?? found.first
     if made?.name == nil { made?.name = counted.first?.name ?? label }
     return [made].compactMap(\.self)
+  }
+
+  /// Names a resource such as `server` after the control plane, if its `count` is computed from one
+  /// of the `variables` that count control-plane nodes.
+  private static func naming(
+    _ block: HCLBody.Block, byCountIn module: TerraformModule, variables: [String]
+  ) -> HCLBody.Block {
+    guard !variables.isEmpty, block.labels.count == 2,
+      TerraformMachines.namesMachines(block.labels[1].value),
+      let count = module.body.blocks.first(where: { $0.span == block.span })?.body["count"]?.span,
+      let text = module.files.first(where: { $0.id == count.file })?.text(count),
+      variables.contains(where: { text.hasSubstring("var.\($0)") })
+    else { return block }
+    return HCLBody.Block(
+      block.type.value, [block.labels[0], block.labels[1].map { _ in "control_plane" }], block.body,
+      typeSpan: block.type.span, at: block.span)
   }
 
   /// Returns a machine resource that stands for a module call whose instances are single machines,

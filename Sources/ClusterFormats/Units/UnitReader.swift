@@ -34,6 +34,9 @@ struct UnitReader {
 
   private mutating func readUnit(_ text: MappedText) -> [ClusterFragment] {
     unitCount += 1
+    if unitCount == Self.maxUnits + 1 {
+      problems.report("more than \(Self.maxUnits) units; the rest were skipped", text.span)
+    }
     guard unitCount <= Self.maxUnits else { return [] }
     let units = [UnitFile(text)] + input.dropIns.map { UnitFile(MappedText($0)) }
     let commands = Self.effectiveEntries(units, "ExecStart")

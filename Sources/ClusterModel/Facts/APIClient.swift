@@ -28,6 +28,8 @@ public struct APIClient: Sendable {
   public var servers: [Located<String>]
   /// The machine that the client runs on, if it is a single known one.
   public var machine: String?
+  /// Whether the client is an RKE2 node, which registers on another port than the API's.
+  public var joinsRKE2 = false
 
   public init(
     _ kind: Kind, name: String, setting: String, servers: [Located<String>], machine: String? = nil

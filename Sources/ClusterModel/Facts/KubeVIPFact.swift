@@ -25,8 +25,8 @@ public struct KubeVIPFact: Sendable {
   /// `vip_leaderelection`. It is off by default, as with BGP, in which every node announces the
   /// VIP.
   public var electsLeader: Fact<Bool> = .defaulted(false)
-  /// `lb_enable`: the leader spreads connections over all API servers by IPVS.
-  public var isLoadBalancingEnabled: Fact<Bool> = .defaulted(false)
+  /// Whether the leader passes connections on to the API servers of other nodes.
+  public var forwardsToOtherNodes: Fact<Bool> = .defaulted(false)
   /// `bgp_enable`.
   public var usesBGP: Fact<Bool> = .defaulted(false)
   public var interface: Located<String>?
@@ -37,4 +37,10 @@ public struct KubeVIPFact: Sendable {
   public let span: Span
 
   public init(span: Span) { self.span = span }
+}
+
+extension KubeVIPFact {
+  /// The values of `lb_fwdmethod` with which `lb_enable` forwards to other nodes. Any other is treated
+  /// as the default, `local`, which delivers on the leader itself (pkg/loadbalancer/ipvs.go).
+  public static let forwardingMethods: Set<String> = ["masquerade", "tunnel", "directroute"]
 }

@@ -103,6 +103,10 @@ public struct StatedFacts: Sendable {
   public var marks: [TextMark] = []
   /// The locations at which a kubeadm config sets both a local and an external etcd.
   public var localAndExternal: (local: Span, external: Span)?
+  /// The templates that contribute facts, and that the rules could not check in full.
+  public var uncheckedTemplates: [UncheckedTemplate] = []
+  /// The kubeadm template of an Ansible repository in which nothing sets `controlPlaneEndpoint`.
+  public var kubeadmTemplateWithoutEndpoint: Span?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.
   @Boxed public var declaration: Declaration?
   /// The origin of the control-plane node count, if that is a guess.

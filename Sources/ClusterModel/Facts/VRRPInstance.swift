@@ -43,12 +43,23 @@ public struct VRRPInstance: Sendable {
   /// Whether the instance tracks a script, process, file or BFD session that can detect a failed
   /// proxy.
   public var tracksService = false
+  /// A tracked script that probes the API server, although the VIP leads to a proxy on another port.
+  public var bypassingScript: Located<String>?
   /// Whether the instance tracks anything other than scripts.
   public var tracksNonScripts = false
   /// Whether some settings are in a missing file or a template.
   public var isIncomplete = false
 
   public init(name: Located<String>) { self.name = name }
+
+  /// Returns the instance as it behaves in front of a proxy that has a port of its own.
+  public func behindProxyOnAnotherPort() -> VRRPInstance {
+    guard !tracksNonScripts, let first = scripts.first, scripts.allSatisfy(\.probesOnlyAPIServer)
+    else { return self }
+    var instance = self
+    (instance.tracksService, instance.bypassingScript) = (false, first.name)
+    return instance
+  }
 
   /// The priority of the address owner, which tracking never changes (`VRRP_PRIO_OWNER`).
   public static let ownerPriority = 255
@@ -81,6 +92,8 @@ public struct VRRPScript: Sendable {
   public var check: HealthCheck?
   /// The host of the URL in the script's command.
   public var asked: Located<String>?
+  /// Whether the script's text is known, and tests nothing but the local API server's own port.
+  public var probesOnlyAPIServer = false
 
   public init(name: Located<String>) { self.name = name }
 

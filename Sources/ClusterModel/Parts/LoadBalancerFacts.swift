@@ -43,6 +43,8 @@ public struct LoadBalancerFact: Sendable {
   public var isGuessed = false
   /// Whether each of its programs was seen running, by the format of its config.
   public var isRunning: [FormatName: Bool] = [:]
+  /// The format and the anchor of the config, if an Ansible template renders it for this machine.
+  public var template: Located<FormatName>?
   public var span: Span
 
   public init(name: String, span: Span) {

@@ -121,7 +121,7 @@ extension Cluster {
   /// Returns the check of a keepalived script that always fails and keeps every machine from
   /// holding the VIP.
   public func alwaysFailingScriptCheck(of balancer: LoadBalancer) -> HealthCheck? {
-    balancer.vrrp.lazy.flatMap(\.scripts).filter { $0.weight.value == 0 }.compactMap(\.check)
+    balancer.vrrp.flatMap(\.scripts).filter { $0.weight.value == 0 }.compactMap(\.check)
       .first { answer(to: $0).passes == false }
   }
 
@@ -200,8 +200,7 @@ extension Cluster {
   /// Returns the location of the flag that disables anonymous access, if there is one.
   public func anonymousRefusal(of backend: Backend? = nil) -> Span? {
     let closed = invocations(behind: backend).first { access($0) == .closed }
-    return ["anonymous-auth", "authorization-mode"].lazy
-      .compactMap { closed?.flag($0)?.flag.entrySpan }.first
+    return ["anonymous-auth", "authorization-mode"].firstResult { closed?.flag($0)?.flag.entrySpan }
   }
 
   /// The API server port of MicroK8s (microk8s-resources/default-args/kube-apiserver).

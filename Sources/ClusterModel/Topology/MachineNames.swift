@@ -8,7 +8,7 @@ public struct MachineNames {
 
   /// Returns the machine with exactly this name, address or etcd member.
   public func exactMachine(_ text: String) -> String? {
-    clusters.lazy.compactMap { $0.machines { $0 == text }.first }.first
+    clusters.firstResult { $0.machines { $0 == text }.first }
   }
 
   /// Returns the machine that a name, an address or an etcd member refers to. Failing an exact match,
@@ -18,9 +18,9 @@ public struct MachineNames {
     if let exact = exactMachine(text) { return exact }
     let near = clusters.flatMap { $0.machines { HostName.areEquivalent($0, text) } }.uniqued
     if !near.isEmpty { return near.count == 1 ? near[0] : nil }
-    return clusters.lazy.compactMap { cluster in
+    return clusters.firstResult { cluster in
       cluster.member(numbered: text).map { cluster.machine(ofMember: $0.name) }
-    }.first
+    }
   }
 
   /// Returns the etcd member with this name or ID, or the only one on the machine that `text` refers to.
@@ -29,7 +29,7 @@ public struct MachineNames {
     if let owner = clusters.flatMap(\.etcd.members).first(where: { $0.id == text }) {
       return owner.name
     }
-    if let numbered = clusters.lazy.compactMap({ $0.member(numbered: text) }).first {
+    if let numbered = clusters.compactMap({ $0.member(numbered: text) }).first {
       return numbered.name
     }
     guard let machine = machine(text) else { return nil }

@@ -140,7 +140,7 @@ public struct VRRPHold: Sendable {
     self.address = address
     priority = instance.healthyPriority.value
     preempts = instance.preempts
-    let weights = instance.scripts.map(\.weight.value)
+    let weights = instance.bypassingScript == nil ? instance.scripts.map(\.weight.value) : []
     if instance.isIncomplete || instance.tracksNonScripts || weights.contains(where: { $0 == nil })
     {
       onProxyFailure = .givesUp

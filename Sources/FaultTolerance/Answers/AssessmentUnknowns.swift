@@ -137,7 +137,7 @@ extension Assessment {
     cluster.levels.flatMap { level -> [MissingFact] in
       guard let unplaced = model.unplaced[level] else { return [] }
       let services = [.controlPlane] + Service.allCases
-      let rows = services.lazy.compactMap { self.tolerance(of: $0, against: .domain(level)) }
+      let rows = services.compactMap { self.tolerance(of: $0, against: .domain(level)) }
       guard let row = rows.first(where: \.isUpperBound), let figures = row.figures else {
         return []
       }

@@ -5,11 +5,19 @@ extension Inventory {
   /// The events of one machine, with its failure domains.
   private typealias Block = (places: [FailureDomain], events: [Int])
 
+  /// Each dependency whose machines are apart in the order doubles the size of a diagram. Beyond this
+  /// number, those machines therefore come last, in the order of their dependencies.
+  private static let maxHostsByDomain = 16
+
   /// Returns the variable order for decision diagrams: by failure domain from the widest level
   /// down, and then by machine. Keeping related events adjacent keeps the diagrams small.
   func order(of cluster: Cluster) -> [Int] {
     let levels = cluster.levels
-    let blocks = blocks(of: cluster).map { block in
+    let hosts = cluster.dependencyHosts.compactMap { host in
+      workers[host.name].map { Block(host.domains, [$0]) }
+    }
+    let isByDependency = hosts.count > Self.maxHostsByDomain
+    let blocks = (blocks(of: cluster) + (isByDependency ? [] : hosts)).map { block in
       let path = levels.map { level in
         block.places.first { $0.level == level }?.names.first ?? ""
       }
@@ -20,7 +28,7 @@ extension Inventory {
         ? left.offset < right.offset
         : left.element.path.lexicographicallyPrecedes(right.element.path)
     }
-    let order = sorted.map(\.element.block).flatMap { block in
+    let order = (sorted.map(\.element.block) + (isByDependency ? hosts : [])).flatMap { block in
       let places = levels.flatMap { level in block.places.filter { $0.level == level } }
       return places.flatMap { place in place.names.compactMap { domains[place.level]?[$0] } }
         + block.events
@@ -54,9 +62,6 @@ extension Inventory {
       for event in [balancers[index], hosts[index]].compactMap(\.self) {
         put(event, on: balancer.node, balancer.domains)
       }
-    }
-    for host in cluster.dependencyHosts {
-      if let event = workers[host.name] { put(event, on: nil, host.domains) }
     }
     return Array(zip(places, events)) + offNode
   }

@@ -132,7 +132,7 @@ extension DrainQuery {
     if let outage = present.outage(afterFailing: elements) { return outage }
     let outcomes = present.outcomes(afterFailing: elements)
     let gap =
-      outcomes.lazy.compactMap(\.status.reason).first
+      outcomes.firstResult(\.status.reason)
       ?? present.doubt(afterFailing: elements)?.sentence
       ?? (leave > 0 ? present.tolerance(of: .controlPlane, against: .machine)?.reason : nil)
     if let gap { return .unknown(.incompleteInput, gap) }

@@ -165,9 +165,9 @@ extension Cluster {
 
   /// The reason why etcd rejects writes although its members are running.
   package var refusal: String? {
-    (stated.outages ?? []).lazy.compactMap { outage in
+    (stated.outages ?? []).firstResult { outage in
       if case .refusing(_, let words) = outage.cause { words } else { nil }
-    }.first
+    }
   }
 
   /// The cordoned nodes, workers included.

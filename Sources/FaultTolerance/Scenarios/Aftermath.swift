@@ -44,7 +44,7 @@ extension ScenarioState {
     if case .unknown = status { return nil }
     guard status == .down else { return voters(of: 0) }
     guard dependencies(stopping: .controlPlane).isEmpty else { return nil }
-    return requiredEtcdClusters(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed }
+    return requiredEtcdClusters(of: .apiWrite).compactMap(voters).first { $0.left < $0.needed }
       ?? blockingCount
   }
 

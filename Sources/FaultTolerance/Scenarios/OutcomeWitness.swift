@@ -145,12 +145,12 @@ extension ScenarioState {
   /// Returns the load balancer that keeps the VIP although its proxy is down.
   private func balancerWithStrandedVIP(_ balancers: [Int]) -> (name: String, address: String)? {
     let down = balancers.filter { !isUp(balancer: $0) }
-    return (down + balancers).lazy.compactMap { index in
+    return (down + balancers).firstResult { index in
       let balancer = cluster.balancers[index]
       let vrrpHold = cluster.vrrpHold(of: balancer)
       return vrrpHold?.onProxyFailure == .givesUp
         ? nil : vrrpHold.map { (balancer.name, $0.address) }
-    }.first
+    }
   }
 
   private var noServerExplanation: String {

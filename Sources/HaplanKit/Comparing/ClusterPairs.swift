@@ -51,7 +51,7 @@ struct ClusterPairs {
 
   private static func entries(of side: Comparison.Side) -> [Entry] {
     side.reading.models.map { cluster in
-      let path = cluster.files.lazy.compactMap { side.reading.file($0)?.path }.first
+      let path = cluster.files.firstResult { side.reading.file($0)?.path }
       var name = cluster.identity
       name.path = name.path.map { relativePath(side.root, $0) }.flatMap { $0.isEmpty ? nil : $0 }
       return Entry(

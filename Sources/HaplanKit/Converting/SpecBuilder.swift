@@ -246,7 +246,7 @@ struct SpecBuilder {
 
   private static func copy(_ node: DataNode) -> JSONValue {
     switch node.kind {
-    case .mapping: .object(node.mergedEntries.map { ($0.key.text, copy($0.value)) })
+    case .mapping: .object(node.entries.map { ($0.key.text, copy($0.value)) })
     case .sequence: .list(node.items.map(copy))
     case .scalar:
       if let flag = node.bool() {

@@ -15,7 +15,7 @@ final class SpecSources {
   /// has the key wins.
   func value(_ key: String, of cluster: Cluster) -> DataNode? {
     let all = cluster.files.map(specs(in:))
-    return nodesBySpan[cluster.anchor]?[key] ?? all.lazy.joined().compactMap { $0[key] }.first
+    return nodesBySpan[cluster.anchor]?[key] ?? all.joined().compactMap { $0[key] }.first
   }
 
   private func specs(in id: FileID) -> [DataNode] {

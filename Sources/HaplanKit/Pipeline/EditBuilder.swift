@@ -27,8 +27,8 @@ struct EditBuilder {
       else { return [] }
       edits += more
     }
-    // Offsets in a filtered dump do not apply to the original file.
-    if edits.contains(where: { files[$0.span.file]?.sourceMap != nil }) { return [] }
+    // Offsets in a filtered dump or a rendered template do not apply to the original file.
+    if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
     return edits.withoutOverlap ?? []
   }
 

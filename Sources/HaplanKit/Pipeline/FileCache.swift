@@ -96,6 +96,16 @@ final class FileCache: @unchecked Sendable {
     return add(path, bytes)
   }
 
+  /// Adds a rendered template on behalf of the input with this index. No path leads to it.
+  fileprivate func add(_ origin: TemplateOrigin, at path: String, for input: Int) -> FileID {
+    pthread_mutex_lock(lock)
+    defer { pthread_mutex_unlock(lock) }
+    while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
+    let id = FileID(UInt32(files.count))
+    files.append(SourceFile(id: id, path: path, bytes: origin.text.bytes, origin: origin))
+    return id
+  }
+
   /// Returns the contents of a path, from `texts` or from disk.
   func bytes(of path: String) throws(System.Failure) -> [UInt8] {
     if let text = texts[path] { return text }
@@ -159,6 +169,10 @@ private final class CompanionFiles: Companions {
 
   func file(_ path: String) -> SourceFile? {
     hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)
+  }
+
+  func add(_ rendering: TemplateOrigin, at path: String) -> FileID? {
+    cache.add(rendering, at: path, for: input)
   }
 
   func names(inDirectory directory: String) -> (files: [String], directories: [String]) {

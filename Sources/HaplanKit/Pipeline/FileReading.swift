@@ -182,6 +182,11 @@ struct FileReading: Sendable {
       result.template = template(formatInput, result)
     }
     reading.limit = authorityLimit(of: formatInput, result, root: root)
+    // A blank form is an example, but its problems stand if nothing else describes a cluster.
+    let isForm =
+      root != nil && !isNamed && result.template == nil
+      && BlankForm.matches(input.file, result.problems)
+    if isForm { reading.limit = min(reading.limit, .sample) }
     if result.template != nil { result.parts = result.parts.map(\.unrendered) }
     for index in result.parts.indices {
       result.parts[index].provenance.lower(to: result.template == nil ? reading.limit : .template)
@@ -196,6 +201,11 @@ struct FileReading: Sendable {
     reading.clients = ClientReader.clients(
       in: formatInput, startsServer: result.parts.contains { $0.format == .k3s })
     reading.recordProblems(result, of: formatInput, isNamed: isNamed, isEncrypted: encrypted != nil)
+    if reading.clients.count > ClientReader.maxClients, let last = reading.clients.popLast() {
+      let message = "more than \(ClientReader.maxClients) API clients; the rest were skipped"
+      reading.problems.append(InputProblem(message, last.servers.first?.span))
+      reading.status = .read
+    }
     return reading
   }
 
@@ -218,7 +228,7 @@ struct FileReading: Sendable {
   private static func encryptedLocation(_ input: FormatInput, _ result: ReadResult) -> Span? {
     guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
     if result.parts.isEmpty { return input.file.span.emptyStart }
-    return result.problems.lazy.compactMap(\.span).first { isEncrypted($0, in: input.file) }
+    return result.problems.compactMap(\.span).first { isEncrypted($0, in: input.file) }
   }
 
   /// Records the problems of a result. A template or an unsupported file is a problem only if the
@@ -331,7 +341,7 @@ struct FileReading: Sendable {
       TemplateScan.isName(input.file.name) || isInHelmChart(input.file.path)
         || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
       ? input.file.span.emptyStart
-      : result.problems.lazy.compactMap(\.span).compactMap {
+      : result.problems.compactMap(\.span).compactMap {
         TemplateScan.line(of: $0, in: input.file)
       }.first
     return place.map { InputProblem("this file is a template; render it first", $0) }

@@ -139,7 +139,7 @@ extension Reading {
   /// The contents of all inputs and config files by path, for detecting changes.
   package var textsByPath: [String: [UInt8]] {
     var texts: [String: [UInt8]] = [:]
-    for file in files { texts[file.path] = file.bytes }
+    for file in files where file.origin == nil { texts[file.path] = file.bytes }
     for configuration in configurations.values {
       texts[configuration.path] = try? System.read(
         configuration.path, limit: ConfigurationFinder.maxBytes)

@@ -21,7 +21,7 @@ package struct ClusterDraft {
   private let reading: Reading
   private let directory: String
   /// The inventories in which no control-plane group was detected, with their groups.
-  private var inventoriesWithoutControlPlane: [(path: String, groups: [String])] = []
+  private let inventoriesWithoutControlPlane: [UngroupedInventory]
 
   private static let maxListedInventories = 10
 
@@ -35,22 +35,7 @@ package struct ClusterDraft {
     (self.options, self.directory) = (options, directory)
     list = Reading.gather(options)
     reading = Reading.read(list, options: options)
-    let companions = Set(reading.inputs.flatMap(\.readWith))
-    for input in reading.inputs
-    where !input.isRecognized && input.limit > .sample && !companions.contains(input.file.id)
-      && PathClassifier.isInventory(input.file.path)
-    {
-      // Other programs have .ini files too.
-      let isAnsible =
-        ByteSearch.contains("ansible_", in: input.file.bytes)
-        || PathClassifier.isInventory(PathName.stem(input.file.path))
-        || PathClassifier.isInventory(PathName.directory(of: input.file.path) ?? "")
-      let groups = AnsibleInventoryFormat.groups(in: input.file)
-        .filter { $0.hostCount > 0 && $0.name != "all" }
-      guard isAnsible, !groups.isEmpty else { continue }
-      inventoriesWithoutControlPlane.append(
-        (input.file.path, groups.map { "\($0.name) (\($0.hostCount))" }))
-    }
+    inventoriesWithoutControlPlane = UngroupedInventory.all(in: reading.inputs)
   }
 
   /// Whether the scan found a file that could be declared. A haplan spec declares itself.
@@ -136,8 +121,8 @@ package struct ClusterDraft {
         "Too incomplete for a verdict. Add these paths to a cluster, or set the node count"
       lines += commentedOut(entry, because: reason)
     }
-    for (path, groups) in inventoriesWithoutControlPlane.prefix(Self.maxListedInventories) {
-      let list = groups.prefix(8).joined(separator: ", ") + (groups.count > 8 ? ", …" : "")
+    for inventory in inventoriesWithoutControlPlane.prefix(Self.maxListedInventories) {
+      let (path, list) = (inventory.file.path, inventory.groupList)
       let entry =
         entry(name: PathName.stem(path), paths: [path]) + ["    control-plane-group: GROUP"]
       lines += commentedOut(entry, because: "No known control-plane group. The groups are \(list)")

@@ -11,8 +11,10 @@ enum EmptyRun {
     let starter = reading.describedClusters.first
     guard !options.allowsEmpty, reading.problems.isEmpty,
       reading.describedClusters.allSatisfy(\.stated.isStarter),
-      let file = starter?.anchor.file ?? reading.inputs.first(where: \.isRecognized)?.file.id
+      let first = starter?.anchor.file ?? reading.inputs.first(where: \.isRecognized)?.file.id
     else { return nil }
+    let inventory = starter == nil ? UngroupedInventory.all(in: reading.inputs).first : nil
+    let file = inventory?.file.id ?? first
     let isRequired =
       !options.survive.isEmpty || reading.fragments.contains { $0.stated.requirements != nil }
       || reading.configurations.values.contains(where: \.hasRequirements)
@@ -24,12 +26,18 @@ enum EmptyRun {
     let reason =
       starter != nil
       ? "the starter spec has not been edited"
-      : reading.isUnrendered ? "only templates were found" : "no file describes a whole cluster"
+      : inventory != nil
+        ? "no group of this Ansible inventory is named like a control plane"
+        : reading.isUnrendered ? "only templates were found" : "no file describes a whole cluster"
+    let step =
+      inventory.map { "add `\($0.declaration)` to .haplan.yaml, with the right group" }
+      ?? (ClusterDraft.hasEntries(in: reading)
+        ? "run `haplan init --clusters` and complete an entry"
+        : "describe the cluster in cluster.yaml")
     let help =
       starter != nil
       ? "edit the spec to match your control plane"
-      : "\(ClusterDraft.hasEntries(in: reading) ? "run `haplan init --clusters` and complete an entry" : "describe the cluster in cluster.yaml"); "
-        + "if no cluster is expected, pass --allow-empty"
+      : "\(step); if no cluster is expected, pass --allow-empty"
     return Finding(
       rule: about.name, category: about.category, severity: severity,
       message:

@@ -76,7 +76,7 @@ struct RuleSettings: Sendable {
   func chosenProfile(of cluster: Cluster) -> Profile? {
     if let profile = options.profile { return profile }
     if let own = cluster.stated.profile { return own.value }
-    return policies(for: cluster).lazy.compactMap(\.policies.profile).first
+    return policies(for: cluster).firstResult(\.policies.profile)
   }
 
   /// Returns the configs that cover a cluster's files, each with its policies for that cluster.

@@ -124,9 +124,9 @@ struct ElementNames {
 
   /// Returns the node of a machine, or its etcd member if only the member is known.
   private func element(ofMachine name: String) -> Element? {
-    assessments.lazy.compactMap { assessment in
+    assessments.firstResult { assessment in
       [Element(.node, name), Element(.etcdMember, name)].first { Self.has(assessment, $0) }
-    }.first
+    }
   }
 
   private func exists(_ element: Element) -> Bool { assessments.contains { Self.has($0, element) } }

@@ -17,7 +17,7 @@ struct RepairPaths {
     let stated =
       isRancher
       ? cluster?.stated.dataDirectory
-      : cluster?.invocations(of: .etcd).lazy.compactMap { $0.flag("data-dir")?.flag.text }.first
+      : cluster?.invocations(of: .etcd).firstResult { $0.flag("data-dir")?.flag.text }
     let standard = isRancher ? "/var/lib/rancher/\(repairer.rawValue.inLowercase)" : "/var/lib/etcd"
     let directory = Visible.text(stated ?? standard)
     data = directory.hasSuffix("/") ? String(directory.dropLast()) : directory

@@ -36,7 +36,7 @@ extension MigrationElement {
   init(_ member: Member, in cluster: Cluster) {
     let node = member.node.map { cluster.nodes[$0] }
     let urls = member.peerURLs + member.clientURLs
-    let known = urls.lazy.compactMap { EndpointURL.parse($0.value) }.first {
+    let known = urls.compactMap { EndpointURL.parse($0.value) }.first {
       IPAddress.parse($0.host)?.isLoopback != true || node == nil
     }
     let host = node?.address?.value ?? known?.host ?? node?.name ?? member.name

@@ -13,7 +13,7 @@ struct CertificateFiles {
   /// Takes the paths from etcd's flags or the API server's, falling back to conventional locations.
   init(of cluster: Cluster?) {
     func value(_ component: Component, _ name: String) -> String? {
-      cluster?.invocations(of: component).lazy.compactMap { $0.flag(name)?.flag.text }.first
+      cluster?.invocations(of: component).firstResult { $0.flag(name)?.flag.text }
         ?? cluster?.commonAPIServer.flatMap { component == .apiServer ? $0.invocation : nil }
         .flatMap { $0.flag(name)?.flag.text }
     }

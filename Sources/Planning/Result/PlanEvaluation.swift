@@ -122,7 +122,7 @@ struct PlanEvaluation {
   }
 
   private static func remedy(_ causes: [Dependency]) -> String {
-    causes.lazy.compactMap(\.remedy).first.map { ". To fix it, \($0)" } ?? ""
+    causes.firstResult(\.remedy).map { ". To fix it, \($0)" } ?? ""
   }
 
   private static func minutes(_ unavailability: Double) -> String {

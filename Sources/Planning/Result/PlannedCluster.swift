@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 /// A placement with named machines, in zone order. Names and addresses come from the request where
 /// it provides them.
@@ -101,14 +102,14 @@ extension Cluster {
       if let same = neighbors.first(where: { $0.name == machine.name }) {
         return domain(other, same.domains)
       }
-      let shared = neighbors.lazy.compactMap { domain(other, $0.domains) }.first { candidate in
+      let shared = neighbors.compactMap { domain(other, $0.domains) }.first { candidate in
         machines.contains {
           domain(other, $0.domains)?.names == candidate.names
             && domain(level, $0.domains)?.names.first != machine.zone
         }
       }
       let isWider = stated.levels.prefix { $0 != level }.contains(other)
-      let inherited = (neighbors + machines).lazy.compactMap { domain(other, $0.domains) }.first
+      let inherited = (neighbors + machines).firstResult { domain(other, $0.domains) }
       return shared ?? (isWider ? inherited : nil)
         ?? FailureDomain(level: other, names: ["\(other) of \(machine.name)"], span: anchor)
     }

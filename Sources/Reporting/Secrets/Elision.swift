@@ -78,6 +78,8 @@ struct Elision {
       if byte == UInt8(ascii: "#"), self[offset - 1].isWhitespace {
         comment = comment ?? offset
         (offset, harmlessWords, startsStatement) = (offset + 1, 0, false)
+      } else if let end = lookupEnd {
+        (offset, startsStatement) = (end, false)
       } else if byte.isSeparator {
         if byte.isOne(of: "{[") { brackets.append(isBelowSecret ? nil : false) }
         if byte.isOne(of: "}]") { _ = brackets.popLast() }
@@ -89,6 +91,13 @@ struct Elision {
       }
     }
     return comment
+  }
+
+  /// The end of a template's `{{ … }}` at the offset, if it has only names and so holds no value.
+  private var lookupEnd: Int? {
+    guard line[offset...].begins("{{ ") else { return nil }
+    let close = end(from: offset + 2) { $0.isLowercase || $0.isOne(of: " _.[]") }
+    return line[close...].begins("}}") ? close + 2 : nil
   }
 
   private var isBelowSecret: Bool { brackets.last == .some(nil) }
@@ -111,6 +120,9 @@ struct Elision {
     } else if self[sign] == UInt8(ascii: ":"), self[sign + 1].isWhitespace || closed > key.endIndex
     {
       scanValue(of: key, at: end(from: sign + 1, while: \.isBlank), true)
+    } else if self[key.endIndex] == UInt8(ascii: ":"), isGlued(key) {
+      (offset, startsStatement, harmlessWords) = (key.endIndex + 1, false, 0)
+      if !self[offset].isSeparator { scanWord() }
     } else if isFlag, self[key.endIndex].isSeparator {
       offset = key.endIndex
       if closed == key.endIndex, sign > closed, !self[sign].isOne(of: "-\\|") {
@@ -121,6 +133,14 @@ struct Elision {
     }
     (harmlessWords, followsKeyword) = (0, false)
     return true
+  }
+
+  /// Returns whether a word before a colon is a key that lacks the space after it. The name of a
+  /// secret counts only at a syntax error.
+  private func isGlued(_ key: ArraySlice<UInt8>) -> Bool {
+    line[..<key.startIndex].allSatisfy { $0.isOne(of: " -") }
+      && (Vocabulary.isHarmless(key: key) || Vocabulary.isKeyword(key)
+        || SecretName(key) == .certain && context.faults.contains { $0.contains(key.startIndex) })
   }
 
   /// Scans the value of a key. With `allowsSpaces`, an unquoted value can have several words.
@@ -241,7 +261,10 @@ struct Elision {
     for subject in context.subjects where subject.overlaps(value) {
       let part = subject.clamped(to: value)
       let whole = line[subject.clamped(to: line.indices)]
-      guard whole.count(where: { !$0.isQuote }) <= part.count, !whole.contains(where: \.isBlank)
+      // A call such as `hdr(host)` is one subject, although it has several words.
+      let isCall = whole.ends(")") && whole.allSatisfy { $0.isLowercase || $0.isOne(of: "()._-") }
+      guard isCall || whole.count(where: { !$0.isQuote }) <= part.count,
+        !whole.contains(where: \.isBlank)
       else { continue }
       result[part] = line[part]
       hideCredentials(in: part)

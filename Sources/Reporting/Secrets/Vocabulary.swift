@@ -22,7 +22,9 @@ enum Vocabulary {
   /// Returns whether a word is a keyword of a format, or another word with a fixed meaning.
   static func isKeyword(_ word: some Collection<UInt8>) -> Bool {
     let text = String(decoding: word, as: UTF8.self).inLowercase[...]
-    return keywords.contains(text) || directives[text] != nil
+    if keywords.contains(text) || directives[text] != nil { return true }
+    let parts = text.split { "-.".contains($0) }
+    return parts.count > 1 && parts.allSatisfy(certificateWords.contains)
   }
 
   /// Returns the number of harmless words that follow `word` if it starts a statement.
@@ -75,10 +77,18 @@ enum Vocabulary {
   private static let directives: [Substring: Int] = Dictionary(
     words(
       """
-      frontend backend listen bind default_backend use_backend upstream proxy_pass vrrp_instance \
+      acl frontend backend listen bind default_backend use_backend upstream proxy_pass vrrp_instance \
       vrrp_script interface unicast_src_ip real_server virtual_server module variable output
       """
     ).map { ($0, 1) } + [("server", 2), ("resource", 2)], uniquingKeysWith: max)
+
+  /// The words in the names of certificates, such as `apiserver-etcd-client.crt`.
+  private static let certificateWords = Set(
+    words(
+      """
+      admin apiserver auth ca client cloud conf controller crt etcd front header healthcheck k3s kube \
+      kubelet manager peer proxy request rke2 scheduler server serving super supervisor
+      """))
 
   private static let keywords = Set(
     words(

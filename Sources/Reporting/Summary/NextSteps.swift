@@ -148,9 +148,9 @@ struct NextSteps {
       evidence.unknown.contains(where: \.isAboutClientAccess) || isAhead
         || sharesNoVIP && entry != nil
     else { return }
-    let listener = sharedBalancers.flatMap(\.listenAddresses).lazy.compactMap {
+    let listener = sharedBalancers.flatMap(\.listenAddresses).firstResult {
       HostPort.parse($0.value)
-    }.first
+    }
     let vip = likelyVIP(listener: listener?.host) ?? SharedEndpoint.exampleHost
     if cluster.endpoint == nil { ask(.endpoint(Self.endpoint(at: vip, port: listener?.port))) }
     ask(balancers(vip: vip))

@@ -38,7 +38,7 @@ package struct Summary: Hashable, Sendable {
   package var unknown: [Unknown] = []
   /// The missing facts that no input or requirement asks about. Only JSON lists them.
   package var unasked: [Unknown] = []
-  /// The checks that a running cluster's inputs had no evidence for.
+  /// The checks that the inputs had no evidence for.
   package var notChecked: [Unchecked] = []
   /// The smallest change that removes the fault named in the headline.
   package var fix: String?

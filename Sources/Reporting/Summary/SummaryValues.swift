@@ -67,7 +67,7 @@ package enum Unknown: Hashable, Sendable {
   var isAboutClientAccess: Bool { if case .clientAccess = self { true } else { self == .endpoint } }
 }
 
-/// A check that a running cluster's inputs had no evidence for.
+/// A check that the inputs had no evidence for.
 package enum Unchecked: Hashable, Sendable {
   /// The state of machines that only the machines themselves can show.
   package enum Upkeep: Hashable, Sendable {
@@ -99,4 +99,5 @@ package enum Unchecked: Hashable, Sendable {
   case request(LiveQuery.Failure)
   case webhooks(wasQueried: Bool)
   case hostedControlPlane(MissingFact)
+  case template(UncheckedTemplate)
 }

@@ -75,6 +75,11 @@ extension Unchecked {
     case .request(let failure): "\(failure.subject) (\(failure.remedy))"
     case .webhooks(let wasQueried): "webhooks" + (wasQueried ? "" : " (run `haplan check live:`)")
     case .hostedControlPlane(let gap): gap.subject ?? gap.message
+    case .template(let template):
+      (template.isPartlyChecked ? "parts of " : "") + Visible.text(template.path)
+        + " (line \(template.line) "
+        + (template.isInvalid
+          ? "must be fixed first)" : "has a value that only Ansible can evaluate)")
     }
   }
 

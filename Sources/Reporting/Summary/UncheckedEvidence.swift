@@ -3,9 +3,13 @@ internal import FaultTolerance
 internal import Syntax
 
 extension Cluster {
-  /// The checks that a running cluster's inputs had no evidence for. Without them, a passed check
-  /// would read as if it had covered everything.
+  /// The checks that the inputs had no evidence for. Without them, a passed check would read as if it
+  /// had covered everything.
   var uncheckedEvidence: [Unchecked] {
+    stated.uncheckedTemplates.map { .template($0) } + uncheckedWhileRunning
+  }
+
+  private var uncheckedWhileRunning: [Unchecked] {
     guard formats.contains(.nodeDump) || !stated.maintenance.collectedHosts.isEmpty else {
       return []
     }

@@ -61,7 +61,11 @@ package final class FileTexts {
   }
 
   private func position(of offset: Int, in id: FileID, isEnd: Bool = false) -> Position {
-    file(id)?.sourceMap?.position(of: offset, in: lines(id), isEnd: isEnd)
+    if let text = file(id)?.origin?.text {
+      let source = text.span(of: isEnd ? offset - 1..<offset : offset..<offset + 1)
+      return isEnd ? end(of: source) : start(of: source)
+    }
+    return file(id)?.sourceMap?.position(of: offset, in: lines(id), isEnd: isEnd)
       ?? lines(id).position(of: offset)
   }
 

@@ -15,7 +15,7 @@ struct ObjectLocation {
     guard let root = objects.first(where: covers) else { return nil }
     var (node, field) = (root, "")
     while node.kind != .scalar {
-      if let entry = node.entries.first(where: { covers($0.key) || covers($0.value) }) {
+      if let entry = node.writtenEntries.first(where: { covers($0.key) || covers($0.value) }) {
         (node, field) = (entry.value, field + (field.isEmpty ? "" : ".") + entry.key.text)
       } else if let (index, item) = node.items.enumerated().first(where: { covers($1) }) {
         (node, field) = (item, "\(field)[\(index)]")

@@ -74,12 +74,17 @@ package enum RuleEngine {
   ) {
     let violations = view.run(rule)
     if violations.isEmpty { return }
-    entries += mergingListItems(violations, view).compactMap { violation in
+    entries += mergingListItems(violations, view).locatedInTemplates(view.files).compactMap {
+      violation in
       let about = rule.about
       assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
       var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
       let isDisproved = about.category == .loadBalancer && view.cluster.hasDisprovedBalancers
-      if violation.isUnconfirmed || isDisproved
+      // The command line can override any variable, so only an outage or a requirement fails the run.
+      let mayBeOverridden =
+        violation.isInTemplate && violation.failingInvocations.isEmpty && about.outages.isEmpty
+        && about.category != .requirements
+      if violation.isUnconfirmed || isDisproved || mayBeOverridden
         || dependsOnGuessedCount(violation, about, view.cluster)
       {
         grade = grade.map { min($0, .warning) }

@@ -19,7 +19,8 @@ package enum StartupFailures {
     for rule in rules {
       let violations = rule.mergedViolations(in: view)
       if !violations.isEmpty { silent.removeAll { $0 == rule } }
-      for violation in violations where !violation.failingInvocations.isEmpty {
+      for violation in violations.locatedInTemplates(view.files)
+      where !violation.failingInvocations.isEmpty {
         guard !isAccepted(rule.about, violation.span) else { continue }
         refused += violation.failingInvocations.filter { new in !refused.contains { $0 === new } }
       }

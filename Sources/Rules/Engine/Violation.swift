@@ -20,7 +20,8 @@ package struct Violation: Sendable {
   var componentTitle: String?
   /// The flag with the wrong value, for rules that check several flags.
   var flag: String?
-  package let span: Span
+  /// The location of the fault.
+  package internal(set) var span: Span
   /// A short label shown under the underlined source range.
   package var label: String?
   package var related: [Related] = []
@@ -28,6 +29,8 @@ package struct Violation: Sendable {
   var causes: [Span] = []
   /// Whether haplan lacks the facts to be sure, which limits the violation to a warning.
   var isUnconfirmed = false
+  /// Whether the violation was found by rendering a template.
+  var isInTemplate = false
   /// Additional details, such as a calculation or the visible symptoms.
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.

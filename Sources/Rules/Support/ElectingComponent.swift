@@ -79,7 +79,7 @@ final class ElectingComponent {
 
   /// Returns the location of the first of `timings` that the user wrote.
   func place(_ timings: [LeaderElection.Timing]) -> Span? {
-    timings.lazy.filter { [self] in view.isWritten($0.flag, in: invocation) }
+    timings.filter { [self] in view.isWritten($0.flag, in: invocation) }
       .compactMap { [election] in election.duration($0).span }.first
   }
 

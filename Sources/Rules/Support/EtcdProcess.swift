@@ -11,8 +11,9 @@ final class EtcdProcess {
   init(_ invocation: Invocation, in view: ClusterView) {
     self.invocation = invocation
     timing = EtcdTiming(invocation)
-    let set = [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag].lazy
-      .compactMap { invocation.flag($0)?.flagSet }.first
+    let set = [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag].firstResult {
+      invocation.flag($0)?.flagSet
+    }
     title = set.map { view.title(ofFlagSet: $0) } ?? Component.etcd.program
   }
 

@@ -33,7 +33,7 @@ struct FlagKind: Sendable {
 
   /// Returns the correction for an invalid value, if the intent is clear.
   func repaired(_ text: String) -> String? {
-    guesses(Self.trimmed(text)).lazy.compactMap(\.self).first { !$0.isEmpty && accepts($0) }
+    guesses(Self.trimmed(text)).compactMap(\.self).first { !$0.isEmpty && accepts($0) }
   }
 
   /// Returns the subject that the rules on a flag's value share, so that one can supersede another.

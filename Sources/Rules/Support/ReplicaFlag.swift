@@ -30,7 +30,7 @@ struct ReplicaFlag {
 extension Invocation {
   /// Returns a change that sets a flag in place, or adds it next to the first of `others` that is set.
   func setting(_ name: String, to value: String, beside others: [String]) -> Change? {
-    ([name] + others).lazy.compactMap { self.flag($0)?.flagSet }.first
+    ([name] + others).firstResult { self.flag($0)?.flagSet }
       .map { .setFlag(flagSet: $0, name: name, value: value) }
   }
 }
@@ -101,7 +101,7 @@ struct ReplicaDrift {
     else { return nil }
     let others = replicas.filter { $0.text != usual.text }
     guard let other = others.first(where: { $0.span != nil }) ?? others.first,
-      let span = other.span ?? replicas.lazy.compactMap(\.span).first
+      let span = other.span ?? replicas.firstResult(\.span)
     else { return nil }
     self.replicas = replicas
     self.usual = usual

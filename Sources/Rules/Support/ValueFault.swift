@@ -97,9 +97,9 @@ struct ValueFault {
   /// Finds an empty list item or a trailing comma, which most list flags reject.
   private static func emptyItemFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
     guard flag.parts.isEmpty else {
-      return flag.parts.lazy.compactMap { part in
+      return flag.parts.firstResult { part in
         part.text.flatMap { emptyItemFault(in: part, $0, set) }
-      }.first
+      }
     }
     guard text.hasSubstring(",") else { return nil }
     let pieces = text.fields(at: ",", keepsEmpty: true)

@@ -77,9 +77,13 @@ extension ClusterView {
 
 extension ClusterView {
   /// Returns whether the flag appears only in etcd config files, where unknown keys are ignored
-  /// (server/embed/config.go `configFromFile`).
+  /// (server/embed/config.go `configFromFile`). k3s and RKE2 write each `etcd-arg` to such a file
+  /// (k3s pkg/daemons/executor/executor.go, ToConfigFile).
   func isSkipped(_ stated: StatedFlag) -> Bool {
-    stated.places.allSatisfy { cluster.flagSets[$0.flagSet].format == .etcdConfig }
+    stated.places.allSatisfy { place in
+      let format = cluster.flagSets[place.flagSet].format
+      return format == .etcdConfig || format == .k3s && stated.component == .etcd
+    }
   }
 }
 

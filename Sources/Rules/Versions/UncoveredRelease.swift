@@ -17,7 +17,7 @@ extension Cluster {
       return UncoveredRelease(name: "Kubernetes \(release)", covered: "\(oldest) to \(newest)")
     }
     let newestEtcd = FlagTable.newest(of: .etcd)
-    let etcd = flagSets.lazy.filter { $0.component == .etcd }
+    let etcd = flagSets.filter { $0.component == .etcd }
       .compactMap { $0.version.flatMap { KubernetesVersion.parse($0.value) }.map(Release.init) }
     return etcd.first { $0 > newestEtcd }.map {
       UncoveredRelease(name: "etcd \($0)", covered: "\(newestEtcd) and earlier")

@@ -41,7 +41,7 @@ private struct HCLParser {
   }
 
   var heredocs: [Span] {
-    tokens.lazy.filter { $0.kind == .heredoc }.compactMap { token in
+    tokens.filter { $0.kind == .heredoc }.compactMap { token in
       let text = file.bytes[token.range]
       guard let first = text.firstIndex(of: 0x0A), let last = text.lastIndex(of: 0x0A),
         first < last

@@ -68,6 +68,9 @@ struct HCLTokenizer {
     while offset < bytes.count {
       if bytes[offset].isBlank || bytes[offset] == 0x0D {
         offset += 1
+      } else if bytes[offset] == 0xC2, bytes[offset...].starts(with: "\u{A0}".utf8) {
+        // Text that was copied from a web page has no-break spaces.
+        offset += 2
       } else if bytes[offset] == UInt8(ascii: "#") || has("//", at: offset) {
         skip { $0 != 0x0A }
       } else if has("/*", at: offset) {

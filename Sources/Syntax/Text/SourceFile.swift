@@ -10,16 +10,22 @@ public final class SourceFile: Sendable {
   public let variables: [String: MappedText]?
   /// The original positions if `bytes` is only the kept part of a large input, which cannot be edited.
   public let sourceMap: SourceMap?
+  /// The template, if `bytes` is its rendering for one host. The path is then that of the template.
+  public let origin: TemplateOrigin?
+
+  /// Whether `bytes` is the content of the file at `path`, so that an edit applies to that file.
+  public var isVerbatim: Bool { sourceMap == nil && origin == nil }
 
   public init(
     id: FileID, path: String, bytes: [UInt8], variables: [String: MappedText]? = nil,
-    sourceMap: SourceMap? = nil
+    sourceMap: SourceMap? = nil, origin: TemplateOrigin? = nil
   ) {
     self.id = id
     self.path = path
     self.bytes = bytes
     self.variables = variables
     self.sourceMap = sourceMap
+    self.origin = origin
     name = PathName.base(path)
   }
 

@@ -19,3 +19,15 @@ extension Sequence {
     return filter { seen.insert(key($0)).inserted }
   }
 }
+
+extension Sequence {
+  /// Returns the first result that is not `nil`, and calls `transform` at most once for each element.
+  ///
+  /// `lazy.compactMap(transform).first` calls it twice, and traps if the second result is `nil`.
+  @inlinable public func firstResult<Result>(_ transform: (Element) -> Result?) -> Result? {
+    for element in self {
+      if let result = transform(element) { return result }
+    }
+    return nil
+  }
+}

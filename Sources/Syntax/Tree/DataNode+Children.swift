@@ -1,6 +1,7 @@
 extension DataNode {
-  /// A mapping's entries in source order, with merge keys unexpanded. Empty for other kinds.
-  public var entries: Entries { Entries(self) }
+  /// A mapping's entries as they are written, including merge keys, for code that edits or locates
+  /// text. Code that reads values uses `entries`.
+  public var writtenEntries: WrittenEntries { WrittenEntries(self) }
 
   /// A sequence's items in source order. Empty for other kinds.
   public var items: Items { Items(self) }
@@ -11,27 +12,11 @@ extension DataNode {
 
   /// Returns the key node and value that the subscript would find.
   public func entry(_ key: String) -> (key: DataNode, value: DataNode)? {
-    var sourcesLeft = SyntaxLimits.mergeSources
-    return entry(key, mergeDepth: 0, &sourcesLeft)
-  }
-
-  /// Returns the item at a 0-based index, or `nil` if it is out of bounds or this is not a
-  /// sequence.
-  public func item(_ position: Int) -> DataNode? {
-    guard position >= 0, position < count else { return nil }
-    var iterator = items
-    for _ in 0..<position { _ = iterator.next() }
-    return iterator.next()
-  }
-
-  private func entry(
-    _ key: String, mergeDepth: Int, _ sourcesLeft: inout Int
-  ) -> (key: DataNode, value: DataNode)? {
     guard kind == .mapping else { return nil }
     let length = key.utf8.count
     let end = Int(target.subtreeEnd)
     var own: (key: Int, value: Int)?
-    var merge: DataNode?
+    var hasMergeKey = false
     var position = targetIndex + 1
     while position < end {
       let record = tree.records[position]
@@ -43,36 +28,28 @@ extension DataNode {
         if tree.textEquals(of: target, key) { own = (position, value) }
       }
       if record.textLength == 2, DataNode(tree: tree, index: position).isMergeKey {
-        merge = DataNode(tree: tree, index: value)
+        hasMergeKey = true
       }
       position = Int(tree.records[value].subtreeEnd)
     }
     if let own {
       return (DataNode(tree: tree, index: own.key), DataNode(tree: tree, index: own.value))
     }
-    guard let merge, mergeDepth < SyntaxLimits.mergeDepth else { return nil }
-    if merge.kind == .mapping { return merge.merged(key, mergeDepth, &sourcesLeft) }
-    for source in merge.items where source.kind == .mapping {
-      if let found = source.merged(key, mergeDepth, &sourcesLeft) { return found }
-    }
-    return nil
+    return hasMergeKey ? mergeSources.firstResult { $0.entry(key) } : nil
   }
 
-  private func merged(
-    _ key: String, _ mergeDepth: Int, _ sourcesLeft: inout Int
-  ) -> (key: DataNode, value: DataNode)? {
-    guard sourcesLeft > 0 else { return nil }
-    sourcesLeft -= 1
-    return entry(key, mergeDepth: mergeDepth + 1, &sourcesLeft)
-  }
-
-  var isMergeKey: Bool {
-    tree.notation == .yaml && style == .plain && textEquals("<<")
+  /// Returns the item at a 0-based index, or `nil` if it is out of bounds or this is not a
+  /// sequence.
+  public func item(_ position: Int) -> DataNode? {
+    guard position >= 0, position < count else { return nil }
+    var iterator = items
+    for _ in 0..<position { _ = iterator.next() }
+    return iterator.next()
   }
 }
 
-/// A non-allocating sequence of a mapping's entries.
-public struct Entries: Sequence, IteratorProtocol {
+/// A non-allocating sequence of a mapping's entries as they are written.
+public struct WrittenEntries: Sequence, IteratorProtocol {
   private let tree: DataTree
   private var position: Int
   private let end: Int

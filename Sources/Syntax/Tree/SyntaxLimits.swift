@@ -14,8 +14,4 @@ public enum SyntaxLimits {
   public static let aliasedNodes = 200_000
   /// The maximum number of problems reported for a file.
   public static let problems = 200
-  /// The maximum depth of nested merge keys (`<<`) that one lookup follows.
-  public static let mergeDepth = 16
-  /// The maximum number of merge sources that one lookup searches.
-  public static let mergeSources = 1_000
 }

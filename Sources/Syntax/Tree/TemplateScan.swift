@@ -51,10 +51,10 @@ public enum TemplateScan {
   public static func firstPlaceholderLine(in file: SourceFile, above: Span? = nil) -> Span? {
     let place = min(above?.range.lowerBound ?? 0, file.bytes.count)
     let end = file.bytes[..<place].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
-    return file.lines.lazy.compactMap {
+    return file.lines.firstResult {
       wholePlaceholder(
         file, $0, isNear: place > 0 && $0.lowerBound <= place && $0.upperBound + 2 >= end)
-    }.first { _ in true }
+    }
   }
 
   /// Returns the last `{{ … }}` before a span on its line. Leaving one unquoted causes a syntax

@@ -223,7 +223,7 @@ struct PlanCommand: ParsableCommand {
     request.virtualAddress = virtualAddress ?? request.virtualAddress
     if fewestChanges { request.minimizeChanges() }
     let classes = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
-    if let objection = classes.lazy.compactMap(request.objection).first { throw Refusal(objection) }
+    if let objection = classes.compactMap(request.objection).first { throw Refusal(objection) }
     return request
   }
 

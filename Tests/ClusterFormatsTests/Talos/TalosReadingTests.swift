@@ -87,11 +87,11 @@ import Testing
         - {hostname: b, controlPlane: "${B}"}
         """,
       expected: [
-        #"mark 1:14 "${NAME}""#,
+        #"mark 5:32 "${B}""#,
         #"problem 4:31 "maybe": nodes[0].controlPlane must be true or false"#,
         #"problem 2:11 "not a url": endpoint must be a URL, not `not a url`"#,
         #"gap nodes[1].controlPlane 5:32 "${B}""#,
-      ], forbidden: ["node", "name"]),
+      ], forbidden: ["node", "name", "mark 1:14"]),
     ReadingCase(
       title: "separate settings documents from Talos 1.12 on, and argument lists",
       input: """

@@ -46,14 +46,16 @@ import Testing
 
   static let cases = files.flatMap { blocks(of: $0).map(Case.init) }
 
-  @Test func `the recorded cases are found`() { #expect(Self.cases.count > 40) }
+  @Test func `the recorded cases are found, and HAPLANTEST_RECORD rewrites them`() throws {
+    #expect(Self.cases.count > 40)
+    if ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1" { try Self.record() }
+  }
 
   @Test(arguments: cases) func `the result matches the recording`(_ item: Case) throws {
     #expect(try Self.answer(to: item) == item.answer)
   }
 
-  @Test(.enabled(if: ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1"))
-  func `HAPLANTEST_RECORD rewrites the recorded cases`() throws {
+  private static func record() throws {
     for file in Self.files {
       let blocks = try Self.blocks(of: file).map { block in
         let input = block.components(separatedBy: "\n====\n")[0]

@@ -1,4 +1,5 @@
 import ClusterAssembly
+import ClusterModel
 import HaplanKit
 import Reporting
 import Testing
@@ -193,7 +194,14 @@ import Testing
 
   @Test func `an inventory with unknown groups is named`() throws {
     let reading = try TestRepository([("fleet.ini", "[heads]\nh1 ansible_host=10.1.0.1\n")]).read()
-    #expect(reading.notices(isVerbose: true).contains { $0.hasSuffix("/fleet.ini") })
+    let notice = try #require(reading.notices(isVerbose: true).first)
+    #expect(notice.contains("/fleet.ini, which has heads (1)"))
+    // The line that the notice gives makes the inventory a cluster.
+    let repository = try TestRepository([
+      ("fleet.ini", "[heads]\nh1 ansible_host=10.1.0.1\n"),
+      (".haplan.yaml", notice.split(separator: "`")[1].replacing("GROUP", with: "heads") + "\n"),
+    ])
+    #expect(repository.read().describedClusters.map { $0.nodes.map(\.name) } == [["h1"]])
   }
 
   @Test func `a tie joins nothing and is reported`() throws {

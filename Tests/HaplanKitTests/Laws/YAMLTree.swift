@@ -17,7 +17,7 @@ enum YAMLTree {
   private init(_ node: DataNode, _ file: SourceFile) {
     switch node.kind {
     case .mapping:
-      self = .mapping(node.mergedEntries.map { ($0.key.text, YAMLTree($0.value, file)) })
+      self = .mapping(node.entries.map { ($0.key.text, YAMLTree($0.value, file)) })
     case .sequence: self = .list(node.children.map { YAMLTree($0, file) })
     case .scalar:
       let isPlain = file.text(node.span).wholeMatch(of: /[\w.+-]+/) != nil

@@ -70,15 +70,13 @@ extension FileOutcomes {
     return "ignored \(paths): a config with only `server` and `token` may belong to an agent"
   }
 
-  /// Names the Ansible inventories that have no known control-plane group.
+  /// Names the Ansible inventories that have no known control-plane group, with the line that declares one.
   private var inventoryHint: String? {
-    let paths = inputs.filter { reading in
-      !reading.isRecognized && reading.limit > .sample && reading.notes.isEmpty
-        && ByteSearch.contains("ansible_host", in: reading.file.bytes)
-        && PathClassifier.isInventory(reading.file.path)
-    }.map(\.file.path)
-    guard !paths.isEmpty else { return nil }
-    return "found no known control-plane group in the Ansible inventory \(Notices.list(paths))"
+    let all = UngroupedInventory.all(in: inputs)
+    guard let first = all.first else { return nil }
+    return "found no known control-plane group in the Ansible inventory "
+      + "\(Notices.list(all.map(\.file.path))), which has \(first.groupList); to declare one, add "
+      + "`\(first.declaration)` to .haplan.yaml"
   }
 
   /// Names a scanned file whose webhooks or encryption providers are lost to a damaged syntax.

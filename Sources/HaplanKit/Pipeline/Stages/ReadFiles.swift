@@ -62,9 +62,9 @@ struct ReadFiles {
     for host in list.hosts {
       // The name on the command line may be an alias from ssh's config.
       let node =
-        [host.name, host.hostName].lazy.compactMap { name in
+        [host.name, host.hostName].firstResult { name in
           known.first { HostName.areEquivalent($0.0, name) }?.1
-        }.first ?? known.first { host.state.addresses.contains(HostName.key($0.0)) }?.1
+        } ?? known.first { host.state.addresses.contains(HostName.key($0.0)) }?.1
       let own = readings.indices.filter { list.sources[readings[$0].file.path] == .host(host.name) }
       for index in own {
         for place in readings[index].documents.indices {
@@ -78,8 +78,8 @@ struct ReadFiles {
     }
     let paths = named.map(\.file.path)
     let name =
-      paths.lazy.compactMap { list.sources[$0].context }.first
-      ?? parts.lazy.compactMap(\.name?.value).first ?? "ssh:\(first.name)"
+      paths.firstResult { list.sources[$0].context }
+      ?? parts.firstResult(\.name?.value) ?? "ssh:\(first.name)"
     declared.append(DeclaredCluster(name: name, paths: paths, scannedFiles: list.hosts.map(\.root)))
   }
 }

@@ -14,7 +14,7 @@ struct ClientOnOneAPIServer: Rule {
       """,
     remedy: "Point the client at the load balancer or VIP, or at a proxy on its own node.",
     sources: [
-      "kubernetes-sigs/kubespray#12623", "k0sproject/k0s#5740", "k3s-io/k3s#2964",
+      "kubernetes-sigs/kubespray#12623", "k3s-io/k3s#2964",
     ],
     examples: [
       .bad("k8sServiceHost: ⟦10.0.0.1⟧\n", file: "cilium-values.yaml", beside: beside),

@@ -77,12 +77,12 @@ struct NodeAddressInSharedConfig: Rule {
       $0.machines == .all && $0.component == view.cluster.flagSets[set].component
     }
     guard Set(shared.compactMap { $0.flag(name)?.text }).count == 1 else { return nil }
-    return view.items(of: flag).lazy.compactMap { item -> AddressFlag? in
+    return view.items(of: flag).firstResult { item -> AddressFlag? in
       let host = HostName.addressKey(item.value)
       guard let address = IPAddress.parse(host), !address.isLoopback, !address.isUnspecified
       else { return nil }
       return AddressFlag(flag: name, host: host, span: item.span)
-    }.first
+    }
   }
 
   private func isForSeveralNodes(_ set: FlagSet, _ cluster: Cluster) -> Bool {

@@ -12,7 +12,8 @@ struct PlaceholderLeft: Rule {
     rationale: """
       A value such as $(ADDRESS), <address> or an IP address reserved for documentation does not \
       describe a real cluster. Checks that need the missing value are skipped, and a unit or \
-      manifest fails if it is deployed with the placeholder.
+      manifest fails if it is deployed with the placeholder. Values that no check needs, such as a \
+      cluster's name or an OIDC client ID, are not reported.
       """,
     remedy: "Replace the placeholder, or render the template and check the result.",
     sources: ["RFC 5737 and RFC 3849: addresses for documentation"],
@@ -40,7 +41,12 @@ struct PlaceholderLeft: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let marks = view.marks.filter { $0.kind == .placeholder && !isExpectedVariable($0, in: view) }
+    var marks = view.marks.filter { $0.kind == .placeholder && !isExpectedVariable($0, in: view) }
+    if marks.isEmpty { return [] }
+    let unneeded = Dictionary(grouping: unneededValues(in: view.cluster), by: \.file)
+    marks.removeAll { mark in
+      unneeded[mark.span.file]?.contains { $0.range.overlaps(mark.span.range) } == true
+    }
     return Dictionary(grouping: marks, by: \.span.file).values.compactMap { marks in
       guard let first = marks.first else { return nil }
       let others = Set(marks.map(\.span)).count - 1
@@ -63,6 +69,23 @@ struct PlaceholderLeft: Rule {
         first.isInUnitOrManifest && view.namedFiles.contains(first.span.file)
         ? Self.runnableFileGrade : nil
       return violation
+    }
+  }
+
+  /// The starts of the names of the Kubernetes flags that rules or the model read as text.
+  private static let neededFlags = [
+    "etcd-", "advertise-address", "bind-address", "leader-elect", "master", "kubeconfig", "config",
+    "encryption-provider-config", "service-account-",
+  ]
+
+  /// Returns the unknown values of the flags that no check reads, such as `--oidc-client-id`.
+  private func unneededValues(in cluster: Cluster) -> [Span] {
+    cluster.flagSets.filter { $0.component != .etcd }.flatMap { set in
+      set.flags.filter { flag in
+        flag.text == nil && flag.valueSpan != set.anchor
+          && FlagKind.of(flag.name, set.component) == nil
+          && !Self.neededFlags.contains(where: flag.name.hasPrefix)
+      }.map(\.valueSpan)
     }
   }
 

@@ -51,7 +51,8 @@ struct ControlPlaneEndpointMissing: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard cluster.formats.contains(.kubeadm),
+    let template = cluster.stated.kubeadmTemplateWithoutEndpoint
+    guard let place = cluster.formats.contains(.kubeadm) ? cluster.anchor : template,
       // kubeadm does not read the endpoint in .haplan.yaml.
       cluster.endpoint == nil || cluster.endpoint == cluster.stated.declaration?.endpoint,
       cluster.apiServers.count >= 2,
@@ -61,7 +62,8 @@ struct ControlPlaneEndpointMissing: Rule {
     else { return [] }
     var violation = Violation(
       "controlPlaneEndpoint is not set, so kubeadm can set up only 1 of "
-        + "\(cluster.apiServers.count) control-plane nodes", at: cluster.anchor)
+        + "\(cluster.apiServers.count) control-plane nodes", at: place)
+    violation.isInTemplate = place == template
     violation.basis = cluster.controlPlaneBasis
     violation.help = "set controlPlaneEndpoint to the DNS name or address of a load balancer or VIP"
     return [violation]

@@ -48,6 +48,12 @@ struct KeepalivedScriptMissing: Rule {
     violation.help =
       first.instance.ignoredScript == nil
       ? "add a track_script that probes the local proxy" : "remove `weight` from the script"
+    if let script = first.instance.bypassingScript {
+      violation.label = "does not monitor the proxy"
+      violation.related = [.init("probes port 6443", at: script.span)]
+      violation.related += found.dropFirst().map { .init("also here", at: $0.instance.name.span) }
+      violation.help = "make \(script.value) probe the port that the proxy listens on"
+    }
     if let place = view.cluster.balancers.first(where: reachesOnlyItsOwnServer)?.natSetting {
       violation.notes.append(
         "with NAT, other API servers reply directly to clients in their subnet, so only the holder's "

@@ -1,4 +1,5 @@
 import ClusterModel
+import Syntax
 
 struct KubeVIPLeaseRatio: Rule {
   private static let etcd = Grade.warningExceptInLab.only(
@@ -134,7 +135,7 @@ struct KubeVIPLeaseRatio: Rule {
     fix: Fix?
   ) -> Violation? {
     let places = facts.map { fact in
-      values.lazy.compactMap { fact[keyPath: $0].span }.first ?? fact.span
+      values.firstResult { fact[keyPath: $0].span } ?? fact.span
     }
     guard let place = places.first else { return nil }
     var violation = Violation("\(what), or kube-vip exits at startup", of: "kube-vip", at: place)

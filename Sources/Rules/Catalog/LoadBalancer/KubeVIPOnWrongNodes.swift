@@ -7,14 +7,17 @@ struct KubeVIPOnWrongNodes: Rule {
     summary: "The kube-vip DaemonSet runs on workers, or on no control-plane node.",
     rationale: """
       Any node that runs kube-vip can hold the control-plane VIP. A worker has no API server, so \
-      connections to the VIP are refused while a worker holds or announces it. If the selector matches \
+      connections to the VIP are refused while a worker holds or announces it. `lb_enable` helps only \
+      with an `lb_fwdmethod` other than the default, `local`. If the selector matches \
       no node, nothing holds the VIP at all.
       """,
     remedy: """
       Require the label node-role.kubernetes.io/control-plane with `operator: Exists` in the \
       DaemonSet's node affinity. `kube-vip manifest daemonset --taint` generates it.
       """,
-    sources: ["kube-vip pkg/kubevip/config_generator.go", "kube-vip/kube-vip#530"],
+    sources: [
+      "kube-vip pkg/kubevip/config_generator.go", "kube-vip/kube-vip#300", "kube-vip/kube-vip#825",
+    ],
     examples: [
       .bad(daemonSet("⟦containers⟧:"), file: "kube-vip.yaml", beside: beside),
       .bad(
@@ -63,8 +66,7 @@ struct KubeVIPOnWrongNodes: Rule {
       let workers = cluster.stated.workers(selectedBy: placement)
       let nodes = cluster.controlPlaneNodes
       var violation: Violation
-      // With lb_enable, the holder forwards connections to the control-plane nodes.
-      if !workers.isEmpty, balancer.kubeVIP?.isLoadBalancingEnabled.value == false {
+      if !workers.isEmpty, balancer.kubeVIP?.forwardsToOtherNodes.value == false {
         violation = Violation(
           "kube-vip also runs on workers, so \(vip) can move to a node without an API server",
           at: placement.span)

@@ -73,8 +73,8 @@ extension ClusterView {
   /// ring.
   func mismatchedKeyRings(of purpose: KeyRing.Purpose) -> (own: KeyRing, other: KeyRing)? {
     let rings = cluster.stated.keyRings.filter { $0.purpose == purpose }
-    return rings.reversed().lazy.compactMap { own in
+    return rings.reversed().firstResult { own in
       rings.first { !own.isKnown(by: $0) }.map { (own, $0) }
-    }.first
+    }
   }
 }

@@ -28,7 +28,7 @@ struct EtcdAutoScalingGroup: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.machineGroups.compactMap { group in
       guard group.format == .kops, group.role == .controlPlane,
-        let size = [group.maximumSize, group.minimumSize].lazy.compactMap(\.self)
+        let size = [group.maximumSize, group.minimumSize].compactMap(\.self)
           .first(where: { $0.value > 1 })
       else { return nil }
       var violation = Violation(

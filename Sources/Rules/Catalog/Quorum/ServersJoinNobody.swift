@@ -44,6 +44,22 @@ struct ServersJoinNobody: Rule {
         ]),
     ])
 
+  /// Finds RKE2 agents that register on the API port. Only the supervisor port serves the CA
+  /// certificate and the agent's config (docs.rke2.io, Quick Start).
+  private func agentsOnAPIPort(_ cluster: Cluster) -> [Violation] {
+    cluster.stated.clients.filter { $0.kind == .joiningAgent && $0.joinsRKE2 }.flatMap(\.servers)
+      .compactMap { server in
+        guard let address = HostPort.parse(server.value), address.port == StandardPort.apiServer
+        else { return nil }
+        var violation = Violation(
+          "this node cannot join: RKE2 registers nodes on port 9345, not on the API port",
+          at: server.span)
+        violation.help = "use https://\(HostPort(host: address.host, port: 9345).text)"
+        violation.cause = server.value
+        return violation
+      }
+  }
+
   func violations(in view: ClusterView) -> [Violation] {
     let members = view.cluster.invocations(of: .etcd)
     if !view.cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.hasNoPeers) {
@@ -70,7 +86,7 @@ struct ServersJoinNobody: Rule {
       view.cluster.formats.contains(.k3s)
       ? "set `server: https://…` on every server except the first"
       : "initialize the cluster on the first server only, and join the others to it"
-    return [together].compactMap(\.self) + mismatches(servers)
+    return [together].compactMap(\.self) + mismatches(servers) + agentsOnAPIPort(view.cluster)
       + servers.compactMap { unjoinedMember($0, view.cluster) ?? violation($0) }
   }
 
