@@ -13,6 +13,26 @@ package enum Explanation {
       + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
 
+  /// The list of topics that `explain` prints without a name.
+  package static var index: String {
+    let rows =
+      (Topics.all + [inputProblem]).map { ($0.name, $0.title) } + [
+        ("options", "options that most commands share"), ("spec", "the keys of a cluster spec"),
+        ("plan-request", "the keys of a plan request"),
+        ("configuration", ".haplan.yaml, suppressions and baselines"),
+        ("output", "exit status and JSON reports"), ("ssh", "the script that --ssh runs"),
+      ]
+    let lines = rows.map { "  \($0)\(String(repeating: " ", count: max(1, 16 - $0.count)))\($1)" }
+    return """
+      TOPICS
+      \(lines.joined(separator: "\n"))
+
+      Run `haplan explain NAME` with a topic, a spec key such as spec.etcd, or a rule
+      that `haplan rules` lists.
+
+      """
+  }
+
   /// The page for the one name in an error that is not a rule.
   private static let inputProblem = Topics(
     name: "input-problem", title: "a file that cannot be read",

@@ -41,7 +41,7 @@ struct Haplan: ParsableCommand {
         subcommands: [Init.self, Config.self, LSP.self, Completions.self, Man.self]),
     ])
 
-  private static var commandNames: [String] {
+  static var commandNames: [String] {
     configuration.subcommands.compactMap { $0.configuration.commandName }
   }
 
@@ -51,6 +51,14 @@ struct Haplan: ParsableCommand {
       !commandNames.contains(word)
     else { return nil }
     return Spelling.nearest(to: word, among: commandNames)
+  }
+
+  /// The value of `-o`, if it looks like a file name. No format has a dot or a slash.
+  private static var fileGivenAsFormat: String? {
+    let words = CommandLine.arguments
+    let values = zip(words, words.dropFirst()).filter { ["-o", "--output"].contains($0.0) }.map(\.1)
+    let joined = words.filter { $0.hasPrefix("--output=") }.map { String($0.dropFirst(9)) }
+    return (values + joined).first { $0.contains { "./".contains($0) } }.map(ShellWord.quoted)
   }
 
   /// Runs the command. A usage error exits with status 2 instead of the parser's 64.
@@ -79,10 +87,14 @@ struct Haplan: ParsableCommand {
       if let name = nearestCommand {
         Output.printToStandardError("Did you mean 'haplan \(name)'?\n")
       }
+      if let file = fileGivenAsFormat {
+        Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")
+      }
       return .impossible
     }
-    let text = Plugin.isActive ? text.replacing("\n  haplan ", with: "\n  kubectl haplan ") : text
-    do throws(ExitStatus) { try Output.print(text + "\n") } catch { return error }
+    let text = text + (SharedOptions.pointer.map { "\n\($0)" } ?? "")
+    let help = Plugin.isActive ? text.replacing("\n  haplan ", with: "\n  kubectl haplan ") : text
+    do throws(ExitStatus) { try Output.print(help + "\n") } catch { return error }
     return .done
   }
 }

@@ -42,57 +42,97 @@ struct InputOptions: ParsableArguments {
   var paths: [String] = []
 
   @Option(
-    name: .customLong("stdin-filename"), help: "File name to display for standard input.")
+    name: .customLong("stdin-filename"),
+    help: SharedOptions.help(
+      "stdin-filename",
+      "File name to display for standard input."))
   var standardInputName: String?
 
   @Option(
-    name: .customLong("output-file"), help: "Write to this file instead of standard output.",
+    name: .customLong("output-file"),
+    help: SharedOptions.help(
+      "output-file",
+      "Write to this file instead of standard output."),
     completion: .file())
   var outputFile: String?
 
-  @Option(help: "When to use color; auto uses it on a terminal.")
+  @Option(
+    help: SharedOptions.help(
+      "color",
+      "When to use color; auto uses it on a terminal."))
   var color = ColorChoice.auto
 
-  @Option(help: "Strictness profile, which sets the severity of findings.")
+  @Option(
+    help: SharedOptions.help(
+      "profile",
+      "Strictness profile, which sets the severity of findings."))
   var profile: ProfileChoice?
 
   @Option(
-    help: """
+    help: SharedOptions.help(
+      "config",
+      """
       Use this config file instead of HAPLAN_CONFIG or the nearest .haplan.yaml.
-      """, completion: .file())
+      """), completion: .file())
   var config: String?
 
-  @ArgumentParser.Flag(help: "Ignore all haplan config files.")
+  @ArgumentParser.Flag(
+    help: SharedOptions.help(
+      "isolated",
+      "Ignore all haplan config files."))
   var isolated = false
 
-  @ArgumentParser.Flag(help: "Treat templates and unsupported files in a directory as errors.")
+  @ArgumentParser.Flag(
+    help: SharedOptions.help(
+      "strict",
+      "Treat templates and unsupported files in a directory as errors."))
   var strict = false
 
-  @ArgumentParser.Flag(help: "Do not fail if no control-plane config is found.")
+  @ArgumentParser.Flag(
+    help: SharedOptions.help(
+      "allow-empty",
+      "Do not fail if no control-plane config is found."))
   var allowEmpty = false
 
-  @ArgumentParser.Flag(help: "Treat all inputs as a single cluster.")
+  @ArgumentParser.Flag(
+    help: SharedOptions.help(
+      "merge",
+      "Treat all inputs as a single cluster."))
   var merge = false
 
   @Option(
-    help: """
+    help: SharedOptions.help(
+      "control-planes",
+      """
       Number of control-plane nodes, if no file gives it: a total (3), or per zone (a=1,b=1,c=1).
-      """)
+      """))
   var controlPlanes: String?
 
-  @Option(help: "Check certificates as of this day, such as 2027-03-04. (default: now)")
+  @Option(
+    help: SharedOptions.help(
+      "as-of",
+      "Check certificates as of this day, such as 2027-03-04. (default: now)"))
   var asOf: String?
 
   @Option(
     name: [.customShort("j", allowingJoined: true), .customLong("jobs")],
-    help: "Number of files to read in parallel. Does not affect the output.")
+    help: SharedOptions.help(
+      "jobs",
+      "Number of files to read in parallel. Does not affect the output."))
   var jobs: Int?
 
-  @ArgumentParser.Flag(name: .shortAndLong, help: "Show only findings at or above --fail-on.")
+  @ArgumentParser.Flag(
+    name: .shortAndLong,
+    help: SharedOptions.help(
+      "quiet",
+      "Show only findings at or above --fail-on."))
   var quiet = false
 
   @ArgumentParser.Flag(
-    name: .shortAndLong, help: "List each input and its detected format on standard error.")
+    name: .shortAndLong,
+    help: SharedOptions.help(
+      "verbose",
+      "List each input and its detected format on standard error."))
   var verbose = false
 
   mutating func validate() throws {

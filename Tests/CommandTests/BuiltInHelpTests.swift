@@ -23,6 +23,41 @@ import Testing
     #expect(result.stdout.contains("EXAMPLES\n  haplan "))
   }
 
+  private static func options(in text: String) -> [String] {
+    text.matches(of: /\n  (?:-\w, )?(--[a-z-]+)/).map { String($0.1) }
+  }
+
+  @Test(arguments: [("diagram", 10), ("check", 24), ("can-drain", 16)])
+  func `help shows a command's own options first, and points to the rest`(
+    command: String, limit: Int
+  ) throws {
+    let help = try Haplan.run([command, "--help"]).stdout
+    let shown = Self.options(in: help)
+    let shared = Self.options(in: try Haplan.run(["explain", "options"]).stdout)
+    #expect(shown.count <= limit && help.contains("haplan explain options"))
+    #expect(!shared.contains(shown[0]))
+    #expect(shared.contains("--as-of") && shared.contains("--kubeconfig"))
+    let all = Self.options(in: try Haplan.run([command, "--help-hidden"]).stdout)
+    #expect(Set(all) == Set(shown + shared))
+    let manual = try Haplan.run(["man", "haplan-\(command)"]).stdout.replacing("\\-", with: "-")
+    let completions = try Haplan.run(["completions", "bash"]).stdout
+    #expect(shared.filter { !manual.contains($0) || !completions.contains($0) } == [])
+  }
+
+  @Test func `explain alone lists topics that it can explain`() throws {
+    let index = try Haplan.run(["explain"])
+    let topics = index.stdout.matches(of: /\n  ([a-z-]+)\s/).map { String($0.1) }
+    #expect(index.status == 0 && topics.contains("quorum") && topics.count > 10)
+    #expect(try topics.filter { try Haplan.run(["explain", $0]).status != 0 } == [])
+  }
+
+  @Test(arguments: ["report", "check"])
+  func `a file name after -o suggests --output-file`(_ command: String) throws {
+    let result = try Haplan.run([command, "-o", "report.html", "examples/good/stacked-3"])
+    #expect(result.status == 2 && result.stderr.contains("'--output-file report.html'"))
+    #expect(try !Haplan.run([command, "-o", "htm"]).stderr.contains("--output-file "))
+  }
+
   @Test func `help names every command`() throws {
     let help = try Haplan.run(["--help"]).stdout
     for command in Self.commands { #expect(help.contains("  \(command) ")) }
@@ -65,7 +100,10 @@ import Testing
     }
   }
 
-  @Test(arguments: [["rules"], ["explain", "timings"], ["explain", "spec.controlPlane"]])
+  @Test(arguments: [
+    ["rules"], ["explain"], ["explain", "options"], ["explain", "timings"],
+    ["explain", "spec.controlPlane"],
+  ])
   func `terminal pages fit 80 columns`(_ words: [String]) throws {
     let page = try Haplan.run(words)
     #expect(page.status == 0)
@@ -89,12 +127,12 @@ import Testing
     #expect(try Haplan.run(["explain", "spec.etcd.nope"]).status == 2)
   }
 
-  @Test(arguments: [("bash", "bash"), ("zsh", "zsh"), ("fish", "fish")])
-  func `completion scripts are valid shell syntax`(_ name: String, _ shell: String) throws {
-    let script = try Haplan.run(["completions", name])
+  @Test(.requires("zsh"), .requires("fish"), arguments: ["bash", "zsh", "fish"])
+  func `completion scripts are valid shell syntax`(_ shell: String) throws {
+    let script = try Haplan.run(["completions", shell])
     #expect(script.status == 0)
     for command in Self.commands { #expect(script.stdout.contains(command)) }
-    let check = "command -v \(shell) >/dev/null || exit 0; exec \(shell) -n \"$1\""
+    let check = "exec \(shell) -n \"$1\""
     let directory = try TemporaryDirectory()
     try directory.write("script", script.stdout)
     let read = try Haplan.shell(check, ["sh", directory.file("script").path])

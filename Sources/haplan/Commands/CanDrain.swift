@@ -64,7 +64,7 @@ struct CanDrain: ParsableCommand {
   var skip: [SkippedCheck] = []
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   /// The delay between retries with `--wait`.
   private static let retryDelaySeconds = 5

@@ -101,7 +101,7 @@ struct Check: ParsableCommand {
   var diff = false
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     if let kubernetesVersion, KubernetesVersion.parse(kubernetesVersion) == nil {

@@ -25,7 +25,7 @@ struct Convert: ParsableCommand {
   var output = ConvertFormat.yaml
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

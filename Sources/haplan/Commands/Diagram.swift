@@ -25,7 +25,7 @@ struct Diagram: ParsableCommand {
   var narrow = false
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     if narrow, output != .svg { throw ValidationError("--narrow requires -o svg") }

@@ -35,7 +35,7 @@ struct Diff: ParsableCommand {
   var rev: String?
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     let isCollected = !live.collectors.isEmpty

@@ -8,10 +8,8 @@ struct Explain: ParsableCommand {
     commandName: "explain",
     abstract: "Explain a rule, a topic or a key of the cluster spec.",
     discussion: """
-      TOPICS
-        \(Topics.all.map(\.name).joined(separator: ", "))
-
       EXAMPLES
+        haplan explain                 list the topics
         haplan explain etcd-servers-incomplete
         haplan explain quorum
         haplan explain spec.etcd       the keys of a cluster spec
@@ -23,16 +21,21 @@ struct Explain: ParsableCommand {
   }
 
   @Argument(
-    help: "Rule name, topic or spec key.", completion: .list(Explanation.names))
-  var name: String
+    help: "Rule name, topic or spec key (default: list the topics).",
+    completion: .list(Self.names))
+  var name: String?
 
   @Option(name: .output, help: "Output format. Markdown is available for rules and manual pages.")
   var output = Format.text
 
+  private static var names: [String] { Explanation.names + [SharedOptions.topic] }
+
   func run() throws {
+    guard let name else { return try Output.print(Explanation.index) }
+    if name == SharedOptions.topic { return try Output.print(SharedOptions.page) }
     let text = output == .text ? Explanation.text(of: name) : Manual.markdown(of: name)
     guard let text else {
-      let near = Spelling.nearest(to: name, among: Explanation.names)
+      let near = Spelling.nearest(to: name, among: Self.names)
       let guess = near.map { "; did you mean `\($0)`?" } ?? ""
       throw Refusal("unknown rule or topic `\(name)`\(guess)")
     }

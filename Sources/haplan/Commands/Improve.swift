@@ -44,7 +44,7 @@ struct Improve: ParsableCommand {
   var diff = false
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

@@ -17,7 +17,7 @@ struct Inputs: ParsableCommand {
   var output = AnswerFormat.text
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

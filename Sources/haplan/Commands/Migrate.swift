@@ -85,7 +85,7 @@ struct Migrate: ParsableCommand {
   @Option(help: "When to use color; auto uses it on a terminal.")
   var color = ColorChoice.auto
 
-  @OptionGroup(title: "Running clusters") var running: LiveFlags
+  @OptionGroup var running: LiveFlags
 
   private var from: [String] { running.paths(merge ? inputs : Array(inputs.prefix(1))) }
   private var to: String? { merge ? nil : inputs.dropFirst().first }

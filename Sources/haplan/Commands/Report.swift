@@ -29,7 +29,7 @@ struct Report: ParsableCommand {
   var isStatic = false
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

@@ -40,7 +40,7 @@ struct Status: ParsableCommand {
   var since: String?
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     if since != nil, output == .prometheus {

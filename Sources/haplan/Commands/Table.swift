@@ -58,7 +58,7 @@ struct Table: ParsableCommand {
   var service = "api-write"
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     if check != nil, update != nil {

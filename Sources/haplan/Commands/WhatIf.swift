@@ -42,7 +42,7 @@ struct WhatIf: ParsableCommand {
   var allPairs = false
 
   @OptionGroup var input: InputOptions
-  @OptionGroup(title: "Running clusters") var live: LiveFlags
+  @OptionGroup var live: LiveFlags
 
   func validate() throws {
     if allSingle, allPairs {
