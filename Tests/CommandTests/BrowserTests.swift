@@ -4,7 +4,7 @@ import Testing
 
 /// Renders the pages of all examples in a real browser, at three widths and in light and dark mode.
 /// Nothing may be clipped, overlap or be illegible.
-@Suite(.slow, .enabled(if: Browser.isInstalled, "chromium is not installed")) struct BrowserTests {
+@Suite(.slow, .requires("chromium", Browser.isInstalled)) struct BrowserTests {
   /// The browser's observations.
   struct Seen: Decodable {
     let views: Int

@@ -35,7 +35,8 @@ import Testing
   func `the converted spec gives the same table`(_ example: Example) throws {
     let converted = try Haplan.run(["convert", example.path])
     #expect(converted.status == 0, "\(converted.stderr)")
-    // The headline of a broken cluster says what is down, which a spec does not record.
+    // The headline of a broken cluster says what is down, which a spec does not record. Its tolerances
+    // are still compared.
     let isIntact = !converted.stderr.contains("down right now")
     #expect(
       try table([example.path], hasHeadline: isIntact)

@@ -90,10 +90,7 @@ import Testing
     #expect(opened - 1 == closed)
   }
 
-  @Test(.slow) func `Graphviz renders the DOT output`() throws {
-    guard try Haplan.shell("command -v dot", ["sh"]).status == 0 else {
-      return print("SKIPPED: DOT is not checked: graphviz is not installed")
-    }
+  @Test(.slow, .requires("dot")) func `Graphviz renders the DOT output`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("mixed.yaml", Self.mixed)
     let inputs =
@@ -127,10 +124,8 @@ import Testing
       #expect(!text.contains("href") && !text.contains("<script") && !text.contains("url("))
       let file = try directory.write("picture.svg", text).path
       let parsed = try Haplan.shell(
-        "command -v python3 >/dev/null || exit 77; "
-          + "exec python3 -c 'import sys, xml.dom.minidom; xml.dom.minidom.parse(sys.argv[1])' \"$1\"",
+        "exec python3 -c 'import sys, xml.dom.minidom; xml.dom.minidom.parse(sys.argv[1])' \"$1\"",
         ["sh", file])
-      if parsed.status == 77 { return print("SKIPPED: SVG is not parsed: python3 is missing") }
       #expect(parsed.status == 0, "\(parsed.stderr)")
     }
   }

@@ -9,10 +9,9 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 24 : 240
 
-  @Test(.slow, arguments: 0..<4) func `results match SCRAM`(_ quarter: Int) throws {
-    guard try Haplan.shell("command -v scram", ["sh"]).status == 0 else {
-      return print("SKIPPED: exported models are not checked: scram is not installed")
-    }
+  @Test(.slow, .requires("scram"), arguments: 0..<4) func `results match SCRAM`(_ quarter: Int)
+    throws
+  {
     let directory = try TemporaryDirectory()
     var compared = 0
     for round in stride(from: quarter, to: Self.rounds, by: 4) {

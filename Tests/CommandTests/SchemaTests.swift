@@ -114,18 +114,14 @@ import Testing
     try expect("migration-report", accepts: false, [place.path])
   }
 
-  /// Validates `files` with Python's jsonschema, and reports it if the module is not installed.
+  /// Validates `files` with Python's jsonschema.
   private func expect(_ schema: String, accepts: Bool, _ files: [String]) throws {
     let directory = try TemporaryDirectory()
     let place = try directory.write("schema.json", try Haplan.run(["schema", schema]).stdout)
     let script = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/validate.py").path
     let result = try Haplan.shell(
-      "command -v python3 >/dev/null || exit 77; exec python3 \"$@\"",
+      "exec python3 \"$@\"",
       ["sh", script, place.path] + files)
-    guard result.status != 77 else {
-      return print(
-        "SKIPPED: schema \(schema) is not checked: python3 with jsonschema and yaml is missing")
-    }
     #expect(result.status == (accepts ? 0 : 1), "\(result.stderr)")
   }
 

@@ -27,24 +27,29 @@ import Testing
   }
 
   private static let commands = [
-    ("check -v .", "text concise json sarif junit github gitlab checkstyle markdown html"),
-    ("check page/setup.md", "text json"), ("table .", "text markdown json csv html"),
-    ("table unit", "openpsa"), ("diagram unit", "mermaid dot svg"), ("report .", "html"),
-    ("inputs .", "text json"), ("convert .", "yaml"), ("convert unit", "json"),
-    ("status .", "text json prometheus"), ("improve .", "text json yaml"),
-    ("what-if --fail e1 unit", "text json"), ("can-drain e1 unit", "text json"),
-    ("diff unit kubeadm", "text markdown json"), ("migrate unit spec", "text markdown json"),
-    ("plan unit", "text json yaml"),
+    ("check -v INPUT", "text concise json sarif junit github gitlab checkstyle markdown html"),
+    ("check page/setup.md", "text json"), ("table INPUT", "text markdown json csv html openpsa"),
+    ("diagram INPUT", "mermaid dot svg"), ("report INPUT", "html"), ("inputs INPUT", "text json"),
+    ("convert INPUT", "yaml json"), ("status INPUT", "text json prometheus"),
+    ("improve INPUT", "text json yaml"), ("what-if --fail m1 INPUT", "text json"),
+    ("can-drain m1 INPUT", "text json"), ("diff INPUT kubeadm", "text markdown json"),
+    ("migrate INPUT spec", "text markdown json"), ("plan INPUT", "text json yaml"),
   ].flatMap { command, formats in formats.split(separator: " ").map { "\(command) -o \($0)" } }
 
+  /// Each command gets all files, some of which are invalid, and then inputs that it can answer for.
   @Test(.slow, arguments: commands)
   func `no command prints the marker`(_ command: String) throws {
     let directory = try TemporaryDirectory()
     try Self.plant(in: directory)
-    let result = try Haplan.run(command.split(separator: " ").map(String.init), cwd: directory.url)
-    #expect(result.status <= 2 && !result.stderr.contains("Usage:"), "\(result.stderr)")
-    #expect(!(result.stdout + result.stderr).isEmpty)
-    Self.expectClean(result.stdout + result.stderr, command)
+    var hasAnswered = false
+    for input in [".", "unit", "spec", "running"] {
+      let words = command.replacing("INPUT", with: input).split(separator: " ").map(String.init)
+      let result = try Haplan.run(words, cwd: directory.url)
+      #expect(result.status <= 2 && !result.stderr.contains("Usage:"), "\(result.stderr)")
+      Self.expectClean(result.stdout + result.stderr, "\(words)")
+      hasAnswered = hasAnswered || result.status < 2 && !result.stdout.isEmpty
+    }
+    #expect(hasAnswered)
   }
 
   @Test func `every format is quoted with its secrets masked`() throws {

@@ -95,12 +95,19 @@ import Testing
     }
   }
 
+  /// Returns the name of one of the machines in a directory.
+  private static func machine(in directory: TemporaryDirectory) throws -> String {
+    let spec = try Haplan.run(["convert", "."], cwd: directory.url).stdout
+    return spec.firstMatch(of: /nodes:\s+- \{?name: ([\w.-]+)/).map { String($0.1) } ?? "master-1"
+  }
+
   /// Every example gets the default output of `check`. The other commands and formats take turns,
-  /// unless HAPLAN_LONG_TESTS is set.
+  /// unless HAPLAN_LONG_TESTS is set. An output also gets every input until it has given a real answer,
+  /// because one that only refuses its input cannot leak anything.
   @Test(.slow) func `no output has the value of an unknown key or flag`() throws {
     let commands = try Self.commands()
     #expect(commands.count > 40 && commands.contains(["check", "--diff", "INPUT"]))
-    var (turn, elisions) = (0, 0)
+    var (turn, elisions, unanswered) = (0, 0, commands)
     for example in Example.all {
       let marked = try Self.markedLines(of: example)
       for placement in marked.isEmpty ? [] : Placement.allCases {
@@ -115,11 +122,15 @@ import Testing
         }
         let share = Self.isLong ? commands : [commands[turn % commands.count]]
         turn += 1
-        for command in [["check", "-v", "INPUT"]] + share {
+        let waiting = placement == .syntaxError ? [] : unanswered.filter { !share.contains($0) }
+        let needsMachine = (share + waiting).contains { $0.contains("MACHINE") }
+        let machine = needsMachine ? try Self.machine(in: directory) : ""
+        for command in [["check", "-v", "INPUT"]] + share + waiting {
           let input = command[0] == "plan" ? marked.keys.min() ?? "." : "."
-          let arguments = command.map { ["INPUT": input, "MACHINE": "master-1"][$0] ?? $0 }
+          let arguments = command.map { ["INPUT": input, "MACHINE": machine][$0] ?? $0 }
           let result = try Haplan.run(arguments, cwd: directory.url)
           #expect(result.status < 64 && !result.stderr.contains("Usage:"), "\(arguments)")
+          if result.status < 2, !result.stdout.isEmpty { unanswered.removeAll { $0 == command } }
           let lines = Self.protectedLines(of: result.stdout) + result.stderr.split(separator: "\n")
           let leaks = lines.filter { $0.contains(Self.marker) }
           #expect(
@@ -131,6 +142,7 @@ import Testing
       }
     }
     #expect(turn >= commands.count && elisions > 40)
+    #expect(unanswered == [])
   }
 
   @Test(arguments: [

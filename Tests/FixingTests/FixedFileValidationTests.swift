@@ -11,7 +11,7 @@ struct FixedFileValidationTests {
     TextFault.all.filter { $0.place.hasSuffix(name) }.map { MutatedFile($0).after }
   }
 
-  @Test(.enabled(if: has("/usr/sbin/haproxy"), "haproxy is not installed"))
+  @Test(.requires("haproxy", has("/usr/sbin/haproxy")))
   func `HAProxy accepts the fixed files`() throws {
     #expect(Self.fixedTexts("haproxy.cfg").count >= 18)
     for text in Self.fixedTexts("haproxy.cfg") {
@@ -26,9 +26,9 @@ struct FixedFileValidationTests {
   static let stream = "/usr/lib/nginx/modules/ngx_stream_module.so"
 
   @Test(
-    .enabled(
-      if: has("/usr/sbin/nginx") && FileManager.default.fileExists(atPath: stream),
-      "nginx is not installed with its stream module"))
+    .requires(
+      "nginx with its stream module",
+      has("/usr/sbin/nginx") && FileManager.default.fileExists(atPath: stream)))
   func `nginx accepts the fixed files`() throws {
     let ask = "cd \"${0%/*}\" && /usr/sbin/nginx -t -q -c \"$0\" -p . -e \"$PWD/errors\""
     let head = "load_module \(Self.stream); pid pid;\n"
@@ -41,9 +41,8 @@ struct FixedFileValidationTests {
   }
 
   @Test(
-    .enabled(
-      if: has("/usr/sbin/keepalived") && interface != nil,
-      "keepalived is not installed, or has no interface"))
+    .requires("keepalived and a network interface", has("/usr/sbin/keepalived") && interface != nil)
+  )
   func `keepalived accepts the fixed files`() throws {
     // The fixtures' `killall` may not be installed, and keepalived requires a user for its scripts.
     let secure = "global_defs {\n  enable_script_security\n  script_user root\n}\n"
@@ -65,7 +64,7 @@ struct FixedFileValidationTests {
 
   @Test(
     .slow,
-    .enabled(if: has("/usr/bin/systemd-analyze"), "systemd-analyze is not on this machine"))
+    .requires("systemd-analyze", has("/usr/bin/systemd-analyze")))
   func `systemd accepts the fixed units`() throws {
     let ask = "/usr/bin/systemd-analyze verify \"$0\""
     var texts = Self.fixedTexts(".service")

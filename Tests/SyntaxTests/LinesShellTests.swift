@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Syntax
@@ -25,7 +26,7 @@ private func shellSource(_ text: String) -> MappedText {
 
 private let hasBash = FileManager.default.isExecutableFile(atPath: "/bin/bash")
 
-@Suite("Shell scripts are read as bash reads them", .enabled(if: hasBash, "no /bin/bash here"))
+@Suite("Shell scripts are read as bash reads them", .requires("/bin/bash", hasBash))
 struct LinesShellTests {
   static let wordCases = [
     "a", "a b", "  a   b  ", "a\tb", "'a b'", "\"a b\"", "a'b'c", "a\"b\"c", "\"a'b\"", "'a\"b'",

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Syntax
@@ -77,7 +78,7 @@ struct LinesSystemdTests {
 
   @Test(
     "words of commands, continuations and ignored lines",
-    .enabled(if: Systemd.has(Systemd.analyze), "systemd-analyze is not on this machine"))
+    .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
   func commands() throws {
     var text = "[Service]\nType=oneshot\n"
     for value in Self.values { text += "ExecStart=/bin/true \(value)\n" }
@@ -104,7 +105,7 @@ struct LinesSystemdTests {
 
   @Test(
     "Environment= lines are read as systemd reads them",
-    .enabled(if: Systemd.has(Systemd.analyze), "systemd-analyze is not on this machine"))
+    .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
   func environmentLines() throws {
     let text = """
       [Service]
@@ -155,9 +156,7 @@ struct LinesSystemdTests {
 
   @Test(
     "environment files are read as systemd reads them",
-    .enabled(
-      if: Systemd.has(Systemd.environmentGenerator),
-      "systemd's environment generator is not on this machine"))
+    .requires("systemd's environment generator", Systemd.has(Systemd.environmentGenerator)))
   func environmentFiles() throws {
     let printed = try Systemd.withDirectory { directory in
       let configuration = directory.appending(path: "environment.d")

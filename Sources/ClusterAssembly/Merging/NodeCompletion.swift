@@ -343,6 +343,10 @@ extension ClusterBuilder {
       guard let (text, url) = urls.first(where: { !$0.1.isLoopback }) else { return nil }
       return NamedMachine(host: text.map { _ in url.host }, label: member.name?.value)
     }
+    // If a spec lists the members, any other endpoint is an alias or a mistake.
+    if documents.contains(where: { $0.part.format == .haplan && !$0.part.members.isEmpty }) {
+      return own
+    }
     let endpoints = documents.flatMap(\.part.flagSets).filter { $0.component == .apiServer }
       .compactMap { $0.flag("etcd-servers") }.flatMap { flag -> [NamedMachine] in
         let texts = (flag.text ?? "").split(separator: ",")

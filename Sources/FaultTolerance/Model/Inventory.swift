@@ -32,8 +32,9 @@ struct Inventory {
     controllerManagers = cluster.controllerManagers.map { add(.controllerManager, $0.name) }
     schedulers = cluster.schedulers.map { add(.scheduler, $0.name) }
     addBalancers(cluster)
+    let shared = cluster.dependencies.isEmpty ? [:] : balancerHosts(of: cluster)
     for host in cluster.dependencyHosts {
-      workers[host.name] = balancerHosts(of: cluster)[host.name] ?? add(.machine, host.name)
+      workers[host.name] = shared[host.name] ?? add(.machine, host.name)
     }
     dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
     for place in cluster.places + cluster.dependencyDomains {
@@ -46,8 +47,11 @@ struct Inventory {
 
   /// Returns the event of each load balancer's machine that is also a worker, by the worker's name.
   func balancerHosts(of cluster: Cluster) -> [String: Int] {
+    let named = Set(cluster.dependencyHosts.map(\.name))
     let pairs = hosts.compactMap(\.self).compactMap { event in
-      cluster.stated.presence.workersOfBalancers[events[event].name].map { ($0, event) }
+      let name = events[event].name
+      let worker = cluster.stated.presence.workersOfBalancers[name]
+      return (worker ?? (named.contains(name) ? name : nil)).map { ($0, event) }
     }
     return Dictionary(pairs) { first, _ in first }
   }

@@ -149,9 +149,10 @@ struct ElementNames {
     Spelling.nearest(to: word, among: known).map { "; did you mean `\($0)`?" } ?? ""
   }
 
-  /// Splits `class=name` or `class:name`, but not an IPv6 address.
+  /// Splits `class=name` or `class:name`, but not an IPv6 address or a URL.
   private static func split(_ text: String) -> (className: String?, name: String)? {
-    guard IPAddress.parse(text) == nil else { return nil }
+    guard IPAddress.parse(text) == nil, !text.prefix(while: { $0 != "=" }).hasSubstring("://")
+    else { return nil }
     return text.firstIndex { $0 == "=" || $0 == ":" }.map {
       (String(text[..<$0]), String(text[text.index(after: $0)...]))
     }

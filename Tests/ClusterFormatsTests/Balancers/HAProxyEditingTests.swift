@@ -1,6 +1,7 @@
 import ClusterFormats
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @Suite("Edits preserve the style of HAProxy configs, and HAProxy accepts the result")
@@ -123,7 +124,7 @@ struct HAProxyEditingTests {
   }
 
   @Test(
-    .enabled(if: ConfigValidator.haproxy.isInstalled, "haproxy is not installed"), arguments: cases)
+    .requires("haproxy", ConfigValidator.haproxy.isInstalled), arguments: cases)
   func `HAProxy accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try Self.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
@@ -133,7 +134,7 @@ struct HAProxyEditingTests {
     }
   }
 
-  @Test(.enabled(if: ConfigValidator.haproxy.isInstalled, "haproxy is not installed"))
+  @Test(.requires("haproxy", ConfigValidator.haproxy.isInstalled))
   func `HAProxy rejects invalid configs`() throws {
     for text in [
       HAProxyFixtures.plain + "  server cp2 10.240.0.12:6443\n",

@@ -1,6 +1,7 @@
 import ClusterFormats
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 /// keepalived configs that the tests read and validate with keepalived.
@@ -214,7 +215,7 @@ enum KeepalivedFixtures {
     _ = Rendering(deep, path: "keepalived.conf")
   }
 
-  @Test(.enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"))
+  @Test(.requires("keepalived", ConfigValidator.keepalived.isInstalled))
   func `keepalived accepts the fixtures`() throws {
     for text in KeepalivedFixtures.all {
       let verdict = try ConfigValidator.keepalived.validate(text)
@@ -222,7 +223,7 @@ enum KeepalivedFixtures {
     }
   }
 
-  @Test(.enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"))
+  @Test(.requires("keepalived", ConfigValidator.keepalived.isInstalled))
   func `keepalived rejects invalid configs`() throws {
     for text in [
       KeepalivedFixtures.kubeadm.replacing("priority 101", with: "priorty 101"),
@@ -261,7 +262,7 @@ enum KeepalivedFixtures {
   }
 
   @Test(
-    .enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"),
+    .requires("keepalived", ConfigValidator.keepalived.isInstalled),
     arguments: edits.indices)
   func `keepalived accepts the edited real servers`(_ index: Int) throws {
     let item = Self.edits[index]

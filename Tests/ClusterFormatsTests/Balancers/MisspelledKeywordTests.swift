@@ -1,5 +1,6 @@
 import ClusterFormats
 import Syntax
+import TestSupport
 import Testing
 
 /// Tests load balancer keywords with a missing letter or two transposed letters.
@@ -141,7 +142,7 @@ import Testing
   }
 
   /// Directives of nginx's stream module.
-  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"))
+  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
   func `rare directives are not reported as typos`() throws {
     let text = Self.samples[1].text.replacing(
       "proxy_timeout 1h;", with: "proxy_timeout 1h; preread_timeout 9s; proxy_protocol_timeout 9s;")
@@ -152,7 +153,7 @@ import Testing
   /// Removes a letter from each word in turn. The real program must reject every word that is
   /// reported as unknown.
   @Test(
-    .enabled(if: ConfigValidator.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: samples)
   func `the real program rejects every reported typo`(_ sample: Sample) throws {
     #expect(try sample.peer.validate(sample.text).accepts)

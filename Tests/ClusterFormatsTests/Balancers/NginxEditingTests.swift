@@ -1,6 +1,7 @@
 import ClusterFormats
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @Suite("Edits preserve the style of nginx configs, and nginx accepts the result")
@@ -41,7 +42,7 @@ struct NginxEditingTests {
     #expect(text != item.text)
   }
 
-  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"), arguments: cases)
+  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled), arguments: cases)
   func `nginx accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try HAProxyEditingTests.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
@@ -51,7 +52,7 @@ struct NginxEditingTests {
     }
   }
 
-  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"))
+  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
   func `nginx rejects invalid configs`() throws {
     for text in [
       NginxFixtures.stream.replacing("max_fails=3", with: "max_fail=3"),
@@ -64,7 +65,7 @@ struct NginxEditingTests {
     }
   }
 
-  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"))
+  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
   func `nginx accepts the HTTP fixture`() throws {
     let verdict = try ConfigValidator.nginx.validate(NginxFixtures.http)
     #expect(verdict.accepts, "\(verdict.output)")

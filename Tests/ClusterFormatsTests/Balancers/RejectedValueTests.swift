@@ -1,5 +1,6 @@
 import ClusterFormats
 import Syntax
+import TestSupport
 import Testing
 
 /// Tests values and misplaced directives that a load balancer rejects or misinterprets. Each case
@@ -90,7 +91,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: ConfigValidator.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: refused)
   func `the real program rejects the same mistakes`(_ mistake: Mistake) throws {
     let peer = mistake.sample.peer
@@ -136,7 +137,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: ConfigValidator.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: taken)
   func `the real program accepts the same variations`(_ form: Mistake) throws {
     #expect(try form.sample.peer.validate(form.text).accepts)

@@ -2,6 +2,7 @@ import ClusterFormats
 import ClusterModel
 import Foundation
 import Syntax
+import TestSupport
 import Testing
 
 /// Tests components that are started by a shell script in a pod, a unit or another script.
@@ -122,7 +123,7 @@ import Testing
 
   /// Compares the arguments that a real shell passes to etcd after each edit with the intended
   /// ones.
-  @Test(.enabled(if: Self.hasShell, "no /bin/bash here"), arguments: examples)
+  @Test(.requires("/bin/bash", Self.hasShell), arguments: examples)
   func `the shell passes the edited arguments`(example: Example) throws {
     let before = try Self.started(example.pod)
     #expect(before == ["--name=e0", "--heartbeat-interval=150", "--election-timeout=1500"])

@@ -1,5 +1,6 @@
 import ClusterFormats
 import ClusterModel
+import TestSupport
 import Testing
 
 /// Tests unit file lines that systemd ignores or rejects. Each case is confirmed with systemd.
@@ -42,7 +43,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: ConfigValidator.systemd.isInstalled, "systemd-analyze is not installed"),
+    .requires("systemd-analyze", ConfigValidator.systemd.isInstalled),
     arguments: refused.map { [$0, $1] })
   func `systemd reports the same mistakes`(_ change: [String]) throws {
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
@@ -54,7 +55,7 @@ import Testing
     #expect(!Self.isReported(Self.unit))
   }
 
-  @Test(.enabled(if: ConfigValidator.systemd.isInstalled, "systemd-analyze is not installed"))
+  @Test(.requires("systemd-analyze", ConfigValidator.systemd.isInstalled))
   func `systemd accepts the valid unit`() throws {
     let answer = try ConfigValidator.systemd.validate(Self.unit)
     #expect(answer.accepts, "\(answer.output)")

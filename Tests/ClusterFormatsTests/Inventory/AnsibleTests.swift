@@ -16,7 +16,9 @@ import Testing
 
   static let count = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 1500 : 80
 
-  @Test(.slow) func `inventories are read as Ansible reads them`() throws {
+  @Test(.slow, .requires("ansible-inventory")) func `inventories are read as Ansible reads them`()
+    throws
+  {
     let directory = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-ansible-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
@@ -25,9 +27,7 @@ import Testing
       var maker = InventoryGenerator(seed: UInt64(number + 1))
       paths.append(try maker.write(to: directory.appendingPathComponent("\(number)")))
     }
-    guard let answers = try ask(paths, directory) else {
-      return print("SKIPPED: inventories are not compared with Ansible: ansible-core is missing")
-    }
+    let answers = try #require(try ask(paths, directory))
     #expect(answers.count == paths.count)
     var refused = 0
     for (path, answer) in zip(paths, answers) {

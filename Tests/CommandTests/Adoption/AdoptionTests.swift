@@ -72,7 +72,7 @@ import Testing
   }
 
   /// Runs the real pre-commit, if it is installed.
-  @Test(.enabled(if: CompletionTests.has("pre-commit"), "pre-commit is not installed"))
+  @Test(.requires("pre-commit", CompletionTests.has("pre-commit")))
   func `pre-commit blocks a commit that lowers tolerance`() throws {
     let directory = try TemporaryDirectory()
     try FileManager.default.createSymbolicLink(

@@ -41,7 +41,7 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: has("bash"), "bash is not installed"))
+  @Test(.requires("bash", has("bash")))
   func `bash completes commands and options`() throws {
     expectAnswers(
       try answers(
@@ -60,7 +60,7 @@ import Testing
         """))
   }
 
-  @Test(.slow, .enabled(if: has("fish"), "fish is not installed"))
+  @Test(.slow, .requires("fish", has("fish")))
   func `fish completes commands and options`() throws {
     expectAnswers(
       try answers(
@@ -75,7 +75,7 @@ import Testing
   }
 
   /// zsh completes only in a terminal, so this checks only that the functions load.
-  @Test(.enabled(if: has("zsh"), "zsh is not installed"))
+  @Test(.requires("zsh", has("zsh")))
   func `zsh loads the completion functions`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("f/_haplan", Haplan.run(["completions", "zsh"]).stdout)

@@ -17,7 +17,7 @@ import Testing
     #expect(result.stdout == "passed\n", "\(result.stderr)")
   }
 
-  @Test(.enabled(if: Self.has("actionlint"), "actionlint is not installed"))
+  @Test(.requires("actionlint", Self.has("actionlint")))
   func `the workflows pass actionlint`() throws {
     let directory = try TemporaryDirectory()
     for (name, flags) in ["plain": [], "from": ["--from", "https://example.com/haplan"]] {

@@ -1,7 +1,6 @@
 import Foundation
+import TestSupport
 import Testing
-
-private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.status == 0
 
 /// Evidence about certificates, etcd's space and physical hosts, in the forms in which it is found.
 @Suite struct EvidenceTests {
@@ -68,7 +67,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
   }
 
   /// etcd verifies peers with `--peer-trusted-ca-file` alone (etcd.io, Transport security model).
-  @Test(.enabled(if: hasOpenSSL), arguments: [("issuing", false), ("root", true)])
+  @Test(.requires("openssl"), arguments: [("issuing", false), ("root", true)])
   func `every link of the peer CA counts, also in a shared directory`(
     subject: String, isRenewed: Bool
   ) throws {
@@ -137,7 +136,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
     #expect(text.contains("certificate etcd-peer on b expires on 2031-05-09") == counts, "\(text)")
   }
 
-  @Test(.enabled(if: hasOpenSSL)) func `the published CA applies to every node`() throws {
+  @Test(.requires("openssl")) func `the published CA applies to every node`() throws {
     let pem = try HostTrees.certificate(days: 100).replacing("\n", with: "\\n")
     let map =
       "{kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: \"\(pem)\"}}"

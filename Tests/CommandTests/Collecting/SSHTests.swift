@@ -2,10 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.status == 0
-
 /// Runs the real script against directory trees, through a stand-in for ssh.
-@Suite(.enabled(if: hasOpenSSL, "openssl is not installed")) struct SSHTests {
+@Suite(.requires("openssl")) struct SSHTests {
   @Test(arguments: HostTrees.Layout.allCases)
   func `one command finds the faults, and no secret leaves a host`(_ layout: HostTrees.Layout)
     throws

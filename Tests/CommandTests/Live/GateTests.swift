@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Runs the drain gates in docs/running-cluster.md and examples/recipes verbatim.
@@ -114,9 +115,7 @@ import Testing
   private static let ansible = "/usr/bin/ansible-playbook"
 
   @Test(
-    .enabled(
-      if: FileManager.default.isExecutableFile(atPath: ansible),
-      "ansible-playbook is not on this machine"))
+    .requires("ansible-playbook", FileManager.default.isExecutableFile(atPath: ansible)))
   func `Ansible accepts the tasks`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("play.yaml", recipe("reboot.yaml"))

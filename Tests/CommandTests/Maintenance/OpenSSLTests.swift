@@ -2,10 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.status == 0
-
 /// Compares haplan's reading of generated certificates with `openssl x509`.
-@Suite(.enabled(if: hasOpenSSL, "openssl is not installed")) struct OpenSSLTests {
+@Suite(.requires("openssl")) struct OpenSSLTests {
   private static let names = "DNS:api.example,DNS:*.k8s.example,IP:10.0.0.9,IP:fd00::9"
 
   @discardableResult

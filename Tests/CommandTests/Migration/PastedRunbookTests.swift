@@ -25,7 +25,7 @@ import Testing
       Case(tool: "kops", command: "delete instancegroup", faults: ["unhealthy", "declined"]),
       Case(tool: "cluster-api", command: "kubectl patch", faults: ["unhealthy"]),
     ]
-    + ["zsh -f +Z +m -i", "dash +m -i"].filter { path(of: $0.prefix { $0 != " " }) != nil }.map {
+    + ["zsh -f +Z +m -i", "dash +m -i"].map {
       Case(tool: "kubeadm", command: "kubeadm reset", faults: ["leader"], shell: $0)
     }
 
@@ -106,7 +106,7 @@ import Testing
     return (try String(contentsOf: directory.file("calls"), encoding: .utf8), result.stderr)
   }
 
-  @Test(.slow, arguments: cases, ["text", "markdown", "json"])
+  @Test(.slow, .requires("zsh"), .requires("dash"), arguments: cases, ["text", "markdown", "json"])
   func `a failed check stops the irreversible command`(_ item: Case, _ format: String) throws {
     let directory = try stage()
     let runbook = try runbook(item.tool, format, in: directory)

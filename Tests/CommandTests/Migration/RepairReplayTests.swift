@@ -80,7 +80,7 @@ import Testing
   ]
 
   @Test(
-    .enabled(if: ReplayTests.isPossible, "etcd or etcdctl is not on this machine"), arguments: cases
+    .requires("etcd and etcdctl", ReplayTests.isPossible), arguments: cases
   )
   func `the printed commands end with a healthy cluster that has every key`(_ item: Case) throws {
     let directory = try TemporaryDirectory()

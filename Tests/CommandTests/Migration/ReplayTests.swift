@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"), arguments: cases)
+  @Test(.requires("etcd and etcdctl", isPossible), arguments: cases)
   func `every step succeeds, and no write is lost`(_ item: Case) throws {
     let directory = try TemporaryDirectory()
     let base = Self.ports + 12 * (Self.cases.firstIndex { $0.title == item.title } ?? 0)
@@ -53,7 +53,7 @@ import Testing
 
   /// Adding an unstarted voting member to a single member loses quorum, which the writer must
   /// detect.
-  @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"))
+  @Test(.requires("etcd and etcdctl", isPossible))
   func `quorum loss is detected`() throws {
     let directory = try TemporaryDirectory()
     let base = Self.ports + 12 * Self.cases.count

@@ -57,7 +57,7 @@ import Testing
     FileManager.default.isExecutableFile(atPath: $0)
   }
 
-  @Test(.slow, .enabled(if: etcd != nil, "etcd is not on this machine"), arguments: cases)
+  @Test(.slow, .requires("etcd", etcd != nil), arguments: cases)
   func `etcd rejects the configs that haplan says it rejects`(_ item: Case) throws {
     let directory = try TemporaryDirectory()
     let head = [
@@ -79,7 +79,7 @@ import Testing
   }
 
   /// Since 3.4, etcd rejects this even if both have the same value.
-  @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: [false, true])
+  @Test(.requires("etcd", etcd != nil), arguments: [false, true])
   func `etcd rejects a flag that is also set by its environment variable`(_ hasBoth: Bool) throws {
     let directory = try TemporaryDirectory()
     let data = directory.file("data").path

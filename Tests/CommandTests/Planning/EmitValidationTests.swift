@@ -50,7 +50,7 @@ import Testing
 
   static let haproxy = "/usr/sbin/haproxy"
 
-  @Test(.enabled(if: has(haproxy), "haproxy is not on this machine"))
+  @Test(.requires("haproxy", has(haproxy)))
   func `HAProxy accepts the emitted configs`() throws {
     try expectTaken("haproxy.cfg", word: "balance") { text in
       try Self.judge(
@@ -60,7 +60,7 @@ import Testing
 
   static let nginx = "/usr/sbin/nginx"
 
-  @Test(.enabled(if: has(nginx), "nginx is not on this machine"))
+  @Test(.requires("nginx", has(nginx)))
   func `nginx accepts the emitted configs`() throws {
     try expectTaken("nginx.conf", word: "least_conn") { text in
       try Self.judge(
@@ -78,9 +78,9 @@ import Testing
     }
 
   @Test(
-    .enabled(
-      if: has(keepalived) && interface != nil && has("/usr/bin/curl"),
-      "keepalived, curl or a network interface is not on this machine"))
+    .requires(
+      "keepalived, curl and a network interface",
+      has(keepalived) && interface != nil && has("/usr/bin/curl")))
   func `keepalived accepts the emitted configs`() throws {
     try expectTaken("keepalived.conf", word: "virtual_router_id") { text in
       try Self.judge(
@@ -92,7 +92,7 @@ import Testing
 
   static let systemd = "/usr/bin/systemd-analyze"
 
-  @Test(.enabled(if: has(systemd), "systemd-analyze is not on this machine"))
+  @Test(.requires("systemd-analyze", has(systemd)))
   func `systemd accepts the emitted units`() throws {
     let programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
     let stubs = try TemporaryDirectory()
@@ -112,7 +112,7 @@ import Testing
 
   static let ansible = "/usr/bin/ansible-inventory"
 
-  @Test(.enabled(if: has(ansible), "ansible-inventory is not on this machine"))
+  @Test(.requires("ansible-inventory", has(ansible)))
   func `Ansible reads the hosts of the plan`() throws {
     var texts: Set<String> = []
     for plan in try EmittedPlan.all.get() where plan.tools.contains("kubespray") {

@@ -67,9 +67,7 @@ import Testing
   /// `script` provides the terminal. Without a terminal, no progress is shown.
   @Test(
     .slow,
-    .enabled(
-      if: FileManager.default.isExecutableFile(atPath: "/usr/bin/script"),
-      "script is not on this machine"))
+    .requires("script", FileManager.default.isExecutableFile(atPath: "/usr/bin/script")))
   func `progress is shown only on a terminal`() throws {
     let directory = try TemporaryDirectory()
     let request = try directory.write("request.yaml", Self.longest).path

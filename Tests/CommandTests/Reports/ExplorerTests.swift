@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Drives the report's script in a real browser, and compares what it shows with `what-if`.
-@Suite(.slow, .enabled(if: Browser.isInstalled, "chromium is not installed")) struct ExplorerTests {
+@Suite(.slow, .requires("chromium", Browser.isInstalled)) struct ExplorerTests {
   /// The state of the page after one selection.
   struct Shown: Decodable {
     let services: [String: String]

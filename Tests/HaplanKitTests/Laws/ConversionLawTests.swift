@@ -2,6 +2,7 @@ import ClusterModel
 import FaultTolerance
 import HaplanKit
 import Reporting
+import Rules
 import TestSupport
 import Testing
 
@@ -37,29 +38,49 @@ import Testing
     #expect(fixes >= 60)
   }
 
-  @Test(.slow) func `any other input loses only what convert names`() throws {
-    var (whole, partial) = (0, 0)
-    for item in LawCorpus.examples + LawCorpus.recorded {
-      guard let (before, after, said) = try Self.convert(item) else { continue }
-      let comment: Comment = "\(said)\n\(item.comment)"
-      #expect(before.headline == after.headline || said.contains(after.headline), comment)
-      #expect(before.fix == after.fix || said.contains(after.fix ?? "no fix"), comment)
-      #expect(before.unmet == after.unmet || said.contains("requirement"), comment)
-      for line in before.assumed.map(\.text) + before.unknown.map(\.text) {
-        #expect(
-          (after.assumed.map(\.text) + after.unknown.map(\.text)).contains(line)
-            || said.contains(line), comment)
-      }
-      for rule in before.errors {
-        #expect(after.errors.contains(rule) || said.contains(rule), comment)
-      }
-      if before.headline == after.headline, before.fix == after.fix {
-        whole += 1
-      } else {
-        partial += 1
+  /// The answers of a model with everything up: its size, and how many failures of each type every
+  /// service is certain to survive.
+  private static func figures(of cluster: Cluster) -> [String: Int] {
+    let assessment = Assessment(cluster)
+    var figures = ["nodes": cluster.controlPlaneNodes.count]
+    if cluster.etcd.isComplete { figures["members"] = cluster.etcd.members.count }
+    for service in Service.allCases {
+      for row in assessment.tolerance(of: service) {
+        figures["\(service) \(row.failureClass.name)"] = row.figures?.guaranteed
       }
     }
-    // Naming a loss is no substitute for converting well.
-    #expect(whole >= 600 && partial < whole / 5, "\(whole) whole, \(partial) partial")
+    return figures
+  }
+
+  /// Whether the input has a mistake, or a fact that a spec has no key for.
+  private static func exceedsSpec(_ cluster: Cluster, of item: LawCase) -> Bool {
+    cluster.dependencies.contains { $0.kind != .external && $0.kind != .webhook }
+      || cluster.balancers.contains { !$0.vrrp.isEmpty || $0.kubeVIP != nil }
+      || cluster.stated.hasKubeletsOnOneMachine || !cluster.stated.versions.isEmpty
+      || item.check.findings.contains { $0.severity > .note && !$0.concernsTopology }
+  }
+
+  @Test(.slow) func `any other input and its spec are models with the same figures`() throws {
+    var (compared, exempt) = (0, 0)
+    for item in LawCorpus.examples + LawCorpus.recorded {
+      guard let cluster = item.cluster else { continue }
+      let bytes = Converting.yaml(item.reading)
+      let spec = Reading.read(spec: bytes, like: Options())
+      let comment: Comment = "\(item.comment)\nbecame\n\(String(decoding: bytes, as: UTF8.self))"
+      let converted = try #require(spec.problems.isEmpty ? spec.clusters.first : nil, comment)
+      let (before, after) = (Self.figures(of: cluster), Self.figures(of: converted))
+      // A spec states as facts what was only guessed, so it may have more figures.
+      let changed = before.filter { after[$0.key] ?? $0.value != $0.value }.keys.sorted()
+      if changed.isEmpty {
+        compared += before.count { after[$0.key] != nil }
+        continue
+      }
+      exempt += 1
+      #expect(
+        Self.exceedsSpec(cluster, of: item),
+        "\(changed.map { "\($0): \(before[$0] ?? 0) to \(after[$0] ?? 0)" }) \(comment)")
+      #expect(!ConversionLosses.notices(item.reading, converted: bytes).isEmpty, comment)
+    }
+    #expect(compared >= 20_000 && exempt < 60, "\(compared) equal figures, \(exempt) exempt inputs")
   }
 }

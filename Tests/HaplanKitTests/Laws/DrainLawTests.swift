@@ -21,9 +21,15 @@ import Testing
         if isYes { yeses += 1 }
         // The corpus is large, so other answers are compared only for workers.
         guard isYes || workers.contains(name) else { continue }
-        let answers = ["machine=\(name)", name].compactMap { isDown(without: $0, item.reading) }
-        #expect(!isYes || !answers.isEmpty, "what-if refuses \(name) in \(item.comment)")
-        guard answers.contains(true) else { continue }
+        do {
+          guard try isDown(without: name, item.reading) else {
+            #expect((try? isDown(without: "machine=\(name)", item.reading)) != true, item.comment)
+            continue
+          }
+        } catch {
+          Issue.record("what-if refuses \(name) (\(error)) in \(item.comment)")
+          continue
+        }
         outages += 1
         if cluster.runsControlPlanePart(name) { onWorkers += 1 }
         #expect(!isYes, "\(name) in \(item.comment)")
@@ -32,12 +38,12 @@ import Testing
     #expect(outages >= 20 && onWorkers >= 3 && yeses >= 100, "\(outages) \(onWorkers) \(yeses)")
   }
 
-  /// Returns `nil` if `what-if` refuses the name.
-  private func isDown(without failure: String, _ reading: Reading) -> Bool? {
+  /// Throws if `what-if` refuses the name.
+  private func isDown(without failure: String, _ reading: Reading) throws -> Bool {
     var question = WhatIfQuestion()
     question.failures = [failure]
-    guard case .services(let outcomes, _)? = try? question.report(of: reading).clusters[0].answer
-    else { return nil }
+    guard case .services(let outcomes, _) = try question.report(of: reading).clusters[0].answer
+    else { throw Refusal("the answer is not about services") }
     return outcomes.contains { $0.status == .down }
   }
 
@@ -63,7 +69,7 @@ import Testing
         "w1 Ready <none> 9d v1.33.1 10.4.0.9", "w2 Ready <none> 9d v1.33.1 10.4.0.8", "",
       ]).joined(separator: "\n").replacing(" ", with: "   ")
     let reading = try LawCase("shop", [("cluster.yaml", spec), ("nodes.txt", nodes)]).reading
-    #expect(isDown(without: "w1", reading) == true && isDown(without: "w2", reading) == false)
+    #expect(try isDown(without: "w1", reading) && !isDown(without: "w2", reading))
     #expect(DrainQuestion(machines: ["w1"]).report(of: reading).reason == .outage)
     #expect(DrainQuestion(machines: ["w2"]).report(of: reading).status == .yes)
   }
