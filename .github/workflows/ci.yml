@@ -13,9 +13,15 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: swift:6.2
+    # The tests of the container image create namespaces.
+    container: {image: "swift:6.2", options: --privileged}
     steps:
       - uses: actions/checkout@v4
+      - name: Install micromamba
+        run: |
+          apt-get update -q
+          apt-get install -y -q curl bzip2
+          curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | tar xj -C /usr/local bin/micromamba
       - name: Test
         run: |
           git config --global --add safe.directory "$PWD"
@@ -67,7 +73,7 @@ jobs:
         run: |
           bin/install-needs verify
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          Packaging/verify dist
+          Tools/Packaging/verify dist
   publish:
     needs: [test, verify]
     runs-on: ubuntu-latest
@@ -84,5 +90,5 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          Packaging/index "${GITHUB_REF_NAME#v}" dist
+          Tools/Packaging/index "${GITHUB_REF_NAME#v}" dist
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes dist/*

@@ -17,7 +17,7 @@ import Testing
     #expect(try Haplan.run(["man", "nothing"]).status == 2)
   }
 
-  @Test(.enabled(if: CompletionTests.has("groff"), "groff is not installed"))
+  @Test(.requires("groff", CompletionTests.has("groff")))
   func `groff accepts the man pages`() throws {
     let directory = try TemporaryDirectory()
     #expect(try Haplan.run(["man", "--folder", "m"], cwd: directory.url).status == 0)
@@ -29,7 +29,7 @@ import Testing
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
-  @Test(.enabled(if: CompletionTests.has("dpkg-deb"), "dpkg-deb is not installed"))
+  @Test(.requires("dpkg-deb", CompletionTests.has("dpkg-deb")))
   func `the packages are complete and reproducible`() throws {
     let directory = try TemporaryDirectory()
     let script = """
@@ -67,11 +67,11 @@ import Testing
   }
 
   /// The real clients are copied into the image, where they run without a network.
-  @Test(.slow, .enabled(if: Self.canVerifyPackages, "requires HAPLAN, kubectl, umoci and bwrap"))
+  @Test(.slow, .requires("HAPLAN, kubectl, umoci and bwrap", Self.canVerifyPackages))
   func `every package runs outside the checkout`() throws {
     let directory = try TemporaryDirectory()
     let script = """
-      KUBECTL=$(command -v kubectl) HAPLAN="$0" bin/release "$1" && Packaging/verify "$1"
+      KUBECTL=$(command -v kubectl) HAPLAN="$0" bin/release "$1" && Tools/Packaging/verify "$1"
       """
     let result = try Haplan.shell(
       script, [Haplan.binary.path, directory.url.path], usesRealClients: true)
@@ -82,7 +82,7 @@ import Testing
     let directory = try TemporaryDirectory()
     let current = ["haplan-1.2.3-linux-amd64.tar.gz", "haplan-1.2.3-linux-arm64.tar.gz"]
     for name in current + ["haplan-1.2.2-linux-amd64.tar.gz"] { try directory.write(name, name) }
-    let result = try Haplan.shell("Packaging/index 1.2.3 \"$0\"", [directory.url.path])
+    let result = try Haplan.shell("Tools/Packaging/index 1.2.3 \"$0\"", [directory.url.path])
     #expect(result.status == 0, "\(result.stderr)")
     for file in ["checksums.txt", "krew.yaml", "haplan.rb"] {
       let text = try directory.read(file)
@@ -120,7 +120,7 @@ import Testing
 
   /// Runs the real lintian, if it is installed. Warnings that arise because a script replaces the
   /// binary are ignored.
-  @Test(.slow, .enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
+  @Test(.slow, .requires("lintian", CompletionTests.has("lintian")))
   func `lintian reports nothing`() throws {
     let directory = try TemporaryDirectory()
     let script = """

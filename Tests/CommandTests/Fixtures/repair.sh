@@ -1,5 +1,6 @@
 # Helpers for running haplan's repairs on real etcd, on top of replay.sh. Each member stands for a
 # machine, whose paths are mapped into the lab directory.
+# shellcheck shell=bash disable=SC2034,SC2154 # replay.sh and the test share writer, lab, base and target.
 true &
 writer=$!
 export ETCDCTL_API=3

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import elf
 
-TOP = Path(__file__).resolve().parent.parent
+TOP = Path(__file__).resolve().parents[2]
 # Zip files cannot hold a date before 1980.
 EARLIEST_TIME = 315532800
 
@@ -43,7 +43,7 @@ def write(haplan: str, version: str, directory: str) -> None:
     tags = platforms(program)
     script, info = f"haplan-{version}.data/scripts/haplan", f"haplan-{version}.dist-info"
     files = {
-        "kubectl_haplan.py": (TOP / "Packaging/kubectl_haplan.py").read_bytes(),
+        "kubectl_haplan.py": (TOP / "Tools/Packaging/kubectl_haplan.py").read_bytes(),
         script: program,
         f"{info}/METADATA": metadata(version).encode(),
         f"{info}/WHEEL": "\n".join([

@@ -20,7 +20,7 @@ from typing import Any, Union
 
 import elf
 
-TOP = Path(__file__).resolve().parent.parent
+TOP = Path(__file__).resolve().parents[2]
 # busybox is the shell. The others serve `diff --rev`, `--ssh`, `--from-command` and house rules.
 PROGRAMS = ["busybox", "git", "ssh", "etcdctl", "jq"]
 CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"

@@ -9,7 +9,7 @@ from cluster import Cluster, kubeconfig
 from gate import WrongAnswer, ask, environment, haplan, stop
 from sandbox import WORK, SetupError, wait_for
 
-RECIPES = Path(__file__).resolve().parent.parent / "examples" / "recipes"
+RECIPES = Path(__file__).resolve().parents[2] / "examples" / "recipes"
 
 
 def expect(cluster: Cluster, *command: str, text: str = "") -> str:
