@@ -7,7 +7,7 @@ inputs:
   release:
     description: >-
       URL of a directory with the artifacts from bin/release. If empty, the action uses an installed
-      haplan, or builds one from its own source, which requires Swift on the runner.
+      haplan, or builds and caches one from its own source, which requires Swift on the runner.
     default: ""
   version:
     description: Version to download from the release URL.
@@ -26,21 +26,54 @@ inputs:
 runs:
   using: composite
   steps:
-    - name: Install haplan
+    - name: Identify the build
+      id: source
+      if: inputs.release == ''
+      shell: bash
+      env:
+        SOURCES: ${{ github.action_path }}
+      run: |
+        set -euo pipefail
+        if command -v haplan >/dev/null; then exit 0; fi
+        # An action is unpacked without its history, so the commit is identified by its content. The
+        # binary loads the toolchain's libraries, so the toolchain is part of the key too.
+        cd "$SOURCES"
+        commit=$({ find Package.swift Sources -type f | sort | git hash-object --stdin-paths; swift --version 2>&1; } |
+          git hash-object --stdin)
+        echo "key=haplan-$RUNNER_OS-$RUNNER_ARCH-$commit" >>"$GITHUB_OUTPUT"
+        echo "$RUNNER_TEMP/haplan-built" >>"$GITHUB_PATH"
+    - name: Restore haplan
+      id: cache
+      if: steps.source.outputs.key != ''
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ runner.temp }}/haplan-built
+        key: ${{ steps.source.outputs.key }}
+    - name: Build haplan
+      if: steps.source.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      env:
+        SOURCES: ${{ github.action_path }}
+      run: |
+        set -euo pipefail
+        "$SOURCES/bin/haplan" --version
+        mkdir -p "$RUNNER_TEMP/haplan-built"
+        cp "$SOURCES/.build/quick/release/haplan" "$RUNNER_TEMP/haplan-built"
+    # Saving now keeps the binary even if the check fails.
+    - name: Save haplan
+      if: steps.source.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ runner.temp }}/haplan-built
+        key: ${{ steps.source.outputs.key }}
+    - name: Download haplan
+      if: inputs.release != ''
       shell: bash
       env:
         RELEASE: ${{ inputs.release }}
         VERSION: ${{ inputs.version }}
-        SOURCES: ${{ github.action_path }}
       run: |
         set -euo pipefail
-        if [ -z "$RELEASE" ]; then
-          if ! command -v haplan >/dev/null; then
-            "$SOURCES/bin/build"
-            echo "$SOURCES/.build/bin" >>"$GITHUB_PATH"
-          fi
-          exit 0
-        fi
         case "$(uname -m)" in x86_64) machine=amd64 ;; *) machine=arm64 ;; esac
         name="haplan-$VERSION-$(uname -s | tr '[:upper:]' '[:lower:]')-$machine"
         cd "$RUNNER_TEMP"
