@@ -31,6 +31,13 @@ struct FileOutcomes: Sendable {
     for exclusion in exclusions where dispositions[exclusion.file] == nil {
       dispositions[exclusion.file] = exclusion.disposition
     }
+    // A playbook may apply a template that selection had set aside.
+    let applied = Set(
+      assembled.models.clusters.filter { $0.formats.contains(.ansibleInventory) }.flatMap(\.files))
+    for exclusion in selected.exclusions
+    where applied.contains(exclusion.file) && TemplateScan.isName(exclusion.path) {
+      dispositions[exclusion.file] = Disposition(.member, .ansibleTemplate)
+    }
     let usage = Usage(assembled, hasDocuments: selected.readings.contains { !$0.documents.isEmpty })
     let settled = assembled.readings.map {
       usage.settling($0, disposition: dispositions[$0.file.id])
