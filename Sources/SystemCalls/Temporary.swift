@@ -10,8 +10,8 @@ extension System {
   /// A temporary file or directory that will be renamed into place. It is locked while its process
   /// runs, so an unlocked one was left behind by a killed run.
   package struct Temporary {
-    /// The part of a temporary name that precedes its digits. Earlier versions put a dot and the
-    /// target's name before it.
+    /// The part of a temporary name that precedes its digits. A leftover file may have a dot and
+    /// the target's name before it.
     private static let nameMarker = ".haplan-"
 
     let path: String

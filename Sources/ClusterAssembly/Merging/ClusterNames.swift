@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Gives each candidate a unique name.
 enum ClusterNames {
-  /// Returns each candidate's name, and the one that earlier releases used if it differs.
+  /// Returns each candidate's name, and the one that stored tables may have if it differs.
   static func of(_ candidates: [Candidate]) -> [(name: ClusterName, former: ClusterName?)] {
     let own = candidates.map { name(of: $0) }
     let earlier = candidates.map { name(of: $0, isFormer: true) }

@@ -132,7 +132,7 @@ package struct Baseline: Sendable {
   }
 
   /// Returns the fingerprint and the baseline entry of each finding. An entry may also match by a
-  /// fingerprint from an earlier release.
+  /// fingerprint that includes the message.
   private func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
     let root = Repository.root
     var prints = Fingerprints(report.files, root: root)

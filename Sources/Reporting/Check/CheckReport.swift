@@ -144,7 +144,7 @@ package struct ClusterReport: Sendable {
       || summary.standing == .open && assessment.isStandaloneServer
   }
 
-  /// The name that earlier releases gave the cluster, if it differs.
+  /// The name that stored tables and baselines may have for the cluster, if it differs.
   package var formerName: String? { cluster.stated.formerName?.text }
   /// The headline of the summary.
   package var verdict: String { summary.headline }

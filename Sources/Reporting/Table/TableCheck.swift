@@ -120,7 +120,7 @@ package enum TableCheck {
     return header.startIndex..<end.endIndex
   }
 
-  /// Maps the names that earlier releases gave to clusters to their current names.
+  /// Maps the names that stored tables may have for clusters to their current names.
   private static func currentNames(_ report: TableReport) -> [String: String] {
     var names: [String: String] = [:]
     for cluster in report.clusters.map(\.cluster) {

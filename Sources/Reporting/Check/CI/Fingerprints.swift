@@ -8,7 +8,7 @@ package struct Fingerprints {
   private let root: SourceRoot
   private var occurrenceCounts: [String: Int] = [:]
 
-  /// The suffix that earlier releases removed from a message before they hashed it.
+  /// The suffix that a stored fingerprint of a message leaves out.
   private static let legacySuffix = ", if these are all"
 
   package init(_ files: FileTexts, root: SourceRoot) {
@@ -35,8 +35,8 @@ package struct Fingerprints {
       Self.joined("input-problem", path, problem.problem.span.map(line) ?? ""))
   }
 
-  /// Returns whether an earlier release gave `finding` this fingerprint. Those releases hashed the
-  /// message too, so the caller passes the `message` that was stored with the fingerprint, and the
+  /// Returns whether `finding` has this fingerprint in the stored form that hashes the message
+  /// too, so the caller passes the `message` that was stored with the fingerprint, and the
   /// number of `duplicates` that may have shared it.
   package func isLegacy(
     _ print: String, of finding: Finding, message: String, duplicates: Int,
