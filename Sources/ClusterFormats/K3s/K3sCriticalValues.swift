@@ -120,11 +120,6 @@ struct K3sCriticalValues {
       bytes[index] &= ~(UInt8.max >> min(8, max(0, prefix - index * 8)))
     }
     bytes[bytes.count - 1] |= offset
-    let written =
-      bytes.count == 4
-      ? bytes.map { String($0) }.joined(separator: ".")
-      : stride(from: 0, to: bytes.count, by: 2)
-        .map { String(Int(bytes[$0]) << 8 | Int(bytes[$0 + 1]), radix: 16) }.joined(separator: ":")
-    return IPAddress.parse(written).map { ($0.description, prefix) }
+    return IPAddress.from(bytes: bytes).map { ($0.description, prefix) }
   }
 }

@@ -41,9 +41,9 @@ package enum CertificateReportFormat: Format {
     -> [Certificate]
   {
     problems += input.documents.problems
-    let entries = input.documents.documents.map(\.root).filter { $0["kind"]?.text == kind }.flatMap
-    {
-      ($0["certificates"]?.children ?? []) + ($0["certificateAuthorities"]?.children ?? [])
+    let reports = input.documents.documents.map(\.root).filter { $0["kind"]?.text == kind }
+    let entries: [DataNode] = reports.flatMap { report in
+      ["certificates", "certificateAuthorities"].flatMap { report[$0]?.children ?? [] }
     }
     return entries.compactMap { entry in
       guard entry["missing"]?.bool() != true, let date = entry.located("expirationDate"),

@@ -82,15 +82,8 @@ struct X509 {
     return try DER.parse(ASN1OctetString(derEncoded: value).bytes).children.compactMap { name in
       guard case .primitive(let bytes) = name.content else { return nil }
       if name.hasTag(2) { return String(decoding: bytes, as: UTF8.self) }
-      return name.hasTag(7) ? address(Array(bytes)) : nil
+      return name.hasTag(7) ? IPAddress.from(bytes: Array(bytes))?.description : nil
     }
-  }
-
-  private static func address(_ bytes: [UInt8]) -> String? {
-    if bytes.count == 4 { return bytes.map { String($0) }.joined(separator: ".") }
-    guard bytes.count == 16 else { return nil }
-    let groups = (0..<8).map { String(Int(bytes[2 * $0]) << 8 | Int(bytes[2 * $0 + 1]), radix: 16) }
-    return IPAddress.parse(groups.joined(separator: ":"))?.description
   }
 }
 

@@ -36,9 +36,10 @@ extension ObjectReader {
     let variables = containers.flatMap { $0["env"]?.children ?? [] }
     var host = SocketHost(name: name, isDaemonSet: isDaemonSet)
     host.hostPaths = volumes.compactMap { $0["hostPath"]?.located("path")?.value }
-    host.words =
-      containers.flatMap { ($0["command"]?.texts ?? []) + ($0["args"]?.texts ?? []) }.map(\.value)
-      + variables.compactMap { $0.located("value")?.value }
+    for container in containers {
+      for key in ["command", "args"] { host.words += container[key]?.texts.map(\.value) ?? [] }
+    }
+    host.words += variables.compactMap { $0.located("value")?.value }
     guard !host.hostPaths.isEmpty,
       !host.words.contains(where: { $0.hasSubstring("--encryption-provider-config") })
     else { return }

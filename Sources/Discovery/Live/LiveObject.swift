@@ -83,8 +83,9 @@ struct LiveObject {
       let words = (spec?["containers"]?.children ?? []).flatMap { container in
         ["command", "args"].flatMap { container[$0]?.children ?? [] }
       }.flatMap { $0.text.split(whereSeparator: \.isWhitespace) }
-      fields.etcdHosts = words.filter { $0.hasPrefix("--etcd-servers") }
-        .flatMap { $0.split { "=,;#".contains($0) } }.filter { $0.hasSubstring("://") }
+      let flags: [Substring] = words.filter { $0.hasPrefix("--etcd-servers") }
+      let values: [Substring] = flags.flatMap { $0.split(whereSeparator: "=,;#".contains) }
+      fields.etcdHosts = values.filter { $0.hasSubstring("://") }
         .compactMap { EndpointURL.parse(String($0)) }.filter { !$0.isLoopback }.map(\.host)
     case "APIVersions":
       let address = root["serverAddressByClientCIDRs"]?.children.first?["serverAddress"]?.text

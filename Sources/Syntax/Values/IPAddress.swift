@@ -16,6 +16,16 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
+  /// Returns the address with the given 4 or 16 bytes, or `nil` for any other length.
+  public static func from(bytes: [UInt8]) -> IPAddress? {
+    let isMapped =
+      bytes.count == 16 && bytes.starts(with: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255])
+    if bytes.count == 4 || isMapped {
+      return IPAddress(storage: .version4(bytes.suffix(4).reduce(0) { $0 << 8 | UInt32($1) }))
+    }
+    return bytes.count == 16 ? IPAddress(storage: .version6(bytes)) : nil
+  }
+
   /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
     if let address = parseVersion4(text) { return IPAddress(storage: .version4(address)) }
@@ -73,10 +83,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
       groups += Array(repeating: 0, count: gap) + halves[1]
     }
     guard groups.count == 8 else { return nil }
-    let bytes = groups.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-    let isMapped = bytes.prefix(10).allSatisfy { $0 == 0 } && bytes[10] == 0xFF && bytes[11] == 0xFF
-    let mapped = UInt32(groups[6]) << 16 | UInt32(groups[7])
-    return IPAddress(storage: isMapped ? .version4(mapped) : .version6(bytes))
+    return from(bytes: groups.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] })
   }
 
   private static func groups(_ text: Substring, isLast: Bool) -> [UInt16]? {

@@ -53,11 +53,15 @@ struct ReadFiles {
     guard let first = list.hosts.first else { return }
     let named = readings.filter { $0.origin == .named && declarations.uses[$0.file.id] == nil }
     let parts = named.flatMap(\.documents).map(\.part)
-    let known = parts.flatMap { part in
-      part.nodes.flatMap { node in
-        ([node.name] + node.addresses.map(\.value)).map { ($0, node.name) }
+    var known: [(String, String)] = []
+    for part in parts {
+      for node in part.nodes {
+        known.append((node.name, node.name))
+        known += node.addresses.map { ($0.value, node.name) }
       }
-        + part.workers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+      for (alias, name) in part.workers.sorted(by: { $0.key < $1.key }) {
+        known.append((alias, name))
+      }
     }
     for host in list.hosts {
       // The name on the command line may be an alias from ssh's config.
