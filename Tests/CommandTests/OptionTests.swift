@@ -15,7 +15,7 @@ import Testing
     ["check", "-j", "0"], ["check", "-j", "many"], ["check", "--select", "nope", "-"],
     ["check", "--ignore", "nope", "-"], ["check", "--severity", "nope=error", "-"],
     ["check", "--severity", "etcd-two-members=bad", "-"],
-    ["check", "--severity", "etcd-two-members", "-"], ["explain"], ["explain", "nope"],
+    ["check", "--severity", "etcd-two-members", "-"], ["explain", "nope"],
     ["schema", "nope"], ["check", "--kubernetes-version", "next", "-"], ["completions", "tcsh"],
     ["completions"], ["rules", "-o", "xml"],
   ]

@@ -2,7 +2,7 @@
 
 Usage: ci_jobs.py HAPLAN REPOSITORY DIRECTORY github|gitlab|action
 """
-import functools, http.server, os, pathlib, re, subprocess, sys, threading
+import functools, http.server, os, pathlib, re, shutil, subprocess, sys, threading
 import yaml
 
 haplan, repository, top, system = sys.argv[1], *map(pathlib.Path, sys.argv[2:4]), sys.argv[4]
@@ -64,26 +64,52 @@ def run_github(steps, job_env, context):
             return next(filter(None, (t[1:-1] if t[0] == "'" else context.get(t) for t in terms)), "")
         return {key: re.sub(r"\$\{\{(.*?)\}\}", value, text) for key, text in values.items()}
 
+    def holds(condition):
+        name, operator, value = re.fullmatch(r"(\S+) ([!=]=) '(.*)'", condition).groups()
+        return (context.get(name, "") == value) == (operator == "==")
+
+    shutil.rmtree(temp)
+    temp.mkdir()
     (temp / "path").write_text("")
+    context = {**context, "runner.temp": str(temp)}
     env = {"RUNNER_TEMP": str(temp), "GITHUB_PATH": str(temp / "path"), "GITHUB_BASE_REF": "main",
+           "RUNNER_OS": "Linux", "RUNNER_ARCH": "X64", "GITHUB_OUTPUT": str(temp / "output"),
            "GITHUB_STEP_SUMMARY": str(temp / "summary"), **expand(job_env)}
     status, log = 0, ""
-    for index, step in enumerate(step for step in steps if "run" in step):
+    for step in (step for step in steps if "run" in step or "actions/cache" in step["uses"]):
         if status and "always()" not in step.get("if", ""):
             continue
+        if system == "action" and not all(
+                holds(term) for term in step.get("if", "always()").split(" && ") if term != "always()"):
+            continue
+        if "uses" in step:
+            options = expand(step["with"])
+            entry = top / "cache" / options["key"]
+            if "/save@" in step["uses"]:
+                shutil.copytree(options["path"], entry)
+            elif entry.exists():
+                shutil.copytree(entry, options["path"])
+                context[f"steps.{step['id']}.outputs.cache-hit"] = "true"
+            continue
+        (temp / "output").write_text("")
+        is_installed = bool((temp / "path").read_text())
         env["PATH"] = ":".join((temp / "path").read_text().split() + [os.environ["PATH"]])
         result = shell(step["run"], {**env, **expand(step.get("env", {}))})
         status, log = status or result.returncode, log + result.stdout
-        if status and index == 0:
+        for line in (temp / "output").read_text().splitlines():
+            key, value = line.split("=", 1)
+            context[f"steps.{step['id']}.outputs.{key}"] = value
+        if status and not is_installed:
             break
     return status, log
 
 
-def run(job, variable=None):
+def run(job, variable=None, release=url):
     if system == "action":
         inputs = {key: entry["default"] for key, entry in job["inputs"].items()}
-        inputs.update(release=url, paths="dev\nprod\n", compare="origin/main...HEAD")
-        return run_github(job["runs"]["steps"], {}, {f"inputs.{k}": v for k, v in inputs.items()})
+        inputs.update(release=release, paths="dev\nprod\n", compare="origin/main...HEAD")
+        context = {f"inputs.{k}": v for k, v in inputs.items()}
+        return run_github(job["runs"]["steps"], {}, {**context, "github.action_path": str(top / "action")})
     if system == "github":
         job = job["jobs"]["haplan"]
         return run_github(job["steps"], job["env"], {"vars.HAPLAN_RELEASE": variable})
@@ -105,6 +131,17 @@ commit("a: 2, b: 2, c: 1")
 git("update-ref", "refs/remotes/origin/main", "HEAD")
 if system == "action":
     job = yaml.safe_load((repository / "action.yml").read_text())
+    # Without a release, the action builds once for each version of its source. The build is a stand-in.
+    source = top / "action"
+    for name in "Sources", "bin", ".build/quick/release":
+        (source / name).mkdir(parents=True)
+    (source / "Package.swift").write_text("")
+    (source / "bin/haplan").write_text(f'#!/bin/sh\necho BUILDING\ncp "{wrapper}" "{source}/.build/quick/release/haplan"\n')
+    (source / "bin/haplan").chmod(0o755)
+    for version, builds in ("1", True), ("1", False), ("2", True):
+        (source / "Sources/main.swift").write_text(version)
+        result = run(job, release="")
+        assert result[0] == 0 and ("BUILDING" in result[1]) == builds, result
 else:
     job, remark = generate()
     assert "HAPLAN_RELEASE" in remark and "--from" in remark, remark
