@@ -162,8 +162,15 @@ final class PlayContext {
     _ name: String, of host: String, upTo count: Int, replacing declared: InventoryVariable?
   ) -> InventoryVariable? {
     let all = facts[name] ?? []
-    for fact in all.reversed() where spend() {
-      guard fact.order <= count, fact.scope.hosts.contains(host) else { continue }
+    // Facts are in order, so a binary search skips those that are set later.
+    var (end, later) = (0, all.count)
+    while end < later {
+      let middle = (end + later) / 2
+      if all[middle].order <= count { end = middle + 1 } else { later = middle }
+    }
+    for fact in all[..<end].reversed() {
+      guard spend() else { break }
+      guard fact.scope.hosts.contains(host) else { continue }
       guard let isSet = runs(fact.scope, on: host) else {
         return all.count == 1 && declared == nil ? fact.variable : nil
       }

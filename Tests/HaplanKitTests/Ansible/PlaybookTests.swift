@@ -66,6 +66,20 @@ import Testing
     }
   }
 
+  @Test(.slow) func `facts that later playbooks set do not count toward the limit`() throws {
+    var repository = Self.designs[0].repository
+    let expected = try repository.check()
+    repository.files["roles/app/tasks/main.yml"] =
+      "- set_fact: {ready: true}\n- template: {src: app.conf.j2}\n  when: ready\n"
+    repository.files["roles/app/templates/app.conf.j2"] = "upstream app { server a:{{ n }}; }\n"
+    for n in 0..<700 {
+      repository.files["playbooks/p\(n).yml"] = "- {hosts: all, vars: {n: \(n)}, roles: [app]}\n"
+    }
+    let result = try repository.check()
+    #expect(result.findings == expected.findings)
+    #expect(result.summary?.unknown.count == expected.summary?.unknown.count)
+  }
+
   private static let deep = Dictionary(
     uniqueKeysWithValues: (0...40).map {
       ("roles/d\($0)/tasks/main.yml", "- include_role: {name: d\($0 + 1)}\n")
