@@ -30,12 +30,12 @@ struct ClusterSites {
     var sites = ClusterSites(
       list: list, configurations: read.configurations, files: files, isMerged: options.merges)
     sites.index(models, outcomes)
+    let all = models.all
     return models.replacing(
-      with: models.all.map { cluster in
+      with: all.map { cluster in
         var stated = cluster.stated
         stated.site = sites.site(of: cluster)
-        stated.site?.paths =
-          models.all.count == 1 ? options.givenPaths : sites.ownPaths(of: cluster)
+        stated.site?.paths = all.count == 1 ? options.givenPaths : sites.ownPaths(of: cluster)
         stated.site?.hasCommands = !options.collectors.commands.isEmpty
         for host in options.collectors.hosts {
           stated.site?.destinations[host.name] = host.destination
