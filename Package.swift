@@ -13,12 +13,17 @@ let settings: [SwiftSetting] =
     .enableUpcomingFeature("MemberImportVisibility"),
   ] + (isStrict ? [.treatAllWarnings(as: .error)] : [])
 
+/// CI's tests spend most of their time in these modules, so it optimizes them even under `-Onone`.
+/// They have no assertions, which optimization would remove.
+let optimizedInCI = ["Syntax", "ClusterModel", "Reliability", "FaultTolerance"]
+
 func module(
   _ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []
 ) -> Target {
-  .target(
+  let isOptimized = isStrict && optimizedInCI.contains(name)
+  return .target(
     name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
-    swiftSettings: settings)
+    swiftSettings: settings + (isOptimized ? [.unsafeFlags(["-Xfrontend", "-O"])] : []))
 }
 
 func tests(
