@@ -87,7 +87,7 @@ struct Haplan: ParsableCommand {
       if let name = nearestCommand {
         Output.printToStandardError("Did you mean 'haplan \(name)'?\n")
       }
-      if let file = fileGivenAsFormat {
+      if let file = fileGivenAsFormat, SharedOptions.isAccepted("output-file") {
         Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")
       }
       return .impossible

@@ -32,14 +32,16 @@ enum SharedOptions {
       text, valueName: valueName, visibility: shown?.contains(name) == false ? .hidden : .default)
   }
 
+  /// Returns whether the command in this run's arguments accepts a shared option.
+  static func isAccepted(_ name: String) -> Bool {
+    let given = words.first(where: Haplan.commandNames.contains)
+    let command = Haplan.configuration.subcommands.first { $0.configuration.commandName == given }
+    return command?.helpMessage(includeHidden: true).hasSubstring("\n  --\(name) ") == true
+  }
+
   /// The line that ends the help of a command which has shared options.
   static var pointer: String? {
-    let commands = Haplan.configuration.subcommands
-    let name = words.first(where: Haplan.commandNames.contains)
-    guard shown != nil,
-      let command = commands.first(where: { $0.configuration.commandName == name }),
-      command.helpMessage(includeHidden: true).hasSubstring("--kubeconfig")
-    else { return nil }
+    guard shown != nil, isAccepted("kubeconfig") else { return nil }
     return "Run '\(Plugin.title) explain \(topic)' for the options that most commands share."
   }
 

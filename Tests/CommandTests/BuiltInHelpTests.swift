@@ -58,6 +58,16 @@ import Testing
     #expect(try !Haplan.run([command, "-o", "htm"]).stderr.contains("--output-file "))
   }
 
+  @Test(arguments: commands)
+  func `only a command that accepts --output-file suggests it`(_ command: String) throws {
+    let misuse = try Haplan.run([command, "-o", "out.txt"]).stderr
+    // The value is missing, so the parser stops before the command runs.
+    let refusal = try Haplan.run([command, "--output-file"]).stderr
+    #expect(
+      misuse.contains("'--output-file out.txt'")
+        == refusal.contains("Missing value for '--output-file"))
+  }
+
   @Test func `help names every command`() throws {
     let help = try Haplan.run(["--help"]).stdout
     for command in Self.commands { #expect(help.contains("  \(command) ")) }
