@@ -64,6 +64,11 @@ package enum ConversionLosses {
         before.requirements.count > after.requirements.count,
         "the requirements from .haplan.yaml or --survive"
       ),
+      (
+        before.tolerance(of: .etcdQuorum, against: .machine) != nil
+          && after.tolerance(of: .etcdQuorum, against: .machine) == nil,
+        "which machines run etcd"
+      ),
       (!dependencies.isEmpty, "\(Words.listed(dependencies.map(\.kind.noun).uniqued)) data"),
       (
         [Timing.clientReconnect, .balancerEjection, .vipFailover].contains {

@@ -69,7 +69,12 @@ import Testing
       let comment: Comment = "\(item.comment)\nbecame\n\(String(decoding: bytes, as: UTF8.self))"
       let converted = try #require(spec.problems.isEmpty ? spec.clusters.first : nil, comment)
       let (before, after) = (Self.figures(of: cluster), Self.figures(of: converted))
-      // A spec states as facts what was only guessed, so it may have more figures.
+      // A spec states as facts what was only guessed, so it may have more figures. It may have fewer
+      // only if `convert` reports a loss.
+      let lost = before.keys.filter { after[$0] == nil }.sorted()
+      #expect(
+        lost.isEmpty || !ConversionLosses.notices(item.reading, converted: bytes).isEmpty,
+        "\(lost) \(comment)")
       let changed = before.filter { after[$0.key] ?? $0.value != $0.value }.keys.sorted()
       if changed.isEmpty {
         compared += before.count { after[$0.key] != nil }
