@@ -8,7 +8,7 @@ package struct Fingerprints {
   private let root: SourceRoot
   private var occurrenceCounts: [String: Int] = [:]
 
-  /// The suffix that a stored fingerprint of a message leaves out.
+  /// A legacy fingerprint hashes the message without this suffix.
   private static let legacySuffix = ", if these are all"
 
   package init(_ files: FileTexts, root: SourceRoot) {
@@ -35,9 +35,9 @@ package struct Fingerprints {
       Self.joined("input-problem", path, problem.problem.span.map(line) ?? ""))
   }
 
-  /// Returns whether `finding` has this fingerprint in the stored form that hashes the message
-  /// too, so the caller passes the `message` that was stored with the fingerprint, and the
-  /// number of `duplicates` that may have shared it.
+  /// Returns whether `print` is a legacy fingerprint of `finding`. That form also hashes the message,
+  /// so the caller passes the `message` that was stored with the fingerprint, and the number of
+  /// `duplicates` that may have shared it.
   package func isLegacy(
     _ print: String, of finding: Finding, message: String, duplicates: Int,
     formerName: String? = nil
