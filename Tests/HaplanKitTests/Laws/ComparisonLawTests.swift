@@ -25,7 +25,7 @@ import Testing
   ]
 
   @Test func `each cell equals the design's own table`() throws {
-    let tables = LawCorpus.random.sampled.map { TableReporter.report(of: $0.reading) }.filter {
+    let tables = LawCorpus.random.map { TableReporter.report(of: $0.reading) }.filter {
       $0.clusters.map { $0.status(of: .controlPlane) } == [.works]
     }
     var checked = 0

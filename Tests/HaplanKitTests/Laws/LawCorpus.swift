@@ -51,6 +51,7 @@ struct LawCase: Sendable {
 }
 
 /// The inputs over which the laws are stated. Each list is read once, when it is first used.
+/// The lists are already sampled, so a law must not sample them again.
 enum LawCorpus {
   static let all: [LawCase] = examples + recorded + random
 
