@@ -70,6 +70,7 @@ import Testing
 
   /// Covers simultaneous failures of two types, with and without a drained node.
   @Test func `combined failures match brute force`() {
+    var count = 0
     for round in 0..<(Self.rounds / 3) {
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
@@ -79,6 +80,7 @@ import Testing
       let first = classes[random.number(0...(classes.count - 1))]
       let second = classes[random.number(0...(classes.count - 1))]
       guard first.name != second.name else { continue }
+      count += 1
       let counts = (random.number(0...2), random.number(0...2))
       let failures = [
         Requirements.Failures(className: first.name, count: counts.0),
@@ -92,6 +94,7 @@ import Testing
         check(answer, simulator, sets, service: index, "cluster \(round), \(service), \(failures)")
       }
     }
+    Sample.expectCases(count, atLeast: Self.rounds / 10)
   }
 
   /// An unknown result is valid if names are missing, provided that no known failure causes an

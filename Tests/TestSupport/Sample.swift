@@ -1,9 +1,10 @@
 internal import Foundation
+public import Testing
 
 /// The share of its cases that a law or a random test runs.
 public enum Sample {
-  /// Whether only a sample runs, as in `bin/test` without `--all`. A test's lower bounds on the kinds
-  /// of case that it met hold only for the full set.
+  /// Whether only a sample runs, as in `bin/test` without `--all`. A bound on a ratio or on a rare
+  /// kind of case holds only for the full set.
   public static let isPartial = ProcessInfo.processInfo.environment["HAPLAN_SLOW_TESTS"] == nil
 
   /// A prime, so that the sample does not follow a pattern in the cases.
@@ -11,11 +12,24 @@ public enum Sample {
 
   /// Returns the number of rounds for a test that runs `count` in `bin/test --all`.
   public static func rounds(_ count: Int) -> Int { (count + step - 1) / step }
+
+  /// Expects that a law checked at least `minimum` cases of the full set, or one case of a sample.
+  ///
+  /// A law skips the inputs that it does not apply to, so it would otherwise pass without a case.
+  public static func expectCases(
+    _ count: Int, atLeast minimum: Int, sourceLocation: SourceLocation = #_sourceLocation
+  ) {
+    let required = isPartial ? 1 : minimum
+    #expect(count >= required, "the law checked too few cases", sourceLocation: sourceLocation)
+  }
 }
 
 extension Sequence {
-  /// The cases to run: all of them, or an evenly spaced sample.
+  /// The cases to run: all of them, or an evenly spaced sample. An empty list stops the run, because a
+  /// test without arguments would pass.
   public var sampled: [Element] {
-    enumerated().filter { $0.offset.isMultiple(of: Sample.step) }.map(\.element)
+    let cases = enumerated().filter { $0.offset.isMultiple(of: Sample.step) }.map(\.element)
+    guard !cases.isEmpty else { fatalError("no test cases of type \(Element.self) to sample") }
+    return cases
   }
 }

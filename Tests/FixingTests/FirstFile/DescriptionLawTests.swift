@@ -58,6 +58,7 @@ import Testing
     let source = SourceFile(id: FileID(0), path: "", text: before.text)
     let root = try #require(YAMLParser.parse(source).documents.first?.root)
     let model = before.model
+    var compared = 0
     // The names of a worker and of a retired node cannot matter.
     for (node, keys, isKey) in scalars(root) where !["w1", "m4"].contains(node.text) {
       let isName = node.text.wholeMatch(of: /[a-z]\d?|tie|vote|far|api\..*/) != nil
@@ -76,8 +77,10 @@ import Testing
             || after.findings.contains { $0.span.range.overlaps(node.span.range) }
           : after.model != model
         #expect(isNoticed, "`\(node.text)` became `\(text)` in\n\(before.text)")
+        compared += 1
       }
     }
+    Sample.expectCases(compared, atLeast: 1)
   }
 
   @Test(arguments: (0..<40 as Range<UInt64>).sampled)

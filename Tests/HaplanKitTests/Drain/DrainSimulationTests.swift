@@ -216,12 +216,11 @@ import Testing
       try simulate(seed: seed, &tally)
     }
     print("drain simulation: \(tally)")
-    #expect(Sample.isPartial || tally.margins >= 40, "\(tally)")
-    #expect(
-      Sample.isPartial || tally.situations >= wanted && tally.unsafe >= wanted / 5, "\(tally)")
-    #expect(
-      Sample.isPartial || tally.approved * 100 >= tally.safe * 95 && tally.safe >= wanted / 5,
-      "\(tally)")
+    Sample.expectCases(tally.margins, atLeast: 40)
+    Sample.expectCases(tally.situations, atLeast: wanted)
+    Sample.expectCases(tally.unsafe, atLeast: wanted / 5)
+    #expect(Sample.isPartial || tally.approved * 100 >= tally.safe * 95, "\(tally)")
+    Sample.expectCases(tally.safe, atLeast: wanted / 5)
   }
 
   @Test func `a unit on the nodes is stacked although kubeadm calls it external`() throws {

@@ -120,7 +120,7 @@ import Testing
       count += 1
       try check(cluster, fault: fault)
     }
-    #expect(Sample.isPartial || count >= 12)
+    Sample.expectCases(count, atLeast: 12)
   }
 
   /// Returns the path at which a machine has a file of this name, if the script reads it.
@@ -171,6 +171,6 @@ import Testing
       }
     }
     print("rules compared between --ssh and disk: \(rules.count)")
-    #expect(Sample.isPartial || rules.count >= 40)
+    Sample.expectCases(rules.count, atLeast: 40)
   }
 }

@@ -67,7 +67,9 @@ import Testing
         settings += 1
       }
     }
-    #expect(Sample.isPartial || topologies >= 150 && dependencies >= 15 && settings >= 15)
+    Sample.expectCases(topologies, atLeast: 150)
+    #expect(Sample.isPartial || dependencies >= 15, "\(dependencies)")
+    #expect(Sample.isPartial || settings >= 15, "\(settings)")
   }
 
   @Test func `help about topology is the summary's fix, unless that leaves the finding`()
@@ -85,7 +87,7 @@ import Testing
         count += 1
       }
     }
-    #expect(Sample.isPartial || count >= 60)
+    Sample.expectCases(count, atLeast: 60)
   }
 
   @Test func `the result of improve survives what was asked for`() throws {
@@ -102,6 +104,6 @@ import Testing
         count += 1
       }
     }
-    #expect(Sample.isPartial || count >= 60)
+    Sample.expectCases(count, atLeast: 60)
   }
 }

@@ -25,10 +25,12 @@ import Testing
     where index % Self.shards == shard {
       for kind in try follow(name, files) { counts[kind, default: 0] += 1 }
     }
+    Sample.expectCases(counts["change", default: 0], atLeast: 50)
+    Sample.expectCases(counts["patch", default: 0], atLeast: 45)
+    Sample.expectCases(counts["arrived", default: 0], atLeast: 45)
     let least = [
-      "change": 50, "patch": 45, "arrived": 45, "learner": 5, "racks": 10, "colocated": 10,
-      "bad flags": 5, "loss": 1,
-      "endpoint": 3, "revealed": 1,
+      "learner": 5, "racks": 10, "colocated": 10, "bad flags": 5, "loss": 1, "endpoint": 3,
+      "revealed": 1,
     ]
     #expect(
       Sample.isPartial || least.allSatisfy { counts[$0.key, default: 0] >= $0.value }, "\(counts)")

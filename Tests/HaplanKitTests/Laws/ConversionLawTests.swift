@@ -35,7 +35,7 @@ import Testing
       #expect(texts[0] == texts[1] && said == "", item.comment)
       if before.fix != nil { fixes += 1 }
     }
-    #expect(Sample.isPartial || fixes >= 60)
+    Sample.expectCases(fixes, atLeast: 60)
   }
 
   /// The answers of a model with everything up: its size, and how many failures of each type every
@@ -86,8 +86,7 @@ import Testing
         "\(changed.map { "\($0): \(before[$0] ?? 0) to \(after[$0] ?? 0)" }) \(comment)")
       #expect(!ConversionLosses.notices(item.reading, converted: bytes).isEmpty, comment)
     }
-    #expect(
-      Sample.isPartial || compared >= 20_000 && exempt < 60,
-      "\(compared) equal figures, \(exempt) exempt inputs")
+    Sample.expectCases(compared, atLeast: 20_000)
+    #expect(exempt < 60, "\(compared) equal figures, \(exempt) exempt inputs")
   }
 }

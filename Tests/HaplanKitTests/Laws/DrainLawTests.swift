@@ -35,9 +35,9 @@ import Testing
         #expect(!isYes, "\(name) in \(item.comment)")
       }
     }
-    #expect(
-      Sample.isPartial || outages >= 20 && onWorkers >= 3 && yeses >= 100,
-      "\(outages) \(onWorkers) \(yeses)")
+    Sample.expectCases(outages, atLeast: 20)
+    #expect(Sample.isPartial || onWorkers >= 3, "\(onWorkers)")
+    Sample.expectCases(yeses, atLeast: 100)
   }
 
   /// Throws if `what-if` refuses the name.

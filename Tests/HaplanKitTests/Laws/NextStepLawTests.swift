@@ -81,9 +81,8 @@ import Testing
         }
       }
     }
-    #expect(
-      Sample.isPartial || taken >= 120 && declined * 10 <= taken,
-      "\(taken) taken, \(declined) declined")
+    Sample.expectCases(taken, atLeast: 120)
+    #expect(Sample.isPartial || declined * 10 <= taken, "\(taken) taken, \(declined) declined")
   }
 
   private static func counterpart(of state: State, in item: LawCase, options: Options) -> State? {
@@ -185,6 +184,6 @@ import Testing
       try repository.write(ClusterDraft.path, ClusterDraft(directory: repository.path).text)
       #expect(result() == before, item.comment)
     }
-    #expect(Sample.isPartial || declared >= 600, "\(declared)")
+    Sample.expectCases(declared, atLeast: 600)
   }
 }

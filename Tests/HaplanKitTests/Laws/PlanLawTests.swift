@@ -77,9 +77,10 @@ import Testing
         plan.missesOtherRequirement == after.contains { $0.rule == "requirement-unmet" }, comment)
       if before.count > after.count { fixed += 1 }
     }
-    #expect(
-      Sample.isPartial || checked >= 150 && fixed >= 25 && blocked >= 3 && reported >= 15,
-      "\(checked) plans: \(fixed) fix an error, \(blocked) are blocked, \(reported) errors remain")
+    Sample.expectCases(checked, atLeast: 150)
+    Sample.expectCases(fixed, atLeast: 25)
+    #expect(Sample.isPartial || blocked >= 3, "\(blocked)")
+    Sample.expectCases(reported, atLeast: 15)
   }
 
   private func expectKept(_ cluster: Cluster, in planned: Cluster, _ comment: Comment) {

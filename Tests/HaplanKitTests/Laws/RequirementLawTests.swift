@@ -21,16 +21,16 @@ import Testing
 
   @Test func `the commands agree on random specs`() throws {
     let counts = try Self.check(LawCorpus.random)
-    #expect(
-      Sample.isPartial || counts.met >= 40 && counts.notMet >= 60 && counts.notProven >= 20,
-      "\(counts)")
+    Sample.expectCases(counts.met, atLeast: 40)
+    Sample.expectCases(counts.notMet, atLeast: 60)
+    Sample.expectCases(counts.notProven, atLeast: 20)
   }
 
   @Test func `the commands agree on the examples and recorded cases`() throws {
     let counts = try Self.check(Self.underPolicy(LawCorpus.examples + LawCorpus.recorded))
-    #expect(
-      Sample.isPartial || counts.met >= 150 && counts.notMet >= 300 && counts.notProven >= 300,
-      "\(counts)")
+    Sample.expectCases(counts.met, atLeast: 150)
+    Sample.expectCases(counts.notMet, atLeast: 300)
+    Sample.expectCases(counts.notProven, atLeast: 300)
   }
 
   private static func check(_ cases: [LawCase]) throws -> (met: Int, notMet: Int, notProven: Int) {

@@ -28,8 +28,8 @@ import Testing
         try $0.report(from: ([cluster], input.reading.parts), applying: best, of: improvement)
       }
     }
-    #expect(
-      Sample.isPartial || counts.runbooks >= 60 && counts.withHostedBalancers >= 10, "\(counts)")
+    Sample.expectCases(counts.runbooks, atLeast: 60)
+    Sample.expectCases(counts.withHostedBalancers, atLeast: 10)
   }
 
   @Test func `the steps of plan --from reach what the plan promises`() throws {
@@ -42,8 +42,8 @@ import Testing
         return try migrator.report(from: ([cluster], input.reading.parts), to: ([planned], []))
       }
     }
-    #expect(
-      Sample.isPartial || counts.runbooks >= 60 && counts.withHostedBalancers >= 10, "\(counts)")
+    Sample.expectCases(counts.runbooks, atLeast: 60)
+    Sample.expectCases(counts.withHostedBalancers, atLeast: 10)
   }
 
   /// Checks the runbook for manual etcd, and for kubeadm if every node has its own member with TLS.

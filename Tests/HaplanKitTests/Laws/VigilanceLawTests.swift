@@ -57,7 +57,7 @@ import Testing
         #expect(!warns[0] || warns[1], "check, without \(words): \(declared.comment)")
       }
     }
-    #expect(Sample.isPartial || noticed >= 30, "\(noticed)")
+    Sample.expectCases(noticed, atLeast: 30)
   }
 
   @Test(arguments: [
