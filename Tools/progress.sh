@@ -1,0 +1,91 @@
+# shellcheck shell=sh
+# Keeps the full output of builds and test runs in a log, and shows only progress and failures.
+
+# Usage: logged LOG FILTER COMMAND... Writes the command's output to the log and to the filter.
+# Returns the command's exit status, which travels on descriptor 3 because sh has no pipefail.
+logged() (
+  log=$1
+  filter=$2
+  shift 2
+  set +e
+  exec 4>&1
+  status=$({ { "$@" </dev/null 2>&1 3>&- 4>&-; echo $? >&3; } | tee "$log" | "$filter" >&4; } 3>&1)
+  exit "${status:-2}"
+)
+
+# Prints the name of each module that the log on standard input reports as compiled.
+show_modules() {
+  shown=" "
+  while read -r step action module _; do
+    case "$step $action" in "["*"] Compiling") ;; *) continue ;; esac
+    case $shown in *" $module "*) continue ;; esac
+    shown="$shown$module "
+    echo "  $step $module" >&2
+  done
+}
+
+# Usage: swift_build LOG OPTION... Builds, and prints the compiler's messages if the build fails.
+swift_build() (
+  log=$1
+  shift
+  if ! logged "$log" show_modules swift build "$@"; then
+    grep -av '^\[[0-9]*/[0-9]*\] ' "$log" >&2
+    exit 2
+  fi
+  if grep -aq '\.swift:[0-9:]* .*warning: ' "$log"; then echo "compiler warnings are in $log" >&2; fi
+)
+
+# Copies Swift Testing's output without the tests that started, passed or were skipped, and reports
+# progress on standard error. Every other line is kept, so that no failure or crash can be hidden.
+show_failures() {
+  started=0
+  # An unfinished "started" event. It spans several lines if an argument of the test does.
+  pending=""
+  while IFS= read -r line || [ -n "$line" ]; do
+    case $line in
+      "◇ Test "* | "◇ Suite "* | "✘ "*)
+        printf %s "$pending"
+        pending=""
+        ;;
+    esac
+    case $pending$line in
+      "◇ Test "*" started." | "◇ Suite "*" started.")
+        pending=""
+        # Concurrent tests all report their results at the end, so only the starts show progress.
+        started=$((started + 1))
+        [ $((started % ${progress_step:-500})) != 0 ] || echo "  $started tests and cases started" >&2
+        ;;
+      "◇ Test "*) pending="$pending$line
+" ;;
+      "✔ Test run with "*) printf '%s\n' "$line" ;;
+      "✔ Test "* | "✔ Suite "* | "➜ Test "* | "➜ Suite "*) ;;
+      "↳ Testing Library Version: "* | "↳ Target Platform: "* | "["*"] Planning build") ;;
+      *) printf '%s\n' "$line" ;;
+    esac
+  done
+  printf %s "$pending"
+}
+
+# Usage: swift_test LOG OPTION... Runs tests that are already built.
+swift_test() (
+  log=$1
+  shift
+  # On macOS, Swift Testing would otherwise use other symbols than show_failures expects.
+  export SWT_SF_SYMBOLS_ENABLED=0
+  logged "$log" show_failures swift test --skip-build --disable-xctest "$@" && exit
+  status=$?
+  echo "the tests failed; the full log is in $log"
+  exit $status
+)
+
+# Installs the programs that the tests use, and prints the installers' output only if that fails.
+install_test_programs() {
+  logged .build/install.log show_packages bin/install-needs test && return
+  cat .build/install.log >&2
+  return 2
+}
+
+# Prints the lines in which bin/install-needs names a package.
+show_packages() {
+  grep -a --line-buffered -e '^installing' -e '^could not install' -e ' is not available$' >&2
+}
