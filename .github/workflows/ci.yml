@@ -13,7 +13,8 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: {image: "swift:6.2", options: --privileged}
+    # The default image is Ubuntu, whose Chromium is a snap and cannot be installed in a container.
+    container: {image: "swift:6.2-bookworm", options: --privileged}
     steps:
       - uses: actions/checkout@v5
       - name: Install micromamba
@@ -37,7 +38,7 @@ jobs:
       matrix:
         include: [{runner: ubuntu-24.04, machine: amd64}, {runner: ubuntu-24.04-arm, machine: arm64}]
     runs-on: ${{ matrix.runner }}
-    container: swift:6.2
+    container: swift:6.2-bookworm
     steps:
       - uses: actions/checkout@v5
       - name: Download kubectl for the image
