@@ -11,7 +11,7 @@ struct PlanEmission: ParsableArguments {
     help: """
       Generate config files for these tools: kubeadm, k3s, rke2, talos, kubespray or systemd; haproxy or nginx; \
       keepalived or kube-vip. Comma-separated or repeated.
-      """)
+      """, completion: .list(ArtifactTool.allCases.map(\.rawValue)))
   var emit: [String] = []
 
   @Option(help: "Output directory for --emit, created if necessary.", completion: .directory)

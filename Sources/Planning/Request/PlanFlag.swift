@@ -33,10 +33,13 @@ package enum PlanFlag {
     return first...last
   }
 
+  /// The component types that `--cost` accepts.
+  package static let costNames = [FailureClass.node.name, FailureClass.loadBalancer.name]
+
   /// Parses a cost such as `node=10`.
   package static func cost(_ text: String) throws -> (name: String, cost: PlanCost) {
     guard let (name, value) = nameAndValue(text), let cost = PlanCost(value),
-      name == FailureClass.node.name || name == FailureClass.loadBalancer.name
+      costNames.contains(name)
     else {
       throw Refusal(
         "expected a cost such as node=10 or load-balancer=3.5, with at most six decimal places")

@@ -111,7 +111,7 @@ struct PlanCommand: ParsableCommand {
     help: """
       Cost of one machine or load balancer, in any unit: node=10 or load-balancer=3. Repeatable. \
       (default: 1)
-      """, transform: PlanFlag.cost)
+      """, completion: .list(PlanFlag.costNames.map { "\($0)=" }), transform: PlanFlag.cost)
   var cost: [(name: String, cost: PlanCost)] = []
 
   @Option(

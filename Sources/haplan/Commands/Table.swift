@@ -55,7 +55,9 @@ struct Table: ParsableCommand {
     help: "With --check, compare byte for byte. Tables in an older layout are compared by facts.")
   var exact = false
 
-  @Option(help: "The service to export with -o openpsa.")
+  @Option(
+    help: "The service to export with -o openpsa.",
+    completion: .list(Service.allCases.map(\.rawValue)))
   var service = "api-write"
 
   @OptionGroup var review: ReviewOptions

@@ -18,7 +18,8 @@ import Testing
     ("haplan plan comp", "completions"), ("haplan migrate comp", "completions"),
     ("haplan table --check comp", "completions"),
     ("haplan check --select etcd-two", "etcd-two-members"),
-    ("haplan check --report sar", "sarif="),
+    ("haplan check --report sar", "sarif="), ("haplan plan --emit kubes", "kubespray"),
+    ("haplan plan --cost no", "node="), ("haplan table --service sch", "scheduling"),
   ]
 
   private func answers(_ shell: String, _ script: String) throws -> [Substring] {
