@@ -22,14 +22,15 @@ let productSettings =
 let testSettings = settings + (isOptimizedTest ? [.unsafeFlags(["-Onone"])] : [])
 
 /// Most command tests need other programs, and they are a third of all test code. Only
-/// `bin/test --all` and `bin/test --filter` compile more than the test of the manual.
+/// `bin/test --all` and `bin/test --filter` compile more than the tests of the manual and of the
+/// released interface.
 let omittedCommandTests =
   try Context.environment["HAPLAN_SLOW_TESTS"] != nil
   ? ["Fixtures"]
   : FileManager.default.contentsOfDirectory(
     atPath: Context.packageDirectory + "/Tests/CommandTests"
   )
-  .filter { !["Support", "ManualTests.swift"].contains($0) }
+  .filter { !["Support", "ManualTests.swift", "ReleasedInterfaceTests.swift"].contains($0) }
 
 func module(
   _ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []
