@@ -1,0 +1,70 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite(.requires("python3")) struct CompareScriptTests {
+  /// Compares haplan with a wrapper that runs `change` first. The wrapper can get different answers
+  /// by moving to another directory.
+  private func compare(change: String, path: String = "three") throws -> Haplan.Result {
+    let directory = try TemporaryDirectory()
+    for (name, nodes) in ["three": "a, b, c", "two": "a, b"] {
+      try directory.write(
+        "\(name)/cluster.yaml",
+        """
+        apiVersion: haplan.dev/v1alpha1
+        kind: Cluster
+        metadata: {name: shop}
+        spec: {controlPlane: {nodes: [\(nodes)]}, etcd: stacked}
+
+        """)
+    }
+    try directory.write("empty/notes.txt", "")
+    try directory.write(
+      "new", "#!/bin/sh\n[ \"$1\" = --version ] || { \(change); }\nexec \"$OLD\" \"$@\"\n")
+    return try Haplan.shell(
+      #"chmod +x new && "$0/bin/compare" "$OLD" ./new "$1""#, [Haplan.root.path, path],
+      env: ["OLD": Haplan.binary.path], cwd: directory.url)
+  }
+
+  @Test(arguments: ["three", "two/cluster.yaml", "empty"])
+  func `equal answers give one line and the total`(path: String) throws {
+    let run = try compare(change: "true", path: path)
+    #expect(run.status == 0)
+    #expect(run.stdout.split(separator: "\n").count == 2)
+    #expect(run.stdout.contains(/\n1 unchanged; CPU time \d+\.\d\dx/))
+    #expect(run.stdout.contains("(no cluster)") == (path == "empty"))
+  }
+
+  @Test func `a changed status, verdict, tolerance and finding are listed`() throws {
+    let run = try compare(change: "cd ../two")
+    #expect(run.status == 1)
+    for line in [
+      "exit status of check: 0 -> 1", "- cluster shop: ", "+ cluster shop: not highly available",
+      "tolerance of shop, etcd-member: 1 of 3 -> 0 of 2 [",
+      "+ finding cluster.yaml:4: error[etcd-two-members]",
+    ] {
+      #expect(run.stdout.contains("\n  \(line)"), "\(run.stdout)")
+    }
+  }
+
+  @Test func `a lost cluster is listed with its findings`() throws {
+    let run = try compare(change: "cd ../empty", path: "two")
+    #expect(run.status == 1)
+    for line in ["exit status of check: 1 -> 2", "- cluster shop: ", "- finding cluster.yaml:4"] {
+      #expect(run.stdout.contains("\n  \(line)"), "\(run.stdout)")
+    }
+  }
+
+  @Test(arguments: ["kill -KILL $$", "echo text", "exit 0"])
+  func `a crash or a missing report is an error`(change: String) throws {
+    let run = try compare(change: change)
+    #expect(run.status == 2)
+    #expect(run.stdout.hasPrefix("three: not compared: "))
+  }
+
+  @Test func `a path that does not exist is rejected`() throws {
+    let run = try compare(change: "true", path: "four")
+    #expect(run.status == 2)
+    #expect(run.stderr.contains("four does not exist"))
+  }
+}
