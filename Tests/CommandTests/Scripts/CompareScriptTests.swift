@@ -7,14 +7,18 @@ import Testing
   /// by moving to another directory.
   private func compare(change: String, path: String = "three") throws -> Haplan.Result {
     let directory = try TemporaryDirectory()
-    for (name, nodes) in ["three": "a, b, c", "two": "a, b"] {
+    let controlPlanes = [
+      "three": "nodes: [a, b, c]", "two": "nodes: [a, b]",
+      "slow": "nodes: [a, b, c], scheduler: {flags: {leader-elect-lease-duration: 25s}}",
+    ]
+    for (name, controlPlane) in controlPlanes {
       try directory.write(
         "\(name)/cluster.yaml",
         """
         apiVersion: haplan.dev/v1alpha1
         kind: Cluster
         metadata: {name: shop}
-        spec: {controlPlane: {nodes: [\(nodes)]}, etcd: stacked}
+        spec: {controlPlane: {\(controlPlane)}, etcd: stacked}
 
         """)
     }
@@ -32,7 +36,7 @@ import Testing
     #expect(run.status == 0)
     #expect(run.stdout.split(separator: "\n").count == 2)
     #expect(run.stdout.contains(/\n1 unchanged; CPU time \d+\.\d\dx/))
-    #expect(run.stdout.contains("(no cluster)") == (path == "empty"))
+    #expect(run.stdout.contains("(exit status: 2, clusters: 0)") == (path == "empty"))
   }
 
   @Test func `a changed status, verdict, tolerance and finding are listed`() throws {
@@ -40,11 +44,17 @@ import Testing
     #expect(run.status == 1)
     for line in [
       "exit status of check: 0 -> 1", "- cluster shop: ", "+ cluster shop: not highly available",
-      "tolerance of shop, etcd-member: 1 of 3 -> 0 of 2 [",
+      "etcd-member tolerance of shop: 1 of 3 -> 0 of 2 [", "voters of shop: 3 -> 2 [etcd]",
       "+ finding cluster.yaml:4: error[etcd-two-members]",
     ] {
       #expect(run.stdout.contains("\n  \(line)"), "\(run.stdout)")
     }
+  }
+
+  @Test func `a changed failover time is listed`() throws {
+    let run = try compare(change: "cd ../slow")
+    #expect(run.status == 1)
+    #expect(run.stdout.contains("latestSeconds of shop: 23.8 -> 33.8 [schedulerTakeover]"))
   }
 
   @Test func `a lost cluster is listed with its findings`() throws {
