@@ -60,6 +60,7 @@ show_failures() {
       "✔ Test run with "*) printf '%s\n' "$line" ;;
       "✔ Test "* | "✔ Suite "* | "➜ Test "* | "➜ Suite "*) ;;
       "↳ Testing Library Version: "* | "↳ Target Platform: "* | "["*"] Planning build") ;;
+      "Another instance of SwiftPM "*"this will be ignored"*) ;;
       *) printf '%s\n' "$line" ;;
     esac
   done
