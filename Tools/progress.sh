@@ -37,6 +37,7 @@ swift_build() (
 
 # Copies Swift Testing's output without the tests that started, passed or were skipped, and reports
 # progress on standard error. Every other line is kept, so that no failure or crash can be hidden.
+# A test that was skipped for a missing program is shown too.
 show_failures() {
   started=0
   # An unfinished "started" event. It spans several lines if an argument of the test does.
@@ -57,7 +58,7 @@ show_failures() {
         ;;
       "◇ Test "*) pending="$pending$line
 " ;;
-      "✔ Test run with "*) printf '%s\n' "$line" ;;
+      "✔ Test run with "* | "➜ Test "*' skipped: "requires '*) printf '%s\n' "$line" ;;
       "✔ Test "* | "✔ Suite "* | "➜ Test "* | "➜ Suite "*) ;;
       "↳ Testing Library Version: "* | "↳ Target Platform: "* | "["*"] Planning build") ;;
       "Another instance of SwiftPM "*"this will be ignored"*) ;;

@@ -38,6 +38,11 @@ import Testing
     #expect(result.stderr == "  500 tests and cases started\n  1000 tests and cases started\n")
   }
 
+  @Test func `a test that lacks its program is named`() throws {
+    let skipped = "➜ Test \"the interface\" skipped: \"requires python3\"\n"
+    #expect(try run("swift_test", output: Self.routine + skipped, status: 0).stdout == skipped)
+  }
+
   /// These are not test arguments, because the runner would print them into the real log.
   private static let failures = [
     """
