@@ -57,6 +57,12 @@ import Testing
     #expect(run.stdout.contains("latestSeconds of shop: 23.8 -> 33.8 [schedulerTakeover]"))
   }
 
+  @Test func `another reason for printing no report is a change`() throws {
+    let run = try compare(change: "echo 'exclude: [' >.haplan.yaml", path: "empty")
+    #expect(run.status == 1)
+    #expect(run.stdout.contains(/\+ problem .*\.haplan\.yaml/))
+  }
+
   @Test func `a lost cluster is listed with its findings`() throws {
     let run = try compare(change: "cd ../empty", path: "two")
     #expect(run.status == 1)
