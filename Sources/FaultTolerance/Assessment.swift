@@ -10,10 +10,13 @@ package final class Assessment {
   /// The elements that are treated as already down.
   package let gone: Set<Element>
 
+  /// The services that do not count as part of `Service.controlPlane`. See `ofWorkingServices`.
+  package let excludedServices: [Service]
+
   /// The rules that verify advice; `nil` if only fault tolerance is evaluated.
   package let rules: RuleCheck?
 
-  private(set) lazy var model = SystemModel(cluster, gone: gone)
+  private(set) lazy var model = SystemModel(cluster, gone: gone, excluding: excludedServices)
   private(set) lazy var eventsByElement = Dictionary(
     model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
       + model.inventory.workers.merging(model.inventory.balancerHosts(of: cluster)) { $1 }
@@ -62,10 +65,14 @@ package final class Assessment {
   }
 
   /// Creates an assessment in which the `gone` elements are already down.
-  package init(_ cluster: Cluster, without gone: Set<Element> = [], rules: RuleCheck? = nil) {
+  package init(
+    _ cluster: Cluster, without gone: Set<Element> = [], excluding excludedServices: [Service] = [],
+    rules: RuleCheck? = nil
+  ) {
     self.rules = rules
     self.cluster = cluster
     self.gone = gone
+    self.excludedServices = excludedServices
   }
 
   /// The classes that have elements, in the order of reports: `node`, `etcd-member`, `api-server`,
@@ -198,7 +205,7 @@ package final class Assessment {
   /// is in whichever domain fails.
   func model(suspecting levels: Set<String>) -> SystemModel {
     if let model = worstCaseModels[levels] { return model }
-    let model = SystemModel(cluster, suspectLevels: levels, gone: gone)
+    let model = SystemModel(cluster, suspectLevels: levels, gone: gone, excluding: excludedServices)
     worstCaseModels[levels] = model
     return model
   }

@@ -5,7 +5,7 @@ import Testing
 /// Tables from earlier releases keep passing `table --check`, and edited figures never do.
 @Suite struct TableLayoutTests {
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
-  static let releases = ["78f6d2c", "18fc2673", "4e77c547"]
+  static let releases = ["78f6d2c", "18fc2673", "4e77c547", "2234541a"]
   static let formats = ["md", "html", "json"]
 
   /// A directory with one table file and the specs that it was written from.
@@ -59,6 +59,13 @@ import Testing
     #expect(try sample.run("--update").status == 0)
     let updated = try sample.run("--check", "--exact")
     #expect(updated.status == 0 && updated.stderr.isEmpty, "\(updated.stderr)")
+  }
+
+  @Test func `an older table of a faulty cluster passes`() throws {
+    let result = try Haplan.run(
+      ["table", "--check", "faulty-2234541a.md", "--exact", "faulty.yaml"],
+      cwd: Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/tables"))
+    #expect(result.status == 0, "\(result.stderr)")
   }
 
   @Test(.slow, arguments: releases + ["current"], formats)

@@ -47,6 +47,8 @@ final class SystemModel {
   private(set) var unplaced: [String: [(element: Element, span: Span)]] = [:]
   /// The elements that are already down.
   let gone: Set<Element>
+  /// The services that do not count as part of `Service.controlPlane`.
+  let excludedServices: [Service]
   /// The condition that any domain has failed, for each worst-case level.
   private var anyDomainDown: [String: Formula] = [:]
   /// The variable order for decision diagrams.
@@ -64,11 +66,20 @@ final class SystemModel {
   /// The base events, each under the class that reports use.
   var events: [Element] { inventory.events }
 
+  /// The services that make up `Service.controlPlane`.
+  var includedServices: [Service] {
+    Service.allCases.filter { $0 != .controlPlane && !excludedServices.contains($0) }
+  }
+
   /// Builds the model. At each of `suspectLevels`, an element without a failure domain fails with
   /// every domain, which is the worst case. The `gone` elements are already down.
-  init(_ cluster: Cluster, suspectLevels: Set<String> = [], gone: Set<Element> = []) {
+  init(
+    _ cluster: Cluster, suspectLevels: Set<String> = [], gone: Set<Element> = [],
+    excluding excludedServices: [Service] = []
+  ) {
     self.cluster = cluster
     self.gone = gone
+    self.excludedServices = excludedServices
     inventory = ElementCatalog(cluster)
     clientPath = ClientPath(of: cluster)
     kubeletClientPath = ClientPath.ofKubelets(in: cluster) ?? clientPath
@@ -287,7 +298,7 @@ final class SystemModel {
   /// Returns the conditions under which a service of unknown status is certain to be down: etcd has
   /// lost quorum, or the service is the whole control plane and another service is down.
   private func certainParts(of service: Service) -> [Formula] {
-    (service == .controlPlane ? Service.allCases : [.etcdQuorum]).compactMap {
+    (service == .controlPlane ? includedServices : [.etcdQuorum]).compactMap {
       if case .when(let formula)? = failing[$0] { formula } else { nil }
     }
   }

@@ -105,7 +105,7 @@ extension SystemModel {
 
   private func setControlPlane() {
     var parts: [Formula] = []
-    for service in Service.allCases where service != .controlPlane {
+    for service in includedServices {
       let isOther = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
       if service == .etcdQuorum, isOther { continue }
       switch failing[service] {

@@ -4,16 +4,25 @@ internal import Syntax
 /// A table of the failures that a design review covers, with the status of each service after each.
 package struct FailureMatrix {
   /// A group of services.
-  package enum Column: Int, CaseIterable, Sendable {
+  package enum Column: Sendable {
     case writes, controllers, heartbeats
+    /// These replace `writes` or `controllers` if that column has a service that is down.
+    case quorum, scheduling, reconciliation
 
-    fileprivate var services: [Service] {
+    /// The services in the column.
+    package var services: [Service] {
       switch self {
       case .writes: [.apiWrite]
       case .controllers: [.scheduling, .reconciliation]
       case .heartbeats: [.nodeHeartbeats]
+      case .quorum: [.etcdQuorum]
+      case .scheduling: [.scheduling]
+      case .reconciliation: [.reconciliation]
       }
     }
+
+    /// Whether the column's components elect a leader.
+    package var electsLeader: Bool { [.controllers, .scheduling, .reconciliation].contains(self) }
   }
 
   /// The failure that a row describes.
@@ -32,8 +41,8 @@ package struct FailureMatrix {
   package struct Row: Sendable {
     /// The failure that the row describes.
     package internal(set) var failure: Failure
-    /// The outcome for each column.
-    package let outcomes: [MatrixOutcome]
+    /// The outcome for each of the matrix's columns.
+    package let outcomes: [Column: MatrixOutcome]
     /// Whether controllers and schedulers stay up, but may have to elect a new leader.
     package let movesLeader: Bool
     /// Whether writes stay up after the VIP moves to another load balancer.
@@ -49,6 +58,8 @@ package struct FailureMatrix {
   let groups: [ReviewGroup]
   /// The load balancers that can fail; `nil` if there are none or the list may be incomplete.
   let balancers: ReviewGroup?
+  /// The columns of the services that are not down already.
+  package let columns: [Column]
   /// The rows; empty unless the control plane is known to be up.
   package internal(set) var rows: [Row] = []
   private let isTakeoverKnown: Bool
@@ -62,7 +73,11 @@ package struct FailureMatrix {
 
   package init(_ assessment: Assessment) {
     self.assessment = assessment
-    groups = ReviewGroup.machines(of: assessment.cluster)
+    let writes: [Column] = assessment.cluster.datastoreName == nil ? [.writes, .quorum] : [.writes]
+    columns = [writes, [.controllers, .scheduling, .reconciliation], [.heartbeats]].compactMap {
+      $0.first { !$0.services.contains(where: assessment.excludedServices.contains) }
+    }
+    groups = ReviewGroup.machines(of: assessment.cluster, without: assessment.gone)
     let balancers = assessment.elements(of: .loadBalancer)
     self.balancers =
       assessment.cluster.stated.balancersStatedAt == nil || balancers.isEmpty
@@ -70,9 +85,11 @@ package struct FailureMatrix {
     isTakeoverKnown = [Component.controllerManager, .scheduler].contains {
       assessment.takeover(of: $0).latestSeconds != nil
     }
-    guard assessment.status(of: .controlPlane) == .works else { return }
+    guard !columns.isEmpty, assessment.status(of: .controlPlane) == .works else { return }
     addMachines()
-    if let balancers = self.balancers { addCounts(of: balancers, movesLeader: false) }
+    if let balancers = self.balancers, columns != [.quorum] {
+      addCounts(of: balancers, movesLeader: false)
+    }
     for level in cluster.levels { addDomains(of: level) }
     addDependencies()
     addMaintenance()
@@ -85,14 +102,15 @@ package struct FailureMatrix {
     _ failure: Failure, movesLeader: Bool = true, movesVIP: Bool = false,
     left: [ReviewGroup.Count], _ outcome: (Service) -> MatrixOutcome
   ) -> Row {
-    let outcomes = Column.allCases.map { column in
-      column.services.map(outcome).max { $0.rawValue < $1.rawValue } ?? .unknown
+    var outcomes: [Column: MatrixOutcome] = [:]
+    for column in columns {
+      outcomes[column] = column.services.map(outcome).max { $0.rawValue < $1.rawValue } ?? .unknown
     }
     return Row(
       failure: failure, outcomes: outcomes,
       movesLeader: movesLeader && isTakeoverKnown
-        && outcomes[Column.controllers.rawValue] == .works,
-      movesVIP: movesVIP && outcomes[Column.writes.rawValue] == .works, left: left)
+        && outcomes.contains { $0.electsLeader && $1 == .works },
+      movesVIP: movesVIP && outcomes[.writes] == .works, left: left)
   }
 
   /// A number of elements that fail together, and the elements to choose them from.
@@ -131,7 +149,7 @@ package struct FailureMatrix {
   ) {
     let total = group.elements.count
     let guaranteed = Set(
-      Column.allCases.flatMap(\.services).compactMap { service -> Int? in
+      columns.flatMap(\.services).compactMap { service -> Int? in
         let figures = assessment.figures(of: service, among: group.elements)
         return figures?.weakestCut == nil ? nil : figures?.guaranteed
       })

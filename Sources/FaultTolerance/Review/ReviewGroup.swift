@@ -21,10 +21,13 @@ package struct ReviewGroup: Sendable {
   package let elements: [Element]
 
   /// Returns the dedicated etcd machines and the control-plane nodes, without empty groups.
-  package static func machines(of cluster: Cluster) -> [ReviewGroup] {
+  package static func machines(of cluster: Cluster, without gone: Set<Element> = [])
+    -> [ReviewGroup]
+  {
     func nodes(_ kind: Kind, isControlPlane: Bool) -> ReviewGroup {
       let nodes = cluster.nodes.indices.filter { cluster.isControlPlaneNode($0) == isControlPlane }
-      return ReviewGroup(kind: kind, elements: nodes.map { Element(.node, cluster.nodes[$0].name) })
+      let elements = nodes.map { Element(.node, cluster.nodes[$0].name) }
+      return ReviewGroup(kind: kind, elements: elements.filter { !gone.contains($0) })
     }
     return [
       nodes(.etcdMachine, isControlPlane: false), nodes(.controlPlaneNode, isControlPlane: true),

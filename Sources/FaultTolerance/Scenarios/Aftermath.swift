@@ -32,7 +32,7 @@ extension Assessment {
     if status == .works, unknownMachinesReason != nil, let doubt = doubt(afterFailing: elements) {
       status = .unknown(doubt.sentence)
     }
-    let first = Service.allCases.first { remaining.status(of: $0).name == status.name }
+    let first = model.includedServices.first { remaining.status(of: $0).name == status.name }
     return Aftermath(
       status: status, count: remaining.count(after: status),
       why: status.reason ?? remaining.outcome(of: first ?? .controlPlane).why)
@@ -64,7 +64,8 @@ extension ScenarioState {
     if serving.isEmpty {
       return .init(tier: .apiServer, left: 0, total: cluster.apiServers.count, needed: 1)
     }
-    for path in [model.clientPath, model.kubeletClientPath] {
+    let paths = [(Service.apiWrite, model.clientPath), (.nodeHeartbeats, model.kubeletClientPath)]
+    for (service, path) in paths where !model.excludedServices.contains(service) {
       guard case .balancers(let balancers) = path, firstWorkingRoute(through: path) == nil else {
         continue
       }

@@ -26,7 +26,8 @@ extension ScenarioState {
     where !lost.contains(where: { $0.element == dependency.element }) {
       stated.dependencies[index].dependents = []
     }
-    let other = SystemModel(cluster.with(stated: stated), gone: model.gone)
+    let other = SystemModel(
+      cluster.with(stated: stated), gone: model.gone, excluding: model.excludedServices)
     return other.status(of: service, in: other.formulas.states(failed: failed)) == .down
   }
 }

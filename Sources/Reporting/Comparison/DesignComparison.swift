@@ -89,16 +89,18 @@ private struct DesignFigures {
     let figures = ClusterFigures.figures(of: assessment, besides: nil)
     addSize(assessment)
     addTolerance(assessment, figures)
-    for row in assessment.isPartial ? [] : ComponentTable(assessment).rows where row.failover != "–"
-    {
+    for row in assessment.isPartial ? [] : ComponentTable(assessment).rows {
+      guard let failover = row.failover else { continue }
       all.append(
         (
           "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-          row.failover
+          failover
         ))
     }
     let isDown = assessment.status(of: .controlPlane) == .down
-    let outage = ComponentTable.smallestOutage(assessment) ?? "unknown"
+    let outage =
+      ComponentTable.smallestOutage(assessment)?.map(Words.spoken).joined(separator: " + ")
+      ?? "unknown"
     all.append(("smallestOutage", .result, "smallest outage", isDown ? "already down" : outage))
     if let (percentage, downtime) = described.availabilityWords {
       all += [

@@ -83,7 +83,8 @@ struct Headline {
   /// The outcome once the components that reject their configuration start.
   var onceFixed: String? {
     if assessment.isEtcdOnly {
-      return cluster.etcd.isComplete && hasQuorum && failsToStart(.etcd) ? etcdTolerance : nil
+      return cluster.etcd.isComplete && hasQuorum && cluster.failsToStart(.etcd)
+        ? etcdTolerance : nil
     }
     guard cluster.isControlPlaneComplete, !assessment.isStandaloneServer,
       assessment.typicalTopology == nil
@@ -198,7 +199,8 @@ struct Headline {
 
   /// The components that fail to start on every machine.
   private var failingPrograms: [String] {
-    [Component.etcd, .apiServer, .controllerManager, .scheduler].filter(failsToStart).map(\.program)
+    [Component.etcd, .apiServer, .controllerManager, .scheduler].filter(cluster.failsToStart).map(
+      \.program)
   }
 
   /// The components that reject their configuration, if that is why the control plane is down.
@@ -213,18 +215,12 @@ struct Headline {
       case .controlPlane, nil: nil
       }
     let balancers = cluster.balancers.filter(\.isRefused).map(\.kind.rawValue).uniqued
-    if let component, failsToStart(component) {
+    if let component, cluster.failsToStart(component) {
       return Words.listed(
         failingPrograms + (cluster.balancers.allSatisfy(\.isRefused) ? balancers : []))
     }
     guard assessment.onceStarted != nil, !balancers.isEmpty else { return nil }
     return Words.listed(balancers + failingPrograms)
-  }
-
-  /// Returns whether a component fails to start on every machine.
-  private func failsToStart(_ component: Component) -> Bool {
-    cluster.refused.contains { $0.component == component }
-      && !cluster.invocations(of: component).contains { cluster.starts($0) }
   }
 
   // MARK: etcd on its own
@@ -241,7 +237,7 @@ struct Headline {
       return "down: etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "
         + "\(etcd.voters.count) voting members up"
     }
-    return failsToStart(.etcd) ? "down: etcd will not start" : etcdTolerance
+    return cluster.failsToStart(.etcd) ? "down: etcd will not start" : etcdTolerance
   }
 
   private var etcdTolerance: String {

@@ -7,12 +7,14 @@ internal import Syntax
 struct ComponentTable {
   struct Row {
     let failureClass: FailureClass
-    /// One cell for each of `headings`.
+    let state: ComponentState
+    /// One cell for each of `headings`. If the component is down, the last one has the reason.
     let cells: [String]
     /// Whether the loss of one instance can cause an outage.
     let isFatal: Bool
 
-    var failover: String { cells[4] }
+    /// The failover time; `nil` if no failover can happen.
+    var failover: String? { state.canFailOver && cells[4] != "–" ? cells[4] : nil }
   }
 
   static let headings = ["Component", "Instances", "Needed", "Can lose", "Failover"]
@@ -53,56 +55,57 @@ struct ComponentTable {
       ("scheduler", .scheduler, failover(.schedulerTakeover)),
       ("load balancers", .loadBalancer, failover(.vipMoves, label: "VIP")),
     ]
-    rows = components.compactMap { Self.row($0, $1, failover: $2, assessment) }
-    totals = Self.totals(assessment)
+    let working = assessment.ofWorkingServices
+    rows = components.compactMap {
+      Self.row($0, $1, state: assessment.state(of: $1, in: working), failover: $2, cluster)
+    }
+    totals = Self.scope(of: working) + Self.totals(working)
   }
 
   private static func row(
-    _ title: String, _ failureClass: FailureClass, failover: String, _ assessment: Assessment
+    _ title: String, _ failureClass: FailureClass, state: ComponentState, failover: String,
+    _ cluster: Cluster
   ) -> Row? {
-    let cluster = assessment.cluster
-    let learners = failureClass == .etcdMember ? cluster.etcd.members.count(where: \.isLearner) : 0
-    let count = assessment.elements(of: failureClass).count - learners
-    guard count > 0 else {
+    func row(_ cells: String..., isFatal: Bool = false) -> Row {
+      Row(failureClass: failureClass, state: state, cells: [title] + cells, isFatal: isFatal)
+    }
+    guard state.total > 0 else {
       let managed =
         failureClass == .loadBalancer ? cluster.balancers.count { $0.kind != .nodeLocal } : 0
-      return managed == 0
-        ? nil
-        : Row(
-          failureClass: failureClass, cells: [title, "\(managed)", "–", "assumed up", "–"],
-          isFatal: false)
+      return managed == 0 ? nil : row("\(managed)", "–", "assumed up", "–")
     }
-    let instances = "\(count)" + (learners > 0 ? " + \(Words.counted(learners, "learner"))" : "")
-    let row = assessment.tolerance(of: .controlPlane, against: failureClass)
-    let isUnlisted = failureClass == .loadBalancer && cluster.stated.balancersStatedAt == nil
-    guard let figures = row?.figures, !isUnlisted else {
-      let isDown = assessment.status(of: .controlPlane) == .down
-      if isUnlisted, !isDown, let spare = assessment.foundBalancerTolerance, spare > 0 {
-        return Row(
-          failureClass: failureClass,
-          cells: [title, "\(instances) found", "\(count - spare)", "\(spare)", failover],
-          isFatal: false)
-      }
-      return Row(
-        failureClass: failureClass,
-        cells: [title, instances, "–", isDown ? "down" : "unknown", failover], isFatal: isDown)
+    let members = failureClass == .etcdMember ? cluster.etcdClusters.flatMap(\.members) : []
+    let learners = members.count(where: \.isLearner)
+    var instances = "\(state.total)"
+    if case .amongFound = state.tolerance { instances += " found" }
+    if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
+    if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
+    switch state.tolerance {
+    case .down(let fault): return row(instances, "–", "down", "(\(fault.text))", isFatal: true)
+    case .unknown: return row(instances, "–", "unknown", failover)
+    case .exact(let spare), .atMost(let spare), .amongFound(let spare):
+      return row(
+        instances, "\(state.up - spare)", spare == 0 ? "none" : state.tolerance.text,
+        state.canFailOver ? failover : "–", isFatal: spare == 0)
     }
-    let spare = figures.weakestCut == nil ? count : min(count, figures.guaranteed)
-    let bound = row?.isUpperBound == true ? "≤ " : ""
-    return Row(
-      failureClass: failureClass,
-      cells: [
-        title, instances, "\(count - spare)", spare == 0 ? "none" : "\(bound)\(spare)",
-        figures.bestCase == 0 && spare == 0 ? "–" : failover,
-      ],
-      isFatal: spare == 0)
+  }
+
+  /// Returns the sentences that say what the figures of a faulty cluster cover.
+  private static func scope(of working: Assessment) -> [String] {
+    let down = working.excludedServices.map(\.spoken)
+    guard working.hasWorkingService else {
+      return ["Every service is down, so the figures apply only once the cause is fixed."]
+    }
+    guard !down.isEmpty else {
+      return working.gone.isEmpty ? [] : ["These figures are for the machines that are still up."]
+    }
+    return ["Already down: \(Words.listed(down)). The figures below cover the other services."]
   }
 
   private static func totals(_ assessment: Assessment) -> [String] {
-    switch assessment.status(of: .controlPlane) {
-    case .down: return ["The control plane is already down."]
-    case .unknown(let reason): return ["The fault tolerance is unknown: \(reason)."]
-    case .works: break
+    guard assessment.hasWorkingService else { return [] }
+    if let reason = assessment.status(of: .controlPlane).reason {
+      return ["The fault tolerance is unknown: \(reason)."]
     }
     let sentences = machineAndDomainRows(assessment).map { row in
       let title =
@@ -115,7 +118,9 @@ struct ComponentTable {
       return
         "\(title): \(figures.guaranteed == 0 ? "none" : "\(row.isUpperBound ? "at most" : "any") \(figures.guaranteed)")."
     }
-    return sentences + (smallestOutage(assessment).map { ["Smallest outage: \($0)."] } ?? [])
+    guard let outage = smallestOutage(assessment) else { return sentences }
+    let names = outage.map(Words.spoken).joined(separator: " plus ")
+    return sentences + ["Losing \(names) is enough for an outage."]
   }
 
   private static func machineAndDomainRows(_ assessment: Assessment) -> [ToleranceRow] {
@@ -125,8 +130,33 @@ struct ComponentTable {
   }
 
   /// Returns the fewest machines or failure domains whose loss causes an outage. In a tie, machines come first.
-  static func smallestOutage(_ assessment: Assessment) -> String? {
-    machineAndDomainRows(assessment).compactMap(\.figures?.weakestCut).min { $0.count < $1.count }?
-      .map(Words.spoken).joined(separator: " + ")
+  static func smallestOutage(_ assessment: Assessment) -> [Element]? {
+    machineAndDomainRows(assessment).compactMap(\.figures?.weakestCut).min { $0.count < $1.count }
+  }
+}
+
+extension ComponentState.Tolerance {
+  /// The tolerance as a table cell.
+  var text: String {
+    switch self {
+    case .exact(let count), .amongFound(let count): "\(count)"
+    case .atMost(let count): "≤ \(count)"
+    case .unknown: "unknown"
+    case .down: "down"
+    }
+  }
+}
+
+extension ComponentState.Fault {
+  fileprivate var text: String {
+    switch self {
+    case .willNotStart: "will not start"
+    case .notRunning: "not running"
+    case .noQuorum: "no quorum"
+    case .rejectsWrites: "rejects writes"
+    case .cannotReachEtcd: "cannot reach etcd"
+    case .noRouteToAPI: "no route to the API"
+    case .lostDependency(let dependency): dependency.failure
+    }
   }
 }

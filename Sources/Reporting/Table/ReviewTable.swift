@@ -34,10 +34,10 @@ struct ReviewTable {
     self.name = name ?? cluster.name
     title = "\(self.name): control plane fault tolerance"
     requirements = RequirementResult.all(of: assessment)
-    detail = ReviewFacts.detail(assessment)
+    detail = cluster.failures.isEmpty ? ReviewFacts.detail(assessment) : nil
     ground = assessment.typicalTopology?.words
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
-    scenarios = ScenarioTable(evaluated)
+    scenarios = ScenarioTable(evaluated.ofWorkingServices)
     components = evaluated.isPartial ? nil : ComponentTable(evaluated)
     facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
     availability = assessment.availabilityFacts

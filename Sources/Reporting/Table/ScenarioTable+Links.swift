@@ -4,18 +4,18 @@ internal import Syntax
 
 extension ScenarioTable {
   /// Returns a row for each site or zone that is cut off, with the status on the side that keeps quorum.
-  static func linkRows(_ assessment: Assessment) -> [Row] {
+  static func linkRows(_ assessment: Assessment, services: [Service]) -> [Row] {
     let all = assessment.isolations
     // With two domains, isolating either one cuts the same link.
     let effects = all.prefix(all.count == 2 ? 1 : all.count).map { isolation in
       (
         name: isolation.domain.name,
-        effect: effect(of: isolation, other: all.count == 2 ? all[1].domain : nil)
+        effect: effect(of: isolation, other: all.count == 2 ? all[1].domain : nil, on: services)
       )
     }
     let level = all.first?.domain.failureClass.name ?? ""
     func key(_ effect: (remark: String, outcomes: [MatrixOutcome])) -> String { "\(effect)" }
-    return rowsBetweenSites(all, of: assessment.cluster)
+    return rowsBetweenSites(all, of: assessment.cluster, services: services)
       + effects.map(\.effect).uniqued(by: key).map { effect in
         let names = effects.filter { key($0.effect) == key(effect) }.map(\.name)
         return Row(
@@ -29,7 +29,9 @@ extension ScenarioTable {
 
   /// Returns the rows for a cut link between two of three domains, which both still reach the third. Links
   /// to a witness, and those between ordinary zones, have no row.
-  private static func rowsBetweenSites(_ all: [Isolation], of cluster: Cluster) -> [Row] {
+  private static func rowsBetweenSites(_ all: [Isolation], of cluster: Cluster, services: [Service])
+    -> [Row]
+  {
     let served = cluster.apiServers.compactMap(\.node).flatMap { cluster.nodes[$0].domains }
     let sites = all.filter { site in
       served.contains {
@@ -42,7 +44,7 @@ extension ScenarioTable {
       // The side of one site is the cluster without the other.
       let sides = zip(pair, pair.reversed()).map { (name: $0.domain.name, status: $1.outside) }
         .filter { $0.status[.etcdQuorum] != .down }
-      let outcomes = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+      let outcomes = services.map {
         service -> MatrixOutcome in
         let down = sides.count { $0.status[service] == .down }
         if down > 0 || sides.isEmpty { return down == sides.count ? .down : .mayFail }
@@ -57,7 +59,7 @@ extension ScenarioTable {
     }
   }
 
-  private static func effect(of isolation: Isolation, other: Element?) -> (
+  private static func effect(of isolation: Isolation, other: Element?, on services: [Service]) -> (
     remark: String, outcomes: [MatrixOutcome]
   ) {
     let level = isolation.domain.failureClass.name
@@ -70,19 +72,19 @@ extension ScenarioTable {
     ]
     let working = sides.filter { $0.status[.etcdQuorum] != .down }
     guard let side = working.first else {
-      return ("neither side has quorum", [.down, .down, .down])
+      return ("neither side has quorum", services.map { _ in .down })
     }
     guard working.count == 1, side.status[.etcdQuorum] == .works else {
-      return ("it is unknown which side keeps quorum", [.unknown, .unknown, .unknown])
+      return ("it is unknown which side keeps quorum", services.map { _ in .unknown })
     }
-    let outcomes = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+    let outcomes = services.map {
       service -> MatrixOutcome in
       side.status[service] == .works ? .works : side.status[service] == .down ? .down : .unknown
     }
     let clients =
-      outcomes[0] == .works
+      side.status[.apiWrite] == .works
       ? "and only clients on that side can write"
-      : outcomes[0] == .down
+      : side.status[.apiWrite] == .down
         ? "but clients cannot reach an API server there"
         : "but it is unknown whether clients reach it"
     return ("\(side.name) keeps quorum, \(clients)", outcomes)

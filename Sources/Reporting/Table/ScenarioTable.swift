@@ -79,12 +79,12 @@ struct ScenarioTable {
       let rows = own.filter(\.failure.isDomainLoss) + own.filter { !$0.failure.isDomainLoss }
       return own.isEmpty ? nil : (group, rows)
     }
-    let columns = FailureMatrix.Column.allCases
+    let columns = whole.columns
     let notices = sorted.flatMap(\.rows).flatMap { row in
       columns.compactMap { Self.remark($0, row, assessment) }
     }.uniqued
     let footnoteMarkers = Dictionary(uniqueKeysWithValues: zip(notices, Self.footnoteMarkers))
-    columnHeadings = ["API writes", "Scheduling", "Node heartbeats"]
+    columnHeadings = columns.map(\.heading)
     func row(_ row: FailureMatrix.Row) -> Row {
       Row(
         title: Self.title(row.failure), contents: Self.contents(row.failure),
@@ -92,7 +92,7 @@ struct ScenarioTable {
         answers: columns.map { column in
           let remark = Self.remark(column, row, assessment)
           return Answer(
-            outcome: row.outcomes[column.rawValue],
+            outcome: row.outcome(in: column),
             footnoteMarker: remark.flatMap { footnoteMarkers[$0] } ?? "",
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
         }, choices: whole.choices(for: row.failure))
@@ -100,10 +100,12 @@ struct ScenarioTable {
     let rows: [(group: Group, rows: [Row])] = sorted.map {
       (
         $0.group,
-        $0.rows.map(row) + ($0.group == .multipleFailures ? Self.restartRows(assessment) : [])
+        $0.rows.map(row)
+          + ($0.group == .multipleFailures ? Self.restartRows(assessment, columns: columns) : [])
       )
     }
-    let links = Self.linkRows(assessment)
+    let links =
+      columns.isEmpty ? [] : Self.linkRows(assessment, services: columns.map(\.services[0]))
     let position = rows.firstIndex { $0.group == .dependencies } ?? rows.count
     groups = rows[..<position] + (links.isEmpty ? [] : [(.cutLinks, links)]) + rows[position...]
     let hasOutage = matrix.contains { $0.controllers.needsHighlight }
@@ -114,19 +116,21 @@ struct ScenarioTable {
 
   private static func group(of row: FailureMatrix.Row) -> Group {
     if row.failure.dependencies != nil { return .dependencies }
-    if row.outcomes.contains(where: \.needsHighlight) {
+    if row.outcomes.values.contains(where: \.needsHighlight) {
       return row.failure.isSingleFailure ? .fatal : .multipleFailures
     }
-    return row.outcomes.contains(.unknown) ? .unknown : .survived
+    return row.outcomes.values.contains(.unknown) ? .unknown : .survived
   }
 
   /// Returns a row for each dependency that keeps a service down after all machines restart.
-  private static func restartRows(_ assessment: Assessment) -> [Row] {
+  private static func restartRows(_ assessment: Assessment, columns: [FailureMatrix.Column])
+    -> [Row]
+  {
     assessment.cluster.dependencies.compactMap { dependency in
       guard let failure = dependency.restartFailure else { return nil }
       let states = assessment.afterFailing([dependency.element])
       guard states[.controlPlane] == .down else { return nil }
-      let answers = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+      let answers = columns.map(\.services[0]).map {
         Answer(outcome: states[$0] == .down ? .down : .works, footnoteMarker: "", isStuck: true)
       }
       return Row(title: "all machines restart", contents: "", remark: failure, answers: answers)
@@ -146,12 +150,12 @@ struct ScenarioTable {
     _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
   ) -> Footnote? {
     guard misrouting(column, row, assessment).isEmpty else { return .misrouted }
-    return switch row.outcomes[column.rawValue] {
+    return switch row.outcome(in: column) {
     case .works:
       switch column {
       case .writes: row.movesVIP ? .address : leavesConnectionsOpen(row, assessment) ? .hang : nil
-      case .controllers: row.movesLeader ? .leader : nil
-      case .heartbeats: nil
+      case .controllers, .scheduling, .reconciliation: row.movesLeader ? .leader : nil
+      case .heartbeats, .quorum: nil
       }
     case .worksIfElsewhere: .unplaced
     // Marking a node NotReady takes a controller manager that can still write.
@@ -163,8 +167,8 @@ struct ScenarioTable {
   private static func misrouting(
     _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
   ) -> [Misrouting] {
-    guard column != .controllers,
-      [.works, .worksIfElsewhere].contains(row.outcomes[column.rawValue])
+    guard column == .writes || column == .heartbeats,
+      [.works, .worksIfElsewhere].contains(row.outcome(in: column))
     else { return [] }
     return assessment.misrouting(
       of: column == .writes ? .apiWrite : .nodeHeartbeats, after: row.failure)
@@ -217,7 +221,7 @@ struct ScenarioTable {
       return own.map { (own.count > 1 ? "\($0.name) " : "") + $0.failureCondition }.joined(
         separator: "; ")
     }
-    if row.outcomes.contains(where: \.needsHighlight) {
+    if row.outcomes.values.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
       let reasons = Set(elements.map { Words.left(assessment.aftermath(of: [$0])) })
       return reasons.count == 1 ? reasons.first { $0 != "\(title(row.failure)) is down" } ?? "" : ""
@@ -269,7 +273,25 @@ struct ScenarioTable {
 }
 
 extension FailureMatrix.Row {
-  fileprivate var controllers: MatrixOutcome { outcomes[FailureMatrix.Column.controllers.rawValue] }
+  fileprivate func outcome(in column: FailureMatrix.Column) -> MatrixOutcome {
+    outcomes[column] ?? .down
+  }
+
+  fileprivate var controllers: MatrixOutcome {
+    outcomes[.controllers] ?? outcome(in: .reconciliation)
+  }
+}
+
+extension FailureMatrix.Column {
+  fileprivate var heading: String {
+    switch self {
+    case .writes: "API writes"
+    case .controllers, .scheduling: "Scheduling"
+    case .heartbeats: "Node heartbeats"
+    case .quorum: "etcd quorum"
+    case .reconciliation: "Controllers"
+    }
+  }
 }
 
 extension FailureMatrix.Failure {

@@ -150,7 +150,7 @@ package enum TableHTML {
     for (group, rows) in table.groups {
       let style = group == .fatal ? "alarm" : group == .multipleFailures ? "much" : "calm"
       lines.append(
-        "<tbody class=\"\(style)\">\n<tr class=\"group\"><th colspan=\"4\" scope=\"rowgroup\">"
+        "<tbody class=\"\(style)\">\n<tr class=\"group\"><th colspan=\"\(table.columnHeadings.count + 1)\" scope=\"rowgroup\">"
           + "\(group.title)</th></tr>")
       for row in rows {
         let small = row.details.isEmpty ? "" : "<small>\(HTMLPage.text(row.details))</small>"

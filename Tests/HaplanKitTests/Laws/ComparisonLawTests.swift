@@ -67,7 +67,8 @@ import Testing
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
     case "failover": return cells(type)[4] == value
-    case "smallestOutage": return own.contains("Smallest outage: \(value).")
+    case "smallestOutage":
+      return own.contains("Losing \(value.replacing("+", with: "plus")) is enough")
     case "availability", "downtime": return own.contains(value)
     case "requirement":
       return own.contains("| \(row.title) | \(value)")

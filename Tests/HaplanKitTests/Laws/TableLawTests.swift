@@ -1,0 +1,118 @@
+import Foundation
+import HaplanKit
+import Reporting
+import TestSupport
+import Testing
+
+/// The printed table of a faulty cluster agrees with its JSON, row by row.
+@Suite struct TableLawTests {
+  private struct Report: Decodable {
+    struct Cluster: Decodable {
+      struct Now: Decodable { let services: [Service] }
+      let services: [Service]
+      let now: Now?
+    }
+
+    let clusters: [Cluster]
+  }
+
+  private struct Service: Decodable {
+    struct Tolerance: Decodable {
+      let `class`: String
+      let guaranteed: Int?
+      let weakestCut: [String]?
+    }
+
+    let name: String
+    let status: String
+    let tolerance: [Tolerance]
+  }
+
+  private static let components = [
+    (program: "etcd", title: "etcd", type: "etcd-member", service: "etcd-quorum"),
+    ("kube-apiserver", "API servers", "api-server", "api-write"),
+    ("kube-controller-manager", "controller manager", "controller-manager", "reconciliation"),
+    ("kube-scheduler", "scheduler", "scheduler", "scheduling"),
+    ("haproxy", "load balancers", "load-balancer", "api-write"),
+  ]
+
+  private static let startupErrors = [
+    "etcd": "election-timeout: 60000", "kube-apiserver": "secure-port: many",
+    "kube-controller-manager": "leader-elect-renew-deadline: 20s",
+    "kube-scheduler": "leader-elect-lease-duration: 5s",
+  ]
+
+  /// Compares the rows with the JSON, and returns the "Can lose" cell of each program.
+  private func verifiedCells(of item: LawCase) throws -> [String: String] {
+    let report = TableReporter.report(of: item.reading)
+    let json = Data(TableJSON.form(report.files).render(report))
+    let cluster = try #require(JSONDecoder().decode(Report.self, from: json).clusters.first)
+    let services = cluster.now?.services ?? cluster.services
+    let working = services.filter { $0.status == "works" }
+    let markdown = String(decoding: TableMarkdown.render(report), as: UTF8.self)
+    let comment: Comment = "\(item.comment)\n\(markdown)"
+    let rows = markdown.filter { $0 != "*" }.split(separator: "\n").filter { $0.hasPrefix("| ") }
+      .map { $0.dropFirst(2).dropLast(2).components(separatedBy: " | ") }
+    var cells: [String: String] = [:]
+    for component in Self.components {
+      guard let row = rows.first(where: { $0.count == 5 && $0[0].hasPrefix(component.title) })
+      else { continue }
+      cells[component.program] = row[3]
+      #expect((row[3] == "down") == row[4].hasPrefix("("), "only a fault has a reason: \(comment)")
+      guard working.contains(where: { $0.name == component.service }) else { continue }
+      let least = working.flatMap(\.tolerance)
+        .filter { $0.class == component.type && $0.weakestCut != nil }.compactMap(\.guaranteed)
+        .min()
+      #expect(row[3] == least.map { $0 == 0 ? "none" : "\($0)" }, "\(row) \(comment)")
+    }
+    let headings = rows.first { $0[0] == "Failure" } ?? []
+    #expect(headings.isEmpty == working.isEmpty, comment)
+    for (heading, service) in [("API writes", "api-write"), ("Scheduling", "scheduling")] {
+      #expect(headings.contains(heading) == working.contains { $0.name == service }, comment)
+    }
+    return cells
+  }
+
+  @Test(arguments: [(3, "stacked"), (5, "stacked"), (2, "external, count: 3")].sampled)
+  func `a startup error changes only the row of its component`(nodes: Int, etcd: String) throws {
+    func description(breaking programs: [String]) throws -> LawCase {
+      let flags = programs.map { "\($0)-flags: {\(Self.startupErrors[$0] ?? "")}\n" }
+      return try LawCase(
+        "\(programs)",
+        spec: "masters: \(nodes)\netcd: {topology: \(etcd)}\n"
+          + "loadBalancers: {count: 2, vip: 10.0.0.10}\n" + flags.joined())
+    }
+    let healthy = try verifiedCells(of: description(breaking: []))
+    #expect(healthy.count == Self.components.count)
+    let programs = Self.startupErrors.keys.sorted()
+    for mask in 1..<1 << programs.count {
+      let broken = programs.indices.filter { mask >> $0 & 1 == 1 }.map { programs[$0] }
+      let expected = healthy.merging(broken.map { ($0, "down") }) { $1 }
+      #expect(try verifiedCells(of: description(breaking: broken)) == expected, "\(broken)")
+    }
+  }
+
+  @Test(arguments: [3, 5].sampled, ["", "kube-scheduler", "kube-controller-manager"])
+  func `machines that are down lower the figures`(total: Int, crashing: String) throws {
+    for down in 0..<total {
+      var nodes = "NAME   STATUS     ROLES           AGE   VERSION\n"
+      var pods = "NAME   READY   STATUS   RESTARTS   AGE\n"
+      for index in 0..<total {
+        nodes +=
+          "m\(index)     \(index < down ? "NotReady" : "Ready   ")   control-plane   9d    v1.33.4\n"
+        for program in Self.startupErrors.keys.sorted() {
+          let state = program == crashing ? "0/1   CrashLoopBackOff" : "1/1   Running"
+          pods += "\(program)-m\(index)   \(state)   0   9d\n"
+        }
+      }
+      let item = try LawCase("\(down) down", [("nodes.txt", nodes), ("pods.txt", pods)])
+      let cells = try verifiedCells(of: item)
+      let spare = total / 2 - down
+      #expect(
+        cells["etcd"] == (spare < 0 ? "down" : spare == 0 ? "none" : "\(spare)"), item.comment)
+      for program in ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
+        #expect((cells[program] == "down") == (program == crashing), "\(program) \(item.comment)")
+      }
+    }
+  }
+}
