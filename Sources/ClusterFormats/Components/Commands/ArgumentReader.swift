@@ -47,7 +47,11 @@ struct ArgumentReader {
   private mutating func readBracketedPlaceholder(
     _ word: CommandWord, _ rest: inout ArraySlice<CommandWord>
   ) -> Bool {
-    guard facts.input.isPage, !word.isHeading else { return false }
+    // No program reads a page or a paste, so the brackets there are meant for people.
+    let isForPeople =
+      facts.input.isPage
+      || ["txt", "log", ""].contains(facts.input.ending) && !facts.input.looksLikeScript
+    guard isForPeople, !word.isHeading else { return false }
     let hasValue = word.text.hasSubstring("=")
     let isPair = word.isFlag && !hasValue
     guard !(isPair && Self.isBoolean(word.name)), let first = isPair ? rest.first : word else {
