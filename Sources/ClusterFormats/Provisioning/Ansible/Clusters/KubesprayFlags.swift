@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension KubesprayReader {
-  /// The variables that each set the flag they are named after. `standard` is kubespray's default,
+  /// The variables that each set one flag. `standard` is kubespray's default,
   /// or `nil` if it matches the component's. See roles/etcd_defaults/defaults/main.yml, main.yml
   /// and kube-scheduler.yml in roles/kubernetes/control-plane/defaults/main, and the template
   /// kubeadm-config.v1beta4.yaml.j2.
@@ -12,6 +12,8 @@ extension KubesprayReader {
       (.etcd, "etcd", "election-timeout", "5000"),
       (.etcd, "etcd", "quota-backend-bytes", nil), (.etcd, "etcd", "snapshot-count", nil),
       (.etcd, "etcd", "max-request-bytes", nil),
+      (.apiServer, "kube_apiserver", "default-not-ready-toleration-seconds", nil),
+      (.apiServer, "kube_apiserver", "default-unreachable-toleration-seconds", nil),
       (.controllerManager, "kube_controller_manager", "leader-elect-lease-duration", nil),
       (.controllerManager, "kube_controller_manager", "leader-elect-renew-deadline", nil),
       (.controllerManager, "kube_controller", "node-monitor-grace-period", "40s"),
@@ -19,6 +21,12 @@ extension KubesprayReader {
       (.scheduler, "kube_scheduler", "leader-elect-lease-duration", nil),
       (.scheduler, "kube_scheduler", "leader-elect-renew-deadline", nil),
     ]
+
+  /// The ends of the variable names that differ from the names of their flags.
+  private static let suffixes = [
+    "default-not-ready-toleration-seconds": "pod_eviction_not_ready_timeout_seconds",
+    "default-unreachable-toleration-seconds": "pod_eviction_unreachable_timeout_seconds",
+  ]
 
   /// The variables holding mappings of flags that kubespray passes through unchanged.
   private static let arguments: [(variable: String, component: Component)] = [
@@ -45,7 +53,7 @@ extension KubesprayReader {
       let fields = Self.fields.filter { $0.component == component }
       let names = Dictionary(
         uniqueKeysWithValues: fields.map {
-          ($0.flag, "\($0.prefix)_\($0.flag.replacing("-", with: "_"))")
+          ($0.flag, "\($0.prefix)_\(Self.suffixes[$0.flag] ?? $0.flag.replacing("-", with: "_"))")
         })
       let flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
       let isKnown = component.electsLeader && !files.isEmpty && !controlPlane.isEmpty
