@@ -1,4 +1,5 @@
 internal import HaplanKit
+internal import Syntax
 
 /// The CI jobs that `init --ci` writes. Both install haplan with the same shell commands.
 struct CIJob {
@@ -91,12 +92,23 @@ struct CIJob {
     """
   }
 
-  /// The GitLab CI job.
-  var gitLab: String {
+  /// Returns a stage that an existing pipeline has, because GitLab rejects a job with any other. A
+  /// pipeline without `stages` has `test`.
+  private static func stage(in pipeline: [UInt8]) -> String {
+    let file = SourceFile(id: FileID(0), path: "", bytes: pipeline)
+    let list = YAMLParser.parse(file).documents.firstResult { $0.root["stages"] }
+    let stages = (list?.items.map(\.text) ?? []).filter { !$0.isEmpty && !$0.hasPrefix(".") }
+    return ["test", "lint", "validate", "check"].first(where: stages.contains) ?? stages.first
+      ?? "test"
+  }
+
+  /// Returns the GitLab CI job to add to a pipeline, which may be empty.
+  func gitLab(for pipeline: [UInt8]) -> String {
     """
     # Checks the control plane on every change, and reports findings in merge requests.
     haplan:
-      stage: test
+      # This must be one of the pipeline's stages.
+      stage: \(YAMLText.scalar(Self.stage(in: pipeline)))
       image: debian:stable-slim
       rules:
         # Only a merge request pipeline has a base to compare with.

@@ -17,11 +17,12 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     }
   }
 
-  /// Returns the content of the file. `release` is where a CI job downloads haplan by default.
-  package func text(release: ReleaseAddress?) -> String {
+  /// Returns the content of the file. `release` is where a CI job downloads haplan by default, and
+  /// `existing` is the content of the file that the user already has.
+  package func text(release: ReleaseAddress?, existing: [UInt8] = []) -> String {
     switch self {
     case .github: CIJob(release: release).gitHub
-    case .gitlab: CIJob(release: release).gitLab
+    case .gitlab: CIJob(release: release).gitLab(for: existing)
     case .preCommit: Self.hooks
     }
   }

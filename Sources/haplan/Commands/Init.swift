@@ -2,6 +2,7 @@ import ArgumentParser
 import Documentation
 import HaplanKit
 import Settings
+import Syntax
 import SystemCalls
 
 extension InitTemplate: ExpressibleByArgument {}
@@ -51,9 +52,10 @@ struct Init: ParsableCommand {
 
   func run() throws {
     let release = from.flatMap(ReleaseAddress.init) ?? .ofThisBuild
+    let existing = ci.flatMap { try? System.read($0.path, limit: SyntaxLimits.fileBytes) }
     let files: [(path: String, text: [UInt8])] =
       if let ci {
-        [(ci.path, Array(ci.text(release: release).utf8))]
+        [(ci.path, Array(ci.text(release: release, existing: existing ?? []).utf8))]
       } else {
         try starterFiles()
       }
