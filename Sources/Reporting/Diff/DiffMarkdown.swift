@@ -44,7 +44,7 @@ package enum DiffMarkdown {
     return ["\(title):", ""]
       + notices.map { remark in
         "- \(remark.severity.rawValue) \(remark.rule), \(escaped(remark.place)): "
-          + escaped(remark.message)
+          + Markdown.prose(remark.message)
       } + [""]
   }
 }

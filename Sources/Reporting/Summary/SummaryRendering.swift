@@ -43,10 +43,7 @@ extension Summary {
 
   /// Returns the labelled lines as the items of a Markdown list.
   package func markdownItems(indent: String = "") -> [String] {
-    lines.map { line in
-      let text = line.step == nil ? Markdown.escaped(line.text) : Markdown.prose(line.text)
-      return "\(indent)- **\(line.label):** \(text)"
-    }
+    lines.map { "\(indent)- **\($0.label):** \(Markdown.prose($0.text))" }
   }
 
   /// The JSON form that all reports use.
