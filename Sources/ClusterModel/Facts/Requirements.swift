@@ -62,7 +62,7 @@ public struct Requirements: Sendable {
 extension [Requirements.Failures] {
   /// The failures as messages show them: `1 zone + 2 nodes`.
   public var described: String {
-    map { "\($0.count) \($0.className)\($0.count == 1 ? "" : "s")" }.joined(separator: " + ")
+    map { Words.counted($0.count, $0.className) }.joined(separator: " + ")
   }
 }
 

@@ -66,7 +66,7 @@ extension Plan {
           || hasVIP && level == "zone"
       else { return nil }
       return
-        "A VIP needs one layer 2 network across \(level)s \(Words.listed(names)), because ARP and VRRP "
+        "A VIP needs one layer 2 network across \(Words.plural(level)) \(Words.listed(names)), because ARP and VRRP "
         + "do not cross routers. Between networks, use BGP, DNS or a cloud load balancer."
     }
   }

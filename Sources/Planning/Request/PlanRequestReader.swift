@@ -141,7 +141,7 @@ package struct PlanRequestReader {
       } else if entry.key.text != request.level, let events = entry.value["events"] {
         problems.append(
           InputProblem(
-            "`events` can only refer to \(request.level)s, because nothing else has a name before planning",
+            "`events` can only refer to \(Words.plural(request.level)), because nothing else has a name before planning",
             events.span))
       }
     }

@@ -102,7 +102,7 @@ struct Infeasibility {
       return "a cluster in 1 \(request.level) cannot survive the loss of that \(request.level)"
     }
     if fallen > 0, zones <= 2 * fallen {
-      return "a cluster in \(zones) \(request.level)s cannot survive the loss of "
+      return "a cluster in \(Words.counted(zones, request.level)) cannot survive the loss of "
         + "\(fallen == 1 ? "either one" : "any \(fallen)"), because \(fallen == 1 ? "one of them holds" : "some \(fallen) hold") "
         + "at least half of the etcd members"
     }
@@ -151,11 +151,11 @@ struct Infeasibility {
       change("\(count) load balancers per \(request.level)") { $0.balancers.perZone = count }
     }
       + (most + 1...most + 2).flatMap { count in
-        [change("up to \(count) load balancers") { $0.balancers.atMost = count }]
+        [change("\(count) load balancers") { $0.balancers.atMost = count }]
           + (perZone == nil
             ? []
             : [
-              change("up to \(count) load balancers, and \(count) per \(request.level)") {
+              change("\(count) load balancers, and \(count) per \(request.level)") {
                 $0.balancers.atMost = count
                 $0.balancers.perZone = count
               }
@@ -199,7 +199,7 @@ struct Infeasibility {
     }
     if full.count > 1 {
       changes.append(
-        change("more capacity in the \(request.level)s") { request in
+        change("more capacity in the \(Words.plural(request.level))") { request in
           for index in full { request.zones[index].capacity = nil }
         })
     }
@@ -217,7 +217,7 @@ struct Infeasibility {
     let needed = min(2 * (lost.max() ?? 0) + 1, PlanRequest.maxZones)
     let most = max(2, min(Self.maxAdditionalZones, needed - request.zones.count))
     return (2...most).map { count in
-      change("\(count) more \(request.level)s") { request in
+      change("\(count) more \(Words.plural(request.level))") { request in
         for _ in 0..<count {
           request.zones.append(Self.newZone(request, isWitness: false, capacity: nil))
         }

@@ -36,10 +36,7 @@ struct VoterDistribution {
   }
 
   /// Returns the domain type in the singular or plural, such as "zone" or "zones".
-  func title(_ count: Int) -> String {
-    guard count != 1 else { return level }
-    return level.hasSuffix("y") ? "\(level.dropLast())ies" : "\(level)s"
-  }
+  func title(_ count: Int) -> String { Words.noun(level, for: count) }
 }
 
 extension ClusterView {
