@@ -81,7 +81,10 @@ package enum Checking {
     }
     var summaries = judged.compactMap(\.report)
     let unplaced = nameUncheckedTemplates(of: reading, in: &summaries)
-    let accepted = applySuppressions(&findings, reading, settings, profiles)
+    let singleDomainFiles = Set(
+      zip(models, judged).filter(\.1.acceptsSingleDomain).flatMap(\.0.files))
+    let accepted = applySuppressions(
+      &findings, reading, settings, profiles, singleDomainFiles: singleDomainFiles)
     var report = CheckReport(
       version: HaplanVersion.text,
       clusters: summaries,
@@ -143,7 +146,7 @@ package enum Checking {
   /// suppressions.
   private static func applySuppressions(
     _ findings: inout [Finding], _ reading: Reading, _ settings: RuleSettings,
-    _ profiles: [FileID: Profile]
+    _ profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
   ) -> [CheckReport.Suppressed] {
     let files = profiles.keys.sorted().compactMap { reading.file($0) }
     var review = SuppressionReview(files: files) {
@@ -161,6 +164,8 @@ package enum Checking {
       guard let rule = Catalog.rule(named: name),
         !broken.contains(reading.file(file)?.path ?? "")
       else { return false }
+      // The `prod` profile would report the single failure domain, and so need the suppression.
+      if rule.about.tradeoff == .fewDomains, singleDomainFiles.contains(file) { return false }
       return settings.isEnabled(rule.about, in: file)
     }
     return review.accepted.map { ($0.finding, isInSource: true, $0.reason) }
@@ -172,9 +177,12 @@ package enum Checking {
     let profile: Profile
     let report: ClusterReport?
     let unprovenCount: Int
+    let acceptsSingleDomain: Bool
 
-    init(findings: [Finding], profile: Profile, report: ClusterReport?, unprovenCount: Int) {
-      self.unprovenCount = unprovenCount
+    init(findings: [Finding], profile: Profile, report: ClusterReport?, assessment: Assessment) {
+      unprovenCount = assessment.requirements.count { $0.status == .notProven }
+      acceptsSingleDomain = assessment.cluster.levels.contains(
+        where: assessment.acceptsSingleDomain)
       self.findings = findings
       self.profile = profile
       self.report = report
@@ -220,7 +228,7 @@ package enum Checking {
     }
     return CheckedCluster(
       findings: findings, profile: profile, report: report,
-      unprovenCount: assessment.requirements.count { $0.status == .notProven })
+      assessment: assessment)
   }
 
   /// Returns the problems with the inputs, for use in a report.
