@@ -11,7 +11,7 @@ extension Assessment {
     let replicas = cluster.isControlPlaneComplete ? invocations.count : nil
     guard component.electsLeader, !invocations.isEmpty, replicas ?? 2 > 1 else { return .unknown }
     var timings: [LeaseTiming] = []
-    for invocation in invocations {
+    for invocation in representativeInvocations(of: component) ?? invocations {
       let election = LeaderElection(invocation)
       guard election.elect.value == true, let timing = election.timings.flatMap(LeaseTiming.init)
       else { return .unknown }
@@ -22,6 +22,15 @@ extension Assessment {
     return Takeover(
       earliestSeconds: timings.map(\.earliestSeconds).min(), meanSeconds: mean,
       latestSeconds: latest(timings), marginSeconds: timings.map(\.marginSeconds).min())
+  }
+
+  /// Returns the command lines that stand for all nodes, if the user gave the number of nodes but
+  /// the flags of only some. Otherwise returns `nil`.
+  package func representativeInvocations(of component: Component) -> [Invocation]? {
+    guard cluster.controlPlaneBasis == .assumed else { return nil }
+    let all = cluster.invocations(of: component)
+    let seen = all.filter { $0.hasKnownFlags || $0.incompletenessReason == nil }
+    return seen.count < all.count && seen.contains(where: \.hasKnownFlags) ? seen : nil
   }
 
   /// Returns the worst case over all possible leaders, in which the fastest standby takes over.

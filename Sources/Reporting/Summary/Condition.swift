@@ -39,7 +39,8 @@ extension Cluster {
         return nil
       }
       return Condition(
-        kind: .assumed(.nodeCount(count)), listing: listing)
+        kind: .assumed(.nodeCount(count, isProvisioned: stated.countSource != nil)),
+        listing: listing)
     case .unknown:
       guard hasSupposed else { return nil }
       return Condition(

@@ -45,6 +45,10 @@ struct Evidence {
 
   private mutating func addCounts() {
     assumed += cluster.conditions.compactMap(\.assumption)
+    let copiesTimings = Component.electing.contains {
+      assessment.representativeInvocations(of: $0) != nil && assessment.takeover(of: $0) != .unknown
+    }
+    if copiesTimings { assumed.append(.sameLeaseTimings) }
     guard !cluster.isControlPlaneComplete else { return }
     if assessment.isEtcdOnly {
       unknown.append(.apiServers)

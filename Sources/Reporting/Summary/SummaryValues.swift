@@ -10,8 +10,10 @@ package enum Assumption: Hashable, Sendable {
   case localDatastore
   /// There are no control-plane nodes besides those that were found.
   case nodesFound(Int)
-  /// The number of control-plane nodes comes from a flag or from Terraform.
-  case nodeCount(Int)
+  /// The number of control-plane nodes comes from the user, or from a tool that creates machines.
+  case nodeCount(Int, isProvisioned: Bool)
+  /// The nodes without files have the leader election settings of the others.
+  case sameLeaseTimings
   /// There are no etcd members besides those that were found.
   case membersFound(Int)
   /// A reader settled an ambiguity.

@@ -10,9 +10,10 @@ extension Assumption {
       "this server keeps its state in SQLite, as no other datastore is configured"
     case .nodesFound(let count):
       "there are no control-plane nodes besides the \(count) that were found"
-    case .nodeCount(let count):
+    case .sameLeaseTimings: "all nodes have the same leader election settings"
+    case .nodeCount(let count, let isProvisioned):
       "there \(count == 1 ? "is" : "are") \(Words.counted(count, "control-plane node")) "
-        + "(from --control-planes or Terraform)"
+        + (isProvisioned ? "(one for each provisioned machine)" : "(as you specified)")
     case .membersFound(1): "the etcd member that was found is the only one"
     case .membersFound(let count): "there are no etcd members besides the \(count) that were found"
     case .guess(let text): text
