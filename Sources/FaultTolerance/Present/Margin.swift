@@ -8,7 +8,7 @@ package enum Margin: Hashable, Sendable {
   /// This many etcd members can fail, and the rest of the control plane is unknown.
   case members(Int)
   /// This service is down.
-  case down(Service)
+  case down(Service, symptom: String)
   case unknown
 }
 
@@ -16,7 +16,7 @@ extension Assessment {
   /// The control plane's margin. If the datastore is unknown, stacked etcd is assumed.
   package var margin: Margin {
     if let service = Service.allCases.first(where: { status(of: $0) == .down }) {
-      return .down(service)
+      return .down(service, symptom: symptom(of: service))
     }
     if let count = knownTolerance(of: .controlPlane, against: .machine) { return .machines(count) }
     if let row = tolerance(of: .etcdQuorum, against: .etcdMember), let figures = row.figures {

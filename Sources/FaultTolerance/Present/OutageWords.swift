@@ -2,17 +2,20 @@ package import ClusterModel
 package import Syntax
 
 extension Cluster {
-  /// Returns a phrase for each outage, merging those of a machine on which nothing responds.
+  /// Returns a phrase for each outage. It merges those of a machine on which nothing responds, and
+  /// those of a scheduler or controller manager that responds on no machine.
   package func spoken(_ outages: [Outage]) -> [String] {
     let byMachine = Dictionary(grouping: outages, by: machine)
-    var told: Set<String> = []
-    return outages.compactMap { outage in
+    return outages.map { outage in
       let machine = machine(of: outage)
-      guard byMachine[machine, default: []].count(where: { $0.cause != .unreported }) > 2 else {
-        return outage.spoken
+      if byMachine[machine, default: []].count(where: { $0.cause != .unreported }) > 2 {
+        return "no control-plane component is responding on \(machine)"
       }
-      guard told.insert(machine).inserted else { return nil }
-      return "no control-plane component is responding on \(machine)"
+      let type = outage.failureClass
+      let instances = [.scheduler: schedulers, .controllerManager: controllerManagers][type] ?? []
+      let silent = outages.filter { $0.failureClass == type && $0.cause == .silent }.map(\.name)
+      guard silent.count > 1, silent.count == instances.count else { return outage.spoken }
+      return "the \(Words.noun(of: type)) is not responding on \(Words.listed(silent, "or"))"
     }.uniqued
   }
 }
@@ -69,25 +72,33 @@ extension Margin {
     case .members(0): return "\(until)one more etcd member failure causes an outage"
     case .members(let count):
       return "\(until)etcd survives the loss of \(Words.counted(count, "more member"))"
-    case .down(let service): return Words.stopped(service)
+    case .down(_, let symptom): return symptom
     case .unknown: return "the remaining fault tolerance is unknown"
     }
   }
 }
 
-extension Words {
+extension Assessment {
   /// Returns the symptom of a service being down.
-  package static func stopped(_ service: Service) -> String {
-    switch service {
+  package func symptom(of service: Service) -> String {
+    func symptom(_ instances: [ControllerInstance], _ type: FailureClass) -> String {
+      let state = ScenarioState(model, failed: [])
+      let isRunning = instances.contains { state.isUp($0, type) }
+      return "no \(Words.noun(of: type)) "
+        + (isRunning ? "can reach a working API server" : "is running")
+    }
+    return switch service {
     case .etcdQuorum: "etcd has no quorum"
     case .apiWrite: "clients cannot reach a working API server"
     case .nodeHeartbeats: "kubelets cannot reach a working API server"
-    case .scheduling: "no scheduler can reach a working API server"
-    case .reconciliation: "no controller manager can reach a working API server"
+    case .scheduling: symptom(cluster.schedulers, .scheduler)
+    case .reconciliation: symptom(cluster.controllerManagers, .controllerManager)
     case .controlPlane: "the control plane does not work"
     }
   }
+}
 
+extension Words {
   /// Returns the singular noun for a component type, such as `load balancer` or `zone`.
   package static func noun(of failureClass: FailureClass) -> String {
     switch failureClass {

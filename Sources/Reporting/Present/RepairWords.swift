@@ -70,7 +70,8 @@ extension Damage {
         "bring \(some) back, which restores quorum; only if \(silent.count == 1 ? "it is" : "they are") gone for good, "
         + migrate(dead(silent) + ["--recover"]) + method
     case .down(let outages, let stale, let replaceable):
-      let subjects = outages.map(\.subject).uniqued + stale.map { "etcd member \($0)" }
+      let subjects =
+        outages.map { $0.subject(among: outages) }.uniqued + stale.map { "etcd member \($0)" }
       let back = "bring \(Words.few(subjects)) back"
       guard !replaceable.isEmpty else { return back }
       let isAll = subjects.count == replaceable.count
@@ -83,14 +84,15 @@ extension Damage {
 }
 
 extension Outage {
-  /// The thing that is down, such as `m3` or `the scheduler on m3`.
-  fileprivate var subject: String {
-    switch (failureClass, cause) {
+  /// The thing that is down, such as `m3` or `the scheduler on m2 and m3`.
+  fileprivate func subject(among outages: [Outage]) -> String {
+    let machines = outages.filter { $0.failureClass == failureClass && $0.cause == cause }
+    return switch (failureClass, cause) {
     case (.node, _), (_, .stopped(.kubeVIP)): name
     case (_, .stopped(let program)): "\(program.rawValue) on \(name)"
     case (_, .silentStore(let store)): "the \(store) etcd member on \(name)"
     case (.etcdMember, _): "etcd member \(name)"
-    default: "the \(Words.noun(of: failureClass)) on \(name)"
+    default: "the \(Words.noun(of: failureClass)) on \(Words.few(machines.map(\.name)))"
     }
   }
 }

@@ -101,7 +101,8 @@ struct Headline {
     }
     guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
     return Summary.Line(
-      label: label, text: "once fixed, \(Headline(fixed).outcome(isConditional: true))")
+      label: label,
+      text: "\(Headline(fixed).outcome(isConditional: true)), once the errors are fixed")
   }
 
   private var missingTopology: String {
@@ -192,7 +193,7 @@ struct Headline {
     if dependency == nil, let programs = componentsFailingToStart {
       return "\(programs) will not start"
     }
-    let cause = dependency ?? Words.stopped(firstServiceDown ?? .controlPlane)
+    let cause = dependency ?? assessment.symptom(of: firstServiceDown ?? .controlPlane)
     let programs = failingPrograms
     return cause + (programs.isEmpty ? "" : ", and \(Words.listed(programs)) will not start")
   }
