@@ -10,6 +10,8 @@ struct Elision {
   struct Context {
     /// The names and addresses that haplan read from the file, or prints in its findings.
     var names: Set<ArraySlice<UInt8>> = []
+    /// The addresses and durations that haplan parsed. Unlike `names`, none is a word of a message.
+    var parsed: Set<ArraySlice<UInt8>> = []
     /// Whether statements start with a keyword, as in the config of a load balancer.
     var hasDirectives = false
     /// Whether lines start with a host name, as in an INI inventory.
@@ -139,6 +141,7 @@ struct Elision {
   /// secret counts only at a syntax error.
   private func isGlued(_ key: ArraySlice<UInt8>) -> Bool {
     line[..<key.startIndex].allSatisfy { $0.isOne(of: " -") }
+      && !line[key.endIndex...].begins("://")
       && (Vocabulary.isHarmless(key: key) || Vocabulary.isKeyword(key)
         || SecretName(key) == .certain && context.faults.contains { $0.contains(key.startIndex) })
   }
@@ -162,7 +165,9 @@ struct Elision {
     if key.elementsEqual("name".utf8) {
       namesHarmlessFlag = Vocabulary.isHarmless(key: line[value])
     }
-    if line[value].begins("--") && line[value].contains(UInt8(ascii: "="))
+    if line[value].begins("--")
+      && (line[value].contains(UInt8(ascii: "="))
+        || Vocabulary.isHarmless(key: line[value].prefix(while: \.isKeyPart)))
       || Vocabulary.holdsArguments(key: key)
     {
       offset = value.lowerBound
@@ -170,9 +175,10 @@ struct Elision {
       offset = harmlessEnd(of: value)
       hideCredentials(in: value.lowerBound..<offset)
     } else {
-      if line[value].contains(where: { $0.isOne(of: " <>") }) || !isKnown(line[value]) {
-        hide(value)
-      }
+      // Several ordinary words may be a passphrase.
+      let words = line[value].split { $0.isOne(of: " ,") }
+      let isOneWord = !line[value].contains { $0.isOne(of: " <>") }
+      if !(isOneWord && isKnown(line[value])), !words.allSatisfy(isParsed) { hide(value) }
       offset = value.upperBound
     }
   }
@@ -244,15 +250,21 @@ struct Elision {
 
   /// Returns whether a value consists only of keywords, IP addresses and names, with their ports.
   private func isKnown(_ value: ArraySlice<UInt8>) -> Bool {
-    if context.names.contains(value) || value.isIPAddress { return true }
+    if context.names.contains(value) || isParsed(value) { return true }
     return value.count < 2000
       && value.split(whereSeparator: \.isNameSeparator).allSatisfy { part in
         let isPort =
           part.startIndex > value.startIndex && self[part.startIndex - 1].isOne(of: ":/")
           && part.isShortNumber
         return isPort || context.names.contains(part) || Vocabulary.isKeyword(part)
-          || part.isIPAddress || part.isQuantity
+          || isParsed(part) || part.isQuantity
       }
+  }
+
+  /// Returns whether haplan parsed a word, or a finding is about it and it is only a server's URL.
+  private func isParsed(_ word: ArraySlice<UInt8>) -> Bool {
+    context.parsed.contains(word) || word.isIPAddress
+      || word.isServerURL && context.subjects.contains { $0.overlaps(word.indices) }
   }
 
   /// Hides a value, except for the parts of it that are subjects.
@@ -299,6 +311,13 @@ extension UInt8 {
 extension ArraySlice<UInt8> {
   fileprivate var isIPAddress: Bool {
     count <= 45 && IPAddress.parse(String(decoding: self, as: UTF8.self)) != nil
+  }
+
+  /// Whether the word is a URL with a port, and without credentials, a path or a query.
+  fileprivate var isServerURL: Bool {
+    let parts = split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
+    return (begins("http://") || begins("https://")) && parts.count == 3 && parts[2].isShortNumber
+      && parts[1].dropFirst(2).allSatisfy { $0.isNamePart || $0.isOne(of: "-.") }
   }
 
   /// Whether the word is a count, a port, a duration or a time of day, or is a single letter.

@@ -34,6 +34,11 @@ final class ExcerptFilter {
     return texts
   }()
 
+  private lazy var clustersByFile: [FileID: [Cluster]] = clusters.reduce(into: [:]) {
+    result, cluster in
+    for file in cluster.files { result[file, default: []].append(cluster) }
+  }
+
   private var contexts: [FileID: Elision.Context] = [:]
 
   /// Returns a line of `file` as it may be printed. Each mark has its range in `line`, and its span
@@ -58,6 +63,9 @@ final class ExcerptFilter {
     for text in Set((texts[file.id] ?? []).joined()) {
       context.names.formUnion(Array(text.utf8).split(whereSeparator: \.isNameSeparator))
     }
+    for value in clustersByFile[file.id, default: []].flatMap(\.parsedValues) {
+      context.parsed.insert(Array(value.utf8)[...])
+    }
     contexts[file.id] = context
     return context
   }
@@ -68,6 +76,28 @@ extension InputProblem {
 }
 
 extension Cluster {
+  /// The durations in flags, and each address and its host unless the address has credentials or a path.
+  fileprivate var parsedValues: [String] {
+    var addresses = nodes.flatMap(\.addresses) + [endpoint].compactMap(\.self)
+    for server in apiServers + [commonAPIServer].compactMap(\.self) {
+      addresses += server.servers.endpoints.map(\.text)
+    }
+    for member in etcdClusters.flatMap(\.members) {
+      addresses += member.clientURLs + member.peerURLs + member.listenURLs
+    }
+    for balancer in balancers {
+      addresses += [balancer.address, balancer.vip].compactMap(\.self)
+      addresses += balancer.listenAddresses + balancer.listedBackends.map(\.text)
+    }
+    let hosts = (addresses.map(\.value) + nodes.map(\.name)).flatMap { text -> [String] in
+      let isPlain = !text.replacing("://", with: "").utf8.contains { $0.isOne(of: "@/?#") }
+      return isPlain ? EndpointURL.parse(text).map { [text, $0.host] } ?? [] : []
+    }
+    let durations = flagSets.flatMap(\.flags).filter { Vocabulary.isHarmless(key: $0.name.utf8) }
+      .compactMap(\.text).filter { (try? GoDuration.parse($0).get()) != nil }
+    return hosts + durations
+  }
+
   /// The names and addresses of the machines, etcd members, load balancers and failure domains.
   fileprivate var names: [String] {
     var names = [name] + stated.workerNames + machineGroups.map(\.name.value)

@@ -77,6 +77,7 @@ enum Vocabulary {
     serviceSubnet dnsDomain disable flannel-backend flannel-iface cni cloud-provider-name \
     secrets-encryption-provider snapshot-schedule-cron snapshot-retention caFile certFile keyFile \
     dataDir imageRepository imageTag criSocket priorityClassName cpu memory check healthCheck \
+    leaseDurationSeconds KUBERNETES_SERVICE_PORT \
     expirationDate phase matchPolicy sideEffects operator priority vip_leasename cp_namespace \
     masterPublicName until ExecStart EnvironmentFile Restart RestartSec After Wants WantedBy LimitNOFILE
     """
@@ -115,6 +116,10 @@ enum Vocabulary {
       k3s rke2 k0s k3sup sealos microk8s talosctl get.k3s.io get.rke2.io init join install agent \
       controller control-plane controlplane worker node machine zone rack address vip replace \
       stacked external \
+      running pending succeeded completed failed error unknown terminating evicted oomkilled ago \
+      crashloopbackoff imagepullbackoff errimagepull errimageneverpull invalidimagename starterror \
+      containercreating podinitializing createcontainererror createcontainerconfigerror nodelost \
+      runcontainererror containerstatusunknown containercannotrun schedulingdisabled \
       haplan ignore ignore-file ready notready started unstarted apiserver ca etcd-ca invalid \
       jan feb mar apr may jun jul aug sep oct nov dec utc b kb mb gb -sfl
       """))
