@@ -98,7 +98,8 @@ let package = Package(
     module(
       "Fixing",
       [
-        "HaplanKit", "Discovery", "Reporting", "Rules", "FaultTolerance", "ClusterFormats",
+        "HaplanKit", "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance",
+        "ClusterFormats",
         "ClusterModel", "SystemCalls", "Syntax",
       ]),
     module(

@@ -178,6 +178,7 @@ package enum Manual {
       "| `diff` | There is a [regression](ci.md#catch-regressions). |",
       "| `table --check` | The table is out of date. |",
       "| `plan`, `improve`, `migrate` | The goal cannot be met. |",
+      "| `improve --write` | The edited files do not meet the goal. |",
       "| `status` | A service is down, something is down and no other failure is tolerated, a "
         + "certificate has expired, or etcd has used 95% of its quota. |",
       "| `can-drain` | The answer is no. If haplan cannot tell, it exits 2. |", "",

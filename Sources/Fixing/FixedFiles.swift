@@ -14,12 +14,21 @@ package enum FixedFiles {
     if case .cluster = source {
       return "haplan never modifies a running cluster; edit the cluster's source files"
     }
+    if let reason = collectionRefusal(of: source) { return reason }
     let real = System.realPath(path) ?? path
     if isStaticPodPath(real) {
       return "the kubelet watches this directory and would apply the change immediately; "
         + "use --diff instead"
     }
     return System.reasonNotToWrite(real).map { "the file \($0)" } ?? encodingRefusal(of: real)
+  }
+
+  /// Returns a reason if an input came from a command or a host, so that not even a patch applies.
+  package static func collectionRefusal(of source: InputList.Source) -> String? {
+    switch source {
+    case .command, .host: "haplan never modifies collected input; edit its source"
+    case .local, .cluster: nil
+    }
   }
 
   /// Returns a reason if the file was converted when it was read, so that edits do not match its bytes.
@@ -41,13 +50,13 @@ package enum FixedFiles {
   /// Writes the changed files other than standard input, and removes leftover temporary files next
   /// to the inputs. Returns the files that could not be written, with the reason.
   package static func write(
-    _ result: FixResult, of list: InputList, except standardInputName: String?
+    _ changes: [FixResult.Change], of list: InputList, except standardInputName: String?
   ) -> [(path: String, reason: String)] {
     for directory in Set(list.files.map { PathName.directory(of: $0.path) ?? "." }) {
       System.Temporary.removeLeftovers(in: directory)
     }
     var failures: [(path: String, reason: String)] = []
-    for change in result.changes where change.path != standardInputName {
+    for change in changes where change.path != standardInputName {
       do throws(System.Failure) {
         try System.rewriteFile(change.path, from: change.before, to: change.after)
       } catch {

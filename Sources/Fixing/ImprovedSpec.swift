@@ -37,17 +37,16 @@ package struct ImprovedSpec {
   /// The values in `yaml` that the user must still fill in.
   package var yamlNotices: [String] { report.clusters.flatMap { endpointNotices($0.improved) } }
 
-  /// The user's own files with the changes applied, the reasons why other clusters cannot be edited,
-  /// and what the user must still fill in.
-  package var edited: (files: [FixResult.Change], refusals: [String], notices: [String]) {
+  /// The changes as edits to the user's own files.
+  package var edited: TopologyPatch {
     var edits = EditSet()
-    var (refusals, notices): ([String], [String]) = ([], [])
+    var patch = TopologyPatch()
     var started: [String] = []
     for entry in report.clusters {
       guard case .change(let improvement, let best, let next) = entry.answer else { continue }
       let cluster = entry.assessment.cluster
       if let key = cluster.stated.unreadKeys.first(where: { $0.concern?.isAboutMachines == true }) {
-        refusals.append(
+        patch.refusals.append(
           "cannot edit the machines of \(cluster.name), because `\(key.name.value)` was not read; run `haplan check`, and fix that warning first"
         )
         continue
@@ -61,26 +60,46 @@ package struct ImprovedSpec {
       }
       if found == nil, let partial = addingMachines(of: best, improvement, entry, to: edits) {
         edits = partial
-        let rest = ImprovementWording(improvement, best).steps.filter(\.change.isOfSettings)
-        notices +=
+        let steps = ImprovementWording(improvement, best).steps
+        let rest = steps.filter(\.change.isOfSettings)
+        patch.changes.append((entry.name, steps.filter { !$0.change.isOfSettings }.map(\.text)))
+        patch.notices +=
           placeholderNotices(cluster, best)
           + rest.map { "\(entry.name): not in the patch: \($0.text)" }
         continue
       }
       guard let found else {
-        refusals.append(refusal(cluster, improvement, best))
+        patch.refusals.append(refusal(cluster, improvement, best))
         continue
       }
       edits = found.edits
-      notices += placeholderNotices(cluster, found.option) + endpointNotices(found.option.cluster)
+      patch.changes.append((entry.name, ImprovementWording(improvement, found.option).clauses))
+      patch.notices +=
+        placeholderNotices(cluster, found.option) + endpointNotices(found.option.cluster)
       if entry.fixesStartupFailures { started.append(entry.name) }
     }
     let texts = started.reduce(texts(edits)) { startable($0, cluster: $1, read) }
-    let files = texts.keys.sorted().map { path in
+    patch.files = texts.keys.sorted().map { path in
       FixResult.Change(
         path: path, before: reading.text(ofInput: path) ?? [], after: texts[path] ?? [])
     }
-    return (files, refusals, notices)
+    return verifying(patch, result: texts.isEmpty ? reading : read(texts))
+  }
+
+  /// Returns the patch with the clusters that it leaves unresolved, or a refusal if it causes an error.
+  private func verifying(_ patch: TopologyPatch, result: Reading) -> TopologyPatch {
+    var patch = patch
+    let results = Dictionary(grouping: result.evaluate(result.clusters), by: \.cluster.name)
+    for entry in report.clusters {
+      let after = results[entry.name]?.first
+      let known = entry.assessment.rules?.errors ?? []
+      if let new = after?.rules?.errors.first(where: { !known.contains($0) }) {
+        let reason = "cannot edit \(entry.name), because the patch would cause error[\(new)]"
+        return TopologyPatch(refusals: patch.refusals + [reason])
+      }
+      if after.map(entry.isResolved) != true { patch.unresolved.append(entry.name) }
+    }
+    return patch
   }
 
   /// Returns `edits` with those of one option, or `nil` if the input cannot express it.
@@ -152,7 +171,7 @@ package struct ImprovedSpec {
     -> String
   {
     let steps = ImprovementWording(improvement, option).steps
-    let isEditable = [[.haplan], [.ansibleInventory]].contains(cluster.formats)
+    let isEditable = cluster.hasEditableFormat
     let settings = steps.filter { $0.change.machine == nil }
     let named = (isEditable && !settings.isEmpty ? settings : steps).map(\.text).uniqued
     let reason = isEditable ? "" : ", which is not a haplan spec or an inventory,"
@@ -227,6 +246,18 @@ extension ImproveReport.Entry {
     if case .change(_, let best, _) = answer { best.cluster } else { assessment.cluster }
   }
 
+  /// Returns whether the edited cluster meets the goal.
+  fileprivate func isResolved(in after: Assessment) -> Bool {
+    switch answer {
+    case .kept: after.status(of: .controlPlane) != .down
+    case .change(let improvement, _, _):
+      after.keeps(improvement.goals)
+        && !(improvement.goals.isRequirement
+          && after.requirements.contains { $0.status == .notMet })
+    case .impossible, .unknown: false
+    }
+  }
+
   /// Whether the answer relies on every component starting.
   fileprivate var fixesStartupFailures: Bool {
     guard assessment.onceStarted == nil else { return true }
@@ -236,8 +267,11 @@ extension ImproveReport.Entry {
 }
 
 extension Cluster {
+  /// Whether the cluster comes from a spec, a description or an inventory, which `improve` can edit.
+  var hasEditableFormat: Bool { [[.haplan], [.ansibleInventory]].contains(formats) }
+
   /// The role and failure domains of every machine, without names, which a count does not keep.
-  fileprivate var machineOutline: [String] {
+  var machineOutline: [String] {
     func line(_ role: String, _ domains: [FailureDomain], on node: Int?) -> String {
       ([role] + places(domains, on: node).map { "\($0.level)=\($0.names)" }.uniqued.sorted())
         .joined(separator: " ")

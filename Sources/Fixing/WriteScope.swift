@@ -11,9 +11,23 @@ struct WriteScope {
   private let namedPaths: Set<String>
 
   init(_ list: InputList) {
-    directories = list.inputs.compactMap(\.origin.root).uniqued
-      .compactMap { System.realPath($0.isEmpty ? "." : $0) }.map { $0 == "/" ? $0 : $0 + "/" }
-    namedPaths = Set(list.inputs.filter { $0.origin == .named }.map(\.file.path))
+    self.init(
+      scanning: list.inputs.compactMap(\.origin.root).uniqued,
+      naming: list.inputs.filter { $0.origin == .named }.map(\.file.path))
+  }
+
+  /// Creates the scope of the paths on a command line.
+  init(paths: [String]) {
+    self.init(
+      scanning: paths.isEmpty ? ["."] : paths.filter { System.kind(of: $0) == .directory },
+      naming: paths)
+  }
+
+  private init(scanning roots: [String], naming files: [String]) {
+    directories = roots.compactMap { System.realPath($0.isEmpty ? "." : $0) }.map {
+      $0 == "/" ? $0 : $0 + "/"
+    }
+    namedPaths = Set(files)
   }
 
   /// Returns the reason why a file must not be changed, or `nil` if it may be.

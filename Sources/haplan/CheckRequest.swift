@@ -1,3 +1,4 @@
+import Fixing
 import HaplanKit
 import Reporting
 import Rules
@@ -63,17 +64,19 @@ struct CheckRequest {
   private func finish(
     _ reading: Reading, _ report: CheckReport, isWhole: Bool
   ) throws(ExitStatus) -> Never {
-    let status = try printDiagnostics(report, isWhole: isWhole)
+    let status = try printDiagnostics(report, of: reading, isWhole: isWhole)
     withExtendedLifetime((reading, report)) { Output.exit(status) }
   }
 
   /// Prints the report and returns the exit status.
-  private func printDiagnostics(_ report: CheckReport, isWhole: Bool) throws(ExitStatus)
+  private func printDiagnostics(_ report: CheckReport, of reading: Reading, isWhole: Bool)
+    throws(ExitStatus)
     -> ExitStatus
   {
     var report = report
     for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
+    report = PatchAdvice.adding(to: report, of: reading, options: input.options)
     let failingSeverity = failingSeverity
     let isFailing = failingSeverity.map { threshold in
       report.findings.contains { $0.severity >= threshold }
@@ -103,7 +106,7 @@ struct CheckRequest {
         if System.isTerminal(1) { try Output.print("\u{1B}[2J\u{1B}[H") }
         if (try? input.requireInputs(reading)) != nil {
           _ = try printDiagnostics(
-            Checking.report(of: reading, options: input.options), isWhole: true)
+            Checking.report(of: reading, options: input.options), of: reading, isWhole: true)
         }
         Output.notice("watching for changes; press Ctrl-C to stop")
       }

@@ -35,7 +35,7 @@ struct FixRequest {
     let result = try fix(input, list) { path in
       path == standardInput ? nil : FixedFiles.refusal(of: path, from: list.sources[path])
     }
-    let failures = FixedFiles.write(result, of: list, except: standardInput)
+    let failures = FixedFiles.write(result.changes, of: list, except: standardInput)
     for failure in failures { Output.notice("\(failure.path) \(failure.reason)") }
     printDiagnostics(result.withoutFiles(failures), input)
     if let standardInput {
@@ -55,10 +55,7 @@ struct FixRequest {
     _ input: InputRequest, _ list: InputList, refusal: @escaping (String) -> String?
   ) throws(ExitStatus) -> FixResult {
     let result = Fixer.fix(list, options: input.options, way: way) { path in
-      switch list.sources[path] {
-      case .command, .host: "haplan never modifies collected input; edit its source"
-      case .local, .cluster: refusal(path)
-      }
+      FixedFiles.collectionRefusal(of: list.sources[path]) ?? refusal(path)
     }
     try input.requireInputs(result.reading)
     return result

@@ -30,7 +30,8 @@ import Testing
       "ClusterModel", "SystemCalls", "Syntax",
     ],
     "Fixing": [
-      "HaplanKit", "Discovery", "Reporting", "Rules", "FaultTolerance", "ClusterFormats",
+      "HaplanKit", "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance",
+      "ClusterFormats",
       "ClusterModel", "SystemCalls", "Syntax",
     ],
     "Documentation": [

@@ -19,7 +19,7 @@ package struct ImprovementWording {
   package var advice: String { Self.joined(clauses) }
 
   /// One imperative for each kind of change.
-  var clauses: [String] {
+  package var clauses: [String] {
     let changes = option.changes.filter {
       $0.requiresWork || $0.machine == nil || improvement.domains > 0
     }

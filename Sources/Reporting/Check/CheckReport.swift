@@ -6,7 +6,7 @@ package import Syntax
 /// The result of `haplan check`.
 package struct CheckReport {
   package let version: String
-  package let clusters: [ClusterReport]
+  package var clusters: [ClusterReport]
   /// The findings, sorted by path, offset, rule, message and cluster.
   package var findings: [Finding]
   package let problems: ProblemReport
@@ -143,7 +143,7 @@ package struct ClusterReport: Sendable {
   /// The summary, which has no fix until `addFix` is called.
   @CopyOnWrite package var summary: Summary
   package let conditions: [Condition]
-  let cluster: Cluster
+  package let cluster: Cluster
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 

@@ -26,6 +26,10 @@ package enum NextStep: Hashable, Sendable {
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
   case repair(Damage, by: ManagingTool?, input: [String])
+  /// Run `improve --write`. `steps` has its changes, unless the summary's fix lists them.
+  case applyPatch(arguments: [String], steps: [String])
+  /// Make the summary's fix in a file that `improve --write` cannot fix.
+  case applyByHand(path: String)
   case editStarterSpec
   /// State facts in the cluster's entry in `.haplan.yaml`.
   case declare([Setting], ClusterSite.Entry)

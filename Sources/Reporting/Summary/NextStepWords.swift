@@ -16,6 +16,11 @@ extension NextStep {
     let ending = ", with your own values:"
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
+    case .applyPatch(let arguments, let steps):
+      let purpose = steps.isEmpty ? "apply the fix" : Words.listed(steps)
+      return
+        "run `haplan improve --write \(arguments.map(ShellWord.quoted).joined(separator: " "))` to \(purpose)"
+    case .applyByHand(let path): return "apply the fix to \(path) by hand"
     case .editStarterSpec: return "edit the spec to match your control plane"
     case .declare(_, let entry):
       return switch entry.existing {

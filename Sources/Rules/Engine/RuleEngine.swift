@@ -171,6 +171,7 @@ package enum RuleEngine {
       help: violation.help, cluster: entry.about.category.isAboutFiles ? nil : cluster,
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
     finding.concernsTopology = violation.concernsTopology
+    finding.helpSteps = violation.helpSteps
     return finding
   }
 }

@@ -16,19 +16,8 @@ extension ClusterView {
       var finding = finding
       finding.help = advice.text
       finding.helpSteps = advice.steps
-      if let note = cluster.patchNote, advice.topology != nil, !finding.notes.contains(note) {
-        finding.notes.append(note)
-      }
       return finding
     }
-  }
-}
-
-extension Cluster {
-  /// The note that names the command for a change of topology, if that command can edit the input.
-  var patchNote: String? {
-    [[.haplan], [.ansibleInventory]].contains(formats)
-      ? "`haplan improve --diff` prints the change as a patch" : nil
   }
 }
 

@@ -37,6 +37,8 @@ package struct Violation: Sendable {
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.
   package var help: String?
+  /// The changes that `help` joins, if it is the verified advice.
+  var helpSteps: [String] = []
   /// Whether the remedy is a change of topology. The verified advice then replaces `help`.
   var concernsTopology = false
   package var fixes: [Fix] = []

@@ -62,6 +62,8 @@ struct StepTaker {
     case .collect: return false
     // `RepairLawTests` follows this step.
     case .repair: return false
+    // `RecommendationLawTests` follows the first, and `AdviceLawTests` the fix of the second.
+    case .applyPatch, .applyByHand: return false
     }
     return true
   }

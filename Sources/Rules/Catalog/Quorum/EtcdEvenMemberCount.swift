@@ -41,11 +41,6 @@ struct EtcdEvenMemberCount: Rule {
       violation.label = "quorum is \(etcd.quorum) of \(count)"
       violation.setTopologyHelp(
         "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)")
-      if etcd.name == nil, view.cluster.hasEvenMemberCount, view.cluster.isControlPlaneComplete {
-        violation.notes =
-          ["`haplan improve` compares \(count - 1) and \(count + 1) members"]
-          + [view.cluster.patchNote].compactMap(\.self)
-      }
       if count == 4, view.cluster.formats.contains(.openShift) {
         violation.grade = Self.openShiftGrade
       }

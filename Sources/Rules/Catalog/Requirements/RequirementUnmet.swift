@@ -108,6 +108,7 @@ struct RequirementUnmet: Rule {
       return
     }
     violation.help = advice.text
+    violation.helpSteps = advice.steps
     violation.related += advice.remedies.compactMap { remedy in
       remedy.dependency.map { .init("\($0.kind.noun) \($0.name)", at: $0.span) }
     }

@@ -1,0 +1,71 @@
+import Foundation
+import Testing
+
+/// `improve --write` applies the patch of `--diff`, with the safeguards of `--fix`.
+@Suite struct ImproveWriteTests {
+  private static let twoNodes = "control_plane: 2  # for now\netcd: stacked\n"
+  private let directory: TemporaryDirectory
+
+  init() throws { directory = try TemporaryDirectory() }
+
+  private func run(_ words: String...) throws -> Haplan.Result {
+    try Haplan.run(words, cwd: directory.url)
+  }
+
+  @Test(arguments: [
+    ("my cluster.yaml", twoNodes, []),
+    ("c.yaml", "masters: [a, b, c, d]\netcd: stacked\n", ["--isolated"]),
+    ("c.yaml", "masters: 3\netcd: stacked\n", ["--survive", "2 nodes"]),
+    ("hosts.ini", "[kube_control_plane]\nm1\nm2\n[etcd]\nm1\nm2\n[kube_node]\nw1\n", []),
+  ])
+  func `the command that check prints ends the findings`(
+    name: String, text: String, flags: [String]
+  ) throws {
+    try directory.write(name, text)
+    let check = ["check", "--fail-on", "warning"] + flags + ["."]
+    let before = try Haplan.run(check, cwd: directory.url)
+    let command = try #require(
+      before.stdout.firstMatch(of: /`haplan (improve --write.*?)`/), "\(before.stdout)")
+    let result = try Haplan.shell(
+      "exec \"$0\" \(command.1)", [Haplan.binary.path], cwd: directory.url)
+    #expect(before.status == 1 && result.status == 0, "\(result.stderr)")
+    #expect(try Haplan.run(check, cwd: directory.url).status == 0)
+  }
+
+  @Test func `it writes what --diff prints, once, and --fix does not`() throws {
+    try directory.write("c.yaml", Self.twoNodes)
+    _ = try run("check", "--fix", "--unsafe-fixes", "c.yaml")
+    #expect(try run("improve", "--diff", "c.yaml").stdout.contains("+control_plane: 3  # for now"))
+    #expect(try directory.read("c.yaml") == Self.twoNodes)
+    for notice in ["wrote c.yaml", "no changes are needed"] {
+      let result = try run("improve", "--write", "c.yaml")
+      #expect(result.status == 0 && result.stderr.contains(notice), "\(result.stderr)")
+      #expect(try directory.read("c.yaml") == Self.twoNodes.replacing("2", with: "3"))
+    }
+  }
+
+  @Test func `standard input goes to standard output`() throws {
+    let result = try Haplan.run(["improve", "--write", "-"], text: Self.twoNodes)
+    #expect(result.status == 0 && result.stdout == Self.twoNodes.replacing("2", with: "3"))
+  }
+
+  @Test func `it leaves protected files unchanged`() throws {
+    try directory.write("pod-manifests/c.yaml", Self.twoNodes)
+    try directory.write("outside.yaml", Self.twoNodes)
+    try directory.write("repo/README.txt", "")
+    try FileManager.default.createSymbolicLink(
+      atPath: directory.url.path + "/repo/c.yaml", withDestinationPath: "../outside.yaml")
+    for (input, file) in [
+      ("pod-manifests/c.yaml", "pod-manifests/c.yaml"), ("repo", "outside.yaml"),
+    ] {
+      #expect(try run("improve", "--write", input).status == 2)
+      #expect(try directory.read(file) == Self.twoNodes)
+      #expect(try !run("check", input).stdout.contains("improve --write"))
+    }
+  }
+
+  @Test func `it exits 1 if the cluster is still down`() throws {
+    try directory.write("c.yaml", "masters: 3\netcd: stacked\nscheduler: {lease: 5s}\n")
+    #expect(try run("improve", "--write", "c.yaml").status == 1)
+  }
+}
