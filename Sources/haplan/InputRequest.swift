@@ -14,9 +14,8 @@ struct InputRequest {
   /// The output device. Its width comes from COLUMNS, then the terminal, then the default.
   var terminal: Terminal {
     let isTerminalOutput = outputFile == nil && System.isTerminal(1)
-    let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
     return Terminal(
-      width: asked ?? (isTerminalOutput ? System.columns(of: 1) : nil) ?? Terminal.defaultWidth,
+      width: Output.width(of: outputFile == nil ? .results : nil),
       theme: theme, isASCII: isTerminalOutput && !System.isLocaleUTF8)
   }
 

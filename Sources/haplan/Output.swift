@@ -105,9 +105,20 @@ enum Output {
     }
   }
 
-  /// Prints a one-line notice on standard error, with control characters escaped.
+  /// Returns the width from COLUMNS, or else that of the stream if it is a terminal.
+  static func width(of stream: Stream?) -> Int? {
+    if let asked = System.environment("COLUMNS").flatMap({ Int($0) }), asked > 0 { return asked }
+    guard let descriptor = stream?.rawValue, System.isTerminal(descriptor) else { return nil }
+    return System.columns(of: descriptor) ?? Terminal.defaultWidth
+  }
+
+  /// Standard error. In a log, which has no width, each message stays on one line.
+  private static var noticeTerminal: Terminal { Terminal(width: width(of: .notices) ?? .max) }
+
+  /// Prints a notice on standard error, with control characters escaped.
   static func notice(_ text: String) {
-    printToStandardError("haplan: \(Visible.text(redactor.message(text)))\n")
+    let lines = noticeTerminal.labeled("haplan", nil, redactor.message(text), indent: 2)
+    printToStandardError(lines.joined(separator: "\n") + "\n")
   }
 
   /// Shows the problems of the inputs on standard error.
@@ -116,15 +127,9 @@ enum Output {
     printDiagnostics(Checking.problems(of: reading))
   }
 
-  /// Shows problems on standard error, wrapped to its width if it is a terminal.
+  /// Shows problems on standard error.
   static func printDiagnostics(_ problems: ProblemReport) {
-    let stream = Stream.notices.rawValue
-    var terminal = Terminal(width: .max)
-    if System.isTerminal(stream) {
-      let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
-      terminal = Terminal(width: asked ?? System.columns(of: stream) ?? Terminal.defaultWidth)
-    }
-    printToStandardError(CheckText.renderProblems(of: problems, on: terminal))
+    printToStandardError(CheckText.renderProblems(of: problems, on: noticeTerminal))
   }
 
   /// Shows the problems of the inputs, and throws exit status 2 if there are any.

@@ -19,24 +19,26 @@ struct CheckEntry {
   let marks: [Snippet.Mark]
   /// The lines that cause the finding; empty if that is only `span`.
   var causes: [Span] = []
+  /// The other findings that the entry stands for, one line each.
+  var otherLocations: [String] = []
 
   /// `path:line:column: severity[rule] message`.
   var line: String { Visible.text("\(place): \(severity.rawValue)[\(rule)] \(message)") }
 }
 
+extension CheckEntry {
+  init(_ finding: Finding, _ files: FileTexts) {
+    self.init(
+      severity: finding.severity, rule: finding.rule, message: finding.message,
+      notes: finding.notes, help: finding.help, helpSteps: finding.helpSteps, fixes: finding.fixes,
+      path: files.file(finding.span.file)?.path ?? "", span: finding.span,
+      place: files.place(finding.span), marks: finding.marks, causes: finding.causes)
+  }
+}
+
 extension CheckReport {
   /// The problems, then the findings.
-  var entries: [CheckEntry] {
-    problems.entries
-      + findings.map { finding in
-        CheckEntry(
-          severity: finding.severity, rule: finding.rule, message: finding.message,
-          notes: finding.notes, help: finding.help, helpSteps: finding.helpSteps,
-          fixes: finding.fixes,
-          path: files.file(finding.span.file)?.path ?? "", span: finding.span,
-          place: files.place(finding.span), marks: finding.marks, causes: finding.causes)
-      }
-  }
+  var entries: [CheckEntry] { problems.entries + findings.map { CheckEntry($0, files) } }
 }
 
 extension ProblemReport {
@@ -58,6 +60,17 @@ extension ProblemReport {
 }
 
 extension Finding {
+  /// The finding with its help and its first fix as one line, if one of them contains the other.
+  var withoutRepeatedHelp: Finding {
+    guard let help, let fix = fixes.first, help.hasPrefix(fix.title) || fix.title.hasSubstring(help)
+    else { return self }
+    var finding = self
+    finding.help = nil
+    finding.fixes[0] = .init(
+      title: help.count > fix.title.count ? help : fix.title, safety: fix.safety, edits: fix.edits)
+    return finding
+  }
+
   /// The primary range, followed by the related ones.
   var marks: [Snippet.Mark] {
     [Snippet.Mark(span: span, label: label ?? "", isPrimary: true)]

@@ -7,7 +7,7 @@ package enum CheckText {
   package struct Footer {
     /// The lowest severity that fails the run, or `nil` if findings never fail it.
     package var failOn: Severity?
-    /// Whether to list every cluster, however many there are.
+    /// Whether to show every cluster and finding in full, however many there are.
     package var isWhole = false
 
     package init(failOn: Severity? = .error, isWhole: Bool = false) {
@@ -20,7 +20,10 @@ package enum CheckText {
   package static func render(
     _ report: CheckReport, on terminal: Terminal, ending: Footer?
   ) -> [UInt8] {
-    var blocks = report.entries.map { block($0, report.files, terminal) }
+    let findings = FindingBlock.all(
+      in: report, hasSummaries: ending != nil, groups: ending?.isWhole != true)
+    let entries = report.problems.entries + findings.map { $0.entry(report.files) }
+    var blocks = entries.map { block($0, report.files, terminal) }
     if let ending {
       if !report.clusters.isEmpty { blocks.append(clusters(report, terminal, ending)) }
       blocks.append(last(report, terminal, ending))
@@ -46,22 +49,26 @@ package enum CheckText {
   private static func last(
     _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
   ) -> String {
-    let theme = terminal.theme
+    func line(_ result: String, _ role: Theme.Role, _ text: String) -> String {
+      // A script may read the last line, so it is wrapped only for a width that the user has.
+      let device = terminal.isWidthKnown ? terminal : Terminal(width: .max, theme: terminal.theme)
+      return device.labeled(result, role, text, indent: 2).joined(separator: "\n") + "\n"
+    }
     let counts = summary(report)
     guard report.problems.isEmpty else {
-      return "\(theme.paint("could not check", .error)): \(counts)\n"
+      return line("could not check", .error, counts)
     }
     let fixable = fixable(report)
     let accepted = caveats(report) + fixable
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
-      return "\(theme.paint("failed", .error)): \(counts)\(accepted)\n"
+      return line("failed", .error, counts + accepted)
     }
     if report.fileCount > 0, report.skipped.count == report.fileCount {
-      return "\(theme.paint("nothing checked", .warning)): only templates were recognized\n"
+      return line("nothing checked", .warning, "only templates were recognized")
     }
     let isClose = ending.failOn == .error && report.count(.warning) > 0 && fixable.isEmpty
-    return "\(theme.paint("passed", .help)): \(counts)\(accepted)"
-      + (isClose ? " (--fail-on warning would fail)\n" : "\n")
+    return line(
+      "passed", .help, counts + accepted + (isClose ? " (--fail-on warning would fail)" : ""))
   }
 
   /// `; --fix corrects 2, --unsafe-fixes 1 more`, or nothing.
@@ -85,43 +92,30 @@ package enum CheckText {
     let theme = terminal.theme
     let role = theme.role(of: entry.severity)
     let title = "\(entry.severity.rawValue)[\(entry.rule)]"
-    var lines = labeledLines(title, role, entry.message, .strong, indent: 2, on: terminal)
+    var lines = terminal.labeled(title, role, entry.message, .strong, indent: 2)
     lines +=
       entry.marks.isEmpty
       ? ["  \(theme.paint("-->", .place)) \(Visible.text(entry.path))"]
       : Snippet.lines(entry.marks, files: files, theme: theme, role: role, width: terminal.width)
+    for (index, location) in entry.otherLocations.enumerated() {
+      let label = index == 0 ? theme.paint("  = also", .place) + ": " : Terminal.padded("", 10)
+      lines += terminal.fitted(location, first: label, rest: Terminal.padded("", 12))
+    }
     for note in entry.notes {
-      lines += labeledLines("  = note", .place, note, indent: 10, on: terminal)
+      lines += terminal.labeled("  = note", .place, note, indent: 10)
     }
     if entry.helpSteps.count > 1 {
-      lines += labeledLines("help", .help, "make these changes", indent: 6, on: terminal)
+      lines += terminal.labeled("help", .help, "make these changes", indent: 6)
       lines += entry.helpSteps.flatMap { terminal.fitted($0, first: "      - ", rest: "        ") }
     } else if let help = entry.help {
-      lines += labeledLines("help", .help, help, indent: 6, on: terminal)
+      lines += terminal.labeled("help", .help, help, indent: 6)
     }
     for fix in entry.fixes {
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-      lines += labeledLines("fix", .help, fix.title + safety, indent: 5, on: terminal)
+      lines += terminal.labeled("fix", .help, fix.title + safety, indent: 5)
       lines += FixDiff.lines(fix.edits, files: files, theme: theme, width: terminal.width)
     }
     return lines.joined(separator: "\n") + "\n"
-  }
-
-  /// Returns `label: text`, wrapped to the terminal with a hanging indent.
-  private static func labeledLines(
-    _ label: String, _ labelRole: Theme.Role, _ text: String, _ textRole: Theme.Role? = nil,
-    indent: Int, on terminal: Terminal
-  ) -> [String] {
-    let theme = terminal.theme
-    let (shown, room) = (Visible.text(text), terminal.width - DisplayWidth.of(label) - 2)
-    // Wrapping collapses runs of spaces, which a message may be quoting.
-    let lines =
-      DisplayWidth.of(shown) <= room
-      ? [shown] : Terminal.wrapped(shown, terminal.width - indent, firstLine: room)
-    return lines.enumerated().map { index, line in
-      let lead = index == 0 ? "\(theme.paint(label, labelRole)): " : Terminal.padded("", indent)
-      return lead + theme.paint(line, textRole)
-    }
   }
 
   /// `, 1 requirement not proven, 2 suppressed`, or nothing.

@@ -184,6 +184,7 @@ private struct DuplicateGroup {
     mergedFinding.related += others.map(\.span).filter { $0 != first.span }.map {
       .init("also here", at: $0)
     }
+    mergedFinding.mergedSpans = others.flatMap(\.occurrences)
     mergedFinding.fixes = fixes
     return mergedFinding
   }

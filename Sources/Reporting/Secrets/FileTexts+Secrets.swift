@@ -47,7 +47,9 @@ extension FileTexts {
     finding.notes = finding.notes.map(redact)
     finding.help = finding.help.map(redact)
     finding.helpSteps = finding.helpSteps.map(redact)
-    finding.related = finding.related.map { .init(redact($0.message), at: $0.span) }
+    finding.related = finding.related.map {
+      .init(redact($0.message), at: $0.span, isAdvice: $0.isAdvice)
+    }
     finding.fixes = finding.fixes.map {
       .init(title: redact($0.title), safety: $0.safety, edits: $0.edits)
     }

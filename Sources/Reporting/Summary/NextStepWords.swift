@@ -51,27 +51,42 @@ extension NextStep {
   /// The YAML to paste, in block style.
   package var lines: [String] { yaml?.lines ?? [] }
 
-  private var yaml: PastedYAML? {
-    switch self {
-    case .declare(let settings, let entry):
-      let keys = settings.compactMap(\.entryKey)
-      guard entry.existing != .entry else { return .mapping(keys) }
+  /// Returns the YAML that adds the entries of several `declare` steps to one config file.
+  static func lines(declaring steps: [NextStep]) -> [String] { yaml(declaring: steps).lines }
+
+  private static func yaml(declaring steps: [NextStep]) -> PastedYAML {
+    var items: [(name: String, keys: [Key])] = []
+    var neighbors = items
+    var hasSection = false
+    for case .declare(let settings, let entry) in steps {
       let paths = entry.paths.map { YAMLText.scalar($0) }
       let fits = paths.joined(separator: ", ").count <= 48
       let list: PastedYAML =
         fits ? .value("[\(paths.joined(separator: ", "))]") : .list(paths.map { .value($0) })
+      items.append((entry.name, [Key("paths", list)] + settings.compactMap(\.entryKey)))
       // An inventory is no longer divided automatically once it is listed.
-      let others = entry.others.map { other in
-        let group = Setting.inventoryGroups(other.groups).entryKey
-        return PastedYAML.mapping(
-          [Key("name", YAMLText.scalar(other.name)), Key("paths", list)]
-            + [group].compactMap(\.self))
+      neighbors += entry.others.map {
+        (
+          $0.name,
+          [Key("paths", list), Setting.inventoryGroups($0.groups).entryKey].compactMap(\.self)
+        )
       }
-      let item = PastedYAML.list(
-        [
-          .mapping([Key("name", YAMLText.scalar(entry.name)), Key("paths", list)] + keys)
-        ] + others)
-      return entry.existing == .section ? item : .mapping([Key("clusters", item)])
+      hasSection = entry.existing == .section
+    }
+    var comments: Set<String?> = []
+    let list = PastedYAML.list(
+      (items + neighbors).uniqued(by: \.name).map { name, keys in
+        let keys = keys.map { comments.insert($0.comment).inserted ? $0 : Key($0.name, $0.value) }
+        return .mapping([Key("name", YAMLText.scalar(name))] + keys)
+      })
+    return hasSection ? list : .mapping([Key("clusters", list)])
+  }
+
+  private var yaml: PastedYAML? {
+    switch self {
+    case .declare(let settings, let entry):
+      return entry.existing == .entry
+        ? .mapping(settings.compactMap(\.entryKey)) : Self.yaml(declaring: [self])
     case .editSpec(let settings, _, isDescription: true):
       return .mapping(settings.compactMap(\.specKey).map(\.key))
     case .editSpec(let settings, _, _): return .mapping([Self.spec(with: settings)])

@@ -5,14 +5,17 @@ struct SummaryList {
   typealias Entry = (name: String, summary: Summary)
 
   private let entries: [Entry]
+  private let sharedSteps: [SharedSteps]
 
   /// Healthy clusters are listed one by one up to this number.
   private static let maxHealthyListed = 8
 
   init(_ entries: [Entry]) {
-    self.entries = VerdictLevel.allCases.flatMap { standing in
+    var sorted = VerdictLevel.allCases.flatMap { standing in
       entries.filter { $0.summary.overallStanding == standing }
     }
+    sharedSteps = SharedSteps.extract(from: &sorted)
+    self.entries = sorted
   }
 
   /// Returns the blocks. Unless `isWhole`, many healthy clusters with one summary share a block.
@@ -39,6 +42,6 @@ struct SummaryList {
     return blocks.indices.flatMap { index in
       let isSetOff = index > 0 && (blocks[index].count > 1 || blocks[index - 1].count > 1)
       return (isSetOff ? [""] : []) + blocks[index]
-    }
+    } + sharedSteps.flatMap { [""] + $0.lines(on: terminal) }
   }
 }

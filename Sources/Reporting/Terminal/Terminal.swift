@@ -4,6 +4,8 @@ internal import Syntax
 package struct Terminal: Sendable {
   /// The width in columns.
   package var width: Int
+  /// Whether the width comes from the device or the user, rather than being the default.
+  package let isWidthKnown: Bool
   package var theme: Theme
   /// Whether output is restricted to ASCII.
   package var isASCII: Bool
@@ -15,8 +17,9 @@ package struct Terminal: Sendable {
   /// The maximum width of prose, however wide the terminal is.
   private static let maxProseWidth = 100
 
-  package init(width: Int = defaultWidth, theme: Theme = .plain, isASCII: Bool = false) {
-    self.width = max(width, Self.minWidth)
+  package init(width: Int? = nil, theme: Theme = .plain, isASCII: Bool = false) {
+    self.width = max(width ?? Self.defaultWidth, Self.minWidth)
+    isWidthKnown = width != nil
     self.theme = theme
     self.isASCII = isASCII
   }
@@ -50,6 +53,23 @@ package struct Terminal: Sendable {
   ) -> [String] {
     Self.wrapped(shown(text), width - DisplayWidth.of(rest)).enumerated().map { index, line in
       (index == 0 ? first : rest) + theme.paint(line, role)
+    }
+  }
+
+  /// Returns `label: text`, wrapped with a hanging indent.
+  package func labeled(
+    _ label: String, _ labelRole: Theme.Role?, _ text: String, _ textRole: Theme.Role? = nil,
+    indent: Int
+  ) -> [String] {
+    let shown = Visible.text(text)
+    let room = width - DisplayWidth.of(label) - 2
+    // Wrapping collapses runs of spaces, which a message may be quoting.
+    let lines =
+      DisplayWidth.of(shown) <= room
+      ? [shown] : Self.wrapped(shown, width - indent, firstLine: room)
+    return lines.enumerated().map { index, line in
+      let lead = index == 0 ? "\(theme.paint(label, labelRole)): " : Self.padded("", indent)
+      return lead + theme.paint(line, textRole)
     }
   }
 

@@ -25,6 +25,16 @@ package struct Finding: Sendable {
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
 
+  /// The message for several findings of the rule together, if they differ only in their locations.
+  package var groupMessage: String?
+  /// The locations of the findings that were merged into this one.
+  package var mergedSpans: [Span] = []
+
+  /// Every location that has the fault.
+  package var occurrences: [Span] {
+    ([span] + (groupMessage == nil ? [] : related.map(\.span)) + mergedSpans).uniqued
+  }
+
   /// A fix expressed as text edits.
   package struct FixEdits: Sendable, Hashable {
     package let title: String

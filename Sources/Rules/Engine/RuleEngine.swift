@@ -172,6 +172,7 @@ package enum RuleEngine {
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
     finding.concernsTopology = violation.concernsTopology
     finding.helpSteps = violation.helpSteps
+    finding.groupMessage = violation.groupMessage
     return finding
   }
 }

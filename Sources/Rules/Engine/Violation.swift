@@ -7,8 +7,11 @@ package struct Violation: Sendable {
   package struct Related: Hashable, Sendable {
     package let message: String
     package let span: Span
+    /// Whether the label is one of the changes in the help.
+    package let isAdvice: Bool
 
-    package init(_ message: String, at span: Span) {
+    package init(_ message: String, at span: Span, isAdvice: Bool = false) {
+      self.isAdvice = isAdvice
       self.message = message
       self.span = span
     }
@@ -37,6 +40,8 @@ package struct Violation: Sendable {
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.
   package var help: String?
+  /// The message for several violations together. Set it only if each `related` location has the fault too.
+  var groupMessage: String?
   /// The changes that `help` joins, if it is the verified advice.
   var helpSteps: [String] = []
   /// Whether the remedy is a change of topology. The verified advice then replaces `help`.

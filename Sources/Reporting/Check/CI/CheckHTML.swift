@@ -39,7 +39,9 @@ package enum CheckHTML {
     let sections =
       problems.map { section($0, files) }
       + [Severity.error, .warning, .note].flatMap { severity in
-        findings.filter { $0.severity == severity }.map { section($0, files, besides: advice) }
+        findings.filter { $0.severity == severity }.map {
+          section($0.withoutRepeatedHelp, files, besides: advice)
+        }
       }
     return "<\(heading) class=\"part\">\(title)</\(heading)>\n\(sections.joined())"
   }
@@ -48,10 +50,10 @@ package enum CheckHTML {
     -> String
   {
     let notes = finding.notes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
-    let said = finding.fixes.map(\.title) + (advice?.split(separator: "; ").map(String.init) ?? [])
     let help =
       finding.help.flatMap {
-        said.contains($0) ? nil : "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n"
+        advice?.hasSubstring($0) == true
+          ? nil : "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n"
       } ?? ""
     let fixes = finding.fixes.map { fix in
       let lines = FixDiff.lines(fix.edits, files: files, theme: .plain, indent: "")

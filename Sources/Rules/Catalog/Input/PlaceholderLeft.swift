@@ -66,10 +66,11 @@ struct PlaceholderLeft: Rule {
       violation.related = marks.map(\.span).uniqued.dropFirst().map {
         .init("another placeholder", at: $0)
       }
+      violation.groupMessage = "placeholders have not been replaced with real values"
       violation.help =
-        isDocumentationAddress
-        ? "use the real address" : "replace the placeholder, or render the template first"
-      if isGenerated { violation.help = "set the real value, and delete the `# replace:` comment" }
+        isDocumentationAddress || isGenerated
+        ? "set the real value, and delete any `# replace:` comment"
+        : "replace the placeholder, or render the template first"
       violation.grade =
         first.isInUnitOrManifest && view.namedFiles.contains(first.span.file)
         ? Self.runnableFileGrade : nil

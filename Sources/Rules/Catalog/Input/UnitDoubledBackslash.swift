@@ -34,9 +34,8 @@ struct UnitDoubledBackslash: Rule {
     view.commandBreaks([.doubledBackslash]).map { command in
       var violation = view.violation(command, "at this double backslash", others: "also here")
       violation.label = "does not continue the line"
-      violation.help = "end each continued line with a single backslash"
       violation.setFix(
-        "use single backslashes", safety: .safe,
+        "end each continued line with a single backslash", safety: .safe,
         command.marks.map { .replaceText($0.span, #"\"#) })
       return violation
     }

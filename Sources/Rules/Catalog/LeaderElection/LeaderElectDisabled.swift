@@ -44,10 +44,9 @@ struct LeaderElectDisabled: Rule {
         ? "all \(electors.count) replicas are active at once"
         : "the replica on \(elector.name) is active alongside the elected leader"
       var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
-      violation.help = "set --\(LeaderElection.electFlag) to true"
       violation.subject = ElectingComponent.subject(of: invocation)
       violation.setFix(
-        "enable leader election", safety: .safe,
+        "set --\(LeaderElection.electFlag) to true", safety: .safe,
         [.setFlag(flagSet: set, name: LeaderElection.electFlag, value: "true")])
       return violation
     }

@@ -200,9 +200,11 @@ struct LBBackendMissing: Rule {
         name: cluster.nodes[node].name, host: HostPort.parse(address)?.host ?? address)
     }
     guard new.count == missing.count else { return nil }
-    let hosts = new.map(\.host).joined(separator: ", ")
+    let names = Words.listed(new.map(\.name))
     // If no backend belongs to this cluster, the load balancer may serve another one.
     let safety: Fix.Safety = listed.isEmpty ? .suggestion : .safe
-    return Fix("add \(hosts)", safety: safety, [.changeBalancer(balancer, .addBackends(new))])
+    return Fix(
+      "add \(names) to the backends", safety: safety, [.changeBalancer(balancer, .addBackends(new))]
+    )
   }
 }

@@ -114,7 +114,7 @@ struct RequirementUnmet: Rule {
     }
     let steps = advice.topology.map { ImprovementWording($0, $1).steps } ?? []
     violation.related += steps.compactMap { step in
-      step.change.machine?.span.map { .init(step.text, at: $0) }
+      step.change.machine?.span.map { .init(step.text, at: $0, isAdvice: true) }
     }
   }
 

@@ -1,0 +1,85 @@
+internal import Rules
+internal import Syntax
+
+/// The findings that text output prints as one block.
+struct FindingBlock {
+  /// The finding that is shown with its excerpt.
+  private(set) var first: Finding
+  /// Further findings of the same rule and with the same remedy, which are listed by location.
+  private(set) var others: [Finding] = []
+
+  /// Fewer findings than this share a block only if their messages are equal too.
+  private static let minCountOfDifferentMessages = 3
+
+  /// Returns the blocks of a report in order. Advice that an earlier block gives is left out, and with
+  /// `hasSummaries`, so is advice in the cluster's `Fix` line.
+  static func all(in report: CheckReport, hasSummaries: Bool, groups: Bool) -> [FindingBlock] {
+    var given: [String?: Set<String>] = [:]
+    for cluster in report.clusters where hasSummaries {
+      given[cluster.name] = Set(cluster.summary.fixSteps)
+    }
+    let findings = report.findings.map { original in
+      var finding = original.withoutRepeatedHelp
+      let advice = finding.helpSteps.isEmpty ? [finding.help].compactMap(\.self) : finding.helpSteps
+      if given[finding.cluster, default: []].isSuperset(of: advice) {
+        finding.help = nil
+        finding.helpSteps = []
+      }
+      given[finding.cluster, default: []].formUnion(finding.helpSteps)
+      finding.related =
+        finding.related.map { $0.isAdvice ? .init("changed by the fix", at: $0.span) : $0 }.uniqued
+      return finding
+    }
+    guard groups else { return findings.map { FindingBlock(first: $0) } }
+    let counts = Dictionary(findings.map { (remedy(of: $0), 1) }, uniquingKeysWith: +)
+    var blocks: [FindingBlock] = []
+    var indices: [[String]: Int] = [:]
+    for finding in findings {
+      var key = remedy(of: finding)
+      if counts[key, default: 0] < minCountOfDifferentMessages {
+        key.append(finding.groupMessage ?? finding.message)
+      }
+      if let index = indices[key] {
+        blocks[index].others.append(finding)
+      } else {
+        indices[key] = blocks.count
+        blocks.append(FindingBlock(first: finding))
+      }
+    }
+    return blocks
+  }
+
+  /// Returns everything that the findings of a block must have in common.
+  private static func remedy(of finding: Finding) -> [String] {
+    let details =
+      [finding.help ?? ""] + finding.notes
+      + finding.fixes.flatMap { [$0.title, $0.safety.rawValue] }
+    return [finding.rule, finding.severity.rawValue] + (finding.groupMessage == nil ? details : [])
+  }
+
+  /// Returns the block as an entry to print.
+  func entry(_ files: FileTexts) -> CheckEntry {
+    guard !others.isEmpty, let message = first.groupMessage else {
+      var entry = CheckEntry(first, files)
+      entry.otherLocations = others.map { other in
+        other.occurrences.map(files.place).joined(separator: ", ")
+          + (other.message == first.message ? "" : ": \(other.message)")
+      }
+      return entry
+    }
+    var finding = first
+    finding.message = message
+    finding.related = []
+    finding.help = ([first] + others).compactMap(\.help).uniqued.joined(separator: "; ")
+    var entry = CheckEntry(finding, files)
+    let spans = ([first] + others).flatMap(\.occurrences).dropFirst()
+    entry.otherLocations = Dictionary(grouping: spans, by: \.file).map { file, spans in
+      let lines = spans.map {
+        files.originalLine(files.lines(file).position(of: Int($0.start)).line, in: file)
+      }
+      return
+        "\(files.path(file)):\(Words.truncated(lines.uniqued.sorted().map(String.init), after: 6))"
+    }.sorted { $0.precedes($1) }
+    return entry
+  }
+}
