@@ -4,7 +4,7 @@ internal import Syntax
 extension DesignComparison {
   /// Returns the lines for a terminal. Designs that do not fit side by side continue in another table.
   package func lines(on terminal: Terminal) -> [String] {
-    var lines: [String] = []
+    var lines = terminal.paragraph(conclusion, .strong) + [""]
     var rest = names.indices
     while !rest.isEmpty {
       let fitting = (1...rest.count).prefix { grid(rest.prefix($0), terminal).fits }.last ?? 1
@@ -40,17 +40,18 @@ extension DesignComparison {
         }
     }
     let lines =
-      Markdown.grid([""] + names.map(Markdown.escaped), body) + [""]
+      [Markdown.escaped(conclusion), ""] + Markdown.grid([""] + names.map(Markdown.escaped), body)
+      + [""]
       + (["Rows that differ are bold."] + notes).map { "- \(Markdown.prose($0))" }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  /// Returns the table as CSV, with each note in a row of its own.
+  /// Returns the table as CSV, with the conclusion and each note in a row of its own.
   package func csv() -> [UInt8] {
     let body = groups.flatMap(\.rows).map {
       [$0.group.rawValue, $0.title] + $0.values.map { $0 ?? "" } + ["\($0.differs)"]
     }
-    let caveats = notes.map { ["Note", $0] + names.map { _ in "" } + [""] }
+    let caveats = ([conclusion] + notes).map { ["Note", $0] + names.map { _ in "" } + [""] }
     return TableCSV.render([["group", "figure"] + names + ["differs"]] + body + caveats)
   }
 
@@ -68,6 +69,7 @@ extension DesignComparison {
       "<th scope=\"col\">\(isLinked ? "<a href=\"#c\(index + 1)\">\(HTMLPage.text(name))</a>" : HTMLPage.text(name))</th>"
     }
     var lines = ["<h1>Comparison of \(Words.counted(names.count, "control plane design"))</h1>"]
+    lines.append("<p class=\"conclusion\">\(HTMLPage.text(conclusion))</p>")
     lines.append(
       "<table class=\"comparison\"><thead><tr><td></td>\(headings.joined())</tr></thead>")
     for group in groups {
@@ -91,6 +93,7 @@ extension DesignComparison {
       $0.key("designs", .texts, "The name of each design, or its path if names repeat.") {
         $0.names
       }
+      $0.key("conclusion", .text, "The trade-off between the designs.") { $0.conclusion }
       $0.key("rows", .list(of: row), "The figures.") { $0.groups.flatMap(\.rows) }
       $0.key("notes", .texts, "The assumptions and unknowns behind the figures.") { $0.notes }
     }
@@ -105,7 +108,7 @@ extension DesignComparison {
         "values", .list(of: JSONForm<String>.text.orNull),
         "Each design's value; null if it does not apply."
       ) { $0.values }
-      $0.key("differs", .boolean, "Whether the values differ.") { $0.differs }
+      $0.key("differs", .boolean, "Whether the designs differ in this figure.") { $0.differs }
     }
   }
 }

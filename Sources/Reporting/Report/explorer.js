@@ -179,7 +179,7 @@
         button.append(...[...heading.childNodes].filter((node) => node.nodeName !== "SMALL"));
         heading.prepend(button);
         row.classList.add("scenario");
-        row.addEventListener("click", (event) => event.target.closest("details") || showExample());
+        row.addEventListener("click", (event) => event.target.closest("th details") || showExample());
         if (![...row.cells].slice(1).some((cell) => cell.textContent.includes("may fail"))) return;
         const details = create("details", "", create("summary", "", "Failing combinations"));
         details.addEventListener("toggle", () => details.append(this.createCombinations(choices, show)), { once: true });
@@ -220,6 +220,7 @@
 
     // Brings the picture and its first selected box into view.
     reveal() {
+      this.root.closest("details")?.setAttribute("open", "");
       this.root.scrollIntoView({ block: "nearest" });
       const node = [...this.root.querySelectorAll(".selected")].find((one) => one.getBoundingClientRect().height);
       if (!node) return;

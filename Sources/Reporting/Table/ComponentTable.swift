@@ -12,9 +12,17 @@ struct ComponentTable {
     let cells: [String]
     /// Whether the loss of one instance can cause an outage.
     let isFatal: Bool
+    /// `nil` if no failover can happen.
+    let failover: Failover?
+  }
 
-    /// The failover time; `nil` if no failover can happen.
-    var failover: String? { state.canFailOver && cells[4] != "–" ? cells[4] : nil }
+  /// The event that ends a component's failover.
+  struct Failover {
+    let kind: TimelineEvent.Kind
+    let time: String
+    let remarks: [String]
+
+    var text: String { time + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))") }
   }
 
   static let headings = ["Component", "Instances", "Needed", "Can lose", "Failover"]
@@ -29,21 +37,20 @@ struct ComponentTable {
     let cluster = assessment.cluster
     let events = assessment.timelineEvents
     /// The events are sorted, so the last one that a power loss causes is the bound.
-    func failover(_ kinds: TimelineEvent.Kind..., label: String? = nil) -> String {
+    func failover(_ kinds: TimelineEvent.Kind..., label: String? = nil) -> Failover? {
       guard
         let event = events.last(where: {
           kinds.contains($0.kind) && $0.triggers.contains(where: \.unless.isEmpty)
         })
-      else { return "–" }
+      else { return nil }
       let remarks = [label, event.isDefault ? "default" : nil].compactMap(\.self)
-      return (event.time.spoken ?? "unknown")
-        + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))")
+      return Failover(kind: event.kind, time: event.time.spoken ?? "unknown", remarks: remarks)
     }
     let topology =
       ["unknown": "", "mixed": " (partly stacked)"][EtcdFacts(cluster).topology]
       ?? " (\(EtcdFacts(cluster).topology))"
     let hasProxy = events.contains { [.backendDropped, .backendKept].contains($0.kind) }
-    let components: [(String, FailureClass, String)] = [
+    let components: [(String, FailureClass, Failover?)] = [
       ("etcd\(topology)", .etcdMember, failover(.etcdElection, .memberDropped)),
       (
         "API servers", .apiServer,
@@ -63,11 +70,15 @@ struct ComponentTable {
   }
 
   private static func row(
-    _ title: String, _ failureClass: FailureClass, state: ComponentState, failover: String,
+    _ title: String, _ failureClass: FailureClass, state: ComponentState, failover: Failover?,
     _ cluster: Cluster
   ) -> Row? {
+    let failover = state.canFailOver ? failover : nil
+    let time = failover?.text ?? "–"
     func row(_ cells: String..., isFatal: Bool = false) -> Row {
-      Row(failureClass: failureClass, state: state, cells: [title] + cells, isFatal: isFatal)
+      Row(
+        failureClass: failureClass, state: state, cells: [title] + cells, isFatal: isFatal,
+        failover: failover)
     }
     guard state.total > 0 else {
       let managed =
@@ -82,11 +93,11 @@ struct ComponentTable {
     if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
     switch state.tolerance {
     case .down(let fault): return row(instances, "–", "down", "(\(fault.text))", isFatal: true)
-    case .unknown: return row(instances, "–", "unknown", failover)
+    case .unknown: return row(instances, "–", "unknown", time)
     case .exact(let spare), .atMost(let spare), .amongFound(let spare):
       return row(
         instances, "\(state.up - spare)", spare == 0 ? "none" : state.tolerance.text,
-        state.canFailOver ? failover : "–", isFatal: spare == 0)
+        time, isFatal: spare == 0)
     }
   }
 

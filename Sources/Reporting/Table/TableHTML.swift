@@ -30,8 +30,10 @@ package enum TableHTML {
       let more = more(source, assessment, table, isAlone ? "h2" : "h3")
       let block = section(table, assessment, isAlone: isAlone, picture: more.picture)
       let facts = [TableFacts(assessment).wrapping(block), more.end]
-      parts +=
-        isAlone ? facts : ["<article id=\"c\(index + 1)\">"] + facts + ["</article>"]
+      let article = isAlone ? facts : ["<article id=\"c\(index + 1)\">"] + facts + ["</article>"]
+      let fold =
+        "<details class=\"design\"><summary>Details of \(HTMLPage.text(table.name))</summary>"
+      parts += isAlone || comparison == nil ? article : [fold] + article + ["</details>"]
     }
     parts += [end(), footer(reports)]
     let names = tables.map(\.name)

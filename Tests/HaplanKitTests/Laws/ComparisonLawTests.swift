@@ -33,7 +33,11 @@ import Testing
       let pair = [tables[start], tables[start + 1]]
       let json = DesignComparison.form.render(DesignComparison(pair.map { (path: "x", table: $0) }))
       let rows = try JSONDecoder().decode(Comparison.self, from: Data(json)).rows
-      #expect(rows.allSatisfy { $0.differs == ($0.values[0] != $0.values[1]) })
+      for row in rows {
+        // The origin of a failover time is no difference.
+        let values = row.values.map { $0?.replacing(/\ \((VIP|default|VIP, default)\)/, with: "") }
+        #expect(row.differs == (values[0] != values[1]), "\(row)")
+      }
       for (column, table) in pair.enumerated() {
         let own = String(decoding: TableMarkdown.render(table), as: UTF8.self).filter {
           !"*\\".contains($0)
@@ -68,7 +72,10 @@ import Testing
     case "topology": return own.contains("| etcd (\(value))")
     case "failover": return cells(type)[4] == value
     case "smallestOutage":
-      return own.contains("Losing \(value.replacing("+", with: "plus")) is enough")
+      let lost =
+        own.firstMatch(of: /Losing (.*) is enough/)?.1.components(separatedBy: " plus ") ?? []
+      let kind = lost.first?.split(separator: " ").dropLast().first ?? "machine"
+      return value.hasPrefix("\(lost.count) \(kind)")
     case "availability", "downtime": return own.contains(value)
     case "requirement":
       return own.contains("| \(row.title) | \(value)")

@@ -1,0 +1,106 @@
+internal import Syntax
+
+/// States the trade-off between the designs, using only the rows of the table.
+extension DesignComparison {
+  /// The sentences that open a comparison. Each design is compared with the smallest one that works.
+  var conclusion: String {
+    let tolerance = figures("tolerance/machine")
+    let known = names.indices.filter { tolerance[$0]?.count != nil }
+    var sentences = names.indices.filter { !known.contains($0) }.map { column in
+      tolerance[column]?.meaning == .down
+        ? "\(names[column]) is down with its current config."
+        : "The fault tolerance of \(names[column]) is unknown."
+    }
+    let sizes = figures("machines").map { $0?.count ?? .max }
+    guard let base = known.min(by: { sizes[$0] < sizes[$1] }) else {
+      return sentences.joined(separator: " ")
+    }
+    for column in known where column != base {
+      let lead = names.count > 2 ? "Compared with \(names[base]), " : ""
+      sentences.append("\(lead)\(names[column]) \(difference(of: column, from: base)).")
+    }
+    sentences += [commonTolerance(of: known)].compactMap(\.self) + unmetRequirements
+    if !incompleteDesigns.isEmpty {
+      sentences.append(
+        "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
+      )
+    }
+    return sentences.joined(separator: " ")
+  }
+
+  private func figures(_ id: String) -> [DesignFigure?] {
+    rows.first { $0.id == id }?.figures ?? names.map { _ in nil }
+  }
+
+  private var toleranceRows: [Row] { rows.filter { $0.group == .tolerance } }
+
+  /// The tolerances for whole machines of any kind, and for failure domains.
+  private var mainRows: [Row] {
+    let components = ["control-plane-node", "etcd-member", "load-balancer"].map {
+      "tolerance/\($0)"
+    }
+    return toleranceRows.filter { !components.contains($0.id) }
+  }
+
+  /// Returns the cost and the gains or losses of one design, as a predicate.
+  private func difference(of column: Int, from base: Int) -> String {
+    func counts(_ figures: [DesignFigure?]) -> (own: Int, base: Int)? {
+      figures[column]?.count.flatMap { own in figures[base]?.count.map { (own, $0) } }
+    }
+    let size = counts(figures("machines")).map {
+      $0 == $1
+        ? "needs the same number of machines" : "needs \(Words.counted($0 - $1, "more machine"))"
+    }
+    // A difference for any machine implies those for the components.
+    let differsInMachines = counts(figures("tolerance/machine")).map(!=) == true
+    var survived: [String] = []
+    var lost: [String] = []
+    for row in differsInMachines ? mainRows : toleranceRows {
+      guard let (own, other) = counts(row.figures), own != other else { continue }
+      if own == 0 {
+        lost.append("every \(row.noun) failure")
+      } else {
+        survived.append(
+          "\(Words.counted(own, row.noun)) instead of \(other == 0 ? "none" : "\(other)")")
+      }
+    }
+    var effects = survived.isEmpty ? [] : ["survives the loss of \(Words.listed(survived, "or"))"]
+    if !lost.isEmpty {
+      effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
+    }
+    let open = mainRows.filter {
+      counts($0.figures) == nil && ($0.figures[column] ?? $0.figures[base]) != nil
+    }
+    if effects.isEmpty { effects = ["survives the same \(open.isEmpty ? "" : "machine ")failures"] }
+    let unknown = open.isEmpty ? "" : " (\(Words.listed(open.map(\.title))) cannot be compared)"
+    return ([size].compactMap(\.self) + effects).joined(separator: ", and ") + unknown
+  }
+
+  /// Returns the sentence on the failures that all of these designs survive, or that none does.
+  private func commonTolerance(of columns: [Int]) -> String? {
+    let everyone = columns.count == 2 ? "Both" : "All"
+    let subject =
+      columns.count == names.count && columns.count > 1
+      ? everyone : Words.listed(columns.map { names[$0] })
+    if columns.allSatisfy({ figures("tolerance/machine")[$0]?.count == 0 }) {
+      return "\(subject) \(columns.count == 1 ? "has" : "have") a single point of failure."
+    }
+    let failures = mainRows.compactMap { row -> String? in
+      let least = columns.map { row.figures[$0]?.count ?? 0 }.min() ?? 0
+      return least > 0 ? "any \(Words.counted(least, row.noun))" : nil
+    }
+    guard !failures.isEmpty else { return nil }
+    return
+      "\(subject) \(columns.count == 1 ? "survives" : "survive") \(Words.listed(failures, "or"))."
+  }
+
+  private var unmetRequirements: [String] {
+    rows.compactMap { row in
+      let failing = zip(names, row.figures).filter { $1?.meaning == .requirement(isMet: false) }
+        .map(\.0)
+      guard !failing.isEmpty else { return nil }
+      return
+        "\(Words.listed(failing)) \(failing.count == 1 ? "does" : "do") not meet the requirement \"\(row.title)\"."
+    }
+  }
+}

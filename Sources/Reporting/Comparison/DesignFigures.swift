@@ -1,0 +1,161 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// One cell of a comparison.
+struct DesignFigure {
+  /// The meaning of a cell, for the conclusion.
+  enum Meaning: Equatable {
+    case count(Int)
+    case down
+    case requirement(isMet: Bool)
+  }
+
+  let text: String
+  /// The text without remarks such as `(default)`, which are no difference between designs.
+  let key: String
+  /// `nil` if the value is unknown or only a bound, or if the conclusion does not use it.
+  let meaning: Meaning?
+
+  init(_ text: String, key: String? = nil, meaning: Meaning? = nil) {
+    self.text = text
+    self.key = key ?? text
+    self.meaning = meaning
+  }
+
+  var count: Int? { if case .count(let count) = meaning { count } else { nil } }
+}
+
+/// The column of one design, from the figures of `diff` and of its own table.
+struct DesignFigures {
+  private(set) var all:
+    [(id: String, group: DesignComparison.Group, title: String, noun: String, value: DesignFigure)] =
+      []
+  private(set) var caveats: [String] = []
+  /// The reason why etcd's failover takes longer than an election, if it does.
+  private(set) var etcdFailoverNote: String?
+  /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
+  let isIncomplete: Bool
+
+  init(_ described: Assessment) {
+    let assessment = described.typicalTopology?.assessment ?? described
+    let components = assessment.isPartial ? [] : ComponentTable(assessment).rows
+    isIncomplete = described.typicalTopology != nil || !assessment.coversClientAccess
+    addSize(assessment)
+    addTolerance(assessment, components: components)
+    for row in components {
+      guard let failover = row.failover else { continue }
+      add(
+        "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
+        DesignFigure(failover.text, key: failover.time))
+      if failover.kind == .memberDropped {
+        etcdFailoverNote =
+          "An API server that uses only its local etcd member waits just for a leader election. One that lists "
+          + "several members must also give up on a dead member, so etcd failover takes longer"
+      }
+    }
+    let isDown = assessment.status(of: .controlPlane) == .down
+    let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
+      cut.first.map { Words.counted(cut.count, Words.noun(of: $0.failureClass)) }
+    }
+    add(
+      "smallestOutage", .result, "outage after losing",
+      DesignFigure(isDown ? "already down" : outage ?? "unknown"))
+    if let (percentage, downtime) = described.availabilityWords {
+      add("availability", .result, "API availability", DesignFigure(percentage))
+      add("downtime", .result, "downtime", DesignFigure(downtime))
+    }
+    for result in RequirementResult.all(of: described) {
+      let meaning: DesignFigure.Meaning? =
+        result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
+      add(
+        "requirement/\(result.id)", .requirements, result.text,
+        DesignFigure(result.status.word, meaning: meaning))
+    }
+    let summary = described.summaryWithoutFix
+    if !summary.errors.isEmpty {
+      add("errors", .result, "config errors", DesignFigure("\(summary.errors.count)"))
+    }
+    caveats =
+      (described.typicalTopology.map { ["Evaluated \($0.words)"] } ?? [])
+      + summary.caveatLines.map { "\($0.label): \($0.text)" }
+    if assessment.timelineEvents.contains(where: \.needsBalancerConfig) {
+      caveats.append(ReviewFacts.unknownTimeCaveat.sentenceCased)
+    }
+    if assessment.elements(of: .loadBalancer).isEmpty,
+      assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
+    {
+      caveats.append("Assumed: the managed load balancer stays up")
+    }
+    if assessment.cluster.spansSites { caveats.append("Latency between sites is not modeled") }
+  }
+
+  private mutating func add(
+    _ id: String, _ group: DesignComparison.Group, _ title: String, _ value: DesignFigure,
+    counting noun: String = ""
+  ) {
+    all.append((id, group, title, noun, value))
+  }
+
+  private mutating func addSize(_ assessment: Assessment) {
+    let cluster = assessment.cluster
+    let etcd = EtcdFacts(cluster)
+    func figure(_ count: Int) -> DesignFigure {
+      cluster.isControlPlaneComplete
+        ? DesignFigure("\(count)", meaning: .count(count)) : DesignFigure("at least \(count)")
+    }
+    add("machines", .size, "machines", figure(assessment.elements(of: .machine).count))
+    add(
+      "nodes", .size, "control-plane nodes",
+      figure(cluster.nodes.indices.count(where: cluster.isControlPlaneNode)))
+    guard cluster.datastoreName == nil else { return }
+    let members = etcd.voters.map { "\($0) (\(cluster.etcd.quorum))" } ?? "unknown"
+    add("members", .size, "etcd members (quorum)", DesignFigure(members))
+    add(
+      "topology", .size, "etcd topology",
+      DesignFigure(etcd.topology == "mixed" ? "partly stacked" : etcd.topology))
+  }
+
+  private mutating func addTolerance(_ assessment: Assessment, components: [ComponentTable.Row]) {
+    let cluster = assessment.cluster
+    let figures = ClusterFigures.figures(of: assessment, besides: nil)
+    let down =
+      assessment.status(of: .controlPlane) == .down ? DesignFigure("down", meaning: .down) : nil
+    for type in [.machine, .etcdMember, .loadBalancer]
+      + cluster.levelsWidestFirst.map(FailureClass.domain)
+    {
+      let figure = figures.first {
+        $0.metric == .tolerance && $0.service == .controlPlane && $0.failureClass == type
+      }
+      guard let text = figure?.value.spoken else { continue }
+      let row = assessment.tolerance(of: .controlPlane, against: type)
+      let exact = row?.isUpperBound == true ? nil : row?.figures?.guaranteed
+      var value = down ?? DesignFigure(text, meaning: exact.map { .count($0) })
+      // A component keeps its own figure in a faulty cluster, as do load balancers from a partial list.
+      if down != nil || type == .loadBalancer && cluster.stated.balancersStatedAt == nil,
+        let component = components.first(where: { $0.failureClass == type })
+      {
+        value = DesignFigure(component.state.tolerance.text)
+      }
+      add(
+        "tolerance/\(type.name)", .tolerance,
+        (type == .machine ? "any " : "") + Words.plural(of: type), value,
+        counting: Words.noun(of: type))
+      guard type == .machine else { continue }
+      add(
+        "tolerance/control-plane-node", .tolerance, "control-plane nodes",
+        down ?? (row?.figures == nil ? nil : nodeTolerance(assessment)) ?? DesignFigure("unknown"),
+        counting: "control-plane node")
+    }
+  }
+
+  private func nodeTolerance(_ assessment: Assessment) -> DesignFigure? {
+    let nodes = ReviewGroup.machines(of: assessment.cluster).first { $0.kind == .controlPlaneNode }
+    let isBound = assessment.tolerance(of: .controlPlane, against: .node)?.isUpperBound == true
+    return assessment.figures(of: .controlPlane, among: nodes?.elements ?? []).map {
+      isBound
+        ? DesignFigure("≤ \($0.guaranteed)")
+        : DesignFigure("\($0.guaranteed)", meaning: .count($0.guaranteed))
+    }
+  }
+}

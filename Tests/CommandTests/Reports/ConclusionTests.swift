@@ -1,0 +1,51 @@
+import Foundation
+import Testing
+
+/// A comparison opens with the trade-off, and marks only real differences.
+@Suite struct ConclusionTests {
+  private static let designs = [
+    "stacked": "masters: 3\netcd: stacked", "four": "masters: 4\netcd: stacked",
+    "two": "masters: 2\netcd: stacked", "external": "masters: 3\netcd: {mode: external, count: 3}",
+    "broken": "masters: 3\netcd: stacked\nscheduler: {lease: 5s}",
+  ]
+
+  private func compare(_ names: [String], with words: [String]) throws -> String {
+    let directory = try TemporaryDirectory()
+    for name in names {
+      try directory.write(
+        "\(name).yaml", "\(Self.designs[name] ?? "")\nloadBalancers: {count: 2, vip: 10.0.0.9}\n")
+    }
+    return try Haplan.run(words + ["--compare"] + names.map { "\($0).yaml" }, cwd: directory.url)
+      .stdout
+  }
+
+  @Test(arguments: [
+    (
+      "external",
+      "external needs 3 more machines, and survives the loss of 2 control-plane nodes instead of 1. Both survive any 1 machine."
+    ),
+    (
+      "four",
+      "four needs 1 more machine, and survives the same failures. Both survive any 1 machine."
+    ),
+    ("two", "stacked needs 1 more machine, and survives the loss of 1 machine instead of none."),
+    ("broken", "broken is down with its current config. stacked survives any 1 machine."),
+  ])
+  func `the conclusion comes first, in either order`(other: String, conclusion: String) throws {
+    for names in [["stacked", other], [other, "stacked"]] {
+      #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
+    }
+  }
+
+  @Test func `equal outages are no difference, and a note explains the failover times`() throws {
+    let table = try compare(["stacked", "external"], with: ["table"])
+    #expect(table.contains("| outage after losing | 2 machines | 2 machines |"), "\(table)")
+    #expect(table.contains("give up on a dead member"))
+    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead member"))
+  }
+
+  @Test func `the report folds each design`() throws {
+    let page = try compare(["stacked", "external"], with: ["report"])
+    #expect(page.ranges(of: "<details class=\"design\">").count == 2)
+  }
+}
