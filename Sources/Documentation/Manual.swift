@@ -156,7 +156,7 @@ package enum Manual {
         "| `HAPLAN_PROFILE` | Strictness [profile](topics.md#profiles): auto, lab, standard or prod. |",
         "| `HAPLAN_SETTLE_SECONDS` | Minimum duration of `can-drain`'s lease check (default: 10). |",
         "| `NO_COLOR`, `FORCE_COLOR` | Disable or force colored output. |",
-        "| `COLUMNS` | Width of text output. |",
+        "| `COLUMNS` | Width of text output. Without it or a terminal, notices and the last line of `check` are not wrapped. |",
       ]
   }
 

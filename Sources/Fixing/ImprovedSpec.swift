@@ -42,6 +42,7 @@ package struct ImprovedSpec {
     var edits = EditSet()
     var patch = TopologyPatch()
     var started: [String] = []
+    var intended: [String: Cluster] = [:]
     for entry in report.clusters {
       guard case .change(let improvement, let best, let next) = entry.answer else { continue }
       let cluster = entry.assessment.cluster
@@ -73,17 +74,32 @@ package struct ImprovedSpec {
         continue
       }
       edits = found.edits
+      intended[entry.name] = found.option.cluster
       patch.changes.append((entry.name, ImprovementWording(improvement, found.option).clauses))
       patch.notices +=
         placeholderNotices(cluster, found.option) + endpointNotices(found.option.cluster)
       if entry.fixesStartupFailures { started.append(entry.name) }
     }
-    let texts = started.reduce(texts(edits)) { startable($0, cluster: $1, read) }
+    var texts = texts(edits)
+    for name in started {
+      let fixed = startable(texts, cluster: name, read)
+      if fixed != texts { patch.notices.append("\(name): the patch also fixes the startup errors") }
+      texts = fixed
+    }
+    let result = texts.isEmpty ? reading : read(texts)
+    for cluster in result.clusters where cluster.stated.isDescription {
+      guard let planned = intended[cluster.name], planned.placement != cluster.placement else {
+        continue
+      }
+      patch.notices.append(
+        "\(cluster.name): the patch also moves other machines, because the file spreads them over a list of failure domains"
+      )
+    }
     patch.files = texts.keys.sorted().map { path in
       FixResult.Change(
         path: path, before: reading.text(ofInput: path) ?? [], after: texts[path] ?? [])
     }
-    return verifying(patch, result: texts.isEmpty ? reading : read(texts))
+    return verifying(patch, result: result)
   }
 
   /// Returns the patch with the clusters that it leaves unresolved, or a refusal if it causes an error.
@@ -269,6 +285,9 @@ extension ImproveReport.Entry {
 extension Cluster {
   /// Whether the cluster comes from a spec, a description or an inventory, which `improve` can edit.
   var hasEditableFormat: Bool { [[.haplan], [.ansibleInventory]].contains(formats) }
+
+  /// The failure domains of the machines, without their names and roles.
+  fileprivate var placement: [String] { nodes.flatMap(\.domains).flatMap(\.names).sorted() }
 
   /// The role and failure domains of every machine, without names, which a count does not keep.
   var machineOutline: [String] {

@@ -26,6 +26,13 @@ package struct ComponentState: Sendable {
   package let tolerance: Tolerance
   /// Whether there is an instance whose loss is survived, so that a failover can happen.
   package let canFailOver: Bool
+  /// The number of instances that would be enough if any would do: a quorum, or one.
+  let minimum: Int
+
+  /// Whether fewer instances can fail than that suggests, as when an API server lists one etcd member.
+  package var needsParticularInstances: Bool {
+    if case .exact(let spare) = tolerance { up - spare > minimum } else { false }
+  }
 }
 
 extension Assessment {
@@ -38,9 +45,9 @@ extension Assessment {
     return down.isEmpty ? current : Assessment(cluster, without: current.gone, excluding: down)
   }
 
-  /// Whether any service that the cluster has may still be up.
-  package var hasWorkingService: Bool {
-    model.includedServices.contains { $0 != .etcdQuorum || cluster.datastoreName == nil }
+  /// The services of the cluster that are not excluded.
+  package var workingServices: [Service] {
+    model.includedServices.filter { $0 != .etcdQuorum || cluster.datastoreName == nil }
   }
 
   /// Returns the state of a component. `working` must be this assessment's `ofWorkingServices`.
@@ -50,7 +57,9 @@ extension Assessment {
     let total = elements(of: component).count - (component == .etcdMember ? learners : 0)
     let up = scenario.runningCount(of: component)
     func state(_ tolerance: ComponentState.Tolerance, canFailOver: Bool = true) -> ComponentState {
-      ComponentState(total: total, up: up, tolerance: tolerance, canFailOver: canFailOver)
+      ComponentState(
+        total: total, up: up, tolerance: tolerance, canFailOver: canFailOver,
+        minimum: component == .etcdMember ? total / 2 + 1 : 1)
     }
     if let fault = scenario.fault(of: component) { return state(.down(fault), canFailOver: false) }
     if component == .loadBalancer, cluster.stated.balancersStatedAt == nil {

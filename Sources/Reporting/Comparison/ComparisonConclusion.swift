@@ -8,7 +8,7 @@ extension DesignComparison {
     let known = names.indices.filter { tolerance[$0]?.count != nil }
     var sentences = names.indices.filter { !known.contains($0) }.map { column in
       tolerance[column]?.meaning == .down
-        ? "\(names[column]) is down with its current config."
+        ? "\(names[column]) is down with its current config; run `haplan check` for the cause."
         : "The fault tolerance of \(names[column]) is unknown."
     }
     let sizes = figures("machines").map { $0?.count ?? .max }
@@ -19,7 +19,8 @@ extension DesignComparison {
       let lead = names.count > 2 ? "Compared with \(names[base]), " : ""
       sentences.append("\(lead)\(names[column]) \(difference(of: column, from: base)).")
     }
-    sentences += [commonTolerance(of: known)].compactMap(\.self) + unmetRequirements
+    sentences +=
+      [commonTolerance(of: known)].compactMap(\.self) + uncomparedWeaknesses + unmetRequirements
     if !incompleteDesigns.isEmpty {
       sentences.append(
         "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
@@ -64,7 +65,8 @@ extension DesignComparison {
           "\(Words.counted(own, row.noun)) instead of \(other == 0 ? "none" : "\(other)")")
       }
     }
-    var effects = survived.isEmpty ? [] : ["survives the loss of \(Words.listed(survived, "or"))"]
+    var effects =
+      survived.isEmpty ? [] : ["survives the loss of \(survived.joined(separator: ", and of "))"]
     if !lost.isEmpty {
       effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
     }
@@ -92,6 +94,15 @@ extension DesignComparison {
     guard !failures.isEmpty else { return nil }
     return
       "\(subject) \(columns.count == 1 ? "survives" : "survive") \(Words.listed(failures, "or"))."
+  }
+
+  /// The fatal failure domains of a type that no other design is known to survive.
+  private var uncomparedWeaknesses: [String] {
+    mainRows.filter { $0.id != "tolerance/machine" }.compactMap { row in
+      let weak = zip(names, row.figures).filter { $1?.count == 0 }.map(\.0)
+      guard !weak.isEmpty, row.figures.allSatisfy({ $0?.count ?? 0 == 0 }) else { return nil }
+      return "The loss of one \(row.noun) can take \(Words.listed(weak, "or")) down."
+    }
   }
 
   private var unmetRequirements: [String] {

@@ -40,7 +40,7 @@ extension DesignComparison {
         }
     }
     let lines =
-      [Markdown.escaped(conclusion), ""] + Markdown.grid([""] + names.map(Markdown.escaped), body)
+      [Markdown.prose(conclusion), ""] + Markdown.grid([""] + names.map(Markdown.escaped), body)
       + [""]
       + (["Rows that differ are bold."] + notes).map { "- \(Markdown.prose($0))" }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
@@ -69,7 +69,7 @@ extension DesignComparison {
       "<th scope=\"col\">\(isLinked ? "<a href=\"#c\(index + 1)\">\(HTMLPage.text(name))</a>" : HTMLPage.text(name))</th>"
     }
     var lines = ["<h1>Comparison of \(Words.counted(names.count, "control plane design"))</h1>"]
-    lines.append("<p class=\"conclusion\">\(HTMLPage.text(conclusion))</p>")
+    lines.append("<p class=\"conclusion\">\(HTMLPage.prose(conclusion))</p>")
     lines.append(
       "<table class=\"comparison\"><thead><tr><td></td>\(headings.joined())</tr></thead>")
     for group in groups {

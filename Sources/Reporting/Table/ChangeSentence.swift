@@ -15,7 +15,7 @@ enum ChangeSentence {
     let cluster = assessment.cluster
     guard case .down = assessment.now?.margin, let outages = cluster.stated.outages
     else {
-      return (assessment.onceStarted == nil ? [] : ["fix the errors"]) + advice.steps
+      return (assessment.onceStarted == nil ? [] : ["fix the startup errors"]) + advice.steps
     }
     let machines = outages.filter { $0.cause != .cordoned }.map(cluster.machine).uniqued
     return (machines.isEmpty ? [] : ["restore \(Words.few(machines))"]) + advice.steps

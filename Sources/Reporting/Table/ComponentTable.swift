@@ -29,6 +29,9 @@ struct ComponentTable {
   /// The start of the totals. The checksum finds their line by it, so it must not change.
   static let machinesTitle = "Whole machines"
 
+  private static let worstCaseNote =
+    "\"Needed\" is the worst case, because some components depend on particular instances of others."
+
   let rows: [Row]
   /// The sentences on whole machines, failure domains and the smallest outage.
   let totals: [String]
@@ -66,7 +69,9 @@ struct ComponentTable {
     rows = components.compactMap {
       Self.row($0, $1, state: assessment.state(of: $1, in: working), failover: $2, cluster)
     }
-    totals = Self.scope(of: working) + Self.totals(working)
+    totals =
+      Self.scope(of: working) + Self.totals(working)
+      + (rows.contains(where: \.state.needsParticularInstances) ? [Self.worstCaseNote] : [])
   }
 
   private static func row(
@@ -104,17 +109,18 @@ struct ComponentTable {
   /// Returns the sentences that say what the figures of a faulty cluster cover.
   private static func scope(of working: Assessment) -> [String] {
     let down = working.excludedServices.map(\.spoken)
-    guard working.hasWorkingService else {
+    guard !working.workingServices.isEmpty else {
       return ["Every service is down, so the figures apply only once the cause is fixed."]
     }
     guard !down.isEmpty else {
       return working.gone.isEmpty ? [] : ["These figures are for the machines that are still up."]
     }
-    return ["Already down: \(Words.listed(down)). The figures below cover the other services."]
+    let up = Words.listed(working.workingServices.map(\.spoken))
+    return ["Already down: \(Words.listed(down)). The rest of this table covers only \(up)."]
   }
 
   private static func totals(_ assessment: Assessment) -> [String] {
-    guard assessment.hasWorkingService else { return [] }
+    guard !assessment.workingServices.isEmpty else { return [] }
     if let reason = assessment.status(of: .controlPlane).reason {
       return ["The fault tolerance is unknown: \(reason)."]
     }

@@ -164,6 +164,7 @@ enum ReviewFacts {
     let isSure = !balancer.kind.isSelfHosted && balancer.domains.isEmpty
     switch balancer.kind {
     case .other: return ""
+    case .nodeLocal where balancer.name == balancer.kind.rawValue: return ""
     case .cloud where isSure, .dns where isSure:
       return " (\(balancer.kind.rawValue), assumed to be up)"
     default: return " (\(balancer.kind.rawValue))"

@@ -29,7 +29,10 @@ import Testing
       "four needs 1 more machine, and survives the same failures. Both survive any 1 machine."
     ),
     ("two", "stacked needs 1 more machine, and survives the loss of 1 machine instead of none."),
-    ("broken", "broken is down with its current config. stacked survives any 1 machine."),
+    (
+      "broken",
+      "broken is down with its current config; run `haplan check` for the cause. stacked survives any 1 machine."
+    ),
   ])
   func `the conclusion comes first, in either order`(other: String, conclusion: String) throws {
     for names in [["stacked", other], [other, "stacked"]] {

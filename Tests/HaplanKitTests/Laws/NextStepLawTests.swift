@@ -135,7 +135,7 @@ import Testing
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
-    case .collect, .repair: return false
+    case .collect, .repair, .applyPatch, .applyByHand: return false
     }
   }
 

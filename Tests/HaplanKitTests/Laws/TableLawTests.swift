@@ -28,13 +28,14 @@ import Testing
     let tolerance: [Tolerance]
   }
 
-  private static let components = [
-    (program: "etcd", title: "etcd", type: "etcd-member", service: "etcd-quorum"),
-    ("kube-apiserver", "API servers", "api-server", "api-write"),
-    ("kube-controller-manager", "controller manager", "controller-manager", "reconciliation"),
-    ("kube-scheduler", "scheduler", "scheduler", "scheduling"),
-    ("haproxy", "load balancers", "load-balancer", "api-write"),
-  ]
+  private static let components: [(program: String, title: String, type: String, service: String)] =
+    [
+      ("etcd", "etcd", "etcd-member", "etcd-quorum"),
+      ("kube-apiserver", "API servers", "api-server", "api-write"),
+      ("kube-controller-manager", "controller manager", "controller-manager", "reconciliation"),
+      ("kube-scheduler", "scheduler", "scheduler", "scheduling"),
+      ("haproxy", "load balancers", "load-balancer", "api-write"),
+    ]
 
   private static let startupErrors = [
     "etcd": "election-timeout: 60000", "kube-apiserver": "secure-port: many",
