@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("https://10.0.0.1:2379", "fix: list every voting member\n"),
+    ("https://10.0.0.1:2379", "fix: list every voting member in --etcd-servers\n"),
     ("https://10.0.0.1:4001", "(unsafe)"),
   ])
   func `a fix that copies an unusual port is unsafe`(url: String, fix: String) throws {

@@ -55,7 +55,8 @@ import Testing
   }
 
   @Test func `notices and the last line fit the terminal`() throws {
-    try directory.write("c.yaml", "masters: 4\netcd: stacked\nscheduler: {lease: 5s}\n")
+    try directory.write(
+      "c.yaml", "masters: 4\netcd: stacked\nscheduler: {lease: 5s}\nload_balancer: managed\n")
     let result = try run("check --fix c.yaml", columns: 50)
     #expect(result.stderr.contains("fixed") && result.stdout.contains("passed: "))
     for line in (result.stderr + result.stdout).split(separator: "\n") {

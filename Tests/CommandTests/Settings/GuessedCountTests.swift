@@ -62,7 +62,7 @@ import Testing
     #expect(try directory.read(".haplan.yaml").contains("The groups are heads (1)"))
     let after = try run("check", in: directory).stdout
     // Only the steps change, because the entries exist now.
-    let steps = #/    Next .*\n( {16}.*\n)*/#
+    let steps = #/\nNext .*\n( {6}.*\n)*/#
     #expect(after.replacing(steps, with: "") == before.replacing(steps, with: ""))
     #expect(after.contains("set in the entry lab of .haplan.yaml"), "\(after)")
   }

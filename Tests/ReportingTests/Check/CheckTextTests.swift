@@ -30,7 +30,6 @@ import Testing
         2 | renew: 10s
           |        --- renew deadline
           = note: client-go refuses it
-        help: raise the lease to 15s
         fix: raise the lease to 15s (unsafe)
           - lease: 10s
           + lease: 15s

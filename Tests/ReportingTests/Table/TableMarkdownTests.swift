@@ -25,10 +25,12 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v7 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v8 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
-    #expect(text.hasSubstring("\nWhole machines: any 1. Zones: none. Smallest outage: zone a.\n"))
+    #expect(
+      text.hasSubstring(
+        "\nWhole machines: any 1. Zones: none. Losing zone a is enough for an outage.\n"))
     let stops = ["down", "down", "down"]
     let expected = [
       ["*Single points of failure*"],
@@ -63,7 +65,8 @@ import Testing
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
     #expect(
-      text.hasSubstring("Whole machines: any 2. Zones: any 1. Smallest outage: zone a + zone b."))
+      text.hasSubstring(
+        "Whole machines: any 2. Zones: any 1. Losing zone a plus zone b is enough for an outage."))
     #expect(text.hasSubstring("**API servers:** each lists all 5 etcd members"))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
@@ -156,7 +159,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v7 --><!-- Generated down to the facts comment. Do not edit. -->\n"
+        "<!-- haplan table v8 --><!-- Generated down to the facts comment. Do not edit. -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(
