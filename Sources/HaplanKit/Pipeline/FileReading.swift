@@ -28,8 +28,8 @@ struct FileReading: Sendable {
   var problems: [InputProblem] = []
   /// The notes about content that was skipped.
   var notes: [String] = []
-  /// The reason why a scanned file that may describe a cluster was skipped.
-  var nearMiss: String?
+  /// The decisions about the documents that may describe a cluster.
+  var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
   var isOwnFormat = false
   var status = Status.unrelated
@@ -50,6 +50,15 @@ struct FileReading: Sendable {
   var skipRule: AssemblyRule? { if case .skipped(let rule) = status { rule } else { nil } }
   /// The `skipRule` as a word for reports.
   var skipReason: String? { skipRule.map { $0 == .template ? "templated" : $0.rawValue } }
+
+  /// The reason why a document that may describe a cluster was not checked, and how to settle that.
+  var nearMiss: String? {
+    outcomes.firstResult { outcome in
+      guard case .notChecked(let step) = outcome.kind else { return nil }
+      return
+        "it may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
+    }
+  }
 
   /// Whether the file is not an example, a backup or a template.
   var isInUse: Bool { skipRule == nil && (!documents.isEmpty || limit > .sample && backup == nil) }
@@ -198,7 +207,8 @@ struct FileReading: Sendable {
     reading.documents = result.parts.map {
       Document($0, path: input.file.path, root: input.origin.root, file: input.file.id)
     }
-    (reading.notes, reading.nearMiss) = (result.notes, result.nearMiss)
+    reading.notes = result.notes
+    reading.outcomes = result.outcomes
     reading.isOwnFormat = result.isOwnFormat
     reading.readWith = formatInput.readWith
     let found = ObjectReader(formatInput)

@@ -15,11 +15,11 @@ struct DescriptionFinder {
   private(set) var excess: Span?
   private let input: FormatInput
 
-  init(_ input: FormatInput) {
+  init(_ input: FormatInput, documents: [DataNode]) {
     self.input = input
     var plain: [Description] = []
     var strays: [Entry] = []
-    for root in input.documents.documents.map(\.root) where !HaplanFormat.isSpec(root) {
+    for root in documents where !HaplanFormat.isSpec(root) {
       let found =
         root.kind == .mapping ? clusters(in: root) : read(Self.children(of: root), inheriting: nil)
       if root["apiVersion"] != nil || root["kind"] != nil {

@@ -3,9 +3,6 @@ internal import Syntax
 
 /// The evidence about a scanned file that comes from outside its statements.
 extension FormatInput {
-  /// The first `apiVersion` in the file, or an empty string.
-  var header: String { outline.documents.map(\.apiVersion).first { !$0.isEmpty } ?? "" }
-
   var hasOurHeader: Bool { outline.contains { $0.apiVersion.inLowercase.hasSubstring("haplan") } }
 
   /// Whether the file has the name that the manual gives a description.
@@ -62,6 +59,14 @@ extension FormatInput {
 }
 
 extension DescriptionReading {
+  var claim: Claim? {
+    let strength: Claim.Strength? =
+      isConvincing
+      ? isUnmistakable ? .certain : .strong
+      : isControlPlane ? .plausible : isWorthNaming ? .weak : nil
+    return strength.map { Claim($0, "it has keys for a control plane") }
+  }
+
   /// Whether a scan may check the description under any name.
   var isConvincing: Bool {
     isUnmistakable && (hasNodes || unread.count <= usedCount + 1)

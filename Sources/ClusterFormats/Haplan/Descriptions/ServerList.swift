@@ -22,7 +22,8 @@ package struct ServerList {
       !HaplanFormat.hasSpec(input) || input.outline.contains(where: { !$0.has("spec") }),
       input.documents.problems.isEmpty
     else { return nil }
-    let found = DescriptionFinder(input).groups.flatMap(\.self)
+    let found = DescriptionFinder(input, documents: input.documents.documents.map(\.root)).groups
+      .flatMap(\.self)
     guard found.count == 1, var description = found.first, !description.unassigned.isEmpty,
       // Next to its agents or its etcd, a k3s server is a control-plane node.
       description.distribution == nil || description.workers == nil && !description.statesEtcd,

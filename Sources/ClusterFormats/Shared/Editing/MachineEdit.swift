@@ -20,9 +20,11 @@ package enum MachineEdit {
   ) -> [TextEdit]? {
     let (input, text, level) = (FormatInput(file), EditedText(file), level ?? "zone")
     let roots = input.documents.documents.map(\.root)
-    if let description = DescriptionFinder(input).groups.joined().first(where: {
-      $0.anchor == anchor && !$0.isPlainSpec
-    }) {
+    if let description = DescriptionFinder(input, documents: input.documents.documents.map(\.root))
+      .groups.joined().first(where: {
+        $0.anchor == anchor && !$0.isPlainSpec
+      })
+    {
       return DescriptionEditing(description, text: text, level: level).edits(changes)
     }
     guard let spec = roots.map({ $0["spec"] ?? $0 }).first(where: { $0.span == anchor }) else {

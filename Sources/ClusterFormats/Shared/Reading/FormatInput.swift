@@ -133,6 +133,9 @@ package final class FormatInput {
   /// Whether the file contains any of `words`.
   func contains(oneOf words: StaticString...) -> Bool { words.contains(where: file.bytes.contains) }
 
+  /// Whether the extension is that of YAML or JSON.
+  var isData: Bool { ["yaml", "yml", "json"].contains(ending) }
+
   /// Whether the extension is typical of saved command output.
   var isSavedOutput: Bool { ["", "txt", "log", "out"].contains(ending) }
 

@@ -14,13 +14,7 @@ extension Formats {
     MachineHeadings.note(in: &result.parts, of: input)
     MaintenanceReader.add(to: &result, of: input)
     PastedCommand.note(in: &result.parts, of: input.file)
-    // Another format's objects are never a description, which is costly to rule out by their words.
-    if result.isRecognized, input.hasObjects, !HaplanFormat.hasSpec(input) {
-      return DescriptionFormat.read(input, besideObjects: result)
-    }
-    let mayDescribe =
-      input.isNamed ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
-    return mayDescribe ? DescriptionFormat.read(input, insteadOf: result) : result
+    return ClaimResolver(input, formats: result).result
   }
 
   /// Adds the pasted content of a documentation page that the user passed explicitly. In other

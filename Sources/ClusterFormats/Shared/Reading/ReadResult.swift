@@ -18,8 +18,8 @@ package struct ReadResult: Sendable {
   package var template: InputProblem?
   /// The reasons why documents were skipped, for `--verbose`.
   package var notes: [String] = []
-  /// The reason why a scan skips a file that may describe a cluster.
-  package var nearMiss: String?
+  /// The decisions about the documents that may describe a cluster.
+  package var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
   package var isOwnFormat = false
   /// Whether the file exceeds a limit, so that no other way of reading it is tried.

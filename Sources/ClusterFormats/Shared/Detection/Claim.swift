@@ -1,0 +1,37 @@
+package import Syntax
+
+/// A reader's reason to take a document for its own.
+struct Claim {
+  enum Strength: Comparable {
+    /// The document resembles the format, as other products' config does too.
+    case weak
+    /// The document fits the format, which is enough if the user has pointed to it.
+    case plausible
+    /// The document has positive evidence of Kubernetes.
+    case strong
+    /// Nothing else looks like the document.
+    case certain
+  }
+
+  let strength: Strength
+  /// The keys or values behind the claim, as a clause for `inputs`.
+  let evidence: String
+
+  init(_ strength: Strength, _ evidence: String) {
+    self.strength = strength
+    self.evidence = evidence
+  }
+}
+
+/// The decision about one document that may describe a cluster.
+package struct DocumentOutcome: Sendable {
+  package enum Kind: Sendable, Equatable {
+    case used, unrelated
+    /// `step` is the imperative that would have the document checked.
+    case notChecked(step: String)
+  }
+
+  package let kind: Kind
+  package let evidence: String
+  package let span: Span
+}

@@ -1,0 +1,188 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Decides what each YAML or JSON document of a file is. Three parties can claim one: a format with a
+/// fixed schema, the tool that owns it (`DocumentOwner`), and the reader of descriptions.
+struct ClaimResolver {
+  private let input: FormatInput
+  /// The result of the formats with a fixed schema.
+  private let formats: ReadResult
+
+  init(_ input: FormatInput, formats: ReadResult) {
+    self.input = input
+    self.formats = formats
+  }
+
+  private var isClaimedByFormat: Bool { formats.isRecognized || !formats.problems.isEmpty }
+  /// Whether a format takes the file as a whole. In a file of objects, it takes only its own documents.
+  private var isContested: Bool { isClaimedByFormat && !input.hasObjects }
+  /// Whether the user has said that the file is for haplan.
+  private var isTrusted: Bool { input.isNamed || input.hasOurHeader }
+
+  /// The facts of the winning claims, and the outcome of each document that may describe a cluster.
+  var result: ReadResult {
+    var result = formats
+    result.isOwnFormat = HaplanFormat.hasSpec(input)
+    guard mayHaveDescription else { return result }
+    guard input.documents.problems.isEmpty else {
+      if !isClaimedByFormat, !input.isNamed, isTrusted || owner == nil && input.resemblesDescription
+      {
+        result.addSyntaxProblems(of: input, detect: .certain, documents: [])
+        result.isOwnFormat = true
+      }
+      return result
+    }
+    let finder = DescriptionFinder(
+      input, documents: input.documents.documents.map(\.root).filter(isOpen))
+    var used: [DescriptionReading] = []
+    var outcomes: [DocumentOutcome] = []
+    for descriptions in finder.groups {
+      guard let first = descriptions.first else { continue }
+      let hasStatements = descriptions.contains { $0.hasStatements || $0.isPlainSpec }
+      let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
+      let outcome = outcome(of: group, at: first.root)
+      if outcome?.kind == .used {
+        used += group
+      } else if result.isOwnFormat, first.header.hasPrefix("haplan.dev/") {
+        result.isRecognized = true
+        result.problems.report(
+          "this document describes no control plane; add keys such as `masters: 3` and `etcd: stacked`",
+          first.root["apiVersion"]?.span ?? first.anchor)
+        continue
+      }
+      outcomes += [outcome].compactMap(\.self)
+    }
+    if isContested {
+      guard accountsForMore(used) else { return result }
+      result = ReadResult()
+    }
+    if !used.isEmpty {
+      result.isOwnFormat = result.isOwnFormat || !result.isRecognized
+      result.merge(DescriptionFormat.result(of: used, excess: finder.excess, in: input))
+    }
+    result.outcomes = outcomes
+    return result
+  }
+
+  /// Whether it is worth parsing the file for a description.
+  private var mayHaveDescription: Bool {
+    if isClaimedByFormat, input.hasObjects {
+      let isSpecFile = HaplanFormat.hasSpec(input)
+      guard input.outline.contains(where: { isSpecFile ? !$0.has("spec") : !$0.isObject }) else {
+        return false
+      }
+    }
+    let isDetected =
+      input.isNamed ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
+    return isDetected && (isTrusted || input.isData) && formats.template == nil
+      && !formats.exceedsLimit && !(isContested && isFormatCertain)
+  }
+
+  /// Returns whether no format has taken a document.
+  private func isOpen(_ root: DataNode) -> Bool {
+    guard input.hasObjects, isClaimedByFormat || HaplanFormat.hasSpec(input) else { return true }
+    return root["apiVersion"].map { $0.text.hasPrefix("haplan.dev/") }
+      ?? !formats.parts.contains { $0.anchor.overlaps(root.span) }
+  }
+
+  private var owner: String? {
+    !isTrusted && !(isClaimedByFormat && input.hasObjects) && input.belongsToAnotherTool
+      ? "it belongs to another tool" : nil
+  }
+
+  /// Returns the outcome for sibling descriptions, or `nil` if they do not even resemble a cluster.
+  private func outcome(of group: [DescriptionReading], at root: DataNode) -> DocumentOutcome? {
+    var claims = group.compactMap(\.claim)
+    // A format that found control-plane nodes has shown what the file is about.
+    if isContested, formats.parts.contains(where: { !$0.nodes.isEmpty }),
+      group.contains(where: \.hasNodes)
+    {
+      claims.append(Claim(.strong, "it lists machines with the control-plane role"))
+    }
+    if root["apiVersion"]?.text.inLowercase.hasSubstring("haplan") == true {
+      claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
+    }
+    guard let claim = claims.max(by: { $0.strength < $1.strength }) else { return nil }
+    let isExpected = isTrusted || input.isNamedCluster && !input.hasObjects
+    let isBesideObjects = isClaimedByFormat && input.hasObjects && !input.hasOurHeader
+    if owner == nil,
+      claim.strength >= (isBesideObjects ? .certain : isExpected ? .plausible : .strong)
+    {
+      return DocumentOutcome(kind: .used, evidence: claim.evidence, span: root.span)
+    }
+    let isWorthNaming =
+      owner == nil ? group.contains(where: \.isWorthNaming) : claim.strength == .certain
+    guard isWorthNaming || input.hasOurHeader, !isClaimedByFormat, !input.isNamed else {
+      return DocumentOutcome(kind: .unrelated, evidence: owner ?? claim.evidence, span: root.span)
+    }
+    return DocumentOutcome(
+      kind: .notChecked(step: stepToCheck), evidence: claim.evidence, span: root.span)
+  }
+
+  private var stepToCheck: String {
+    let takesHeader =
+      input.hasOurHeader
+      || input.documents.documents.map(\.root).allSatisfy {
+        $0.kind == .mapping && $0["spec"] == nil && $0["apiVersion"] == nil
+      }
+    return takesHeader
+      ? "\(input.hasOurHeader ? "set" : "add") `apiVersion: \(ClusterSchema.apiVersion)`"
+      : "pass it by name"
+  }
+
+  // MARK: Competing with a format
+
+  /// Whether the format has more evidence than a list of hosts with roles, which a description has too.
+  var isFormatCertain: Bool {
+    guard !input.hasObjects, input.readWith.isEmpty,
+      input.detection(of: MachinePoolFormat.self) != .certain
+    else { return true }
+    lazy var keys = input.documents.documents.flatMap(\.root.entries)
+      .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.map(\.key.text)
+    return formats.parts.contains { part in
+      let isPlainList =
+        (part.format.has(.listsHosts) || part.format == .rke) && part.stated.installer == nil
+      if part.isLive || part.nodesStatedAt != nil && !part.nodes.isEmpty && !isPlainList {
+        return true
+      }
+      // These keys mean something only to Ansible or RKE.
+      return switch part.format {
+      case .ansibleInventory:
+        keys.contains { $0.hasPrefix("ansible_") || ["children", "vars"].contains($0) }
+      case .rke:
+        keys.contains(
+          where: ["user", "services", "hostname_override", "internal_address"].contains)
+      default: false
+      }
+    }
+  }
+
+  /// Returns whether the descriptions account for more of the file than the format does.
+  private func accountsForMore(_ found: [DescriptionReading]) -> Bool {
+    guard found.contains(where: \.hasNodes) else { return false }
+    if formats.parts.allSatisfy(\.nodes.isEmpty) { return true }
+    let entries = input.documents.documents.flatMap(\.root.entries)
+    func valueCount(_ parts: [ClusterFragment], besides others: [Span] = []) -> Int {
+      var machines = parts.flatMap { $0.nodes + $0.etcdHosts }.map(\.span)
+      machines += parts.flatMap(\.members).map(\.span) + parts.flatMap(\.balancers).map(\.span)
+      machines += parts.flatMap(\.stated.hosts).flatMap(\.addresses).map(\.span)
+      // A format may locate a machine at its whole entry, of which it has read only a part.
+      let starts = (parts.flatMap(\.factSpans) + machines + others).filter {
+        $0.file == input.file.id
+      }.map { Span($0.file, Int($0.start), Int($0.start) + 1) }
+      return Remainder(of: entries, used: starts).usedCount
+    }
+    let decisions = found.flatMap {
+      $0.cluster.description.topologies.map(\.span) + $0.cluster.uncounted.map(\.span)
+    }
+    let lead = valueCount(found.map(\.part), besides: decisions) - valueCount(formats.parts)
+    // Only a description reports the keys that it has not read.
+    return lead > 0
+      || lead == 0
+        && found.contains {
+          !$0.cluster.description.specSections.isEmpty
+            || formats.problems.isEmpty
+              && (!$0.doubts.isEmpty || $0.marks.contains { $0.kind != .unreadKey(nil) })
+        }
+  }
+}
