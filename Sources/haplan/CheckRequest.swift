@@ -31,6 +31,8 @@ struct CheckRequest {
   /// would be slow with thousands of clusters.
   func run() throws(ExitStatus) -> Never {
     var request = self
+    request.input.listsUnchecked =
+      output == .text && !input.isQuiet && !showsStatistics && fix?.isDiff != true
     try request.applyConfiguration()
     try request.check()
   }

@@ -10,6 +10,8 @@ struct InputRequest {
   var color = ColorChoice.auto
   var isQuiet = false
   var isVerbose = false
+  /// Whether the command's own output lists the files that were not checked.
+  var listsUnchecked = false
 
   /// The output device. Its width comes from COLUMNS, then the terminal, then the default.
   var terminal: Terminal {
@@ -44,6 +46,9 @@ struct InputRequest {
     Output.hideSecrets(of: reading)
     guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
     for notice in reading.notices(isVerbose: isVerbose) { Output.notice(notice) }
+    if !listsUnchecked || reading.fileCount == 0 && !options.allowsEmpty {
+      for (path, reason) in reading.unchecked { Output.notice("skipped \(path): \(reason)") }
+    }
     if isVerbose {
       for line in reading.verboseLines { Output.notice(line) }
     }

@@ -88,7 +88,7 @@ package struct Comparison {
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
       facts = Self.excusingSpares(facts)
     }
-    if after == nil, hasFile(before, among: head.reading.uncheckedPaths) {
+    if after == nil, hasFile(before, among: head.reading.unchecked.map(\.path)) {
       facts.append(
         .init(
           .cluster, subject: "cluster", before: .init("checked"), after: .init("not recognized"),

@@ -10,7 +10,9 @@ package enum InputReporter {
   /// Returns the report for `inputs`.
   package static func report(of reading: Reading) -> InputsReport {
     let index = FragmentIndex(reading)
-    let ours = reading.inputs.filter { $0.isRecognized || index.includingFiles[$0.file.id] != nil }
+    let ours = reading.inputs.filter {
+      $0.isRecognized || !$0.outcomes.isEmpty || index.includingFiles[$0.file.id] != nil
+    }
     let inputs = ours.map { input($0, index, reading) }
     let known = Set(inputs.map(\.path))
     let unreadable = reading.problems.filter { !known.contains($0.path) }.map { problem in
@@ -86,6 +88,14 @@ package enum InputReporter {
     input.problems = read.problems
     input.clusters = index.clusters[read.file.id] ?? []
     input.machines = reading.machines[read.file.id] ?? []
+    if !read.isRecognized, includingFiles.isEmpty, let outcome = read.outcomes.first {
+      input = InputsReport.Input(path: read.file.path, status: .skipped)
+      input.reason = read.nearMiss ?? AssemblyRule.unrecognized.reason
+      input.disposition = InputsReport.Disposition(
+        outcome: .ignored, rule: AssemblyRule.unrecognized.rawValue,
+        reason: outcome.evidence + (read.nearMiss.map { ". It \($0)" } ?? ""), supersededBy: nil)
+      return input
+    }
     describe(&input, index.parts[read.file.id] ?? [], read)
     return input
   }
@@ -96,7 +106,12 @@ package enum InputReporter {
     let kinds = kinds(of: read.file)
     input.formats = parts.map(\.format).uniqued.map { format in
       let own = parts.filter { $0.format == format }
-      return (format.rawValue, reason(own, kinds))
+      let evidence =
+        own.contains(where: \.stated.isDescription)
+        ? read.outcomes.first { $0.kind == .used }?.evidence : nil
+      return (
+        format.rawValue, evidence.map { "a description of a cluster: \($0)" } ?? reason(own, kinds)
+      )
     }
     let machine = input.machines.count == 1 ? input.machines.first : nil
     for part in parts {
@@ -105,9 +120,11 @@ package enum InputReporter {
       input.notUnderstood +=
         part.stated.marks.compactMap(notUnderstood) + part.flagSets.flatMap(unknownFlags)
     }
-    input.notUnderstood += read.notes.map { note in
-      .init(about: "file", fact: "note", message: note, hint: nil, span: nil)
-    }
+    input.notUnderstood +=
+      (read.notes + [read.nearMiss.map { "another document \($0)" }].compactMap(\.self)).map {
+        note in
+        .init(about: "file", fact: "note", message: note, hint: nil, span: nil)
+      }
     (input.facts, input.missing) = (input.facts.uniqued, input.missing.uniqued)
     var places: Set<Span> = []
     input.notUnderstood = input.notUnderstood.filter { entry in
@@ -170,7 +187,6 @@ package enum InputReporter {
   }
 
   private static func reason(_ parts: [ClusterFragment], _ kinds: [String]) -> String {
-    if parts.contains(where: \.stated.isDescription) { return "a description of a cluster" }
     if !kinds.isEmpty { return "kind \(kinds.joined(separator: ", "))" }
     let programs = parts.flatMap(\.flagSets).map(\.component.program).uniqued
     if !programs.isEmpty { return "runs \(programs.joined(separator: ", "))" }

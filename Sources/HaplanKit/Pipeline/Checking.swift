@@ -94,7 +94,7 @@ package enum Checking {
     if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
     report.unprovenCount = judged.reduce(hidden.findings.count) { $0 + $1.unprovenCount }
     report.notices += hidden.notices
-    report.uncheckedPaths = reading.uncheckedPaths + unplaced
+    report.unchecked = reading.unchecked + unplaced.map { ($0.path, $0.reason) }
     report.editableFiles = Set(report.findings.flatMap(\.fixes).flatMap(\.edits).map(\.span.file))
       .filter { id in
         guard case .local = reading.sources[reading.file(id)?.path ?? ""] else { return false }
@@ -106,16 +106,16 @@ package enum Checking {
     return report
   }
 
-  /// Adds each template that was not checked in full to the summary of the nearest cluster. Returns the
-  /// paths of those that have no such cluster and were not checked at all.
+  /// Adds each template that was not checked in full to the summary of the nearest cluster. Returns
+  /// those that have no such cluster and were not checked at all.
   private static func nameUncheckedTemplates(of reading: Reading, in reports: inout [ClusterReport])
-    -> [String]
+    -> [UncheckedTemplate]
   {
     reading.templates.unchecked.uniqued(by: \.template.path).compactMap { template, inventory in
       let owner = reports.indices.first {
         reports.count == 1 || inventory.map(reading.describedClusters[$0].files.contains) == true
       }
-      guard let owner else { return template.isPartlyChecked ? nil : template.path }
+      guard let owner else { return template.isPartlyChecked ? nil : template }
       if !reading.describedClusters[owner].stated.uncheckedTemplates.contains(where: {
         $0.path == template.path
       }) {

@@ -35,6 +35,7 @@ final class FileCache: @unchecked Sendable {
   private let sources: InputList.Sources
   /// The Terraform modules of the inputs. They span files, so they are read first and only once.
   fileprivate private(set) var terraform: TerraformWorkspace?
+  fileprivate let playVariables: PlayVariableFiles
 
   init(
     _ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false,
@@ -49,6 +50,7 @@ final class FileCache: @unchecked Sendable {
     files = inputs
     isRead = Array(repeating: false, count: inputs.count)
     self.texts = texts
+    playVariables = PlayVariableFiles(inputs)
     pthread_mutex_init(lock, nil)
     pthread_cond_init(turnCondition, nil)
     terraform = TerraformWorkspace(
@@ -166,6 +168,7 @@ private final class CompanionFiles: Companions {
   }
 
   var terraform: TerraformWorkspace? { cache.terraform }
+  var playVariables: PlayVariableFiles? { cache.playVariables }
 
   func file(_ path: String) -> SourceFile? {
     hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)

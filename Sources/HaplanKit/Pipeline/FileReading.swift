@@ -56,7 +56,7 @@ struct FileReading: Sendable {
     outcomes.firstResult { outcome in
       guard case .notChecked(let step) = outcome.kind else { return nil }
       return
-        "it may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
+        "may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
     }
   }
 

@@ -47,7 +47,9 @@ package struct Reading: Sendable {
   /// The templates and encrypted files that a scan skipped.
   package var skipped: [CheckReport.Skipped] { inputProblems.skipped }
   /// The scanned files that were not checked, although they may describe a cluster.
-  package var uncheckedPaths: [String] { outcomes.possibleClusters.map(\.file.path) }
+  package var unchecked: [CheckReport.Skipped] {
+    outcomes.possibleClusters.map { ($0.file.path, $0.nearMiss ?? "") }
+  }
   /// The number of inputs that were read, had problems, or were skipped.
   package var fileCount: Int { inputProblems.fileCount }
   var isUnrendered: Bool { inputProblems.isUnrendered }

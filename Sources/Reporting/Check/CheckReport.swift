@@ -23,7 +23,9 @@ package struct CheckReport {
   package var unprovenCount = 0
 
   /// The scanned files that were not checked, although they may describe a cluster.
-  package var uncheckedPaths: [String] = []
+  package var unchecked: [Skipped] = []
+  /// The paths of those files.
+  package var uncheckedPaths: [String] { unchecked.map(\.path) }
   /// The skipped and the unchecked files, each once.
   var allSkipped: [Skipped] {
     (skipped + uncheckedPaths.map { (path: $0, reason: "unrecognized") }).uniqued(by: \.path)

@@ -26,6 +26,7 @@ package enum CheckText {
     var blocks = entries.map { block($0, report.files, terminal) }
     if let ending {
       if !report.clusters.isEmpty { blocks.append(clusters(report, terminal, ending)) }
+      if !report.unchecked.isEmpty { blocks.append(unchecked(report, terminal)) }
       blocks.append(last(report, terminal, ending))
     }
     // End with a blank line, because another report may follow.
@@ -43,6 +44,18 @@ package enum CheckText {
         return (cluster.name, shown)
       })
     return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
+  }
+
+  /// Returns the files that belong to no cluster and were not checked, grouped by the reason.
+  private static func unchecked(_ report: CheckReport, _ terminal: Terminal) -> String {
+    let label = "Not checked  "
+    let indent = Terminal.padded("", label.count)
+    let paths = Dictionary(grouping: report.unchecked, by: \.reason).mapValues { $0.map(\.path) }
+    return report.unchecked.map(\.reason).uniqued.enumerated().flatMap { index, reason in
+      terminal.fitted(
+        "\(paths[reason, default: []].joined(separator: ", ")): \(reason)",
+        first: index == 0 ? label : indent, rest: indent)
+    }.joined(separator: "\n") + "\n"
   }
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.

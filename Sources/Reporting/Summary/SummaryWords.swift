@@ -78,9 +78,7 @@ extension Unchecked {
     case .hostedControlPlane(let gap): gap.subject ?? gap.message
     case .template(let template):
       (template.isPartlyChecked ? "parts of " : "") + Visible.text(template.path)
-        + " (line \(template.line) "
-        + (template.isInvalid
-          ? "must be fixed first)" : "could not be evaluated)")
+        + " (\(template.reason))"
     }
   }
 

@@ -89,7 +89,7 @@ struct DescriptionFinder {
       (entry: $0, own: description(of: $0.value))
     }.filter { entry, own in
       if own.statesNodes, own.statesEtcd { return true }
-      if HarmlessKeys.contains(entry) || DescriptionReading.namesOtherProduct(entry.key.text) {
+      if HarmlessKeys.contains(entry) || RoleWords.namesOtherProduct(entry.key.text) {
         return false
       }
       return own.statesNodes
@@ -164,8 +164,9 @@ struct DescriptionFinder {
         sections[key.name] = value
       }
     }
+    let hasHeader = root["apiVersion"] != nil
     let statements = (entries ?? Array(root.entries)).filter {
-      root["apiVersion"] == nil || !["apiVersion", "kind"].contains($0.key.text)
+      !hasHeader || !["apiVersion", "kind"].contains($0.key.text)
     }
     func read(leaving sections: [String: DataNode]) -> Description {
       var description = DescriptionReader.read(

@@ -9,19 +9,75 @@ package enum DescriptionFormat: Format {
     .all(
       .any("aster", "ASTER", "lane", "LANE", "tcd", "TCD", "k3s", "rke2", stacked),
       .test { $0.isData },
-      .any(stacked, .test { !$0.belongsToAnotherTool })))
+      .any(
+        stacked,
+        .test { input in
+          !input.hasObjects
+            || input.outline.contains { DocumentOwner.mayDescribeCluster(kind: $0.kind) }
+        })))
 
   private static let stacked: Signature = .any("tacked", "TACKED")
 
   package static func detect(_ input: FormatInput) -> Detection {
     // haplan's own reports, which have a `formatVersion`, list clusters too.
-    input.isPage || input.looksLikeScript || input.file.name.hasSubstring("tfvars")
+    input.isPage || !input.isData && input.looksLikeScript || input.file.name.hasSubstring("tfvars")
       || input.outline.has(key: "formatVersion")
       ? .none : .possible
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ClaimResolver(input, formats: ReadResult()).result
+  }
+
+  /// Returns whether a key or a role is about the control plane or etcd. It is much faster than reading
+  /// the document, and unlike the signature, it sees no comments.
+  static func mentionsControlPlane(_ node: DataNode, depth: Int = 0) -> Bool {
+    func isRelevant(_ node: DataNode) -> Bool {
+      guard node.kind == .scalar, node.span.range.count < 64 else { return false }
+      let text = node.text.inLowercase
+      return ["etcd", "stacked", "k3s", "rke2"].contains(where: text.hasSubstring)
+        || ["master", "plane"].contains(where: text.hasSubstring)
+          && RoleWords.mentions(RoleWords.controlPlane, in: node.text)
+    }
+    guard depth < maxDepth, !node.isAlias else { return false }
+    return isRelevant(node) || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
+      || node.writtenEntries.contains {
+        isRelevant($0.key) || mentionsControlPlane($0.value, depth: depth + 1)
+      }
+  }
+
+  /// No description has all of its statements further down than this.
+  private static let maxDepth = 9
+
+  /// Returns the claim to a file with a syntax error, from the keys on its lines.
+  static func claim(ofBroken input: FormatInput) -> Claim? {
+    var keys = KeyTerms()
+    var isStacked = false
+    for line in input.file.lines.prefix(1000) {
+      let text = input.file.bytes[line].prefix(1000).prefix { $0 != UInt8(ascii: "#") }
+      for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
+        let name = String(decoding: word, as: UTF8.self)
+        isStacked = isStacked || name.inLowercase.hasSubstring("stacked")
+        let isKey =
+          word.startIndex == line.lowerBound
+          || text[word.endIndex...].first { !$0.isQuote } == UInt8(ascii: ":")
+        if isKey { keys = keys + (KeyTerms(name) ?? KeyTerms()) }
+      }
+    }
+    let hasEtcd = keys.has(.subject(.component(.etcd)))
+    guard
+      keys.has(.subject(.controlPlane))
+        || keys.has(.machines)
+          && (isStacked && (hasEtcd || keys.has(.layout)) || keys.has(.kubernetes) && hasEtcd)
+    else { return nil }
+    let namesOtherProduct = input.outline.documents.flatMap(\.keys).contains(
+      where: RoleWords.namesOtherProduct)
+    let isClear =
+      isStacked
+      || !namesOtherProduct && (hasEtcd || keys.has(.election) || keys.has(.timing(.renewDeadline)))
+    return Claim(
+      isClear ? .strong : namesOtherProduct ? .weak : .plausible,
+      "it has keys for a control plane, and a syntax error")
   }
 
   /// Returns the facts and the problems of the descriptions that are used.

@@ -25,22 +25,33 @@ struct ClaimResolver {
     result.isOwnFormat = HaplanFormat.hasSpec(input)
     guard mayHaveDescription else { return result }
     guard input.documents.problems.isEmpty else {
-      if !isClaimedByFormat, !input.isNamed, isTrusted || owner == nil && input.resemblesDescription
-      {
-        result.addSyntaxProblems(of: input, detect: .certain, documents: [])
-        result.isOwnFormat = true
+      return isClaimedByFormat || input.isNamed ? result : brokenResult
+    }
+    let documents = input.documents.documents.map(\.root).filter(isOpen)
+    guard
+      isTrusted || input.isNamedCluster
+        || documents.contains(where: { DescriptionFormat.mentionsControlPlane($0) })
+    else { return result }
+    let owner = owner(of: documents)
+    // Only an unmistakable statement could contradict the owner, so most such files need not be read.
+    if let owner,
+      owner == .playbook
+        || !isTrusted
+          && !input.contains(oneOf: "tacked", "etcd-servers", "etcd_servers", "etcdServers")
+    {
+      result.outcomes = documents.prefix(1).map {
+        DocumentOutcome(kind: .unrelated, evidence: owner.rawValue, span: $0.span)
       }
       return result
     }
-    let finder = DescriptionFinder(
-      input, documents: input.documents.documents.map(\.root).filter(isOpen))
+    let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
     for descriptions in finder.groups {
       guard let first = descriptions.first else { continue }
       let hasStatements = descriptions.contains { $0.hasStatements || $0.isPlainSpec }
       let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
-      let outcome = outcome(of: group, at: first.root)
+      let outcome = outcome(of: group, at: first.root, owner: owner ?? self.owner(of: [first.root]))
       if outcome?.kind == .used {
         used += group
       } else if result.isOwnFormat, first.header.hasPrefix("haplan.dev/") {
@@ -85,13 +96,37 @@ struct ClaimResolver {
       ?? !formats.parts.contains { $0.anchor.overlaps(root.span) }
   }
 
-  private var owner: String? {
-    !isTrusted && !(isClaimedByFormat && input.hasObjects) && input.belongsToAnotherTool
-      ? "it belongs to another tool" : nil
+  /// Returns the tool that owns all of these documents. haplan's header overrides every owner, and naming
+  /// a file overrides its place and its kind.
+  private func owner(of documents: [DataNode]) -> DocumentOwner? {
+    guard !input.hasOurHeader else { return nil }
+    let owners = documents.map { DocumentOwner(of: $0) }
+    let owner = owners.contains(nil) ? nil : owners.first ?? nil
+    return input.isNamed ? owner == .object ? nil : owner : owner ?? DocumentOwner(ofFile: input)
+  }
+
+  /// The weakest claim with which a description is checked.
+  private var requiredStrength: Claim.Strength {
+    isTrusted || input.isNamedCluster && !input.hasObjects ? .plausible : .strong
+  }
+
+  /// The result for a scanned file with a syntax error, which must not make a cluster vanish.
+  private var brokenResult: ReadResult {
+    var result = formats
+    let strength = DescriptionFormat.claim(ofBroken: input)?.strength ?? .weak
+    guard
+      isTrusted
+        || strength >= requiredStrength && owner(of: input.documents.documents.map(\.root)) == nil
+    else { return result }
+    result.addSyntaxProblems(of: input, detect: .certain, documents: [])
+    result.isOwnFormat = true
+    return result
   }
 
   /// Returns the outcome for sibling descriptions, or `nil` if they do not even resemble a cluster.
-  private func outcome(of group: [DescriptionReading], at root: DataNode) -> DocumentOutcome? {
+  private func outcome(of group: [DescriptionReading], at root: DataNode, owner: DocumentOwner?)
+    -> DocumentOutcome?
+  {
     var claims = group.compactMap(\.claim)
     // A format that found control-plane nodes has shown what the file is about.
     if isContested, formats.parts.contains(where: { !$0.nodes.isEmpty }),
@@ -103,20 +138,22 @@ struct ClaimResolver {
       claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
     }
     guard let claim = claims.max(by: { $0.strength < $1.strength }) else { return nil }
-    let isExpected = isTrusted || input.isNamedCluster && !input.hasObjects
-    let isBesideObjects = isClaimedByFormat && input.hasObjects && !input.hasOurHeader
-    if owner == nil,
-      claim.strength >= (isBesideObjects ? .certain : isExpected ? .plausible : .strong)
-    {
-      return DocumentOutcome(kind: .used, evidence: claim.evidence, span: root.span)
+    func outcome(_ kind: DocumentOutcome.Kind, _ evidence: String) -> DocumentOutcome {
+      DocumentOutcome(kind: kind, evidence: evidence, span: root.span)
     }
-    let isWorthNaming =
-      owner == nil ? group.contains(where: \.isWorthNaming) : claim.strength == .certain
-    guard isWorthNaming || input.hasOurHeader, !isClaimedByFormat, !input.isNamed else {
-      return DocumentOutcome(kind: .unrelated, evidence: owner ?? claim.evidence, span: root.span)
+    if let owner, !input.isNamed || claim.strength < .certain {
+      return outcome(
+        claim.strength == .certain ? .notChecked(step: stepToCheck) : .unrelated, owner.rawValue)
     }
-    return DocumentOutcome(
-      kind: .notChecked(step: stepToCheck), evidence: claim.evidence, span: root.span)
+    guard claim.strength >= requiredStrength else {
+      return outcome(input.isNamed ? .unrelated : .notChecked(step: stepToCheck), claim.evidence)
+    }
+    let isTemplate = group.flatMap(\.doubts).compactMap(\.span).contains {
+      input.file.text($0).hasSubstring("{{")
+    }
+    return isTemplate && !isTrusted
+      ? outcome(.notChecked(step: "render it"), "its values are templates")
+      : outcome(.used, claim.evidence)
   }
 
   private var stepToCheck: String {

@@ -101,6 +101,19 @@ package final class FormatInput {
   /// The Terraform modules of the run, which are read before any single file.
   var terraform: TerraformWorkspace? { companions?.terraform }
 
+  /// Whether an Ansible play among the inputs loads the file as variables.
+  var isLoadedByPlay: Bool { companions?.playVariables?.contains(file) == true }
+
+  /// Whether an `apiVersion` mentions haplan, even with a typo elsewhere.
+  private(set) lazy var hasOurHeader = outline.contains {
+    $0.apiVersion.inLowercase.hasSubstring("haplan")
+  }
+
+  /// Whether the file has the name that the manual gives a description.
+  var isNamedCluster: Bool {
+    file.name.hasPrefix("cluster.") && isData && PathName.stem(file.name) == "cluster"
+  }
+
   /// Records files that contributed to the facts of this one.
   func note(companions ids: Set<FileID>) { readWith.formUnion(ids.subtracting([file.id])) }
 
@@ -129,6 +142,9 @@ package final class FormatInput {
 
   /// Whether the file contains `word`.
   package func contains(_ word: StaticString) -> Bool { file.bytes.contains(word) }
+
+  /// Whether the file may have a command-line flag.
+  private(set) lazy var hasDoubleDash = contains("--")
 
   /// Whether the file contains any of `words`.
   func contains(oneOf words: StaticString...) -> Bool { words.contains(where: file.bytes.contains) }
@@ -193,11 +209,15 @@ package protocol Companions: AnyObject {
   func names(inDirectory directory: String) -> (files: [String], directories: [String])
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID?
   var terraform: TerraformWorkspace? { get }
+  var playVariables: PlayVariableFiles? { get }
 }
 
 extension Companions {
   /// Without a workspace, each Terraform file is read by itself.
   package var terraform: TerraformWorkspace? { nil }
+
+  /// Knows no plays by default.
+  package var playVariables: PlayVariableFiles? { nil }
 
   /// Keeps no rendered templates by default.
   package func add(_ rendering: TemplateOrigin, at path: String) -> FileID? { nil }

@@ -97,7 +97,9 @@ struct ClusterSites {
   }
 
   private mutating func home(of cluster: Cluster, _ own: [FileReading]) -> ClusterSite.Home {
-    if let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } }) {
+    if cluster.formats.contains(.haplan),
+      let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } })
+    {
       return .spec(path: spec.file.path)
     }
     if let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path {

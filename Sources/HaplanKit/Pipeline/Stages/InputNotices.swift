@@ -56,9 +56,6 @@ extension FileOutcomes {
         open.map { "\($0.file.path): \($0.notes[0])" }, hasModels ? agentHint : nil,
         models.clusters.isEmpty ? inventoryHint : certificateHint,
       ] + inputs.map(Self.damageHint)
-      + possibleClusters.map { input in
-        input.nearMiss.map { "skipped \(input.file.path): \($0)" }
-      }
     return lines.compactMap { $0.map { Notice($0) } }
   }
 

@@ -25,18 +25,21 @@ final class VariableFiles {
   /// Every document that was read.
   var documents: [DataNode] { documentCache.keys.sorted().flatMap { documentCache[$0] ?? [] } }
 
-  /// Whether the inventory mentions Kubernetes, or was passed explicitly and mentions no other
-  /// product.
+  /// Whether the inventory mentions Kubernetes outside its comments, or was passed explicitly and
+  /// mentions no other product.
   var mayBeForKubernetes: Bool {
-    input.contains(oneOf: "kubernetes", "Kubernetes", "kubeadm", "k8s", "k3s", "rke2")
-      || input.isNamed && !input.contains(oneOf: "spark", "adoop", "enkins", "sql", "swarm")
+    let lines = input.file.lines.map { input.file.bytes[$0].prefix { !"#;".utf8.contains($0) } }
+    let text = String(decoding: Array(lines.joined(separator: [0x0A])), as: UTF8.self).inLowercase
+    return ["kubernetes", "kubeadm", "k8s", "k3s", "rke2"].contains(where: text.hasSubstring)
+      || input.isNamed
+        && !["spark", "hadoop", "jenkins", "sql", "swarm"].contains(where: text.hasSubstring)
   }
 
   /// Whether a nearby README mentions Kubernetes, or a nearby playbook or role installs a control
   /// plane.
   private(set) lazy var isBesideInstaller: Bool = {
     let isInReadme = searchDirectories.contains { home in
-      let page = input.companion(home == "." ? "README.md" : "\(home)/README.md")
+      let page = input.peek(home == "." ? "README.md" : "\(home)/README.md")
       let heading = page.map { Array($0.bytes.prefix(400)) } ?? []
       return ["ubernetes", "k8s", "K8s", "k3s", "K3s", "kubeadm"].contains {
         ByteSearch.contains($0, in: heading)
@@ -54,7 +57,7 @@ final class VariableFiles {
         let names = input.companionNames(inDirectory: directory).files
         let plays = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
         return plays.contains { name in
-          let text = input.companion(directory == "." ? name : "\(directory)/\(name)")?.bytes ?? []
+          let text = input.peek(directory == "." ? name : "\(directory)/\(name)")?.bytes ?? []
           return Self.installerMarkers.contains { ByteSearch.contains($0, in: text) }
         }
       }
