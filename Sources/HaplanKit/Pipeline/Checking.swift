@@ -69,15 +69,15 @@ package enum Checking {
       let checked = checkCluster(
         model, rules.filter { $0.about.category == .loadBalancer }, silent: [], hasSummary: false,
         verifying: nil, of: reading, settings, illustrative: reading.templates.checked)
-      for var finding in checked.findings where !finding.concernsTopology {
-        if reading.templates.unused.contains(finding.span.file) {
-          finding.notes.append(
-            "this template is assumed to be unused, because its role has no tasks and no playbook names it"
-          )
-        }
-        findings.append(finding)
-      }
+      findings += checked.findings.filter { !$0.concernsTopology }
       for file in model.files where profiles[file] == nil { profiles[file] = checked.profile }
+    }
+    // Notes and transcripts record what someone did, so a scan never edits them.
+    let notes = Set(
+      reading.inputs.filter { $0.limit == .documentation && !$0.file.name.hasSuffix(".sh") }.map(
+        \.file.id))
+    for index in findings.indices where !notes.isEmpty {
+      findings[index].suggestFixes(thatEdit: notes)
     }
     var summaries = judged.compactMap(\.report)
     let unplaced = nameUncheckedTemplates(of: reading, in: &summaries)
@@ -203,18 +203,11 @@ package enum Checking {
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles, silentRules: silent, offersAdvice: verifying != nil)
-    // No cluster runs from documentation or an example, so a mistake there is at most a warning.
-    let guides = cluster.formats.contains(.haplan) ? [] : illustrative
+    view.weakSources = cluster.formats.contains(.haplan) ? [] : illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
     var findings = RuleEngine.findings(
       in: view, rules: rules,
-      loudness: { about, file, graded in
-        let limit: Severity =
-          reading.templates.unused.contains(file)
-          ? .note : guides.contains(file) ? .warning : .error
-        let graded = graded.map { min($0, limit) }
-        return settings.severity(of: about, in: file, graded: graded)
-      },
+      loudness: { settings.severity(of: $0, in: $1, graded: $2) },
       edits: edits.edits)
     var report =
       hasSummary

@@ -35,6 +35,14 @@ package struct Finding: Sendable {
     ([span] + (groupMessage == nil ? [] : related.map(\.span)) + mergedSpans).uniqued
   }
 
+  /// Turns the fixes that edit one of these files into suggestions, which `--fix` does not apply.
+  package mutating func suggestFixes(thatEdit files: Set<FileID>) {
+    fixes = fixes.map { fix in
+      fix.edits.contains { files.contains($0.span.file) }
+        ? FixEdits(title: fix.title, safety: .suggestion, edits: fix.edits) : fix
+    }
+  }
+
   /// A fix expressed as text edits.
   package struct FixEdits: Sendable, Hashable {
     package let title: String

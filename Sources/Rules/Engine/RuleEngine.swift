@@ -58,17 +58,6 @@ package enum RuleEngine {
     let message: String
   }
 
-  /// Returns whether a finding depends on a guessed number of control-plane nodes.
-  private static func dependsOnGuessedCount(
-    _ violation: Violation, _ about: RuleMetadata, _ cluster: Cluster
-  ) -> Bool {
-    guard let source = cluster.stated.countSource else { return false }
-    // etcd's own config may list the members, whatever the node count is.
-    return about.category == .quorum
-      ? [source.span.file, cluster.anchor.file].contains(violation.span.file)
-      : violation.dependsOnNodeCount || about.category == .failureDomain
-  }
-
   private static func evaluate(
     _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness, into entries: inout [Entry]
   ) {
@@ -78,24 +67,15 @@ package enum RuleEngine {
       violation in
       let about = rule.about
       assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
-      var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
-      let isDisproved = about.category == .loadBalancer && view.cluster.hasDisprovedBalancers
-      // The command line can override any variable, so only an outage or a requirement fails the run.
-      let mayBeOverridden =
-        violation.isInTemplate && violation.failingInvocations.isEmpty && about.outages.isEmpty
-        && about.category != .requirements
-      if violation.isUnconfirmed || isDisproved || mayBeOverridden
-        || dependsOnGuessedCount(violation, about, view.cluster)
-      {
-        grade = grade.map { min($0, .warning) }
-      }
-      guard var severity = loudness(about, violation.span.file, grade) else { return nil }
+      let caps = SeverityCap.allCases.filter { $0.applies(to: violation, of: about, in: view) }
+      let grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
+      guard
+        let chosen = loudness(
+          about, violation.span.file, grade.map { caps.map(\.limit).reduce($0, min) })
+      else { return nil }
+      let severity = caps.filter(\.outranksSettings).map(\.limit).reduce(chosen, min)
       var violation = violation
-      if violation.concernsDefaultValue { severity = min(severity, .note) }
-      if violation.basis == .seen {
-        severity = min(severity, .warning)
-        violation.message += incompleteInputSuffix
-      }
+      violation.message += caps.map(\.suffix).joined()
       return Entry(about: about, severity: severity, violation: violation)
     }
   }

@@ -10,8 +10,6 @@ struct RemainingTemplates: Sendable {
   private(set) var models: [Cluster] = []
   /// The files of the `models`.
   private(set) var checked: Set<FileID> = []
-  /// The `checked` files that are assumed not to be deployed. Their findings are notes.
-  private(set) var unused: Set<FileID> = []
   /// The templates that cannot be checked in full, each with the nearest inventory.
   private(set) var unchecked: [(template: UncheckedTemplate, inventory: FileID?)] = []
 
@@ -56,24 +54,10 @@ struct RemainingTemplates: Sendable {
       for result in results where !result.parts.isEmpty {
         let file = result.template.file
         checked.insert(file.id)
-        if Self.isUnused(file, by: variableFiles, cache: cache) { unused.insert(file.id) }
         models.append(
           Cluster(merging: result.parts, name: file.name) { [all = cache.files] in all[$0] })
       }
     }
-  }
-
-  /// Returns whether a template is in a role without tasks, and none of `files` names it.
-  private static func isUnused(_ template: SourceFile, by files: [SourceFile], cache: FileCache)
-    -> Bool
-  {
-    let parts = template.path.split(separator: "/", omittingEmptySubsequences: false)
-    guard let index = parts.lastIndex(of: "templates"), index >= 2, parts[index - 2] == "roles"
-    else { return false }
-    let role = parts[..<index].joined(separator: "/")
-    let directories = cache.withCompanions(of: nil) { $0.names(inDirectory: role).directories }
-    return !directories.contains("tasks")
-      && !files.contains { String(decoding: $0.bytes, as: UTF8.self).hasSubstring(template.name) }
   }
 
   /// Returns the first inventory of those that share the most directories with a file.
