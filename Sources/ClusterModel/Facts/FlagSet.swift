@@ -110,6 +110,11 @@ public final class FlagSet: Sendable {
   /// Returns a copy in which absent flags have another meaning.
   public func withAbsence(_ absence: Absence) -> FlagSet { copy(absence: absence) }
 
+  /// Returns a copy with only some of the flags.
+  public func keepingFlags(where isKept: (Flag) -> Bool) -> FlagSet {
+    copy(flags: flags.filter(isKept))
+  }
+
   /// A copy without the last flag.
   public var withoutLast: FlagSet { copy(flags: flags.dropLast()) }
 

@@ -119,3 +119,14 @@ public struct ClusterFragment: Sendable {
     return roles
   }
 }
+
+extension ClusterFragment {
+  /// Whether this is a unit, a manifest or a config file with one component's own flags.
+  public var startsComponent: Bool {
+    !isWhole && format != .commandLine
+      && flagSets.contains {
+        ($0.isCommandLine || $0.format == .etcdConfig || $0.style == .environment)
+          && $0.style != .derived && !$0.flags.isEmpty
+      }
+  }
+}

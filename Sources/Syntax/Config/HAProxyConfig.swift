@@ -39,6 +39,10 @@ public struct HAProxyConfig: Sendable {
   private var leadingLineCount = 0
   /// Whether the path suggests a complete configuration: `haproxy.cfg` outside a `.d` directory.
   public let hasMainConfigName: Bool
+  /// Whether the file is the one that HAProxy loads first, so that no `defaults` can precede it.
+  public let isLoadedFirst: Bool
+  /// The path of that file.
+  public static let mainPath = "/etc/haproxy/haproxy.cfg"
 
   /// The sections that configure proxies or the HAProxy process.
   private static let coreKeywords = ["global", "defaults", "frontend", "backend", "listen"]
@@ -51,6 +55,7 @@ public struct HAProxyConfig: Sendable {
   ]
 
   public init(_ file: SourceFile) {
+    isLoadedFirst = file.path == Self.mainPath
     hasMainConfigName =
       file.name == "haproxy.cfg" && PathName.directory(of: file.path)?.hasSuffix(".d") != true
     problems = [InputProblem(byteOrderMarkOf: file, "HAProxy")].compactMap(\.self)

@@ -4,7 +4,8 @@ internal import ClusterModel
 internal import Discovery
 internal import Syntax
 
-/// The load balancer templates of a scan that are part of no cluster. They get findings, but add no redundancy.
+/// The templates of a scan that are part of no cluster. Those of load balancers get findings, but add no
+/// redundancy, and those of components are listed as not checked.
 struct RemainingTemplates: Sendable {
   /// A model for each template that the rules can check.
   private(set) var models: [Cluster] = []
@@ -22,7 +23,10 @@ struct RemainingTemplates: Sendable {
         || PathClassifier.isInTemplateDirectory(input.file.path)
       return LooseTemplate.all(in: input.file, isTemplate: isTemplate)
     }
-    guard !found.isEmpty else { return }
+    let units = scanned.filter { input in
+      input.skipRule == .template && input.unrendered.contains { $0.part.startsComponent }
+    }
+    guard !found.isEmpty || !units.isEmpty else { return }
     let files = cache.files
     let facts = isUnrendered ? [] : inputs.flatMap(\.documents).flatMap(\.part.balancers)
     let used = facts.flatMap {
@@ -37,6 +41,12 @@ struct RemainingTemplates: Sendable {
     let inventories =
       inputs.filter { $0.documents.first?.part.format == .ansibleInventory }.map(\.file)
       + UngroupedInventory.all(in: inputs).map(\.file)
+    unchecked = units.map {
+      (
+        UncheckedTemplate(path: $0.file.path, line: nil, isPartlyChecked: false, isInvalid: false),
+        Self.nearest(to: $0.file, among: inventories)
+      )
+    }
     let variableFiles =
       (scanned.map(\.file).filter {
         $0.name.hasSuffix(".yml") || $0.name.hasSuffix(".yaml") || $0.path.hasSubstring("_vars/")

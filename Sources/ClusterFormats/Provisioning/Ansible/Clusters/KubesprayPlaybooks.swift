@@ -29,6 +29,7 @@ extension KubesprayReader {
     }
     readEndpoint(access)
     addServerSettings(access)
+    addUnits(access.units)
     guard controlPlane.count > 1, part.balancers.isEmpty else { return }
     let configs = access.balancers.filter { source in
       source.config.balancers.contains { $0.template?.value.has(.configuresProxy) == true }

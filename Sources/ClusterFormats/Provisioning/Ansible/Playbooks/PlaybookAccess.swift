@@ -19,6 +19,8 @@ struct PlaybookAccess {
   private(set) var balancers: [Installed] = []
   /// The kubeadm, k3s and RKE2 configs of the control-plane nodes.
   private(set) var servers: [Installed] = []
+  /// The units, manifests and config files of etcd and the Kubernetes components.
+  private(set) var units: [Installed] = []
   private(set) var clients: [APIClient] = []
   /// The files that contributed a fact.
   private(set) var files: [FileID] = []
@@ -33,7 +35,10 @@ struct PlaybookAccess {
     let isServer: Bool
   }
 
-  private var purposes: [Sample: (isBalancer: Bool, isServerConfig: Bool)] = [:]
+  /// The kinds of config that the rules check. If hosts get different ones, the last case wins.
+  private enum Purpose: Comparable { case other, unit, server, balancer }
+
+  private var purposes: [Sample: Purpose] = [:]
   private let input: FormatInput
   private let controlPlane: Set<String>
   private var templates: [Span: JinjaTemplate] = [:]
@@ -58,28 +63,37 @@ struct PlaybookAccess {
     let samples = [
       all.first(where: step.runs), servers.last(where: step.runs), all.last(where: step.runs),
     ]
-    var (isBalancer, isServerConfig) = (false, false)
+    var purpose = Purpose.other
     for host in samples.compactMap(\.self).uniqued {
       guard let rendering = render(step, for: host) else { return }
       let isServer = controlPlane.contains(host)
       let key = Sample(template: step.span, text: rendering.origin.text.bytes, isServer: isServer)
       if purposes[key] == nil {
         let config = config(rendering, of: step, for: host, id: step.file.id)
-        purposes[key] = (!config.balancers.isEmpty, isServer && config.serverConfig != nil)
+        purposes[key] =
+          !config.balancers.isEmpty
+          ? .balancer
+          : isServer && config.serverConfig != nil ? .server : config.unit != nil ? .unit : .other
         addAddresses(of: config, step, isServer: isServer)
       }
-      isBalancer = isBalancer || purposes[key]?.isBalancer == true
-      isServerConfig = isServerConfig || purposes[key]?.isServerConfig == true
+      purpose = max(purpose, purposes[key] ?? .other)
     }
-    if step.scope.lacksHosts, isBalancer || samples[0] == nil { limit = Located(.hosts, step.span) }
+    if step.scope.lacksHosts, purpose == .balancer || samples[0] == nil {
+      limit = Located(.hosts, step.span)
+    }
     // The rules need a file of its own for each host, as they would get from the machines.
-    for host in isBalancer ? step.hosts : isServerConfig ? servers.filter(step.runs) : [] {
+    for host in purpose == .other ? [] : purpose == .server ? servers.filter(step.runs) : step.hosts
+    {
       guard let rendering = render(step, for: host),
         let id = input.add(rendering.origin, of: step.file)
       else { continue }
       let config = config(rendering, of: step, for: host, id: id)
       let installed = Installed(config: config, host: host, step: step)
-      if isBalancer { balancers.append(installed) } else { self.servers.append(installed) }
+      switch purpose {
+      case .balancer: balancers.append(installed)
+      case .server: self.servers.append(installed)
+      case .unit, .other: units.append(installed)
+      }
       files.append(step.file.id)
     }
   }

@@ -13,12 +13,26 @@ final class PlaybookFiles {
     let action: Action
     let node: DataNode
     let arguments: DataNode
+
+    /// Returns an argument from a mapping, or from the short form `src=a dest=b`.
+    func argument(_ name: String) -> String? {
+      arguments[name]?.text
+        ?? arguments.text.split(separator: " ").first { $0.hasPrefix(name + "=") }.map {
+          String($0.dropFirst(name.count + 1))
+        }
+    }
   }
 
   private static let markers: [StaticString] = [
     "kubeadm", "kube-vip", "vrrp_instance", "6443", "9345", "k8sServiceHost", "K3S_URL", "server:",
     "KUBERNETES_SERVICE_HOST", "backend ", "upstream ", "listen ", "virtual_server",
     "socket_address",
+  ]
+
+  /// The words in the units and config files of the control-plane components.
+  private static let componentMarkers: [StaticString] = [
+    "etcd-servers", "kube-controller-manager", "kube-scheduler", "leader-elect", "initial-cluster",
+    "ETCD_INITIAL_CLUSTER",
   ]
 
   private let input: FormatInput
@@ -124,9 +138,22 @@ final class PlaybookFiles {
     return names.firstResult { root("\(directory)/\(kind)/\($0)") }
   }
 
+  /// Returns whether a task of a role installs a template as HAProxy's main config.
+  func installsAsMainConfig(_ template: SourceFile, role: String) -> Bool {
+    let lists = input.companionNames(inDirectory: "\(role)/tasks").files.compactMap {
+      root("tasks", named: $0, ofRole: role)
+    }
+    return lists.flatMap { tasks(in: $0) }.contains {
+      $0.argument("src").map(PathName.base) == template.name
+        && $0.argument("dest") == HAProxyConfig.mainPath
+    }
+  }
+
   /// Returns whether a template has a word that may concern the API.
   func mayConcernAPI(_ file: SourceFile) -> Bool {
-    let result = hasMarker[file.id] ?? Self.markers.contains(where: file.bytes.contains)
+    let result =
+      hasMarker[file.id]
+      ?? (Self.markers + Self.componentMarkers).contains(where: file.bytes.contains)
     hasMarker[file.id] = result
     return result
   }
@@ -149,7 +176,8 @@ final class PlaybookFiles {
   private static func action(of module: Substring, _ arguments: DataNode) -> Task.Action? {
     func text(_ node: DataNode?, named name: String) -> Task.Action? {
       let bytes = Array((node?.text ?? "").utf8)
-      return node.flatMap { markers.contains(where: bytes.contains) ? .text($0, name: name) : nil }
+      let words = module == "copy" ? markers + componentMarkers : markers
+      return node.flatMap { words.contains(where: bytes.contains) ? .text($0, name: name) : nil }
     }
     return switch module {
     case "block": .block

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Finds the templates and commands that the playbooks beside an inventory apply, and their hosts.
 final class Playbooks {
-  /// A template or command that may set up the path to the API.
+  /// A template or command that may set up a component or the path to the API.
   struct Step {
     /// The name of the file that it writes, which selects the format.
     let name: String
@@ -154,9 +154,7 @@ final class Playbooks {
 
   /// Adds the template of a task, or each one that a loop lists.
   private func readTemplates(of task: PlaybookFiles.Task, _ scope: PlayScope) {
-    let inline = task.arguments.text.split(separator: " ").first { $0.hasPrefix("src=") }
-    guard let source = task.arguments["src"]?.text ?? inline.map({ String($0.dropFirst(4)) })
-    else { return }
+    guard let source = task.argument("src") else { return }
     let items = (task.node["loop"] ?? task.node["with_items"])?.children ?? []
     let names = (items.isEmpty ? [nil] : items.map(TemplateValue.node)).map { item in
       var variables = context.variables(of: scope)
@@ -172,7 +170,8 @@ final class Playbooks {
         files.mayConcernAPI(file), TemplateScan.isName(file.name) || file.bytes.contains("{{")
       else { continue }
       let written = TemplateScan.isName(file.name) ? PathName.stem(file.name) : file.name
-      add(file, nil, named: written, scope)
+      let isMainConfig = task.argument("dest") == HAProxyConfig.mainPath
+      add(file, nil, named: isMainConfig ? HAProxyConfig.mainPath : written, scope)
     }
   }
 

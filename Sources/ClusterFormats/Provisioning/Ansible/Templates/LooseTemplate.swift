@@ -12,6 +12,13 @@ package struct LooseTemplate {
   /// The place of the text.
   package var span: Span { node?.span ?? file.span }
   var text: MappedText { node?.mappedText ?? MappedText(file) }
+  /// The directory of the role that has the template, or else the current one.
+  var role: String {
+    PathName.ancestorDirectories(from: PathName.directory(of: file.path) ?? ".")
+      .first { ["templates", "tasks"].contains(PathName.base($0)) }.flatMap {
+        PathName.directory(of: $0)
+      } ?? "."
+  }
   var isKeepalived: Bool { name == "keepalived.conf" }
 
   /// Returns the file itself if `isTemplate`, and otherwise the text of its `copy` and `blockinfile` tasks.

@@ -94,17 +94,14 @@ package final class LooseTemplateReader {
       return own.flatMap { step in step.hosts.map { (host: $0, variables: step.variables) } }
         .uniqued(by: \.host)
     }
-    let role = PathName.ancestorDirectories(from: PathName.directory(of: template.file.path) ?? ".")
-      .first { ["templates", "tasks"].contains(PathName.base($0)) }.flatMap {
-        PathName.directory(of: $0)
-      }
+    let role = template.role
     let known = PlainVariables(
       hosts: { [inventory] in
         inventory.has($0) ? GroupHosts(inventory.hosts(of: $0).map(\.value)) : nil
       },
       variable: { [self] name, host in
         host == PlainVariables.anyHost
-          ? shared(name, role: role ?? ".") : variables.variable(name, of: host)
+          ? shared(name, role: role) : variables.variable(name, of: host)
       })
     return [(PlainVariables.anyHost, known)]
   }
@@ -137,6 +134,9 @@ package final class LooseTemplateReader {
       return []
     }
     let parsed = JinjaTemplate(template.text)
+    let isMainConfig =
+      steps.contains { $0.span == template.span && $0.name == HAProxyConfig.mainPath }
+      || files.installsAsMainConfig(template.file, role: template.role)
     var configs: [Rendered] = []
     for (host, variables) in targets {
       let rendering = TemplateRendering(
@@ -145,7 +145,9 @@ package final class LooseTemplateReader {
       guard remainingBytes >= 0, let id = input.add(rendering.origin, of: template.file) else {
         return []
       }
-      let file = SourceFile(id: id, path: template.name, bytes: rendering.origin.text.bytes)
+      let file = SourceFile(
+        id: id, path: isMainConfig ? HAProxyConfig.mainPath : template.name,
+        bytes: rendering.origin.text.bytes)
       configs.append(
         (host, RenderedConfig(rendering, as: file, of: template.file, isServer: false)))
     }

@@ -78,6 +78,32 @@ struct RenderedConfig {
     parts.first { $0.format == .kubeadm && $0.isWhole || $0.format == .k3s && !$0.flagSets.isEmpty }
   }
 
+  /// The unit, manifest or config file of one component.
+  var unit: ClusterFragment? { parts.first(where: \.startsComponent) }
+
+  /// The first place that keeps the unit's member list, leases or etcd endpoints from being checked.
+  var uncheckedUnit: UncheckedTemplate? {
+    let gaps = (unit?.flagSets ?? []).flatMap { set -> [Span] in
+      let needed = set.flags.filter {
+        ["initial-cluster", "etcd-servers"].contains($0.name) || $0.name.hasPrefix("leader-elect")
+      }
+      if needed.isEmpty, set.absence != .isDefault { return [set.anchor] }
+      return needed.filter { $0.text == nil || origin.isUncertain($0.entrySpan) }.map(\.valueSpan)
+    }
+    return (obstacle?.place ?? gaps.first.map(place)).map { unchecked(at: $0, isPartly: false) }
+  }
+
+  /// The unit's flags, without those under a condition that is unknown.
+  var unitFlags: [FlagSet] {
+    (unit?.flagSets ?? []).map { set in
+      let certain = set.keepingFlags { !origin.isUncertain($0.nameSpan) }
+      let hasGaps = unknownBlock != nil || certain.flags.count < set.flags.count
+      // Every leader election flag is certain here, so the other timings have their defaults.
+      return hasGaps && !set.component.electsLeader
+        ? certain.withAbsence(.isUnknown("a part of the template could not be evaluated")) : certain
+    }
+  }
+
   /// Whether the rules can check the config.
   var isCheckable: Bool { obstacle == nil }
 
@@ -116,9 +142,13 @@ struct RenderedConfig {
     else {
       return nil
     }
-    return UncheckedTemplate(
+    return unchecked(at: span, isPartly: obstacle == nil)
+  }
+
+  private func unchecked(at span: Span, isPartly: Bool) -> UncheckedTemplate {
+    UncheckedTemplate(
       path: template.path, line: LineMap(template.bytes).position(of: Int(span.start)).line,
-      isPartlyChecked: obstacle == nil, isInvalid: obstacle?.problem != nil)
+      isPartlyChecked: isPartly, isInvalid: obstacle?.problem != nil)
   }
 
   /// Returns whether a load balancer rule needs a value. Interface names and source addresses
