@@ -15,7 +15,7 @@ struct UngroupedInventory {
   init?(_ input: FileReading) {
     let path = input.file.path
     // Other programs have .ini files too.
-    guard input.status == .unrelated || input.isUnsupported, input.limit > .sample,
+    guard input.status == .unrelated || input.isUnsupported, input.limit >= .sample,
       input.notes.isEmpty, PathClassifier.isInventory(path),
       ByteSearch.contains("ansible_", in: input.file.bytes)
         || PathClassifier.isInventory(PathName.stem(path))
@@ -45,6 +45,12 @@ struct UngroupedInventory {
   /// Returns the inventories of this kind that no other input uses.
   static func all(in inputs: [FileReading]) -> [UngroupedInventory] {
     let companions = Set(inputs.flatMap { $0.readWith })
-    return inputs.filter { !companions.contains($0.file.id) }.compactMap(UngroupedInventory.init)
+    // An example counts only if no other file describes anything.
+    let needsExamples = inputs.allSatisfy {
+      $0.documents.allSatisfy { $0.part.authority <= .documentation }
+    }
+    let open = inputs.filter { !companions.contains($0.file.id) }
+    let inUse = open.filter { $0.limit > .sample }.compactMap(UngroupedInventory.init)
+    return inUse.isEmpty && needsExamples ? open.compactMap(UngroupedInventory.init) : inUse
   }
 }

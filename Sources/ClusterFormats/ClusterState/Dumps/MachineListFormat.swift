@@ -4,7 +4,7 @@ internal import Syntax
 /// Hand-maintained tables of machines and roles, in documentation or a spreadsheet.
 package enum MachineListFormat: Format {
   package static let signature: Signature = .all(
-    .any("etcd", "ontrol", "aster"), .line(mayBeHeader))
+    .any("etcd", "ontrol", "aster", "orker"), .line(mayBeHeader))
 
   package static func detect(_ input: FormatInput) -> Detection {
     !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects
@@ -89,8 +89,8 @@ package enum MachineListFormat: Format {
     ].flatMap { column, words in words.split(separator: "|").map { (String($0), column) } })
 
   private static let roles = [
-    ("control-plane", ["master", "control", "apiserver", "主节点"]), ("etcd", ["etcd"]),
-    ("worker", ["worker", "node", "agent", "kubelet", "节点"]),
+    ("control-plane", RoleWords.controlPlane + ["apiserver", "主节点"]), ("etcd", ["etcd"]),
+    ("worker", RoleWords.worker + ["node", "kubelet", "节点"]),
   ]
 
   /// Returns the machines in a row, which may give a count or several names. `Control Plane + etcd`
@@ -100,7 +100,11 @@ package enum MachineListFormat: Format {
     let told = cells.filter { !$1.value.isEmpty }.map { ($0, $1) }
     let words = told.filter { $0.0 == "ROLES" }.map { $1.value.inLowercase }.joined(separator: " ")
     var row = Dictionary(told) { first, _ in first }
-    let found = roles.filter { $1.contains(where: words.hasSubstring) }.map(\.0)
+    // A short word such as `cp` must stand alone, or `dhcp` would match.
+    let found = roles.filter { _, role in
+      RoleWords.mentions(role, in: words)
+        || role.contains { $0.utf8.count > 3 && words.hasSubstring($0) }
+    }.map(\.0)
     row["ROLES"] = row["ROLES"]?.map { _ in found.joined(separator: ",") }
     // `object({…})` is a Terraform type.
     guard let role = found.first, let cell = row["NAME"] ?? row["COUNT"],

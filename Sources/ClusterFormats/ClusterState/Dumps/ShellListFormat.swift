@@ -9,7 +9,7 @@ package enum ShellListFormat: Format {
 
   private static let endings = ["sh", "bash", "env"]
   package static let signature: Signature = .all(
-    .any("MASTER", "master", "CONTROL", "control"),
+    .any("MASTER", "master", "CONTROL", "control", "CP_", "cp_", "CPS=", "cps="),
     .any("kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s"),
     .any(pastedNames, .test { endings.contains($0.ending) }))
   /// The end of a command that printed such a file.

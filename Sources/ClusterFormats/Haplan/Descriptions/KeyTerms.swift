@@ -149,8 +149,8 @@ struct KeyTerms {
 
   /// Plurals need no entry, because `s` is a filler.
   private static let table: [(Term, String)] = [
-    (.subject(.controlPlane), "master controlplane cp control controller ctrl"),
-    (.subject(.worker), "worker agent minion compute"),
+    (.subject(.controlPlane), RoleWords.controlPlane.joined(separator: " ")),
+    (.subject(.worker), RoleWords.worker.joined(separator: " ")),
     (.subject(.loadBalancer), "lb loadbalancer balancer loadbalancing"),
     (.subject(.component(.apiServer)), "apiserver api"),
     (.subject(.component(.controllerManager)), "controllermanager controllermgr kcm cm"),

@@ -30,7 +30,7 @@ enum RoleWords {
 
   /// Returns whether a name is only one of a role's words, as `control_plane_nodes` is.
   static func isName(_ name: String, of role: [String]) -> Bool {
-    let word = singular(name.inLowercase.filter(\.isLetter))
+    let word = singular(name.inLowercase.filter { $0 != "_" })
     return role.contains(word.hasSuffix("node") ? String(word.dropLast(4)) : word)
   }
 

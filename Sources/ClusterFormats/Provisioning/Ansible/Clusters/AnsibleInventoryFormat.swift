@@ -179,6 +179,18 @@ package enum AnsibleInventoryFormat: Format {
       let own = name == nil ? groups : InventoryGroups(inventory, files: files) ?? groups
       var reader = KubesprayReader(inventory, groups: own, files: files, input: input)
       var part = reader.read()
+      // Other playbooks borrow these installers' group names, and then install the control plane themselves.
+      if [.kubespray, .kubeasz].contains(own.tool),
+        !hasKubesprayEvidence(inventory, files: files, input: input)
+      {
+        var custom = KubesprayReader(
+          inventory, groups: own.withoutInstaller, files: files, input: input)
+        let customPart = custom.read()
+        if !customPart.includedFiles.isEmpty {
+          reader = custom
+          part = customPart
+        }
+      }
       part.name = part.name ?? name
       if part.name == nil, let name = reader.clusterName {
         part.name = name
@@ -187,6 +199,26 @@ package enum AnsibleInventoryFormat: Format {
       result.parts.append(part)
       result.problems += reader.problems
     }
+  }
+
+  /// Returns whether the variables or the plays are kubespray's.
+  private static func hasKubesprayEvidence(
+    _ inventory: Inventory, files: VariableFiles, input: FormatInput
+  ) -> Bool {
+    let prefixes = [
+      "kube_network_plugin", "kube_kubeadm_", "loadbalancer_apiserver", "etcd_member_name",
+      "etcd_deployment_type", "kube_service_addresses",
+    ]
+    return inventory.variableNames(files).contains { prefixes.contains(where: $0.hasPrefix) }
+      || files.searchDirectories.flatMap { [$0, "\($0)/roles"] }.contains { directory in
+        input.companionNames(inDirectory: directory).directories.contains {
+          $0.hasPrefix("kubespray")
+        }
+      }
+      || PlaybookFiles(input, homes: files.searchDirectories).plays.flatMap(\.play.entries).contains
+      {
+        $0.key.text.hasSuffix("import_playbook") && $0.value.text.hasSubstring("kubespray")
+      }
   }
 
   /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.

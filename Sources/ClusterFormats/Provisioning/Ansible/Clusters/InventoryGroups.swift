@@ -20,16 +20,17 @@ struct InventoryGroups {
   static let etcd = ["etcd"]
   static let workers = ["kube_node", "kube-node", "workers", "worker", "nodes", "node"]
 
-  /// The names used in custom inventories, after an optional prefix such as `kube` or `k8s`.
-  private static let customControlPlaneNames: Set<String> = [
-    "master", "masters", "master_nodes", "control_plane", "control_planes", "control_plane_nodes",
-    "controlplane", "controlplanes", "controllers", "controller", "control_node", "control_nodes",
-    "cp", "cps", "cp_nodes", "apiserver", "apiservers", "master_backup", "backup_master",
-    "all_masters",
-  ]
-  private static let customWorkerNames: Set<String> = [
-    "node", "nodes", "worker", "workers", "worker_nodes", "minions",
-  ]
+  /// Returns whether a name in a custom inventory, without a prefix such as `k8s`, means the control
+  /// plane. A plain `control` is more often the machine that runs Ansible.
+  private static func namesControlPlane(_ base: String) -> Bool {
+    base != "control" && RoleWords.isName(base, of: RoleWords.controlPlane + ["apiserver"])
+      || ["master_backup", "backup_master", "all_masters"].contains(base)
+  }
+
+  private static func namesWorkers(_ base: String) -> Bool {
+    ["node", "nodes"].contains(base) || RoleWords.isName(base, of: RoleWords.worker)
+  }
+
   private static let customEtcdNames: Set<String> = [
     "etcd", "etcds", "etcd_cluster", "etcd_node", "etcd_nodes", "etcd_servers", "etcd_hosts",
   ]
@@ -79,14 +80,14 @@ struct InventoryGroups {
 
   /// Whether `name` is a conventional name for a control-plane group.
   static func isControlPlane(_ name: String) -> Bool {
-    controlPlane.contains(name) || customControlPlaneNames.contains(baseGroupName(name))
+    controlPlane.contains(name) || namesControlPlane(baseGroupName(name))
       || owner(ofControlPlane: name) != nil
   }
 
   static func isWorkers(_ name: String) -> Bool {
-    workers.contains(name) || customWorkerNames.contains(baseGroupName(name))
+    workers.contains(name) || namesWorkers(baseGroupName(name))
       || name.hasSubstring("worker") && words(in: name).contains(where: kubernetesPrefixes.contains)
-        && customWorkerNames.contains(words(in: name).last ?? "")
+        && namesWorkers(words(in: name).last ?? "")
   }
 
   private static func words(in name: String) -> [String] {
@@ -98,9 +99,13 @@ struct InventoryGroups {
   static func owner(ofControlPlane name: String) -> [String]? {
     let words = words(in: name)
     let isOfKubernetes = words.contains(where: kubernetesPrefixes.contains)
+    // `k8s_not_masters` has all the other hosts.
+    guard !words.contains(where: ["not", "non", "no", "without", "except"].contains) else {
+      return nil
+    }
     for count in [3, 2, 1] where count < words.count {
       let role = words.suffix(count).joined(separator: "_")
-      let isRole = customControlPlaneNames.contains(role) || role == "control"
+      let isRole = namesControlPlane(role) || role == "control"
       guard isRole, isOfKubernetes || role.hasPrefix("cp") || role.hasSubstring("plane") else {
         continue
       }
@@ -122,7 +127,7 @@ struct InventoryGroups {
     kind.contains(baseGroupName(name).prefix { $0 != "_" }.inLowercase)
   }
 
-  let tool: Tool
+  private(set) var tool: Tool
   /// Whether the servers run RKE2 rather than k3s.
   private(set) var isRKE2 = false
   /// The names of the inventory's groups for each role.
@@ -130,6 +135,13 @@ struct InventoryGroups {
   private(set) var etcd: [String]
   private(set) var workers: [String]
   private var declared: DeclaredGroups?
+
+  /// The same groups, for playbooks that only borrow an installer's group names.
+  var withoutInstaller: InventoryGroups {
+    var groups = self
+    groups.tool = .other
+    return groups
+  }
 
   /// Whether the user has named the control-plane groups.
   var isDeclared: Bool { declared?.controlPlane.isEmpty == false }
@@ -240,10 +252,17 @@ struct InventoryGroups {
     let hosts = controlPlane.flatMap { inventory.hosts(of: $0).map(\.value) }
     let words = inventory.groups.map(\.name) + hosts + inventory.groups.flatMap(\.variables.keys)
     let markers = ["kube", "k8s", "k3s", "rke2", "k0s", "control_plane", "controlplane"]
-    let mentionsKubernetes =
-      files.mayBeForKubernetes && !hosts.isEmpty
-      || words.contains { word in markers.contains { word.inLowercase.hasSubstring($0) } }
-    return !etcd.isEmpty || mentionsKubernetes || !hosts.isEmpty && files.isBesideInstaller
+    if words.contains(where: { markers.contains(where: $0.inLowercase.hasSubstring) }) {
+      return true
+    }
+    // Patroni and Vitess run etcd too. They have replicas where Kubernetes has workers.
+    let isDatabase = inventory.groups.map(\.name).contains { name in
+      let isForeign = RoleWords.namesOtherProduct(name) || ["replica", "replicas"].contains(name)
+      return isForeign
+        && (workers.isEmpty || inventory.hosts(of: name).contains { hosts.contains($0.value) })
+    }
+    return !etcd.isEmpty && !isDatabase
+      || !hosts.isEmpty && (files.mayBeForKubernetes || files.isBesideInstaller)
   }
 
   /// Returns the load balancer groups. Those named after the API or Kubernetes are preferred,

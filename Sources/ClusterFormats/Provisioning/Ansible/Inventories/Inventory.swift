@@ -177,8 +177,11 @@ struct Inventory {
       !owners.joined().contains(where: Self.isLocationWord)
     else { return nil }
     return zip(used, owners).uniqued(by: \.1).map { group, owner in
-      let named = groups.filter {
-        $0.name.inLowercase.words(separatedBy: "-_").filter(owner.contains) == owner
+      // `lab_east_cp` belongs to `lab_east`, although it has the word of `lab` too.
+      let named = groups.filter { group in
+        let words = group.name.inLowercase.words(separatedBy: "-_")
+        let matching = owners.filter { words.filter($0.contains) == $0 }
+        return matching.contains(owner) && matching.allSatisfy { $0.count <= owner.count }
       }
       let hosts = Set(named.flatMap { self.hosts(of: $0.name) }.map(\.value))
       var own = self
