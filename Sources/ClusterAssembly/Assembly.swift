@@ -218,14 +218,19 @@ package struct Assembly {
       Notices.line(forTie: $0.path, among: $0.clusterCount, rule: $0.rule)
     }
     let resolved = resolver.resolved
-    let separate = resolved.count {
+    let separate = resolved.filter {
       $0.kind == .explicit && $0.documents.allSatisfy { $0.part.nodesStatedAt == nil }
-    }
-    if separate > 1 {
+    }.map(\.path)
+    if separate.count > 1 {
       notices.append(
         Notice(
-          "checking \(separate) per-node files separately; pass their directory or --merge to "
+          "checking \(separate.count) per-node files separately; pass their directory or --merge to "
             + "check them as one cluster"))
+    } else if let path = separate.first, resolved.contains(where: { $0.path != path }) {
+      notices.append(
+        Notice(
+          "checking \(path) separately, because no address ties it to another input; pass --merge to check them as one cluster"
+        ))
     }
     return resolved.flatMap(Partition.placingMachines)
       + zip(options.declared, declared).map { cluster, documents in

@@ -10,6 +10,8 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case etcdMembers = "etcd-members"
   case clusterDump = "cluster-dump"
   case backends
+  case namedFiles = "named-files"
+  case namedPeers = "named-peers"
   case specMachines = "spec-machines"
   case ansibleRole = "ansible-role"
   case ansibleTemplate = "ansible-template"
@@ -63,6 +65,8 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .etcdMembers: "uses etcd members that the cluster lists"
     case .clusterDump: "command output that lists the cluster's machines"
     case .backends: "routes to the cluster's nodes"
+    case .namedFiles: "passed by name, with an address that the cluster lists"
+    case .namedPeers: "passed by name, with an address that another such file has"
     case .specMachines: "configures a machine that the haplan spec lists"
     case .ansibleRole: "part of an Ansible role next to the inventory"
     case .ansibleTemplate:

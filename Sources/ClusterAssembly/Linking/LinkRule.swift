@@ -85,7 +85,7 @@ enum LinkRules {
       NodeTreeRule.self, SameMachinesRule.self, OlderVersionRule.self, CommandOutputsRule.self,
       SameFileRule.self, EtcdPeersRule.self, NodeFilesRule.self, EtcdMembersRule.self,
       ClusterDumpRule.self, BackendsRule.self, SpecMachinesRule.self, SameHostsRule.self,
-      AnsibleRoleRule.self,
+      NamedFilesRule.self, NamedPeersRule.self, AnsibleRoleRule.self,
       SimilarPathRule.self,
       OnlyClusterRule.self, OnlyLoadBalancerRule.self,
     ]
