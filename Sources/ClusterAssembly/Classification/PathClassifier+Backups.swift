@@ -209,6 +209,7 @@ extension PathClassifier {
   /// Returns whether a directory contains test data, given its name and its parent.
   package static func isTestData(_ name: String, in directory: String) -> Bool {
     testDirectoryNames.contains(name)
+      || name == "test" && PathName.directory(of: directory).map(PathName.base) == "roles"
       || ["test", "spec"].contains(PathName.base(directory))
         && ["resources", "data", "support"].contains(name)
   }

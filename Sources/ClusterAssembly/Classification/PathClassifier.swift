@@ -83,6 +83,11 @@ package enum PathClassifier {
       && (isDated(name) || words.contains(where: noteWords.contains))
   }
 
+  /// Whether a file has an extension that no program loads as config.
+  package static func isPlainText(_ path: String) -> Bool {
+    ["txt", "log", "out"].contains(fileExtension(of: path))
+  }
+
   /// Whether a file belongs to a CI system or a task runner.
   package static func isPipeline(_ path: String) -> Bool {
     path.words(separatedBy: "/").contains { step in

@@ -53,8 +53,12 @@ enum SameHostsRule: LinkRule {
   /// Whether the document only lists hosts, with no settings and no path to the API.
   private static func isPlainList(_ document: Document) -> Bool {
     let part = document.part
+    // A description that does not even state where etcd runs is a list of hosts for another tool.
+    let isBareDescription =
+      part.stated.isDescription && part.stated.requirements == nil && part.members.isEmpty
+      && !part.stated.guesses.isEmpty
     return part.stated.installer == nil
-      && (part.format.has(.listsHosts) || part.format.has(.mayOmitMachines))
+      && (isBareDescription || part.format.has(.listsHosts) || part.format.has(.mayOmitMachines))
       && part.endpoint == nil && part.balancers.isEmpty && part.stated.clients.isEmpty
       && part.flagSets.allSatisfy { $0.style == .derived && $0.format != .ansibleInventory }
       && part.nodes.allSatisfy(\.domains.isEmpty)

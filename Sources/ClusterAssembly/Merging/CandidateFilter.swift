@@ -15,7 +15,8 @@ enum CandidateFilter {
   ) -> AssemblyRule? {
     if documents.allSatisfy({ $0.part.stated.kubeletServer != nil }) { return .kubelet }
     if isUnrelatedVIP(documents, isOnlyCandidate, otherFiles, file) { return .unrelatedVIP }
-    return !isOnlyCandidate && UnrelatedEtcd.isUsedOnly(by: otherFiles, documents)
+    return (!isOnlyCandidate || areScanned(documents))
+      && UnrelatedEtcd.isUsedOnly(by: otherFiles, documents)
       ? .unrelatedEtcd : nil
   }
 

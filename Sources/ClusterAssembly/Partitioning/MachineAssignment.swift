@@ -17,8 +17,9 @@ enum MachineAssignment {
       let hint = parts.firstResult(\.machineHintName)
       let name = hint ?? proxyName(of: parts) ?? fallback
       for index in open {
-        result[index].machine = name
-        result[index].isMachineGuessed = hint == nil
+        let own = separateProxyAddress(of: documents[index], among: parts)
+        result[index].machine = own ?? name
+        result[index].isMachineGuessed = hint == nil && own == nil
       }
       return result
     }
@@ -50,6 +51,22 @@ enum MachineAssignment {
       result[index].isMachineGuessed = free == nil
     }
     return result
+  }
+
+  /// Returns the address of a proxy that shares a file with the components, but not their machine: it binds
+  /// an address that no backend has, and nothing moves a VIP there.
+  private static func separateProxyAddress(of proxy: Document, among all: [Document]) -> String? {
+    guard proxy.isLoadBalancerOnly,
+      all.contains(where: { $0.file == proxy.file && $0.configures(.apiServer) }),
+      all.flatMap(\.part.balancers).allSatisfy({ $0.vrrp.isEmpty && $0.vip == nil })
+    else { return nil }
+    let known = MemberLists(proxy).backends.union(all.compactMap(\.part.machineHint?.value))
+    return proxy.part.balancers.flatMap(\.listenAddresses).compactMap {
+      HostPort.parse($0.value)?.host
+    }.first { host in
+      !known.contains(host)
+        && IPAddress.parse(host).map { !$0.isLoopback && $0.bytes.contains { $0 != 0 } } == true
+    }
   }
 
   /// The machine names assigned so far, with their roles.

@@ -38,19 +38,23 @@ enum UnrelatedEtcd {
     }
   }
 
-  /// Returns whether the documents run only etcd, and a Patroni or APISIX config lists all of the
-  /// members.
+  /// Returns whether the documents run only etcd and keepalived, and a Patroni or APISIX config lists all of
+  /// the members that have an address.
   static func isUsedOnly(by programs: [SourceFile], _ documents: [Document]) -> Bool {
-    guard !programs.isEmpty, documents.allSatisfy({ $0.part.roles == [Component.etcd.program] })
+    guard !programs.isEmpty, documents.contains(where: \.isEtcdOnly),
+      documents.allSatisfy({
+        $0.isEtcdOnly || $0.isLoadBalancerOnly && MemberLists($0).backends.isEmpty
+      })
     else { return false }
     let hosts = documents.reduce(into: Set<String>()) { $0.formUnion(MemberLists($1).voters) }
     return programs.contains { file in
-      guard ByteSearch.contains("etcd", in: file.bytes),
+      guard !PathName.isPage(file.name), ByteSearch.contains("etcd", in: file.bytes),
         ByteSearch.contains("postgresql", in: file.bytes)
           || ByteSearch.contains("apisix", in: file.bytes)
       else { return false }
       let text = String(decoding: file.bytes, as: UTF8.self)
-      return !hosts.isEmpty && hosts.allSatisfy { text.hasSubstring($0) }
+      let isPatroni = text.hasSubstring("\npostgresql:") && text.hasSubstring("\nrestapi:")
+      return (isPatroni || !hosts.isEmpty) && hosts.allSatisfy { text.hasSubstring($0) }
     }
   }
 

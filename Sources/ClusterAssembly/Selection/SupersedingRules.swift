@@ -16,7 +16,7 @@ enum SupersedingRules {
   /// Each rule sees the documents that the rules before it kept, so no two replace each other.
   static let all: [Rule] = [
     markers, repeatedMarkers, terraformCounts, generatedConfigs, scriptLists,
-    repeatedCommands, leftovers, HelperScripts.supersessions,
+    repeatedCommands, repeatedAttempts, leftovers, HelperScripts.supersessions,
   ]
 
   /// A marker shows only that a control plane exists, so any other description replaces it.
@@ -91,6 +91,24 @@ enum SupersedingRules {
       else { return [] }
       return group.filter { rank($0) < rank(best) }.map {
         Supersession(document: $0, replacements: [best], rule: .repeatedCommand)
+      }
+    }.sorted { $0.document < $1.document }
+  }
+
+  /// Transcripts in which one host runs the same installer are attempts on one machine. The last counts.
+  private static func repeatedAttempts(_ documents: [Document]) -> [Supersession] {
+    let attempts = documents.indices.filter { index in
+      let part = documents[index].part
+      return part.format == .commandLine && !part.isWhole && part.machineHint != nil
+        && part.roles.count > 1
+        && PathClassifier.isPlainText(documents[index].path)
+    }
+    let byMachine = Dictionary(grouping: attempts) {
+      [documents[$0].directory, documents[$0].part.machineHint?.value]
+    }
+    return byMachine.values.flatMap { group in
+      group.dropLast().map {
+        Supersession(document: $0, replacements: Array(group.suffix(1)), rule: .repeatedCommand)
       }
     }.sorted { $0.document < $1.document }
   }

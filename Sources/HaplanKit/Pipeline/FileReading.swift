@@ -308,7 +308,12 @@ struct FileReading: Sendable {
         $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
           && $0.endpoint == nil && !$0.isWhole
       }
-    if isHowTo || input.isPage || definesJobs(input) || PathClassifier.isNote(input.file.name)
+    // Text that writes files is a how-to, and output that is saved with the docs is a record of the past.
+    let isNote =
+      PathClassifier.isNote(input.file.name)
+      || result.isRecognized && PathClassifier.isPlainText(input.file.path)
+        && (input.hasHeredoc || PathClassifier.isInGuide(input.file.path, below: root))
+    if isHowTo || input.isPage || definesJobs(input) || isNote
       || hasCommands(input.file) || result.isRecognized && Formats.isTransient(input)
     {
       return .documentation
