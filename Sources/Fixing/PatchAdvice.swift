@@ -34,7 +34,7 @@ package enum PatchAdvice {
         scope.refusal(of: path) == nil, System.kind(of: path) == .file
       else { continue }
       let command = Command(path: path, like: options)
-      if patches[path] == nil {
+      if patches[path] == nil, !reading.isRepeated(path) {
         let neighbors = report.clusters.filter { $0.cluster.anchor.file == cluster.anchor.file }
         patches[path] = .some(command.patch(for: neighbors, changingOnly: faulty))
       }

@@ -66,6 +66,11 @@ package struct Reading: Sendable {
   /// The paths of the files that have a supported format.
   package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognized).map(\.file.path)) }
 
+  /// Returns whether another input repeats the file at `path`, so that changing only one would split them.
+  package func isRepeated(_ path: String) -> Bool {
+    dispositions.values.contains { $0.rule == .sameMachines && $0.supersededBy == path }
+  }
+
   /// Returns the file with this ID, or `nil` if there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 

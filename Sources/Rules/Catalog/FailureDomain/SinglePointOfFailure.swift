@@ -93,6 +93,8 @@ struct SinglePointOfFailure: Rule {
       .first
     {
       violation.related = [Violation.Related(cause.failure, at: cause.span)]
+      // `improve` cannot move a dependency.
+      violation.help = "make \(cause.name) survive the loss of any 1 \(failureClass.name)"
       // A change of topology becomes the help only once it is known to resolve the finding.
       if let advice = view.advice, advice.topology == nil { violation.help = advice.text }
     }
