@@ -95,6 +95,11 @@ import Testing
     #expect(try cluster([("talos.tf", text)]).endpoint?.value == "10.3.0.2:6443")
   }
 
+  @Test func `flags may precede the name of a Talos cluster`() throws {
+    let script = "talosctl gen config --with-secrets s.yaml --force yew https://10.3.0.9:6443\n"
+    #expect(try cluster([("up.sh", script)]).name == "yew")
+  }
+
   @Test func `sealos adds nodes to the cluster that it created`() throws {
     let script = "sealos run image --masters 10.3.0.1\nsealos add --masters 10.3.0.2,10.3.0.3\n"
     #expect(try cluster([("up.sh", script)]).controlPlaneNodes.count == 3)

@@ -84,9 +84,13 @@ struct InstallCommand {
       program == "talosctl",
       words.indices.contains(place + 1)
     else { return nil }
-    let name = words[place + 1]
+    // Flags may come first, but the name is always directly before the URL.
+    let url = words[(place + 2)...].firstIndex { $0.text.string.hasPrefix("https://") }
+    let name = words[
+      words[place + 1].text.string.hasPrefix("-") ? (url ?? place + 2) - 1 : place + 1]
     var part = ClusterFragment(format: .commandLine, anchor: words[place].span, isWhole: true)
-    let isKnown = name.isKnown && !Placeholder.isUnknown(name.text.string)
+    let isKnown =
+      name.isKnown && !Placeholder.isUnknown(name.text.string) && !name.text.string.hasPrefix("-")
     part.name = isKnown ? Located(name.text.string, name.span) : nil
     TalosCluster.setStacked(at: part.anchor, &part)
     part.stated.management = Management(.talos, evidence: .config)
