@@ -117,10 +117,15 @@ import Testing
         "contains 2 clusters: list these files under spec.sources of the one they belong to"))
   }
 
-  @Test func `machine files passed by name are checked separately, with a notice`() throws {
+  @Test func `machine files passed by name are separate unless an address ties them`() throws {
     let directory = try TemporaryDirectory()
     try machines(directory)
     let words = ["m1/kube-apiserver.service", "m2/kube-apiserver.service"]
+    #expect(try clusters(words, in: directory).count == 1)
+    for (index, path) in words.enumerated() {
+      try directory.write(
+        path, MachineFiles.apiServer("10.0.0.\(index + 1)", etcd: "https://127.0.0.1:2379"))
+    }
     #expect(try clusters(words, in: directory).count == 2)
     let said = try Haplan.run(["check"] + words, cwd: directory.url).stderr
     #expect(

@@ -9,10 +9,23 @@ enum SameHostsRule: LinkRule {
   static let effect = LinkEffect.supersede
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let described = index.regular.filter {
-      index[$0][0].root != nil && !addresses(index[$0][0]).isEmpty
+    func hasOnlyNames(_ candidate: Int) -> Bool {
+      index[candidate][0].part.nodes.allSatisfy { ($0.address?.value ?? $0.name) == $0.name }
     }
-    let groups = Dictionary(grouping: described) { addresses(index[$0][0]) }.values
+    let byName = links(in: index, matching: names).filter {
+      index[$0.source][0].part.stated.isDescription && hasOnlyNames($0.source)
+        && !$0.targets.contains(where: hasOnlyNames)
+    }
+    return (links(in: index, matching: addresses) + byName).sorted { $0.source < $1.source }
+  }
+
+  private static func links(in index: CandidateIndex, matching hosts: (Document) -> Set<String>)
+    -> [Link]
+  {
+    let described = index.regular.filter {
+      index[$0][0].root != nil && !hosts(index[$0][0]).isEmpty
+    }
+    let groups = Dictionary(grouping: described) { hosts(index[$0][0]) }.values
     return groups.filter { $0.count > 1 }.flatMap { group -> [Link] in
       let sources = group.filter { index[$0].count == 1 && isPlainList(index[$0][0]) }
       guard !sources.isEmpty else { return [] }
@@ -28,7 +41,7 @@ enum SameHostsRule: LinkRule {
         }
         return better.first.map { Link(source: source, targets: [$0]) }
       }
-    }.sorted { $0.source < $1.source }
+    }
   }
 
   static func allows(_ source: [Document], joining target: [Document]) -> Bool {
@@ -48,6 +61,13 @@ enum SameHostsRule: LinkRule {
     let hosts = nodes.compactMap { $0.address?.value ?? (usesNames ? $0.name : nil) }
     let addresses = Set(hosts.filter { !IPAddress.isLoopback($0) })
     return addresses.count == nodes.count ? addresses : []
+  }
+
+  /// Returns the names of all control-plane nodes, or none if the document only counts them.
+  private static func names(_ document: Document) -> Set<String> {
+    let nodes = document.part.nodes
+    return document.part.isWhole && !nodes.contains(where: \.hasPlaceholderName)
+      ? Set(nodes.map(\.name)) : []
   }
 
   /// Whether the document only lists hosts, with no settings and no path to the API.

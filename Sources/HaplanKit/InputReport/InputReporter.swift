@@ -10,8 +10,11 @@ package enum InputReporter {
   /// Returns the report for `inputs`.
   package static func report(of reading: Reading) -> InputsReport {
     let index = FragmentIndex(reading)
+    // A playbook is no description, but an inventory may have been read with it.
+    let companions = Set(reading.inputs.flatMap(\.readWith))
     let ours = reading.inputs.filter {
-      $0.isRecognized || !$0.outcomes.isEmpty || index.includingFiles[$0.file.id] != nil
+      $0.isRecognized || index.includingFiles[$0.file.id] != nil
+        || !$0.outcomes.isEmpty && !companions.contains($0.file.id)
     }
     let inputs = ours.map { input($0, index, reading) }
     let known = Set(inputs.map(\.path))

@@ -156,12 +156,15 @@ import Testing
         "a/east.yml": "name: first\n" + body,
         "b/design.yaml": "apiVersion: haplan/v1\nname: second\n" + body,
         "c/values.yaml": "name: third\n" + body,
+        "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0",
         "d/cluster.yaml": "apiVersion: example.com/v1\nkind: Tenant\nname: fourth\n" + body,
         "e/prod.yaml": "apiVersion: haplan/v1\nkind: Cluster\nspec: {size: large}",
       ])
     #expect(["first", "second"].allSatisfy(result.stdout.contains))
     #expect(!["third", "fourth"].contains(where: result.stdout.contains))
-    #expect(["skipped c/values.yaml", "skipped e/prod.yaml"].allSatisfy(result.stderr.contains))
+    let notChecked = try #require(result.stdout.firstRange(of: "\nNot checked")).upperBound
+    #expect(
+      ["c/values.yaml", "e/prod.yaml"].allSatisfy { result.stdout[notChecked...].contains($0) })
   }
 
   @Test(arguments: [

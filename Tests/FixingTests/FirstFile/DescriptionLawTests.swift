@@ -1,4 +1,5 @@
 import ClusterModel
+import Discovery
 import FaultTolerance
 import Foundation
 import HaplanKit
@@ -91,6 +92,7 @@ import Testing
     let harmless = [
       "workers: 12", "workers: [{name: w8, zone: far}]", "owner: {team: redis}", "x-masters: 1",
       "pod_cidr: 10.244.0.0/16", "# Runs Jenkins, Kafka and stacked Redis.",
+      "# Rendered from {{ template }} by ansible.builtin.template; image: and tasks: are elsewhere.",
     ]
     let variants =
       harmless.map { lines + [$0] } + [["name: kafka-prod"] + lines, lines.reversed()]
@@ -98,6 +100,8 @@ import Testing
       let text = variant.shuffled(using: &random).joined(separator: "\n")
       let path = random.pick(["cluster.yaml", "prod.yaml", "hosts.yml", "values.yaml"])
       #expect(TypedFile(text, path: path).answer == expected, "\(path):\n\(text)")
+      let scanned = TypedFile(text, path: "repo/\(path)", origin: .scanned(directory: "repo"))
+      #expect(scanned.answer == expected, "scan of \(path):\n\(text)")
     }
   }
 

@@ -61,11 +61,11 @@ struct TypedFile {
   private var list = InputList()
   private var options = Options()
 
-  init(_ text: String, path: String = "cluster.yaml") {
+  init(_ text: String, path: String = "cluster.yaml", origin: InputList.Origin = .named) {
     self.text = text
     options.jobs = 1
     let file = SourceFile(id: FileID(0), path: path, text: text)
-    list.inputs = [.init(file: file, origin: .named)]
+    list.inputs = [.init(file: file, origin: origin)]
     reading = Reading.read(list, options: options, isClosed: true)
   }
 

@@ -32,16 +32,12 @@ import Testing
     #expect(try healthy.check().summary?.headline != "survives the loss of any 1 machine")
   }
 
-  @Test func `a role without tasks gets only notes, unless a playbook names its template`() throws {
+  @Test func `a template gets the same findings whether or not its role has tasks`() throws {
     let spare =
       "defaults\n  mode tcp\nlisten api\n  bind *:6443\n"
       + (1...3).map { "  server s\($0) {{ address\($0) }}:6443\n" }.joined()
     let repository = Repository().adding("roles/spare/templates/spare.cfg.j2", spare)
-    #expect(try warnings(repository) == [])
-    #expect(try repository.check().findings.contains { $0.hasPrefix("note lb-no-health-check") })
-    let (_, _, report) = try CheckedDirectory.check(repository.files.map { ($0.key, $0.value) })
-    let notes: [String] = report.findings.flatMap(\.notes)
-    #expect(notes.contains { $0.hasPrefix("this template is assumed to be unused") })
+    #expect(try warnings(repository) == ["lb-no-health-check"])
     for path in ["roles/spare/tasks/main.yml", "playbooks/spare.yml"] {
       let text = path.hasPrefix("roles") ? "[]\n" : "- {hosts: edge, vars: {file: spare.cfg.j2}}\n"
       #expect(try warnings(repository.adding(path, text)) == ["lb-no-health-check"])

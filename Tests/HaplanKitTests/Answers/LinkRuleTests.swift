@@ -105,6 +105,12 @@ import Testing
       rule: .commandOutputs, context: ["nodes.txt": nodes(1)], linked: ("members.txt", members(1)),
       unlinked: ("members.txt", members(2)), isExplicit: true),
     Case(
+      rule: .namedFiles, context: ["hosts.ini": inventory(1)], linked: ("haproxy.cfg", haproxy(1)),
+      unlinked: ("haproxy.cfg", haproxy(2)), isExplicit: true),
+    Case(
+      rule: .namedPeers, context: ["a.service": etcd(1, 1)], linked: ("b.service", apiServer(1)),
+      unlinked: ("b.service", apiServer(2)), isExplicit: true),
+    Case(
       rule: .sameFile, context: [:],
       linked: ("setup.md", "```yaml\n\(kubeadm(endpoint))```\n\n```\n\(haproxy(1))```\n"),
       unlinked: ("setup.md", "```yaml\n\(kubeadm(endpoint))```\n\n```\n\(etcd(1, 1))```\n"),

@@ -62,15 +62,17 @@ import Testing
 
   @Test(arguments: [
     ("prod.yaml", "masters: 2\n"), ("prod.yaml", "masters: 2\nectd: stacked\n"),
-    ("chart/values.yaml", "masters: 2\netcd: stacked\n"),
+    ("chart/values.yaml", "masters: 2\netcd: stacked\nimage: {repository: shop}\n"),
     ("group_vars/all.yml", "masters: 2\netcd: stacked\n"),
     ("prod.yaml", "kind: Tenant\nmasters: 2\netcd: stacked\n"),
     ("hosts.ini", "[kube_heads]\na ansible_host=10.0.0.1\nb ansible_host=10.0.0.2\n"),
   ])
-  func `the advice on standard error gets a file checked`(path: String, text: String) throws {
+  func `the advice for an unchecked file gets it checked`(path: String, text: String) throws {
     let before = try LawCase(path, [(path, text)])
     let notice = try #require(
-      before.reading.notices(isVerbose: false).first { $0.contains("add `") })
+      (before.reading.unchecked.map(\.1) + before.reading.notices(isVerbose: false)).first {
+        $0.contains("add `")
+      })
     let pasted = String(notice.components(separatedBy: "add `")[1].prefix { $0 != "`" }) + "\n"
     let isEntry = pasted.contains("clusters")
     #expect(isEntry || before.check.uncheckedPaths.count == 1)

@@ -34,7 +34,7 @@ extension DescriptionReading {
       return Claim(.strong, "\(subject), and \(term)")
     }
     return Claim(
-      hasLease || controlPlaneTerm != nil ? .plausible : .weak,
+      hasLease && !countsUnknownParts || controlPlaneTerm != nil ? .plausible : .weak,
       "\(subject), but nothing specific to Kubernetes")
   }
 
@@ -91,6 +91,13 @@ extension DescriptionReading {
         KeyTerms(part.key.text) == nil
           && ["count", "replicas", "hosts", "nodes"].contains { part.value[$0] != nil }
       }
+  }
+
+  /// Whether an unknown key counts something, such as the `tablets` of a database.
+  private var countsUnknownParts: Bool {
+    hasOtherTier
+      || description.workers == nil
+        && unread.contains { $0.key.text.hasSuffix("s") && Int($0.value.text) != nil }
   }
 
   private func mentions(_ word: String, at spans: [Span]) -> Bool {

@@ -25,6 +25,7 @@ struct Claim {
 
 /// The decision about one document that may describe a cluster.
 package struct DocumentOutcome: Sendable {
+  /// Whether the document is checked.
   package enum Kind: Sendable, Equatable {
     case used, unrelated
     /// `step` is the imperative that would have the document checked.

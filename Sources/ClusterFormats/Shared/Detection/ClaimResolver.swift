@@ -51,7 +51,7 @@ struct ClaimResolver {
       guard let first = descriptions.first else { continue }
       let hasStatements = descriptions.contains { $0.hasStatements || $0.isPlainSpec }
       let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
-      let outcome = outcome(of: group, at: first.root, owner: owner ?? self.owner(of: [first.root]))
+      let outcome = outcome(of: group, first: first, owner: owner ?? self.owner(of: [first.root]))
       if outcome?.kind == .used {
         used += group
       } else if result.isOwnFormat, first.header.hasPrefix("haplan.dev/") {
@@ -124,7 +124,7 @@ struct ClaimResolver {
   }
 
   /// Returns the outcome for sibling descriptions, or `nil` if they do not even resemble a cluster.
-  private func outcome(of group: [DescriptionReading], at root: DataNode, owner: DocumentOwner?)
+  private func outcome(of group: [DescriptionReading], first: Description, owner: DocumentOwner?)
     -> DocumentOutcome?
   {
     var claims = group.compactMap(\.claim)
@@ -134,12 +134,12 @@ struct ClaimResolver {
     {
       claims.append(Claim(.strong, "it lists machines with the control-plane role"))
     }
-    if root["apiVersion"]?.text.inLowercase.hasSubstring("haplan") == true {
+    if first.header.inLowercase.hasSubstring("haplan") {
       claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
     }
     guard let claim = claims.max(by: { $0.strength < $1.strength }) else { return nil }
     func outcome(_ kind: DocumentOutcome.Kind, _ evidence: String) -> DocumentOutcome {
-      DocumentOutcome(kind: kind, evidence: evidence, span: root.span)
+      DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
     }
     if let owner, !input.isNamed || claim.strength < .certain {
       return outcome(

@@ -63,7 +63,7 @@ struct DetectionTests {
     ("app.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: master-upstream\n"),
     (
       "play.yml",
-      "- hosts: web\n  tasks:\n    - name: install the master copy\n      ansible.builtin.shell: kubectl get pods\n"
+      "- hosts: web\n  tasks:\n    - name: list the pods\n      ansible.builtin.shell: kubectl get pods\n"
     ),
     (
       "NEWS",

@@ -1,0 +1,82 @@
+import ClusterModel
+import HaplanKit
+import Reporting
+import Rules
+import Testing
+
+/// A scan creates a cluster only from evidence of Kubernetes, and counts each machine once.
+@Suite struct ScanEvidenceTests {
+  private static let description = "masters: 2\netcd: stacked\n"
+  private static let inventory =
+    "[kube_control_plane]\n" + (1...3).map { "elm\($0) ansible_host=10.5.0.\($0)\n" }.joined()
+    + "[etcd:children]\nkube_control_plane\n"
+
+  private func scan(_ files: [String: String]) throws -> (reading: Reading, rules: [String]) {
+    let (_, reading, report) = try CheckedDirectory.check(files.map { ($0.key, $0.value) })
+    return (reading, report.findings.filter { $0.severity > .note }.map(\.rule))
+  }
+
+  @Test(arguments: ["# {{ generated }}", "# tasks: none", "# Replaces the Redis masters."])
+  func `a comment does not hide a description`(comment: String) throws {
+    let result = try scan(["east.yaml": "\(comment)\n\(Self.description)"])
+    #expect(result.rules.contains("etcd-two-members"))
+  }
+
+  @Test(arguments: [
+    ["site.yml": "- {hosts: masters, roles: [etcd]}\n- {hosts: master2, roles: [master, etcd]}\n"],
+    ["values.yaml": description, "Chart.yaml": "apiVersion: v2\nname: elm\nversion: 1.0.0\n"],
+    ["size.yml": description, "site.yml": "- {hosts: all, vars_files: [size.yml], tasks: []}\n"],
+    ["roles/elm/defaults/main.yml": description],
+    ["db.yaml": "masters: 2\nlease_duration: 2s\ntablets: 6\n"],
+  ])
+  func `another tool's file is no cluster`(files: [String: String]) throws {
+    let result = try scan(files)
+    #expect(result.reading.describedClusters.isEmpty)
+    #expect(result.rules.allSatisfy { $0 == "no-cluster-checked" })
+  }
+
+  @Test(arguments: [("elm", 1), ("oak", 2)])
+  func `a list of an inventory's virtual machines is the same cluster`(name: String, count: Int)
+    throws
+  {
+    let machines = (1...3).map { "  - {name: \(name)\($0), hostname: \(name)\($0)}\n" }.joined()
+    let result = try scan([
+      "ansible/hosts.ini": Self.inventory,
+      "vagrant/vms.yml": "controlplanes:\n\(machines)workers: [{name: w1}]\n",
+    ])
+    #expect(result.reading.describedClusters.count == count)
+  }
+
+  @Test(arguments: [
+    (
+      "kube-scheduler", "--leader-elect-lease-duration={{ VALUE }}s", "15", "5",
+      "leader-elect"
+    ),
+    (
+      "kube-apiserver",
+      "--etcd-servers={% for h in groups['VALUE'] %}https://{{ hostvars[h].ansible_host }}:2379{% if not loop.last %},{% endif %}{% endfor %}",
+      "etcd", "pair", "etcd-servers-incomplete"
+    ),
+    (
+      "etcd",
+      "--name={{ inventory_hostname }} --initial-cluster={% for h in groups['VALUE'] %}{{ h }}=https://{{ hostvars[h].ansible_host }}:2380{% if not loop.last %},{% endif %}{% endfor %}",
+      "etcd", "pair", "etcd-initial-cluster-mismatch"
+    ),
+  ])
+  func `a deployed unit template is checked`(
+    program: String, flags: String, good: String, bad: String, rule: String
+  ) throws {
+    func rules(_ value: String) throws -> [String] {
+      try scan([
+        "hosts.ini": Self.inventory + "[pair]\nelm1\nelm2\n",
+        "site.yml": "- hosts: kube_control_plane\n  roles: [server]\n",
+        "roles/server/tasks/main.yml":
+          "- template:\n    src: unit.service.j2\n    dest: /etc/systemd/system/\(program).service\n",
+        "roles/server/templates/unit.service.j2":
+          "[Service]\nExecStart=/usr/bin/\(program) \(flags.replacing("VALUE", with: value))\n",
+      ]).rules
+    }
+    let added = try Set(rules(bad)).subtracting(rules(good))
+    #expect(added.contains { $0.contains(rule) }, "\(added)")
+  }
+}
