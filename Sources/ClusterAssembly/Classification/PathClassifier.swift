@@ -68,6 +68,9 @@ package enum PathClassifier {
   private static let noteWords: Set<Substring> = [
     "note", "notes", "readme", "howto", "todo", "cheatsheet", "steps", "commands", "guide",
   ]
+  private static let noteDirectoryWords: Set<Substring> = [
+    "notes", "howto", "runbooks", "postmortems", "transcripts", "wiki",
+  ]
   private static let pipelineNames: Set<String> = [
     "Procfile", "Taskfile", "taskfile", ".gitlab-ci", ".travis", ".drone", ".woodpecker", ".github",
     ".circleci", ".gitea", ".forgejo", ".buildkite", ".tekton", "azure-pipelines", "cloudbuild",
@@ -81,6 +84,12 @@ package enum PathClassifier {
     let words = name.inLowercase.split { !$0.isLetter }
     return words.count > 1 && words.last == "txt"
       && (isDated(name) || words.contains(where: noteWords.contains))
+  }
+
+  /// Whether a file is in a directory of notes below the scanned directory.
+  package static func isAmongNotes(_ path: String, below root: String) -> Bool {
+    path.dropFirst(root == "." ? 0 : root.count).fields(at: "/").dropLast()
+      .contains { words(in: String($0)).contains(where: noteDirectoryWords.contains) }
   }
 
   /// Whether a file has an extension that no program loads as config.

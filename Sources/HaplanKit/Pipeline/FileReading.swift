@@ -312,7 +312,9 @@ struct FileReading: Sendable {
     let isNote =
       PathClassifier.isNote(input.file.name)
       || result.isRecognized && PathClassifier.isPlainText(input.file.path)
-        && (input.hasHeredoc || PathClassifier.isInGuide(input.file.path, below: root))
+        && (input.hasHeredoc || parts.contains { isTyped($0, in: input.file) }
+          || PathClassifier.isInGuide(input.file.path, below: root)
+          || PathClassifier.isAmongNotes(input.file.path, below: root))
     if isHowTo || input.isPage || definesJobs(input) || isNote
       || hasCommands(input.file) || result.isRecognized && Formats.isTransient(input)
     {
@@ -323,6 +325,15 @@ struct FileReading: Sendable {
       && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
     return isEmptyInventory || PathClassifier.isSample(input.file.path, below: root)
       ? .sample : .observed
+  }
+
+  /// Returns whether a component's command follows a shell prompt, as it does in a transcript.
+  private static func isTyped(_ part: ClusterFragment, in file: SourceFile) -> Bool {
+    guard part.format == .commandLine, !part.isLive, part.anchor.file == file.id else {
+      return false
+    }
+    let before = file.bytes.prefix(Int(part.anchor.start))
+    return ["$ ", "$ sudo "].contains { before.suffix($0.utf8.count).elementsEqual($0.utf8) }
   }
 
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.

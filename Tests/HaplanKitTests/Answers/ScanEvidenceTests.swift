@@ -16,6 +16,17 @@ import Testing
     return (reading, report.findings.filter { $0.severity > .note }.map(\.rule))
   }
 
+  private func deployment(of program: String, flags: String) -> [String: String] {
+    [
+      "hosts.ini": Self.inventory + "[pair]\nelm1\nelm2\n",
+      "site.yml": "- hosts: kube_control_plane\n  roles: [server]\n",
+      "roles/server/tasks/main.yml":
+        "- template:\n    src: unit.service.j2\n    dest: /etc/systemd/system/\(program).service\n",
+      "roles/server/templates/unit.service.j2":
+        "[Service]\nExecStart=/usr/bin/\(program) \(flags)\n",
+    ]
+  }
+
   @Test(arguments: ["# {{ generated }}", "# tasks: none", "# Replaces the Redis masters."])
   func `a comment does not hide a description`(comment: String) throws {
     let result = try scan(["east.yaml": "\(comment)\n\(Self.description)"])
@@ -33,6 +44,26 @@ import Testing
     let result = try scan(files)
     #expect(result.reading.describedClusters.isEmpty)
     #expect(result.rules.allSatisfy { $0 == "no-cluster-checked" })
+  }
+
+  @Test(arguments: [
+    ("outage.txt", "We tried:\n\n$ kube-scheduler --leader-elect-lease-duration=5s\n"),
+    (
+      "notes/exam.txt",
+      "NAME   STATUS   ROLES           AGE   VERSION\nlab    Ready    control-plane   2d    v1.33.1\n"
+    ),
+  ])
+  func `a transcript is no second cluster`(path: String, text: String) throws {
+    let files = ["envs/east.yaml": "masters: 3\netcd: stacked\n"]
+    let result = try scan(files.merging([path: text]) { $1 })
+    #expect(result.reading.describedClusters.map(\.name) == ["east"])
+    #expect(try result.rules == scan(files).rules)
+  }
+
+  @Test func `a fatal flag in a template stops the component on every host`() throws {
+    let files = deployment(of: "kube-scheduler", flags: "--leader-elect-lease-duration={{ 5 }}s")
+    let cluster = try #require(scan(files).reading.describedClusters.first)
+    #expect(cluster.refused.compactMap(\.machine).sorted() == ["elm1", "elm2", "elm3"])
   }
 
   @Test(arguments: [("elm", 1), ("oak", 2)])
@@ -67,14 +98,7 @@ import Testing
     program: String, flags: String, good: String, bad: String, rule: String
   ) throws {
     func rules(_ value: String) throws -> [String] {
-      try scan([
-        "hosts.ini": Self.inventory + "[pair]\nelm1\nelm2\n",
-        "site.yml": "- hosts: kube_control_plane\n  roles: [server]\n",
-        "roles/server/tasks/main.yml":
-          "- template:\n    src: unit.service.j2\n    dest: /etc/systemd/system/\(program).service\n",
-        "roles/server/templates/unit.service.j2":
-          "[Service]\nExecStart=/usr/bin/\(program) \(flags.replacing("VALUE", with: value))\n",
-      ]).rules
+      try scan(deployment(of: program, flags: flags.replacing("VALUE", with: value))).rules
     }
     let added = try Set(rules(bad)).subtracting(rules(good))
     #expect(added.contains { $0.contains(rule) }, "\(added)")
