@@ -109,7 +109,7 @@ import Testing
       (
         ["--zones", "a,b", "--load-balancers", "1", "--survive", "1 load-balancer"],
         "no placement within the limits meets the requirement \"1 load-balancer\"; it is possible "
-          + "with up to 2 load balancers"
+          + "with 2 load balancers"
       ),
     ])
   func `the smallest change that helps is suggested`(_ words: [String], _ reason: String) throws {
