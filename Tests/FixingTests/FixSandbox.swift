@@ -39,23 +39,27 @@ final class FixSandbox {
   func applyFix(_ file: MutatedFile) throws -> Outcome {
     for (path, text) in file.beside { try write(text, path) }
     try write(file.before, file.place)
-    let first = try runFixes(file.rule, file.safety)
+    // A scan does not edit documentation, so a page that no spec lists is passed by name.
+    let path =
+      file.place.hasSuffix(".md") && file.beside.isEmpty
+      ? "\(directory.path)/\(file.place)" : directory.path
+    let first = try runFixes(file.rule, file.safety, in: path)
     let isFound = first.isFound
     guard let after = first.text else {
       return Outcome(isFound: isFound, text: nil, reasons: first.reasons)
     }
     try write(after, file.place)
-    let second = try runFixes(file.rule, file.safety)
+    let second = try runFixes(file.rule, file.safety, in: path)
     return Outcome(
       isFound: isFound, text: after, isFoundAgain: second.isFound,
       isStable: second.text == nil, reasons: first.reasons)
   }
 
   private func runFixes(
-    _ rule: String, _ safety: Fix.Safety
+    _ rule: String, _ safety: Fix.Safety, in path: String
   ) throws -> (isFound: Bool, text: String?, reasons: [String]) {
     var options = Options()
-    options.paths = [directory.path]
+    options.paths = [path]
     options.profile = .prod
     options.selected = [rule]
     let list = InputGatherer.gather(options.paths)
