@@ -39,7 +39,7 @@ final class FixSandbox {
   func applyFix(_ file: MutatedFile) throws -> Outcome {
     for (path, text) in file.beside { try write(text, path) }
     try write(file.before, file.place)
-    // A scan does not edit documentation, so a page that no spec lists is passed by name.
+    // A scan does not edit a lone page of documentation, so it is passed by name.
     let path =
       file.place.hasSuffix(".md") && file.beside.isEmpty
       ? "\(directory.path)/\(file.place)" : directory.path
