@@ -10,7 +10,7 @@ package enum InputReporter {
   /// Returns the report for `inputs`.
   package static func report(of reading: Reading) -> InputsReport {
     let index = FragmentIndex(reading)
-    // A playbook is no description, but an inventory may have been read with it.
+    // A playbook is not a description, but an inventory may have been read with it.
     let companions = Set(reading.inputs.flatMap(\.readWith))
     let ours = reading.inputs.filter {
       $0.isRecognized || index.includingFiles[$0.file.id] != nil

@@ -12,7 +12,7 @@ struct DesignFigure {
   }
 
   let text: String
-  /// The text without remarks such as `(default)`, which are no difference between designs.
+  /// The text without remarks such as `(default)`, which do not make two designs different.
   let key: String
   /// `nil` if the value is unknown or only a bound, or if the conclusion does not use it.
   let meaning: Meaning?

@@ -40,7 +40,7 @@ extension [Violation] {
       let hosts = others.compactMap(\.machine).uniqued
       violation.failingInvocations += others
       if !hosts.isEmpty {
-        violation.notes.append("this line also stops it on \(Words.few(hosts, limit: 3))")
+        violation.notes.append("startup also fails on \(Words.few(hosts, limit: 3))")
       }
       return violation
     }

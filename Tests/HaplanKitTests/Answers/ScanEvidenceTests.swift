@@ -40,7 +40,7 @@ import Testing
     ["roles/elm/defaults/main.yml": description],
     ["db.yaml": "masters: 2\nlease_duration: 2s\ntablets: 6\n"],
   ])
-  func `another tool's file is no cluster`(files: [String: String]) throws {
+  func `another tool's file is not a cluster`(files: [String: String]) throws {
     let result = try scan(files)
     #expect(result.reading.describedClusters.isEmpty)
     #expect(result.rules.allSatisfy { $0 == "no-cluster-checked" })
@@ -53,7 +53,7 @@ import Testing
       "NAME   STATUS   ROLES           AGE   VERSION\nlab    Ready    control-plane   2d    v1.33.1\n"
     ),
   ])
-  func `a transcript is no second cluster`(path: String, text: String) throws {
+  func `a transcript is not a second cluster`(path: String, text: String) throws {
     let files = ["envs/east.yaml": "masters: 3\netcd: stacked\n"]
     let result = try scan(files.merging([path: text]) { $1 })
     #expect(result.reading.describedClusters.map(\.name) == ["east"])

@@ -34,7 +34,7 @@ import Testing
       let json = DesignComparison.form.render(DesignComparison(pair.map { (path: "x", table: $0) }))
       let rows = try JSONDecoder().decode(Comparison.self, from: Data(json)).rows
       for row in rows {
-        // The origin of a failover time is no difference.
+        // The origin of a failover time does not count as a difference.
         let values = row.values.map { $0?.replacing(/\ \((VIP|default|VIP, default)\)/, with: "") }
         #expect(row.differs == (values[0] != values[1]), "\(row)")
       }
