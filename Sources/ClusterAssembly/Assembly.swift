@@ -218,13 +218,16 @@ package struct Assembly {
       Notices.line(forTie: $0.path, among: $0.clusterCount, rule: $0.rule)
     }
     let resolved = resolver.resolved
-    let separate = resolved.filter {
+    let groups = resolved.filter {
       $0.kind == .explicit && $0.documents.allSatisfy { $0.part.nodesStatedAt == nil }
-    }.map(\.path)
+    }
+    let separate = groups.map(\.path)
+    let fileCount = Set(groups.flatMap(\.documents).map(\.path)).count
+    let manner = fileCount > groups.count ? "in \(groups.count) groups" : "separately"
     if separate.count > 1 {
       notices.append(
         Notice(
-          "checking \(separate.count) per-node files separately; pass their directory or --merge to "
+          "checking \(fileCount) per-node files \(manner); pass their directory or --merge to "
             + "check them as one cluster"))
     } else if let path = separate.first, resolved.contains(where: { $0.path != path }) {
       notices.append(
