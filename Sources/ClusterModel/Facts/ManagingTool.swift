@@ -29,11 +29,14 @@ public enum ManagingTool: String, CaseIterable, Sendable {
 
   /// Parses an option, ignoring case and punctuation.
   public init?(option: String) {
-    func key(_ text: String) -> String { text.inLowercase.filter { $0.isLetter || $0.isNumber } }
-    guard let tool = Self.allCases.first(where: { key($0.option) == key(option) }) else {
-      return nil
-    }
+    guard let tool = Self.byKey[Self.key(option)] else { return nil }
     self = tool
+  }
+
+  private static let byKey = Dictionary(uniqueKeysWithValues: allCases.map { (key($0.option), $0) })
+
+  private static func key(_ text: String) -> String {
+    text.inLowercase.filter { $0.isLetter || $0.isNumber }
   }
 
   /// Returns the tool that keeps its certificates at a path.

@@ -7,7 +7,8 @@ package enum ProcessListFormat: Format {
   package static let signature: Signature = .all(.servers, .commands)
 
   package static func detect(_ input: FormatInput) -> Detection {
-    guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage
+    guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,
+      !input.isData || !input.contains("{{")
     else { return .none }
     return input.file.lines.prefix(maxLinesSearched).contains {
       RunningCommand.start(in: $0, of: input.file) != nil

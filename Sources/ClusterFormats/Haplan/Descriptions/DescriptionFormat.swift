@@ -38,6 +38,7 @@ package enum DescriptionFormat: Format {
       return ["etcd", "stacked", "k3s", "rke2"].contains(where: text.hasSubstring)
         || ["master", "plane"].contains(where: text.hasSubstring)
           && RoleWords.mentions(RoleWords.controlPlane, in: node.text)
+          && (!text.hasSubstring(" ") || MachineItem.roles(in: text) != nil)
     }
     guard depth < maxDepth, !node.isAlias else { return false }
     return isRelevant(node) || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }

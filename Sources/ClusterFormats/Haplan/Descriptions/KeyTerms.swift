@@ -35,13 +35,24 @@ struct KeyTerms {
   init?(_ text: String) {
     let letters = Array(text.inLowercase.utf8.filter { !"-_. /+&".utf8.contains($0) })
     guard (1...Self.maxLength).contains(letters.count) else { return nil }
+    // For each offset, the words that start there. Most keys of other files end at the first one.
+    var words = [[(end: Int, term: Term)]](repeating: [], count: letters.count)
+    var isReached = [true] + [Bool](repeating: false, count: letters.count)
+    for start in letters.indices where isReached[start] {
+      for word in Self.vocabulary[Int(letters[start])]
+      where letters[start...].starts(with: word.letters) {
+        words[start].append((start + word.letters.count, word.term))
+        isReached[start + word.letters.count] = true
+      }
+    }
+    guard isReached[letters.count] else { return nil }
     // For each offset, the split of the remaining letters into the fewest words.
     var splits = [[Term]?](repeating: nil, count: letters.count) + [[]]
     for start in letters.indices.reversed() {
-      for end in (start + 1...min(letters.count, start + Self.maxWordLength)).reversed() {
-        guard let rest = splits[end], let term = Self.vocabulary[letters[start..<end]],
-          rest.count + 1 < splits[start]?.count ?? .max
-        else { continue }
+      for (end, term) in words[start] {
+        guard let rest = splits[end], rest.count + 1 < splits[start]?.count ?? .max else {
+          continue
+        }
         splits[start] = [term] + rest
       }
     }
@@ -137,15 +148,20 @@ struct KeyTerms {
   // MARK: Vocabulary
 
   private static let maxLength = 64
-  private static let maxWordLength = 18
 
-  private static let correctable = vocabulary.keys.filter { $0.count > 3 }
+  private static let correctable = vocabulary.joined().map(\.letters).filter { $0.count > 3 }
     .map { String(decoding: $0, as: UTF8.self) }.sorted().flatMap { [$0, $0 + "s"] }
 
-  private static let vocabulary: [ArraySlice<UInt8>: Term] = Dictionary(
-    uniqueKeysWithValues: table.flatMap { term, words in
-      words.split(separator: " ").map { (Array($0.utf8)[...], term) }
-    })
+  /// The words by their first byte, longest first.
+  private static let vocabulary: [[(letters: [UInt8], term: Term)]] = {
+    var all = [[(letters: [UInt8], term: Term)]](repeating: [], count: 256)
+    for (term, words) in table {
+      for word in words.utf8.split(separator: 0x20).map(Array.init) {
+        all[Int(word[0])].append((word, term))
+      }
+    }
+    return all.map { $0.sorted { $0.letters.count > $1.letters.count } }
+  }()
 
   /// Plurals need no entry, because `s` is a filler.
   private static let table: [(Term, String)] = [

@@ -117,9 +117,8 @@ enum PasteCleanup {
       let result = Formats.readWholeFile(input)
       if result.isValid { return result }
     }
-    // Parsing is much faster than looking for prompts and titles.
-    if ["yaml", "yml", "json"].contains(input.ending), !input.isNamed, isWellFormed(input.documents)
-    {
+    // A template or a well-formed file is not a paste, and looking for prompts and titles is slow.
+    if input.isData, !input.isNamed, input.controlFlow != nil || isWellFormed(input.documents) {
       return nil
     }
     var texts = PastedText.texts(of: input.file)

@@ -64,8 +64,10 @@ final class PlaybookFiles {
 
   /// Returns whether a file has a name as a key, as an INI variable, or after `register` or `name`.
   static func mayDefine(_ name: String, in file: SourceFile) -> Bool {
-    let text = String(decoding: file.bytes, as: UTF8.self)
-    return ["\(name):", "\(name)=", ": \(name)\n"].contains { text.hasSubstring($0) }
+    func has(_ text: String) -> Bool {
+      ByteSearch.firstIndex(of: text, in: file.bytes, from: 0) != nil
+    }
+    return has(name) && ["\(name):", "\(name)=", ": \(name)\n"].contains(where: has)
   }
 
   /// Returns whether Ansible itself, or any playbook or role that has been read, may define a variable.
