@@ -37,7 +37,7 @@ public struct Requirements: Sendable {
   /// The failures to survive while any one node is drained.
   public let duringMaintenance: Located<[Failures]>?
   /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
-  public let unavailability: Located<Double>?
+  public var unavailability: Located<Double>?
   /// The maximum leader takeover time, in nanoseconds.
   public let controllerTakeover: Located<Int64>?
   /// The minimum remaining validity of certificates, in seconds.

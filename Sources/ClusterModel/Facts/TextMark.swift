@@ -54,11 +54,14 @@ public struct TextMark: Sendable, Hashable {
 
   /// The details of an unread key that could change the verdict.
   public struct Concern: Sendable, Hashable {
-    public let hint: Hint
+    /// The way to restate the key; `nil` if no form fits it.
+    public let hint: Hint?
+    /// The unread text, so that `diff` can report a change.
+    public var value = ""
     /// Whether the key leaves a list of machines in doubt, so that no edit may change the machines.
     public let isAboutMachines: Bool
 
-    public init(hint: Hint, isAboutMachines: Bool) {
+    public init(hint: Hint?, isAboutMachines: Bool) {
       self.hint = hint
       self.isAboutMachines = isAboutMachines
     }

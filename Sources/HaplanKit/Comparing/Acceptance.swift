@@ -63,6 +63,7 @@ struct Acceptance {
     case .latestSeconds:
       return [.leaderElection, .etcdTiming, .requirements].contains(finding.category)
     case .voters, .nodesFound, .membersFound, .balancersFound, .memberZone, .cluster, .profile,
+      .unreadKey,
       .requirement, .limit:
       return false
     }

@@ -14,6 +14,9 @@ package struct Comparison {
     /// The path prefix that distinguishes this side's files from the other's.
     let root: String
     let settings: RuleSettings
+    private var clustersByFile: [FileID: [Cluster]] = [:]
+    /// The findings, by the result of `cluster(of:)`.
+    private(set) var findings: [String?: [Finding]] = [:]
 
     package init(_ reading: Reading, options: Options, root: String) {
       var options = options
@@ -23,6 +26,18 @@ package struct Comparison {
       report = Checking.report(of: reading, options: options)
       self.root = InputGatherer.trimmed(root)
       settings = RuleSettings(options, reading)
+      for cluster in reading.clusters {
+        for file in cluster.files { clustersByFile[file, default: []].append(cluster) }
+      }
+      findings = Dictionary(grouping: report.findings, by: cluster)
+    }
+
+    /// Returns the cluster that a finding belongs to, even if its rule is about the file.
+    func cluster(of finding: Finding) -> String? {
+      if let name = finding.cluster { return name }
+      let all = clustersByFile[finding.span.file] ?? []
+      return all.count == 1
+        ? all[0].name : all.first { $0.stated.marks.contains { $0.span == finding.span } }?.name
     }
 
     func assessment(of cluster: Cluster) -> Assessment {
@@ -86,7 +101,7 @@ package struct Comparison {
     if let before, let after {
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
-      facts = Self.excusingSpares(facts)
+      facts = Self.excusingSpares(facts) + Self.unreadChanges(before, after)
     }
     if after == nil, hasFile(before, among: head.reading.unchecked.map(\.path)) {
       facts.append(
@@ -179,6 +194,22 @@ package struct Comparison {
     ].compactMap(\.self)
   }
 
+  /// Returns a fact for each unread key that could change the verdict, and whose value has changed.
+  private static func unreadChanges(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    let old = before.stated.unreadKeys.filter { $0.concern != nil }
+    return after.stated.unreadKeys.compactMap { name, concern in
+      guard let to = concern?.value,
+        let from = old.first(where: { $0.name.value == name.value })?.concern?.value, from != to
+      else { return nil }
+      // Anything but a short number or duration may be a secret.
+      let isShown = [from, to].allSatisfy { $0.count < 6 && $0.first?.isNumber == true }
+      return .init(
+        .unreadKey, subject: "`\(name.value)` (not read)",
+        before: .init(isShown ? from : "old value"),
+        after: .init(isShown ? to : "new value"), direction: .changed)
+    }
+  }
+
   // MARK: Figures
 
   /// Losing a spare component is not a regression, unless another figure also gets worse.
@@ -253,14 +284,14 @@ package struct Comparison {
     let isAboutFiles = before == nil && after == nil
     func findings(_ side: Side, _ cluster: String?) -> [Finding] {
       cluster == nil && !isAboutFiles
-        ? [] : side.report.findings.filter { $0.cluster == cluster }
+        ? [] : side.findings[cluster] ?? []
     }
     var (old, new) = (findings(base, before), findings(head, after))
     Self.removeMatchingPairs(&old, &new) { left, right in
       left.rule == right.rule && left.message == right.message && left.severity >= right.severity
     }
     // A finding that is only suppressed now has not been resolved.
-    var hidden = head.report.suppressed.map(\.finding).filter { $0.cluster == after }
+    var hidden = head.report.suppressed.map(\.finding).filter { head.cluster(of: $0) == after }
     Self.removeMatchingPairs(&old, &hidden) { $0.rule == $1.rule && $0.message == $1.message }
     Self.removeMatchingPairs(&old, &new) { $0.rule == $1.rule && $0.severity >= $1.severity }
     // Going from one zone to two replaces the general finding with a specific one for the same risk.

@@ -32,6 +32,8 @@ struct FileReading: Sendable {
   var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
   var isOwnFormat = false
+  /// Whether the file is unsupported, and its problem says what it lacks.
+  var resemblesDescription = false
   var status = Status.unrelated
   /// The limit that the file's path and content put on the authority of its facts.
   var limit = Authority.observed
@@ -270,8 +272,10 @@ struct FileReading: Sendable {
     } else if !result.isRecognized, isNamed {
       let problem = Self.problemOfUnsupported(input)
       status = .unsupported(isWellFormed: problem == nil)
+      let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil
+      resemblesDescription = hint != nil
       problems.append(
-        problem
+        problem ?? hint
           ?? InputProblem(
             "not a supported control-plane config format", file.span.emptyStart))
     }

@@ -89,7 +89,10 @@ package struct Reading: Sendable {
 
   /// Whether every input is a well-formed file that is not control-plane config.
   package var isUnsupported: Bool {
-    !inputs.isEmpty && inputs.allSatisfy { $0.status == .unsupported(isWellFormed: true) }
+    !inputs.isEmpty
+      && inputs.allSatisfy {
+        $0.status == .unsupported(isWellFormed: true) && !$0.resemblesDescription
+      }
   }
 }
 

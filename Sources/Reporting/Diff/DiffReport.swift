@@ -14,7 +14,7 @@ package struct DiffReport {
   package enum Metric: Sendable, Hashable {
     case voters, etcdTolerates, missing, status, tolerance, singlePointsOfFailure
     case downtimeMinutesPerYear, nodesFound, membersFound, domains, memberZone
-    case balancersFound, cluster, profile, requirement
+    case balancersFound, cluster, profile, requirement, unreadKey
     /// The worst case of a failover.
     case latestSeconds(Timing)
     /// A limit that the requirements set, by its key.

@@ -77,7 +77,7 @@ enum Vocabulary {
     serviceSubnet dnsDomain disable flannel-backend flannel-iface cni cloud-provider-name \
     secrets-encryption-provider snapshot-schedule-cron snapshot-retention caFile certFile keyFile \
     dataDir imageRepository imageTag criSocket priorityClassName cpu memory check healthCheck \
-    leaseDurationSeconds KUBERNETES_SERVICE_PORT \
+    requirements redundancy sla slo leaseDurationSeconds KUBERNETES_SERVICE_PORT \
     expirationDate phase matchPolicy sideEffects operator priority vip_leasename cp_namespace \
     masterPublicName until ExecStart EnvironmentFile Restart RestartSec After Wants WantedBy LimitNOFILE
     """

@@ -135,7 +135,7 @@ import Testing
   @Test(arguments: [
     "masters: 3\nreplicas: 1\nredis: {port: 6379}",
     "masters: 1\netcd: {hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3]}\npostgresql: {version: 16}",
-    "master: {count: 2}\nworkers: 10",
+    "spark: {master: {count: 2}, workers: 10}",
     "masters: {count: 3, flags: {leader_lease_duration_ms: 2000}}\ntablets: 6",
     "replicaCount: 2\nleaderElection: {leaseDuration: 60s}",
   ])
@@ -281,7 +281,7 @@ import Testing
       try run(["check", "-o", "json", "cluster.yaml"], ["cluster.yaml": file]).findings()
         .compactMap { $0["message"] as? String }.sorted()
     }
-    #expect(spec.hasPrefix("apiVersion: haplan.dev/v1alpha1") && messages[0].count >= 4)
+    #expect(spec.contains("apiVersion: haplan.dev/v1alpha1\n") && messages[0].count >= 4)
     #expect(messages[0] == messages[1])
   }
 }

@@ -19,12 +19,7 @@ import Testing
 
   /// Returns the top-level entries of a random description.
   private func lines(_ random: inout SeededRandom) -> [String] {
-    var forms: [DescriptionForm] = []
-    for form in DescriptionForm.all.shuffled(using: &random).prefix(6)
-    where forms.allSatisfy({ $0.facts.isDisjoint(with: form.facts) }) {
-      forms.append(form)
-    }
-    return DescriptionForm.lines(of: forms) + [random.pick(Self.extras)]
+    DescriptionForm.lines(of: DescriptionForm.random(&random)) + [random.pick(Self.extras)]
   }
 
   /// Returns the scalars below a node, each with the keys above it.

@@ -61,12 +61,15 @@ extension DescribedCluster {
     }
     // A new machine must not get the name of a retired one.
     part.stated.workerNames = Set(uncounted.compactMap(\.name?.value))
-    if !description.goals.isEmpty {
+    if !description.goals.isEmpty || description.unavailability != nil {
       part.stated.requirements =
         part.stated.requirements
         ?? Requirements(
           survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
       part.stated.requirements?.survive += description.goals
+      if part.stated.requirements?.unavailability == nil {
+        part.stated.requirements?.unavailability = description.unavailability
+      }
     }
     return part
   }
@@ -133,6 +136,13 @@ extension DescribedCluster {
       ?? shared.backends?.span
     {
       part.balancers = [LoadBalancerFact(name: "lb-1", span: span)]
+      if shared.kind?.value == .cloud {
+        part.balancers[0].domains = description.spreads.filter {
+          $0.role == .balancers && !$0.isCounted
+        }.map {
+          FailureDomain(level: $0.level, names: $0.names.map(\.value), span: $0.node.span)
+        }
+      }
       // For these kinds, one entry stands for every instance. For others, the number is unknown.
       if [.cloud, .kubeVIP].contains(shared.kind?.value) { part.stated.balancersStatedAt = span }
     }
@@ -189,6 +199,6 @@ extension ClusterFragment {
     let flags = flagSets.flatMap(\.flags).flatMap { [$0.nameSpan, $0.valueSpan] }
     let goals = stated.requirements?.survive.map(\.span) ?? []
     return domains.map(\.span) + texts.map(\.span) + flags + goals
-      + [endpointPolicy?.span].compactMap(\.self)
+      + [endpointPolicy?.span, stated.requirements?.unavailability?.span].compactMap(\.self)
   }
 }

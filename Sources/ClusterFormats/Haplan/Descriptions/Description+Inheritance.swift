@@ -60,6 +60,8 @@ extension Description {
     balancer = balancer.completed(by: outer.balancer)
     overridden += Set(outer.balancer.spans).subtracting(balancer.spans)
     endpointPolicy = endpointPolicy ?? outer.endpointPolicy
+    overridden += [unavailability.flatMap { _ in outer.unavailability?.span }].compactMap(\.self)
+    unavailability = unavailability ?? outer.unavailability
     tool = tool ?? outer.tool
     workers = workers ?? outer.workers
     if header.isEmpty { header = outer.header }

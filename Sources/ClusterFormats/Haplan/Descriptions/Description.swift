@@ -36,6 +36,7 @@ struct Description {
   var balancer = Balancer()
   var settings: [Setting] = []
   var goals: [Requirements.Survive] = []
+  var unavailability: Located<Double>?
   var tool: Located<ManagingTool>?
   /// The tool, if it calls its control-plane nodes servers.
   var distribution: Located<ManagingTool>? { [.k3s, .rke2].contains(tool?.value) ? tool : nil }

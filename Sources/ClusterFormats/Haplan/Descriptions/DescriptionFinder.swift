@@ -50,6 +50,22 @@ struct DescriptionFinder {
       || ["x-", "_", "."].contains(where: name.hasPrefix)
   }
 
+  /// Returns whether an entry such as `shared` is a cluster of its own: it has nodes, and no sibling
+  /// needs them or its etcd.
+  private func isCluster(_ candidate: Candidate, among siblings: [Candidate]) -> Bool {
+    guard ["common", "global", "shared"].contains(candidate.name?.text.inLowercase),
+      candidate.mapping.span == candidate.mapping.bodySpan
+    else { return false }
+    let own = description(of: candidate.mapping)
+    guard own.statesNodes else { return false }
+    let others = siblings.filter { !Self.holdsDefaults($0.name) }.map {
+      description(of: $0.mapping)
+    }.filter(\.hasStatements)
+    let namesHosts = own.lists.contains { $0.role == .nodes && $0.machines.first?.label != nil }
+    return !others.isEmpty
+      && others.allSatisfy { $0.statesNodes && (namesHosts || $0.statesEtcd || !own.statesEtcd) }
+  }
+
   /// Returns whether a key may be the name of a cluster, as `prod` and `infra` may.
   private static func mayNameCluster(_ key: DataNode) -> Bool {
     guard let terms = KeyTerms(key.text) else { return !holdsDefaults(key) }
@@ -60,11 +76,16 @@ struct DescriptionFinder {
   private mutating func clusters(in root: DataNode) -> [Description] {
     let entries = Array(root.entries)
     let whole = description(of: root)
-    let open = entries.filter { Self.mayNameCluster($0.key) && $0.value.kind != .scalar }
+    let siblings = Self.children(of: root)
+    let open = entries.filter {
+      $0.value.kind != .scalar
+        && (Self.mayNameCluster($0.key) || isCluster(($0.key, $0.value), among: siblings))
+    }
     let collections = open.filter { isCollectionOfClusters($0, besides: whole) }
     if !collections.isEmpty {
-      let candidates = collections.flatMap { Self.children(of: $0.value) }.filter {
-        !Self.holdsDefaults($0.name) || $0.name?.text == "default"
+      let all = collections.flatMap { Self.children(of: $0.value) }
+      let candidates = all.filter {
+        !Self.holdsDefaults($0.name) || $0.name?.text == "default" || isCluster($0, among: all)
       }
       let taken = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
       var outer = description(
@@ -85,10 +106,19 @@ struct DescriptionFinder {
     let hasDefaults = entries.contains {
       Self.holdsDefaults($0.key) && description(of: $0.value).statesNodes
     }
-    let named: [(entry: Entry, own: Description)] = open.filter { $0.value.kind == .mapping }.map {
+    let sections = open.filter { $0.value.kind == .mapping }.map {
       (entry: $0, own: description(of: $0.value))
-    }.filter { entry, own in
-      if own.statesNodes, own.statesEtcd { return true }
+    }
+    // Among other clusters or beside their defaults, any name will do.
+    let isFleet =
+      sections.count(where: \.own.statesNodes) > 2
+      || entries.contains { Self.holdsDefaults($0.key) && description(of: $0.value).statesEtcd }
+    let named = sections.filter { entry, own in
+      if own.statesNodes,
+        own.statesEtcd || isFleet || HarmlessKeys.contains(entry) && whole.statesEtcd
+      {
+        return true
+      }
       if HarmlessKeys.contains(entry) || RoleWords.namesOtherProduct(entry.key.text) {
         return false
       }

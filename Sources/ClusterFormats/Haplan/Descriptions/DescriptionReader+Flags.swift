@@ -4,7 +4,7 @@ internal import Syntax
 /// Reads flags: in a mapping, a list or one string, or as keys of their own.
 extension DescriptionReader {
   /// The flags that are read without a component, by their letters. The rules need these.
-  private static let knownFlags: [String: (name: String, component: Component)] = Dictionary(
+  static let knownFlags: [String: (name: String, component: Component)] = Dictionary(
     uniqueKeysWithValues: [
       (
         Component.apiServer,
@@ -55,6 +55,7 @@ extension DescriptionReader {
       }
       return known
     }
+    if isInFlags, component == nil, name == "advertise-address" { return (name, .apiServer) }
     guard case .component(let stated) = scope.terms.subject, isInFlags else { return nil }
     return (name.contains(where: \.isUppercase) ? words.joined(separator: "-") : name, stated)
   }
@@ -67,7 +68,10 @@ extension DescriptionReader {
       }
     }
     guard isElection else { return nil }
-    let isAboutLeases = all.has(.election) || all.has(.timing(.lease))
+    let isAboutLeases =
+      all.has(.election) || all.has(.timing(.lease))
+      || own.timing != nil
+        && [.component(.controllerManager), .component(.scheduler)].contains(all.subject)
     if own.timing != nil || own.has(.duration) {
       // Many programs have a retry timeout.
       let words = KeyTerms.words(of: key).filter {

@@ -3,32 +3,63 @@ internal import Syntax
 
 /// Reads the failures that a cluster must tolerate.
 extension DescriptionReader {
-  /// The words that may accompany "survive" or "tolerate" in a key without changing its meaning.
+  /// The words that may accompany the thing that fails without changing the meaning.
   private static let goalFillers = Set(
-    "must should can to of a any single expected required desired target min minimum max num number count fault faults failure failures loss losses outage outages"
-      .split(separator: " ").map(String.init))
+    """
+    must should can may to of a an any one single full whole simultaneous concurrent expected required \
+    desired target allowed acceptable min minimum max maximum num number count
+    """.split(separator: " ").map(String.init))
+
+  static let failureWords: Set = [
+    "fault", "faults", "failure", "failures", "failed", "loss", "losses", "outage", "outages",
+    "down",
+  ]
 
   /// Returns whether a lowercase word is about surviving failures. A pod's tolerations are not.
   static func isGoalWord(_ word: String) -> Bool {
-    word.hasPrefix("surviv") || word.hasPrefix("tolera") && !word.hasPrefix("toleration")
+    ["surviv", "tolera", "withstand"].contains(where: word.hasPrefix)
+      && !word.hasPrefix("toleration")
+      || word == "lose"
   }
 
-  /// Reads `failures_to_tolerate: 2`, `survive_zone_loss: true`, `mustSurvive: zone` or
-  /// `tolerate: {nodes: 1}`.
+  /// Reads `availability: 99.95%`, whose percent sign is optional.
+  private mutating func readAvailability(_ entry: Entry, words: [String]) -> Bool {
+    let text = entry.value.text
+    guard text.hasPrefix("99"), result.unavailability == nil,
+      ["availability", "uptime"].contains(
+        Self.noun(in: words.filter { !["api", "percent", "pct"].contains($0) })),
+      let share = RequirementsReader.unavailability(
+        ofPercentage: text.hasSuffix("%") ? text : text + "%")
+    else { return false }
+    result.unavailability = Located(share, entry.value.span)
+    return true
+  }
+
+  /// Reads `failures_to_tolerate: 2`, `survive_zone_loss: true`, `mustSurvive: zone`,
+  /// `tolerate: {nodes: 1}` or `sla: {node_failures: 2}`.
   mutating func readGoal(_ entry: Entry, _ scope: Scope, below outer: [String] = []) -> Bool {
     let words = outer + KeyTerms.words(of: entry.key.text).map(\.inLowercase)
-    guard words.contains(where: Self.isGoalWord), scope.machine == nil, scope.domains.isEmpty else {
-      return false
-    }
+    guard scope.machine == nil, scope.domains.isEmpty else { return false }
+    if readAvailability(entry, words: words) { return true }
+    let hasVerb = words.contains(where: Self.isGoalWord)
+    // A number in the key, as in `survive_2_nodes`, is not among its words.
+    guard hasVerb || words.contains(where: Self.failureWords.contains),
+      !entry.key.text.contains(where: { $0.isNumber && $0 != "1" })
+    else { return false }
     let noun = Self.noun(in: words)
     let named = noun.isEmpty ? nil : Self.failureClass(named: noun)
-    guard noun.isEmpty || named != nil else { return false }
+    guard noun.isEmpty || named != nil,
+      hasVerb || scope.isIn(.goals) || named != nil && words.last == "failures"
+    else { return false }
     let implied: FailureClass =
       scope.role == .members ? .etcdMember : scope.role == .balancers ? .loadBalancer : .machine
     func add(_ failures: [Requirements.Failures], at span: Span) {
       result.goals.append(.init(failures: failures, service: .controlPlane, span: span))
     }
-    if let count = entry.value.number ?? entry.value.boolean.map({ $0 ? 1 : 0 }) {
+    let isRequired =
+      named != nil && (Self.isGoalWord(entry.value.text) || entry.value.text == "required")
+      && !entry.value.text.hasSubstring(" ")
+    if let count = entry.value.number ?? (isRequired ? 1 : entry.value.boolean.map { $0 ? 1 : 0 }) {
       guard (0...MachineLimit.most).contains(count) else { return false }
       let failures = [Requirements.Failures(className: (named ?? implied).name, count: count)]
       if count > 0 {
@@ -36,7 +67,7 @@ extension DescriptionReader {
       } else {
         result.inert.append(entry.value.span)
       }
-      if named == nil, count > 0 {
+      if named == nil || !hasVerb, count > 0 {
         result.guesses.append(
           Located(
             "`\(entry.key.text)` is the requirement \"\(failures.described)\"", entry.key.span))
@@ -49,8 +80,13 @@ extension DescriptionReader {
       let bare =
         text.value.contains(where: \.isNumber)
         ? "" : Self.noun(in: KeyTerms.words(of: text.value).map(\.inLowercase))
+      let terms = text.value.split(separator: " ").filter {
+        !Self.failureWords.contains(String($0))
+      }
       let written =
-        RequirementsReader.parseFailures(text.value) ?? [.init(className: bare, count: 1)]
+        RequirementsReader.parseFailures(terms.joined(separator: " ")) ?? [
+          .init(className: bare, count: 1)
+        ]
       let failures = written.compactMap { failure in
         Self.failureClass(named: failure.className).map {
           Requirements.Failures(className: $0.name, count: failure.count)
@@ -63,10 +99,11 @@ extension DescriptionReader {
 
   /// Returns the words that name the thing that fails.
   private static func noun(in words: [String]) -> String {
-    words.filter { !isGoalWord($0) && !goalFillers.contains($0) }.joined()
+    words.filter { !isGoalWord($0) && !goalFillers.contains($0) && !failureWords.contains($0) }
+      .joined()
   }
 
-  private static func failureClass(named noun: String) -> FailureClass? {
+  static func failureClass(named noun: String) -> FailureClass? {
     if FailureClass.names.contains(noun) { return FailureClass(noun) }
     guard let terms = KeyTerms(noun) else { return nil }
     if let level = terms.level {

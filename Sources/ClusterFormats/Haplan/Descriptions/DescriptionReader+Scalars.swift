@@ -6,6 +6,10 @@ extension DescriptionReader {
   mutating func readScalar(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
     guard scope.machine == nil else { return false }
     if let isOn = entry.value.boolean {
+      if isOn, own.terms == [.balancer(.cloud)], scope.role == .balancers {
+        readBalancerKinds(own, at: entry.key.span, scope)
+        return true
+      }
       guard own.terms == [.enabled] else {
         return !own.has(.count) && readTopology(isOn, entry, own, scope)
       }
@@ -48,7 +52,9 @@ extension DescriptionReader {
       return readHostList(entry, own, scope)
     }
     return readAddress(text.withoutCredentials, own, scope)
-      || scope.role == .members && HostReference(text).host != nil
+      || (scope.role == .members && HostReference(text).host != nil
+        || scope.role == .balancers && entry.key.text.inLowercase.hasSuffix("host")
+          && KeyTerms(text.value) == nil)
         && readHostList(entry, own, scope)
   }
 
@@ -166,7 +172,10 @@ extension DescriptionReader {
     let kinds =
       LoadBalancer.Kind(rawValue: text.value).map { [$0] }
       ?? KeyTerms(phrase: text.value)?.balancerKinds
-    return (kinds ?? []).map { Located($0, text.span) }
+      // The rest is a model or a tier, as in `azure-standard`. A host name has a digit or a dot.
+      ?? (text.value.contains { $0.isNumber || $0 == "." }
+        ? [] : KeyTerms.words(of: text.value).flatMap { KeyTerms($0)?.balancerKinds ?? [] })
+    return kinds.map { Located($0, text.span) }
   }
 
   /// Returns a list of hosts, or `nil` for anything else, such as `backends: [masters]`.

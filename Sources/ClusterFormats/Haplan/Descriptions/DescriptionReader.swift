@@ -13,12 +13,18 @@ struct DescriptionReader {
     var anchor: Span?
     var machine: String?
     var domains: [FailureDomain] = []
+    /// The enclosing keys, outermost first.
+    var path: [DataNode] = []
+
+    func isIn(_ section: Section) -> Bool { path.contains { Section(key: $0.text) == section } }
 
     var role: MachineEdit.List? { MachineEdit.List(terms.subject) }
 
     func entering(_ own: KeyTerms, at key: DataNode) -> Scope {
       var scope = self
-      (scope.terms, scope.anchor) = (terms + own, key.span)
+      scope.terms = terms + own
+      scope.anchor = key.span
+      scope.path.append(key)
       return scope
     }
   }
@@ -35,6 +41,8 @@ struct DescriptionReader {
 
   /// The entries whose keys have an unknown word.
   private var unknown: [(entry: Entry, scope: Scope)] = []
+  /// The mappings that were not understood as a whole.
+  private var sections: [(entry: Entry, scope: Scope)] = []
 
   /// Reads entries of a document, whose `body` is the document itself or its `spec`.
   static func read(
@@ -45,6 +53,7 @@ struct DescriptionReader {
     reader.result.entries = entries
     for entry in entries { reader.visit(entry, Scope()) }
     reader.readUnknownKeys()
+    for (entry, scope) in reader.sections { reader.readUnambiguousKeys(below: entry, scope) }
     reader.result.marks = facts.takeMarks()
     // k3s and RKE2 call a control-plane node a server.
     for (index, list) in reader.result.lists.enumerated()
@@ -62,7 +71,7 @@ struct DescriptionReader {
   /// Reads an entry, if it is understood.
   mutating func visit(_ entry: Entry, _ outer: Scope) {
     let (key, value) = (entry.key.text, entry.value)
-    if value == wrapper { return descend(value, outer.entering(KeyTerms(), at: entry.key)) }
+    if value == wrapper { return descend(value, Scope(anchor: entry.key.span)) }
     let own = KeyTerms(key)
     let scope = outer.entering(own ?? KeyTerms(), at: entry.key)
     // An empty collection says nothing, unless its key does: `stacked: {}`.
@@ -79,6 +88,9 @@ struct DescriptionReader {
     }
     var isRead = readSetting(entry, own, outer) || readGoal(entry, outer)
     if !isRead {
+      if value.kind == .mapping, own == nil || own?.has(.backends) == true {
+        sections.append((entry, outer))
+      }
       guard let own else { return unknown.append((entry, outer)) }
       if own.has(.kubernetes) { readDistribution(Located(String(key.prefix(4)), entry.key.span)) }
       isRead = readCommand(entry, scope) || readValue(entry, own, scope)
@@ -98,6 +110,10 @@ struct DescriptionReader {
     if own.has(.flags) || entry.value.text.hasPrefix("--") { return readFlags(entry, scope) }
     // These say something else than the keys below them seem to: `status: {masters: 2}`.
     guard !own.has(.state), !own.has(.learner) else { return false }
+    // A DNS zone is not a failure domain, and DNS servers are not nodes.
+    if own.level != nil || own.has(.machines) && scope.role == nil, scope.isIn(.foreign) {
+      return false
+    }
     if own.has(.witness) {
       return own.hasOnly(.witness, .machines, .count, .name, .address)
         && readWitnesses(entry, scope)
@@ -128,7 +144,9 @@ struct DescriptionReader {
       if names.contains(entry.key.text), entry.value.kind == .mapping {
         scope.machine = entry.key.text
         descend(entry.value, scope)
-      } else if !names.isEmpty || hasFlags, !HarmlessKeys.contains(entry) {
+      } else if !names.isEmpty || hasFlags, !HarmlessKeys.contains(entry),
+        Section(key: entry.key.text) != .foreign
+      {
         if let component = Component(rawValue: String(entry.key.text.prefix { $0 != "." })) {
           scope.terms = KeyTerms(component.program) ?? scope.terms
           visitFlags(of: entry, scope)
@@ -140,6 +158,41 @@ struct DescriptionReader {
             unknown += mapping.entries.map { ($0, inner) }
           }
         }
+      }
+    }
+  }
+
+  /// Reads the keys that have only one meaning, whatever their section is called. They never
+  /// override a statement elsewhere.
+  private mutating func readUnambiguousKeys(below section: Entry, _ outer: Scope) {
+    var scope = outer.entering(KeyTerms(section.key.text) ?? KeyTerms(), at: section.key)
+    // A section with nodes of its own is another cluster, and one with a number is a machine.
+    // A misspelled component is reported instead, because its settings do not apply to the others.
+    guard !scope.isIn(.foreign), !HarmlessKeys.contains(section), scope.role != .balancers,
+      KeyTerms.corrected(section.key.text).flatMap({ KeyTerms($0) })?.subject == nil,
+      !section.key.text.contains(where: \.isNumber) || KeyTerms(section.key.text) != nil,
+      !section.value.entries.contains(where: {
+        KeyTerms($0.key.text)?.subject == .controlPlane && $0.value.number != nil
+      })
+    else { return }
+    if scope.terms.has(.backends) { scope.terms = outer.terms }
+    for entry in section.value.entries where !HarmlessKeys.contains(entry) {
+      let own = KeyTerms(entry.key.text)
+      let earlier = result.settings
+      if readSetting(entry, own, scope), let new = result.settings.last {
+        if earlier.contains(where: {
+          $0.flag.name == new.flag.name && $0.component == new.component
+        }) {
+          result.settings = earlier
+        }
+      } else if let own, own.has(.vip) || own.has(.endpoint) || own.subject == .loadBalancer,
+        scope.isIn(.network) && [nil, .loadBalancer].contains(own.subject)
+          || own.has(.balancer(.kubeVIP))
+          || (scope.terms + own).subjects.contains(where: { MachineEdit.List($0) == .nodes })
+      {
+        visit(entry, scope)
+      } else if !readGoal(entry, scope) {
+        readUnambiguousKeys(below: entry, scope)
       }
     }
   }

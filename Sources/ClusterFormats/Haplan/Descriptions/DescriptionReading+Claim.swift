@@ -73,7 +73,7 @@ extension DescriptionReading {
   }
 
   /// Whether an unread key names another product, or gives one as the `engine` or `type`.
-  private var namesOtherProduct: Bool {
+  var namesOtherProduct: Bool {
     let sections = description.entries.filter {
       $0.value.kind == .mapping && $0.value["etcd"] == nil && !HarmlessKeys.contains($0)
     }
@@ -94,7 +94,7 @@ extension DescriptionReading {
   }
 
   /// Whether an unknown key counts something, such as the `tablets` of a database.
-  private var countsUnknownParts: Bool {
+  var countsUnknownParts: Bool {
     hasOtherTier
       || description.workers == nil
         && unread.contains { $0.key.text.hasSuffix("s") && Int($0.value.text) != nil }

@@ -9,7 +9,7 @@ struct DescriptionReading {
   let doubts: [InputProblem]
   /// The problems in the sections of a spec, and with limits.
   let otherProblems: [InputProblem]
-  /// The unread parts, one for each key.
+  /// The unread parts, of which an unknown section is one.
   let unread: [UnreadPart]
   /// Whether the description has a key for its nodes or for etcd, even with an unreadable value.
   let hasNodes: Bool
@@ -17,6 +17,8 @@ struct DescriptionReading {
 
   /// Only this many unread keys are compared with the vocabulary, which is slow.
   private static let maxExamined = 500
+  /// The most values of one key that are examined.
+  private static let maxExaminedValues = 9
 
   init(_ description: Description, in input: FormatInput) {
     let facts = FactReader(input, isRunnable: false)
@@ -29,25 +31,43 @@ struct DescriptionReading {
     // After a contradiction, the losing statement is unread too, and needs no second report.
     let unreadable =
       cluster.problems.isEmpty ? remainder.parts.compactMap { $0.problem(in: cluster) } : []
-    doubts = cluster.problems + unreadable.map(\.problem)
+    let typos = description.entries.filter { !HarmlessKeys.contains($0) }
+      .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.compactMap(UnreadPart.missingSpace)
+    doubts = typos.isEmpty ? cluster.problems + unreadable.map(\.problem) : typos
     otherProblems = facts.problems + FlagListLimit.problems(in: [part])
-    unread = remainder.parts.filter { !$0.isEmpty }.uniqued(by: \.name)
+    unread = remainder.parts.filter { !$0.isEmpty }
     hasNodes = description.statesNodes || unreadable.contains { $0.role == .nodes }
     hasEtcd = description.statesEtcd || unreadable.contains { $0.role == .members }
   }
 
-  /// The marks for the unread keys.
+  /// The marks for the unread leaves, one for each key.
   var marks: [TextMark] {
-    let names = Set(cluster.lists.values.flatMap(\.machines).flatMap(\.hostKeys))
-    return unread.enumerated().map { index, part in
+    let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
+    let leaves =
+      unread.prefix(Self.maxExamined).flatMap(\.leaves) + unread.dropFirst(Self.maxExamined)
+    let groups = Dictionary(grouping: leaves.filter { !$0.isEmpty }, by: \.name).sorted {
+      ($0.value[0].span, $0.key) < ($1.value[0].span, $1.key)
+    }
+    // One warning covers the leaves of a section that need the same form.
+    var reported: [[String]: [TextMark.Hint?]] = [:]
+    return groups.enumerated().map { index, group in
+      var leaf = group.value[0]
       // The first key that is not examined stands for the rest, any of which could matter.
-      let concern =
-        index < Self.maxExamined
-        ? part.concern(machineNames: names)
-        : index == Self.maxExamined
-          ? .init(hint: .form("x-other: {...}"), isAboutMachines: true) : nil
+      var concern =
+        index == Self.maxExamined ? TextMark.Concern(hint: nil, isAboutMachines: true) : nil
+      for other in group.value.prefix(Self.maxExaminedValues)
+      where index < Self.maxExamined && concern == nil {
+        concern = other.concern(given: known)
+        if concern != nil { leaf = other }
+      }
+      if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil {
+        if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
+        reported[leaf.context.path, default: []].append(hint)
+      }
+      concern?.value = group.value.map { $0.value.tree.file.text($0.value.valueSpan) }.joined(
+        separator: ", ")
       return TextMark(
-        kind: .unreadKey(concern), span: part.span, text: part.name, isInUnitOrManifest: false)
+        kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)
     }
   }
 }

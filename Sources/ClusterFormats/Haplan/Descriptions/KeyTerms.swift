@@ -57,7 +57,9 @@ struct KeyTerms {
       }
     }
     guard let terms = splits[0] else { return nil }
-    self.terms = terms
+    // These product names stand for the load balancer itself.
+    let isProduct = terms.count == 1 && ["elb", "nlb"].contains(text)
+    self.terms = isProduct ? terms + [.subject(.loadBalancer)] : terms
   }
 
   /// Returns the terms of a value such as `stacked (on the masters)`, if every word is known.
@@ -66,6 +68,20 @@ struct KeyTerms {
     self.init(words.filter { !["the", "with"].contains($0) }.joined())
     // `no` and `n` count things in a key, but negate a value: `non-stacked`.
     if has(.count) || phrase.hasSubstring(".") { return nil }
+  }
+
+  /// Returns the known terms of a key with other words, if its last word names a part of the cluster:
+  /// `standby_masters` are masters, and `master_password` is not.
+  static func ending(_ key: String) -> KeyTerms? {
+    let known = words(of: key).map { KeyTerms($0) }
+    let all = known.compactMap(\.self).reduce(KeyTerms(), +)
+    guard let last = known.last ?? nil,
+      last.subject != nil || last.level != nil || last.has(.vip)
+        || last.has(.machines) && all.subject != nil
+        || all.has(.election) || all.has(.witness) || all.has(.timing(.lease))
+        || all.timing != nil && last.has(.interval)
+    else { return nil }
+    return all
   }
 
   static func + (left: KeyTerms, right: KeyTerms) -> KeyTerms {
@@ -193,7 +209,7 @@ struct KeyTerms {
     (.domain("room"), "room"), (.domain("hypervisor"), "hypervisor"),
     (.balancer(.haproxy), "haproxy"), (.balancer(.keepalived), "keepalived"),
     (.balancer(.kubeVIP), "kubevip"), (.balancer(.nginx), "nginx"), (.balancer(.envoy), "envoy"),
-    (.balancer(.cloud), "cloud managed nlb elb alb aws azure gcp"),
+    (.balancer(.cloud), "cloud managed nlb elb alb aws azure gcp octavia"),
     (.flags, "flag arg argument option opt parameter param command commandline cmdline"),
     (.election, "leader elect election"), (.timing(.lease), "lease"),
     (.timing(.renewDeadline), "renew renewal deadline"), (.timing(.retryPeriod), "retry"),
@@ -206,7 +222,7 @@ struct KeyTerms {
       "s cluster ha highavailability spec config configuration setting global metadata extra of in "
         + "on and is use has list component infra infrastructure private internal client advertise "
         + "default timing design value common shared desired label domain distribution spread "
-        + "override initial var cli startup input plan distro requirement policy availability goal"
+        + "override initial var cli startup input plan distro requirement policy availability goal main"
     ),
   ]
 }

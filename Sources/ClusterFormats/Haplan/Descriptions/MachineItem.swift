@@ -84,6 +84,11 @@ struct MachineItem {
       return problems.report(
         "this is not one host name or address; list each host as an item of its own", written.span)
     }
+    if written.value.hasSubstring("."), written.value.count(where: { $0 == "." }) < 3, !isName,
+      written.value.allSatisfy({ $0.isNumber || $0 == "." })
+    {
+      return problems.report("this is not a complete IP address", written.span)
+    }
     // This is the form of --initial-cluster.
     let parts = written.value.split(separator: "=", maxSplits: 1).map(String.init)
     if parts.count == 2, !parts[0].hasSubstring(":") {
@@ -192,7 +197,7 @@ struct MachineItem {
   }
 
   /// Whether a machine in each state belongs to the cluster. One that is merely down is neither.
-  private static let states: [String: Bool] = [
+  static let states: [String: Bool] = [
     "active": true, "enabled": true, "ready": true, "running": true, "up": true, "online": true,
     "healthy": true, "live": true, "present": true, "inservice": true, "disabled": false,
     "retired": false, "decommissioned": false, "removed": false, "absent": false, "planned": false,

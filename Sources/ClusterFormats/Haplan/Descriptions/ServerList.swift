@@ -60,7 +60,7 @@ package struct ServerList {
     ]
     let reading = DescriptionReading(description, in: input)
     part = reading.part
-    unreadKeys = reading.unread.map(\.name)
+    unreadKeys = reading.marks.map(\.text)
     problems = reading.doubts + reading.otherProblems + Self.duplicates(in: servers)
   }
 

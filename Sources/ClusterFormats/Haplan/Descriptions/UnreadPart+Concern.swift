@@ -1,33 +1,122 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Decides whether an unread part could change the verdict, and how the user can restate it.
+/// Decides whether an unread leaf could change the verdict, and how the user can restate it.
 extension UnreadPart {
-  private static let goalForm = "requirements: {survive: [1 machine]}"
+  /// The facts that were read from the rest of the description.
+  struct KnownFacts {
+    let machineNames: Set<String>
+    let counts: [MachineEdit.List: Int]
+    let requirements: Requirements?
+
+    init(_ cluster: DescribedCluster, requirements: Requirements?) {
+      machineNames = Set(cluster.lists.values.flatMap(\.machines).flatMap(\.hostKeys))
+      counts = cluster.lists.mapValues(\.machines.count)
+      self.requirements = requirements
+    }
+  }
+
   private static let stateForm = "{name: m3, status: retired}"
 
-  /// Returns the reason to warn about the part, or `nil` if nothing connects it with the control plane.
-  func concern(machineNames: Set<String>) -> TextMark.Concern? {
+  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict.
+  func concern(given known: KnownFacts) -> TextMark.Concern? {
+    let sections = (context.path + [key.text]).map { Section(key: $0) }
+    let own = KeyTerms(key.text) ?? KeyTerms.ending(key.text)
+    // `backup_masters` are masters, although `backup` is another topic.
+    if sections.dropLast(own?.subject == .controlPlane ? 1 : 0).contains(.foreign) { return nil }
     if flag != nil || context.terms.has(.flags) && value.kind != .mapping {
-      return .init(hint: Self.hint(forFlag: flag?.value ?? key.text), isAboutMachines: false)
+      return Self.hint(forFlag: flag?.value ?? key.text).map {
+        .init(hint: $0, isAboutMachines: false)
+      }
     }
-    let entries = [(key, value)] + nestedEntries
-    let texts = entries.flatMap { [$0.key.text] + $0.value.oneOrMore.map(\.value) }
+    if let concern = goalConcern(isInGoals: sections.contains(.goals), known.requirements) {
+      return concern
+    }
+    if isRedundant(given: known) || sections.contains(.goals) && value.boolean != nil { return nil }
+    // Only a spec can describe a second etcd cluster.
+    if context.terms.subject == .component(.etcd), context.path.contains("events") {
+      return .init(hint: nil, isAboutMachines: false)
+    }
+    let texts = [key.text] + value.oneOrMore.map(\.value)
     let namesMachine =
       context.list == nil
-      && texts.contains { machineNames.contains(HostName.key(EndpointURL.parse($0)?.host ?? $0)) }
+      && (texts + context.path.suffix(1)).contains {
+        known.machineNames.contains(HostName.key(EndpointURL.parse($0)?.host ?? $0))
+      }
     let hint =
-      spellingHint ?? Self.form(for: (key, value), in: context).map(TextMark.Hint.form)
-      ?? nestedEntries.firstResult { Self.form(for: $0, in: Context(path: [key.text])) }.map(
+      spellingHint ?? Self.knownFlag(in: value.oneOrMore.map(\.value)).flatMap(Self.hint)
+      ?? (form(for: own, given: known) ?? machineForm(namesMachine: namesMachine)).map(
         TextMark.Hint.form)
-      ?? Self.knownFlag(in: texts).map(Self.hint)
-      ?? (namesMachine || differsBetweenMachines ? .form(Self.stateForm) : nil)
+      ?? Self.knownFlag(in: [key.text]).flatMap(Self.hint)
     let mayListMachines =
       context.list != nil || namesMachine
-      || (context.terms + (KeyTerms(key.text) ?? KeyTerms())).terms.contains {
+      || (context.terms + (own ?? KeyTerms())).terms.contains {
         [.machines, .witness, .learner].contains($0)
       }
     return hint.map { .init(hint: $0, isAboutMachines: mayListMachines) }
+  }
+
+  /// Returns whether the leaf looks important, but adds nothing to the facts that were read.
+  private func isRedundant(given known: KnownFacts) -> Bool {
+    guard let own = KeyTerms(key.text) else { return false }
+    switch (context.terms + own).subject {
+    case .loadBalancer:
+      // keepalived's states are roles.
+      return ["master", "backup", "primary", "secondary", "standby", "passive"].contains(
+        value.text.inLowercase)
+    case .component(.controllerManager), .component(.scheduler):
+      return own.has(.count) && value.number == known.counts[.nodes]
+    case nil:
+      // Beside a control plane, a pool without a role has workers.
+      return known.counts[.nodes] != nil && context.list == nil && !own.has(.role)
+        && MachineItem.roles(inName: value.text).allSatisfy { $0 == .worker }
+        && context.path.contains { ["pool", "group"].contains(where: $0.inLowercase.hasSubstring) }
+    default: return false
+    }
+  }
+
+  private var keyWords: [String] { KeyTerms.words(of: key.text).map(\.inLowercase) }
+  private var valueWords: [String] {
+    value.oneOrMore.flatMap { KeyTerms.words(of: $0.value) }.map(\.inLowercase)
+  }
+
+  // MARK: Requirements
+
+  /// Returns the concern about a leaf that seems to state a requirement.
+  private func goalConcern(isInGoals: Bool, _ stated: Requirements?) -> TextMark.Concern? {
+    func concern(_ form: String?) -> TextMark.Concern {
+      .init(hint: form.map { .form("requirements: {\($0)}") }, isAboutMachines: false)
+    }
+    let keys = context.path.flatMap(KeyTerms.words).map(\.inLowercase) + keyWords
+    let words = keyWords + valueWords
+    let hasVerb = (keys + valueWords).contains(where: DescriptionReader.isGoalWord)
+    guard isInGoals || hasVerb || keyWords.contains("failover"),
+      value.boolean != false || words.contains("point")
+    else { return nil }
+    if keyWords.contains("failover") || keyWords.contains("takeover") {
+      return value.text.first?.isNumber == true ? concern("controllerTakeover: 30s") : nil
+    }
+    let type = words.firstResult { KeyTerms($0)?.level }
+    let isAboutFailures =
+      hasVerb || type != nil || value.text.inLowercase.hasPrefix("n+")
+      || words.contains {
+        DescriptionReader.failureWords.contains($0) || ["spof", "redundant"].contains($0)
+          || !value.text.contains(where: \.isNumber) && $0 == "downtime"
+      }
+    if isAboutFailures, !keyWords.contains("data") {
+      let count =
+        (hasVerb ? value.number : nil) ?? words.firstResult(Self.numberWords.firstIndex)
+        ?? (key.text + (value.number == nil ? value.text : "")).compactMap(\.wholeNumberValue).first
+        ?? 1
+      let goal = [Requirements.Failures(className: type ?? "machine", count: max(1, count))]
+      let isCovered = !hasVerb && stated?.survive.contains { $0.failures == goal } == true
+      return isCovered ? nil : concern("survive: [\(goal.described)]")
+    }
+    guard stated == nil else { return nil }
+    if value.text.hasPrefix("99") { return concern("availability: 99.9%") }
+    if keyWords.contains("rpo") || keyWords.contains("loss") { return concern("dataLoss: 1h") }
+    return keys.contains("requirements") || !context.path.isEmpty && value.number != nil
+      ? concern(nil) : nil
   }
 
   // MARK: Flags
@@ -41,19 +130,27 @@ extension UnreadPart {
     }
   }
 
-  private static func hint(forFlag written: String) -> TextMark.Hint {
+  /// Returns `nil` for a flag that no verdict depends on.
+  private static func hint(forFlag written: String) -> TextMark.Hint? {
     let name = FlagName.normalize(written)
     guard let meant = Spelling.nearest(to: name, among: DescriptionReader.knownFlagNames, most: 2),
       meant != name
     else {
-      return .form("COMPONENT: {flags: [--\(name.prefix(60))=VALUE]}")
+      let owners = [
+        ("leader", "scheduler"), ("etcd", "apiServer"), ("apiserver", "apiServer"),
+        ("initial", "etcd"),
+      ]
+      let component =
+        DescriptionReader.knownFlags[name.filter(\.isLetter)]?.component.program
+        ?? owners.first { name.hasPrefix($0.0) }?.1
+      return component.map { .form("\($0): {flags: [--\(name.prefix(60))=VALUE]}") }
     }
     return .spelling((written.hasPrefix("-") ? "--" : "") + meant)
   }
 
   // MARK: Near misses
 
-  private var spellingHint: TextMark.Hint? {
+  var spellingHint: TextMark.Hint? {
     if KeyTerms(key.text) != nil {
       let kinds = LoadBalancer.Kind.allCases.map(\.rawValue).filter {
         $0.count > 3 && $0 != value.text
@@ -79,37 +176,25 @@ extension UnreadPart {
 
   /// An example of each section that only the spec's reader handles.
   private static let specKeys = [
-    "requirements": goalForm, "profile": "profile: prod",
+    "requirements": "requirements: {survive: [1 machine]}", "profile": "profile: prod",
     "assumptions": "assumptions: {node: {mtbf: 180d, mttr: 1h}}",
     "webhooks": "webhooks: [{name: policy, blocks: [leases]}]",
     "dependencies": "dependencies: [{name: vault, kind: kms}]",
   ]
 
   /// Returns a form that haplan reads, if the key is about something that decides the verdict.
-  private static func form(for entry: DescriptionReader.Entry, in context: Context) -> String? {
-    let key = entry.key.text
-    let words = KeyTerms.words(of: key).map(\.inLowercase)
-    let known = words.map { KeyTerms($0) }
-    let partial = known.compactMap(\.self).reduce(KeyTerms(), +)
-    let all = context.path.flatMap(KeyTerms.words).map(\.inLowercase) + words
-    if all.contains(where: { DescriptionReader.isGoalWord($0) || $0 == "requirements" }) {
-      let level = (words + entry.value.oneOrMore.flatMap { KeyTerms.words(of: $0.value) })
-        .firstResult { KeyTerms($0)?.level }
-      return goalForm.replacing("machine", with: level ?? "machine")
+  private func form(for own: KeyTerms?, given known: KnownFacts) -> String? {
+    // A section of a spec is unread if any part of it is invalid.
+    let section = (context.path + [key.text]).first { $0 != "spec" } ?? ""
+    if section != "requirements", let example = Self.specKeys[section] { return example }
+    if keyWords.contains("heartbeat") { return "heartbeat_interval_ms: 100" }
+    guard let own else {
+      let isGroup =
+        context.terms.subject == .controlPlane && known.counts[.nodes] == nil && value.count > 0
+      return isGroup ? "masters: [{name: m1, site: a}]" : nil
     }
-    if context.path.allSatisfy({ $0 == "spec" }), let example = specKeys[key] { return example }
-    if let terms = KeyTerms(key) {
-      return form(for: terms, key: key, value: entry.value, in: context)
-    }
-    if words.contains("heartbeat") { return "heartbeat_interval_ms: 100" }
-    // The last word names the thing: `standby_masters` are masters, and `master_password` is none.
-    guard let last = known.last ?? nil,
-      last.subject != nil || last.level != nil || last.has(.vip)
-        || last.has(.machines) && partial.subject != nil
-        || partial.has(.election) || partial.has(.witness) || partial.has(.timing(.lease)),
-      entry.value.boolean == nil || partial.subject != .controlPlane
-    else { return nil }
-    return form(for: partial, key: key, value: entry.value, in: context)
+    if KeyTerms(key.text) == nil, value.boolean != nil, own.subject == .controlPlane { return nil }
+    return Self.form(for: own, key: key.text, value: value, in: context)
   }
 
   private static func form(for own: KeyTerms, key: String, value: DataNode, in context: Context)
@@ -126,6 +211,9 @@ extension UnreadPart {
     }
     if all.has(.learner) || own.has(.voting) { return "{name: e3, voting: false}" }
     if context.list != nil, own.has(.state) { return stateForm }
+    if role == .balancers, own.has(.role) {
+      return "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"
+    }
     if own.has(.role) || own.has(.name) && context.terms.has(.machines) && context.list == nil {
       return context.terms.has(.machines) || role != nil ? "nodes: [{name: m1, role: master}]" : nil
     }
@@ -147,12 +235,15 @@ extension UnreadPart {
     if let level = own.level {
       // One site for the whole cluster changes nothing.
       let isOnePlace = value.isString && role == nil && context.list == nil && !key.hasSuffix("s")
-      return isOnePlace ? nil : "masters: [{name: m1, \(level): a}]"
+      let list =
+        role == .balancers ? "loadBalancers" : role == .members ? "etcd_members" : "masters"
+      return isOnePlace || value.boolean != nil ? nil : "\(list): [{name: m1, \(level): a}]"
     }
     if own.has(.endpoint), role == .nodes || context.path.isEmpty {
       return "endpoint: 10.0.0.10:6443"
     }
-    if key.inLowercase == "topology" || own.topology != nil && role == .members
+    if key.inLowercase == "topology" && (role == .nodes || context.path.isEmpty)
+      || own.topology != nil && role == .members
       || role == .members && KeyTerms(phrase: value.text)?.topology != nil
     {
       return "etcd: stacked"
@@ -161,7 +252,10 @@ extension UnreadPart {
     let isAboutMachines =
       own.has(.count)
       ? isNumber
-      : own.has(.machines) && context.list == nil || own.subject != nil || own.has(.enabled)
+      : (own.has(.machines) && context.list == nil || own.subject != nil || own.has(.enabled))
+        && context.path.suffix(1).allSatisfy {
+          KeyTerms($0) != nil || isNumber || value.kind != .scalar
+        }
     guard isAboutMachines,
       own.hasOnly(
         .count, .machines, .enabled, .address, .endpoint, .balancer(.haproxy),
@@ -171,26 +265,62 @@ extension UnreadPart {
     case .controlPlane: "masters: [m1, m2, m3]"
     case .loadBalancer: "loadBalancers: {count: 2, vip: 10.0.0.10}"
     case .component(.etcd): "etcd: {members: [e1, e2, e3]}"
-    case .component(let component): "\(component.program): {flags: [--NAME=VALUE]}"
+    case .component(.apiServer) where isNumber: "masters: [m1, m2, m3]"
+    case .component(let component): isNumber ? nil : "\(component.program): {flags: [--NAME=VALUE]}"
     case .worker: nil
     case nil: context.path.isEmpty && !isNumber ? "nodes: [{name: m1, role: master}]" : nil
     }
   }
 
-  // MARK: States
+  // MARK: States and places
 
-  /// Whether the part sets some machines of its list apart. A value that is different on every
-  /// machine, such as a serial number, does not.
-  private var differsBetweenMachines: Bool {
-    guard let list = context.list, value.kind == .scalar, value.number == nil else { return false }
+  private static let faultWords: Set = [
+    "down", "dead", "broken", "failed", "offline", "maintenance", "drained", "cordoned", "stopped",
+    "excluded", "exclude", "standby", "inactive", "decommissioning", "unreachable",
+  ]
+  private static let hostWords: Set = [
+    "host", "hosts", "esx", "esxi", "pve", "proxmox", "kvm", "hv", "node",
+  ]
+  private static let placeWords: Set = [
+    "chassis", "enclosure", "cabinet", "row", "hall", "building", "floor", "pdu", "power", "feed",
+    "ups",
+    "switch", "region", "city", "facility", "domain",
+  ]
+
+  /// Returns the form for a state or a place that sets some machines apart. A serial number or a
+  /// model does neither.
+  private func machineForm(namesMachine: Bool) -> String? {
+    let values = valuesOfPeers
+    let distinct = Set(values).count
+    guard namesMachine || distinct > 1 else { return nil }
+    let keys =
+      (namesMachine ? context.path.flatMap(KeyTerms.words).map(\.inLowercase) : []) + keyWords
+    if (keys + valueWords).contains(where: {
+      Self.faultWords.contains($0) || MachineItem.states[$0] == false
+    })
+      || value.boolean != nil && keys.contains(where: { MachineItem.states[$0] != nil })
+    {
+      return Self.stateForm
+    }
+    guard
+      namesMachine
+        ? value.count > 1 || value.isString && !context.path.isEmpty : distinct < values.count
+    else { return nil }
+    if keys.contains(where: Self.hostWords.contains) { return "{name: m1, hypervisor: h1}" }
+    return keys.contains(where: Self.placeWords.contains) ? "{name: m1, zone: a}" : nil
+  }
+
+  /// The leaf's value on each machine of its list that has the same roles.
+  private var valuesOfPeers: [String?] {
+    guard let list = context.list, value.kind == .scalar else { return [] }
     let machines = MachineItem.items(of: list).filter {
       !$0.isWorker && $0.machine.outOfService == nil
     }
     let own = machines.first { $0.span.overlaps(key.span) }?.lists
-    let values = machines.filter { own == nil || $0.lists == own }.map {
-      $0.others.first { $0.key.text == key.text }?.value.text
+    return machines.filter { own == nil || $0.lists == own }.map { machine in
+      machine.machine.origins.firstResult { origin in
+        if case .item(_, _, let item) = origin { item[key.text]?.text } else { nil }
+      }
     }
-    let count = Set(values).count
-    return count > 1 && (count < values.count || value.boolean != nil || values.contains(nil))
   }
 }

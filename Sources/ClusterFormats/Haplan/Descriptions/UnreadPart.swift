@@ -32,9 +32,23 @@ struct UnreadPart {
 
   var isEmpty: Bool { value.kind == .scalar ? !value.isNonEmptyScalar : value.count == 0 }
 
-  /// The entries below the key, at any depth.
-  var nestedEntries: [DescriptionReader.Entry] { Self.entries(below: value) }
+  /// The values below the key that are not harmless, each with the keys above it.
+  var leaves: [UnreadPart] {
+    let mappings = ([value] + value.children).filter { $0.kind == .mapping }
+    let own = KeyTerms(key.text)
+    // The keys below a failure-domain type are names, and a typo is the cause of everything below it.
+    guard flag == nil, !mappings.isEmpty, own?.level == nil, spellingHint == nil else {
+      return [self]
+    }
+    var inner = context
+    inner.path.append(key.text)
+    inner.terms = context.terms + (own ?? KeyTerms.ending(key.text) ?? KeyTerms())
+    return mappings.flatMap(\.entries).filter { !HarmlessKeys.contains($0) }.flatMap {
+      UnreadPart(key: $0.key, value: $0.value, context: inner).leaves
+    }
+  }
 
+  /// Returns the entries below a node at any depth, apart from the harmless ones.
   static func entries(below node: DataNode) -> [DescriptionReader.Entry] {
     node.items.flatMap(entries)
       + node.entries.filter { !HarmlessKeys.contains($0) }.flatMap {
@@ -44,7 +58,27 @@ struct UnreadPart {
 
   // MARK: Problems
 
-  private static let numberWords = [
+  /// Returns the problem with `{count:1}`, which YAML reads as a key without a value, or with
+  /// `count:1` on a line of its own, which it reads as a string.
+  static func missingSpace(in entry: DescriptionReader.Entry) -> InputProblem? {
+    let node = entry.value.isNull ? entry.key : entry.value
+    guard node.kind == .scalar, node.style == .plain, let colon = node.text.firstIndex(of: ":")
+    else { return nil }
+    let key = String(node.text[..<colon])
+    let rest = node.text[colon...]
+    let terms = KeyTerms(key)
+    let isStatement =
+      entry.value.isNull
+      ? terms != nil || Int(rest.dropFirst()) ?? 0 < 80 && IPAddress.parse(node.text) == nil
+      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnly() == false || terms?.timing != nil
+    guard isStatement, !rest.hasPrefix("://"), key.allSatisfy({ $0.isLetter || "-_".contains($0) })
+    else { return nil }
+    return InputProblem(
+      "add a space after the colon; without it, YAML does not read `\(key.prefix(60))` as a key",
+      node.span)
+  }
+
+  static let numberWords = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
   ]
 

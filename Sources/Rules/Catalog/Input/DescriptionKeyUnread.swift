@@ -28,6 +28,9 @@ struct DescriptionKeyUnread: Rule {
       violation.help =
         switch concern.hint {
         case .spelling(let word): "did you mean `\(word)`?"
+        case nil:
+          "state it in a spec (see `haplan explain spec`), or prefix the key with `x-` to ignore it"
+        case .form(let form) where mark.text.hasPrefix("-"): "use a form such as `\(form)`"
         case .form(let form):
           "use a form such as `\(form)`, or prefix the key with `x-` to ignore it"
         }

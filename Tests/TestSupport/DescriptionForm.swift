@@ -1,10 +1,10 @@
 /// A form from the table in docs/descriptions.md, and the parts of a spec that say the same.
-struct DescriptionForm: Sendable {
+package struct DescriptionForm: Sendable {
   /// A fact that only one form of a description may state.
-  enum Fact { case nodes, etcd, domains, lease, heartbeat, access, goal, version }
+  package enum Fact: Sendable { case nodes, etcd, domains, lease, heartbeat, access, goal, version }
 
   /// The values of an equivalent spec.
-  struct Spec {
+  package struct Spec {
     var nodes = ["name: master-1", "name: master-2", "name: master-3"]
     var level = "zone"
     var nodeDomains: [String] = []
@@ -17,7 +17,9 @@ struct DescriptionForm: Sendable {
     var etcd: [String] = []
     var others: [String] = []
 
-    var text: String {
+    package init() {}
+
+    package var text: String {
       func list(_ items: [String], in domains: [String]) -> String {
         let placed = items.enumerated().map { index, item in
           domains.isEmpty
@@ -49,9 +51,9 @@ struct DescriptionForm: Sendable {
     }
   }
 
-  let text: String
-  let facts: Set<Fact>
-  let apply: @Sendable (inout Spec) -> Void
+  package let text: String
+  package let facts: Set<Fact>
+  package let apply: @Sendable (inout Spec) -> Void
 
   init(_ text: String, _ facts: Fact..., apply: @escaping @Sendable (inout Spec) -> Void = { _ in })
   {
@@ -61,13 +63,23 @@ struct DescriptionForm: Sendable {
   }
 
   /// Returns the lines of a description with these forms, completed by three stacked nodes.
-  static func lines(of forms: [DescriptionForm]) -> [String] {
+  package static func lines(of forms: [DescriptionForm]) -> [String] {
     let facts = forms.flatMap(\.facts)
     return forms.map(\.text) + (facts.contains(.nodes) ? [] : ["master_count: 3"])
       + (facts.contains(.etcd) ? [] : ["etcd_topology: stacked"])
   }
 
-  static let all = machines + domains + settings + access
+  /// Returns up to six forms that state different facts.
+  package static func random(_ random: inout SeededRandom) -> [DescriptionForm] {
+    var forms: [DescriptionForm] = []
+    for form in all.shuffled(using: &random).prefix(6)
+    where forms.allSatisfy({ $0.facts.isDisjoint(with: form.facts) }) {
+      forms.append(form)
+    }
+    return forms
+  }
+
+  package static let all = machines + domains + settings + access
 
   private static let machines: [DescriptionForm] = [
     .init("masters: 3", .nodes), .init("controlPlane: {replicas: 3}", .nodes),
