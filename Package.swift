@@ -77,7 +77,8 @@ let package = Package(
     module(
       "Planning",
       [
-        "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
+        "HaplanKit", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats",
+        "ClusterModel",
         "Syntax",
       ]),
     module("Migrating", ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"]),

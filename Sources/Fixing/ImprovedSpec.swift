@@ -22,20 +22,29 @@ package struct ImprovedSpec {
     self.options = options
   }
 
-  /// A spec for each cluster, whether or not it changes.
-  package var yaml: [UInt8] {
+  /// A spec for each cluster, whether or not it changes. The notices name the facts that the specs
+  /// lack, and the values that the user must still fill in.
+  package var yaml: (bytes: [UInt8], notices: [String]) {
+    let converted = Converting(reading)
+    var notices: [String] = []
     let documents = report.clusters.map { entry in
-      let bytes = Converting.yaml(of: [entry.improved], in: reading.files)
-      guard entry.fixesStartupFailures else { return bytes }
-      return startable(["cluster.yaml": bytes], cluster: entry.name) {
-        read(spec: $0["cluster.yaml"] ?? [])
-      }["cluster.yaml"] ?? bytes
+      let dropped = converted.droppedFacts(of: entry.assessment.cluster)
+      notices += dropped.notices + endpointNotices(entry.improved)
+      var bytes = Array((dropped.comments + SpecBuilder(entry.improved).yaml).utf8)
+      if entry.fixesStartupFailures {
+        bytes =
+          startable(["cluster.yaml": bytes], cluster: entry.name) {
+            read(spec: $0["cluster.yaml"] ?? [])
+          }["cluster.yaml"] ?? bytes
+      }
+      let result = read(spec: bytes)
+      notices += (result.evaluate(result.clusters).first?.rules?.errors ?? []).uniqued.map {
+        "\(entry.name): the spec still has error[\($0)]; run `haplan check` on it for the fix"
+      }
+      return bytes
     }
-    return Array(documents.joined(separator: "---\n".utf8))
+    return (Array(documents.joined(separator: "---\n".utf8)), notices)
   }
-
-  /// The values in `yaml` that the user must still fill in.
-  package var yamlNotices: [String] { report.clusters.flatMap { endpointNotices($0.improved) } }
 
   /// The changes as edits to the user's own files.
   package var edited: TopologyPatch {
@@ -171,14 +180,9 @@ package struct ImprovedSpec {
   }
 
   private func patch(_ cluster: Cluster, to changed: Cluster) -> [TextEdit]? {
-    func spec(_ cluster: Cluster) -> JSONValue {
-      guard case .object(let entries) = Converting.document(of: cluster, in: reading.files) else {
-        return .null
-      }
-      return entries.first { $0.key == "spec" }?.value ?? .null
-    }
-    return reading.file(cluster.anchor.file).flatMap {
-      SpecPatch.edits(from: spec(cluster), to: spec(changed), in: $0, at: cluster.anchor)
+    reading.file(cluster.anchor.file).flatMap {
+      SpecPatch.edits(
+        from: SpecBuilder(cluster).spec, to: SpecBuilder(changed).spec, in: $0, at: cluster.anchor)
     }
   }
 

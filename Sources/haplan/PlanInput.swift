@@ -17,10 +17,7 @@ enum PlanInput {
     func servers(in file: SourceFile) -> (request: PlanRequest, problems: [InputProblem])? {
       guard !isCluster else { return nil }
       return ServerPlanRequest.read(
-        file, named: path == "-" ? "cluster" : PathName.stem(name), goals: goals
-      ) {
-        Converting.document(of: $0, in: list.files)
-      }
+        file, named: path == "-" ? "cluster" : PathName.stem(name), goals: goals)
     }
     if list.inputs.count == 1, let input = list.inputs.first,
       let read = PlanRequestReader.read(input.file, named: PathName.stem(name))
@@ -47,7 +44,6 @@ enum PlanInput {
       let names = reading.clusters.map(\.name).joined(separator: ", ")
       throw Refusal("\(name) contains several clusters (\(names)), but plan takes only one")
     }
-    return ClusterPlanRequest.request(
-      for: cluster, document: Converting.document(of: cluster, in: reading.files), goals: goals)
+    return ClusterPlanRequest.request(for: cluster, goals: goals)
   }
 }

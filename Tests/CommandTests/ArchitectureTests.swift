@@ -15,7 +15,8 @@ import Testing
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
     "Reporting": ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
     "Planning": [
-      "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
+      "HaplanKit", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats",
+      "ClusterModel",
       "Syntax",
     ],
     "Migrating": ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"],

@@ -19,7 +19,7 @@ struct PlannedSpecTests {
       let plan = Plan(RandomRequestTests.request(&generator))
       guard let planned = plan.cluster.map({ Assessment($0) }) else { continue }
       let file = SourceFile(
-        id: FileID(0), path: "plan.yaml", bytes: Array(PlanYAML.text(plan).utf8))
+        id: FileID(0), path: "plan.yaml", bytes: Array(PlannedSpec.text(plan).utf8))
       let result = HaplanFormat.read(FormatInput(file))
       #expect(result.problems.isEmpty)
       let read = Assessment(Cluster(merging: result.parts, name: "") { _ in file })

@@ -106,7 +106,7 @@ import Testing
   static func plan(_ text: String) throws -> Plan {
     let file = SourceFile(id: FileID(0), path: "servers.yaml", text: text)
     var read = try #require(
-      ServerPlanRequest.read(file, named: "lab", goals: .init()) { _ in .null }, "\(text)")
+      ServerPlanRequest.read(file, named: "lab", goals: .init()), "\(text)")
     #expect(read.problems.isEmpty, "\(text)")
     read.request.complete(for: [])
     return Plan(read.request)

@@ -7,6 +7,16 @@ public struct Flag: Sendable, Hashable {
     case text(String)
     /// The value is unknown. The string gives the reason, such as an unset variable.
     case unknown(String)
+
+    /// A secret that a spec omits. It stands for the value that the cluster already has.
+    public static let withheld = unknown("its value was withheld")
+    /// The text of `withheld` in a spec.
+    public static let withheldText = "<withheld>"
+
+    /// Returns whether a text in a spec is `withheldText`, or has a mask from haplan's output.
+    public static func isWithheld(_ text: String) -> Bool {
+      text == withheldText || text.hasSubstring("***") || text == "**"
+    }
   }
 
   /// The name without leading dashes, and with underscores replaced by dashes: `etcd-servers`.

@@ -61,6 +61,16 @@ extension TopologyEditor {
     }
   }
 
+  /// Makes a learner a voting member, and adds it to each list that has all of the others.
+  mutating func promote(_ learner: Int) {
+    let voters = members.indices.filter { !members[$0].isLearner }
+    members[learner] = members[learner].with(isLearner: false)
+    apiServers = apiServers.map { server in
+      server.servers.members == voters && !usesOnlyLocalMember(server)
+        ? listing(server, also: learner) : server
+    }
+  }
+
   /// Returns whether an API server is configured to use only its local member.
   private func usesOnlyLocalMember(_ server: APIServer) -> Bool {
     let own = members.indices.filter {

@@ -68,7 +68,7 @@ struct TopologyEditor {
     case .leaseLocally: balancers = balancers.map { $0.usingLocalLease() }
     case .shareEndpoint: sharesEndpoint = true
     case .promote(let names):
-      members = members.map { names.contains($0.name) ? $0.with(isLearner: false) : $0 }
+      for index in members.indices where names.contains(members[index].name) { promote(index) }
     case .forget(let name):
       guard let index = members.firstIndex(where: { $0.name == name }) else { return false }
       removedMembers.insert(index)

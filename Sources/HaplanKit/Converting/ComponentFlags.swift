@@ -1,24 +1,33 @@
-internal import ClusterModel
+internal import ClusterFormats
+package import ClusterModel
 internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
 /// The component flags for a spec, split into those that all machines share and per-machine
 /// overrides. An unknown flag gets a placeholder if fault tolerance depends on it.
-struct ComponentFlags {
+package struct ComponentFlags: Sendable {
+  /// Flags in the order in which they are written.
+  package typealias List = [(key: String, value: String)]
+
   /// The placeholder for an unknown value.
-  static let unknown = "<unknown>"
+  package static let unknown = "<unknown>"
 
-  private var shared: [Component: [(key: String, value: String)]] = [:]
-  private var own: [Component: [String: [(key: String, value: String)]]] = [:]
+  package var shared: [Component: List] = [:]
+  /// The other flags, by machine name.
+  package var own: [Component: [String: List]] = [:]
 
-  init(_ cluster: Cluster) {
+  package init() {}
+
+  package init(_ cluster: Cluster) {
     for component in Component.allCases {
       let invocations = cluster.invocations(of: component)
       let flags = invocations.map { Self.flags(of: $0, cluster) }
       guard let first = flags.first else { continue }
+      let isAlone = Set(invocations.map(\.machine)).count == 1
       let commonFlags = first.filter { flag in
         flags.allSatisfy { other in other.contains { $0 == flag } }
+          && !(isAlone && invocations[0].machine != nil && Self.isOwnAddress(flag))
       }
       shared[component] = commonFlags
       for (invocation, flags) in zip(invocations, flags) {
@@ -30,6 +39,14 @@ struct ComponentFlags {
     }
   }
 
+  /// Every flag of every component and machine, in a fixed order.
+  package var all: List {
+    Component.allCases.flatMap { component in
+      shared[component, default: []]
+        + own[component, default: [:]].sorted { $0.key < $1.key }.flatMap(\.value)
+    }
+  }
+
   /// Returns the flags that all machines share, or `nil` if there are none.
   func commonFlags(_ component: Component) -> JSONValue? { Self.map(shared[component] ?? []) }
 
@@ -38,19 +55,34 @@ struct ComponentFlags {
     Self.map(own[component]?[machine] ?? [])
   }
 
-  private static func map(_ flags: [(key: String, value: String)]) -> JSONValue? {
+  private static func map(_ flags: List) -> JSONValue? {
     flags.isEmpty ? nil : .object(flags.map { ($0.key, .text($0.value)) })
+  }
+
+  /// Returns whether a flag has the address of its own machine, which no other machine may inherit.
+  package static func isOwnAddress(_ flag: List.Element) -> Bool {
+    ["advertise-address", "bind-address"].contains(flag.key)
+      && IPAddress.parse(flag.value).map { !$0.isLoopback && !$0.isUnspecified } == true
+  }
+
+  /// Returns the text to write for a value. A mask would read back as the value itself.
+  private static func written(_ text: String, ofFlag name: String) -> String {
+    let text =
+      name == "etcd-servers"
+      ? text.fields(at: ",", keepsEmpty: true).map { String($0).withoutCredentials }.joined(
+        separator: ",") : text
+    return Redactor.value(text, ofFlag: name) == text ? text : Flag.Value.withheldText
   }
 
   private static func flags(
     of invocation: Invocation, _ cluster: Cluster
-  ) -> [(key: String, value: String)] {
+  ) -> List {
     let component = invocation.component
     let server = cluster.apiServers.first { $0.name == invocation.machine }
     // The installer's defaults may give the etcd endpoints that the command line does not show.
     let isResolved = component == .apiServer && server?.servers.members.isEmpty == false
     let wanted = isResolved ? [] : flagsAffectingTolerance(component)
-    var flags: [(key: String, value: String)] = []
+    var flags: List = []
     for flag in invocation.flags where !identifiesMember(flag.name, component) {
       if invocation.hasConfigurationFile, flag.name == "config" || flag.name == "config-file" {
         continue
@@ -60,9 +92,11 @@ struct ComponentFlags {
         urls != flag.list(in: nil)?.map(\.value)
       {
         // A proposed change has removed or replaced a member.
-        flags.append((flag.name, Redactor.value(urls.joined(separator: ","), ofFlag: flag.name)))
+        flags.append((flag.name, written(urls.joined(separator: ","), ofFlag: flag.name)))
       } else if let text = flag.text {
-        flags.append((flag.name, Redactor.value(text, ofFlag: flag.name)))
+        flags.append((flag.name, written(text, ofFlag: flag.name)))
+      } else if flag.value == .withheld {
+        flags.append((flag.name, Flag.Value.withheldText))
       } else if wanted.contains(flag.name) {
         flags.append((flag.name, unknown))
       }
@@ -72,10 +106,13 @@ struct ComponentFlags {
         flags.append((name, unknown))
       }
     }
-    if server?.listsNewMember == true { return flags.filter { $0.key != "etcd-servers" } }
+    if component == .apiServer, server?.listsNewMember == true {
+      return flags.filter { $0.key != "etcd-servers" }
+    }
     if component == .apiServer, server?.servers.source == .list {
       let endpoints = server?.servers.endpoints.map(\.text.value) ?? []
-      flags.append(("etcd-servers", endpoints.joined(separator: ",")))
+      flags.append(
+        ("etcd-servers", written(endpoints.joined(separator: ","), ofFlag: "etcd-servers")))
     }
     return flags
   }

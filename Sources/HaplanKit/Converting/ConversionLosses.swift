@@ -6,26 +6,33 @@ internal import Rules
 internal import Settings
 internal import Syntax
 
-/// Finds what a converted spec lacks, by reading it back and evaluating it like the original.
-package enum ConversionLosses {
-  /// Returns one notice for each fact that the specs drop, and for each answer that changes.
-  package static func notices(_ reading: Reading, converted bytes: [UInt8]) -> [String] {
-    let converted = Reading.read(spec: bytes, like: reading.options)
-    let specs = converted.clusters.sorted { $0.anchor < $1.anchor }
-    guard specs.count == reading.clusters.count else { return [] }
+/// The sentences that name what a converted spec lacks.
+struct ConversionLosses {
+  /// The facts that a spec has no key for.
+  var facts: [String] = []
+  /// The parts of the summary that change as a result.
+  var answers: [String] = []
+
+  var all: [String] { facts + answers }
+
+  /// Returns the losses of each cluster, by evaluating its spec like the original.
+  static func all(of reading: Reading, specs: [Cluster], in converted: Reading)
+    -> [ConversionLosses]
+  {
     let (old, new) = (Side(reading), Side(converted))
-    return zip(reading.clusters, specs).flatMap { cluster, spec -> [String] in
+    return zip(reading.clusters, specs).map { cluster, spec in
       let (before, after) = (old.assessment(of: cluster), new.assessment(of: spec))
       let kept = new.rules(of: spec)
-      let rules = old.rules(of: cluster).filter { rule, severity in
+      let known = old.rules(of: cluster)
+      let raised = kept.filter { $1 == .error && known[$0] != .error }.keys.sorted()
+      let rules = known.filter { rule, severity in
         kept[rule].map { $0 < severity } ?? true
       }.keys.sorted()
       var (summary, changed) = (before.designSummary, after.designSummary)
       (summary.fixSteps, changed.fixSteps) = (before.smallestFix, after.smallestFix)
-      let lines =
-        dropped(before, after, rules: rules).map { "the spec drops \($0)" }
-        + differences(summary, changed)
-      return lines.map { "\(cluster.name): \($0)" }
+      return ConversionLosses(
+        facts: dropped(before, after, rules: rules).map { "the spec drops \($0)" },
+        answers: raised.map { "the spec makes \($0) an error" } + differences(summary, changed))
     }
   }
 
@@ -56,6 +63,8 @@ package enum ConversionLosses {
     let kept = Set(after.cluster.dependencies.map(\.element))
     let dependencies = before.cluster.dependencies.filter { !kept.contains($0.element) }
     let unread = before.cluster.stated.unreadKeys.map(\.name.value)
+    let secrets = after.cluster.flagSets.flatMap(\.flags).filter { $0.value == .withheld }
+      .map { "--\($0.name)" }.uniqued.sorted()
     let candidates: [(isDropped: Bool, fact: String)] = [
       (!unread.isEmpty, "the keys that were not read: \(Words.truncated(unread, after: 6))"),
       (
@@ -63,8 +72,8 @@ package enum ConversionLosses {
         "which machines and members are down right now"
       ),
       (
-        before.requirements.count > after.requirements.count,
-        "the requirements from .haplan.yaml or --survive"
+        !secrets.isEmpty,
+        "the possibly secret \(secrets.count == 1 ? "value" : "values") of \(Words.listed(secrets))"
       ),
       (
         before.tolerance(of: .etcdQuorum, against: .machine) != nil

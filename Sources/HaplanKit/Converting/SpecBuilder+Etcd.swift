@@ -1,3 +1,4 @@
+internal import ClusterFormats
 internal import ClusterModel
 internal import Syntax
 
@@ -9,11 +10,21 @@ extension SpecBuilder {
     guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else { return nil }
     var map = SpecMap()
     map.add("topology", topology(of: etcd))
-    map.add("members", .list(etcd.members.map(member)))
+    if !isCompact || !areMembersImplied { map.add("members", .list(etcd.members.map(member))) }
     map.add("flags", flags)
     map.add("overrides", .list(cluster.overrides.map(override)))
     map.add("backup", backup)
-    return map.value
+    return isCompact && map.entries.count == 1 ? map.entries[0].value : map.value
+  }
+
+  /// Whether `topology: stacked` says everything about the members.
+  private var areMembersImplied: Bool {
+    let members = cluster.etcd.members
+    return cluster.etcd.topology?.value == .stacked
+      && members.compactMap(\.node).map { cluster.nodes[$0].name }
+        == cluster.controlPlaneNodes.map(\.name)
+      && members.allSatisfy { !$0.isLearner && $0.peerURLs.isEmpty }
+      && flags.own[.etcd, default: [:]].values.allSatisfy(\.isEmpty)
   }
 
   private func override(_ etcd: EtcdCluster) -> JSONValue {
@@ -36,7 +47,7 @@ extension SpecBuilder {
     if nodes.contains(false), isControlPlaneSeen {
       return EtcdCluster.Topology.external.rawValue
     }
-    if etcd.isComplete, !nodes.isEmpty, nodes.allSatisfy({ $0 == true }) {
+    if fits, etcd.isComplete, !nodes.isEmpty, nodes.allSatisfy({ $0 == true }) {
       return EtcdCluster.Topology.stacked.rawValue
     }
     return "unknown"
@@ -53,7 +64,7 @@ extension SpecBuilder {
     if urls.isEmpty, member.peerURLs.isEmpty, let node, !node.isControlPlane,
       let address = node.address
     {
-      urls = ["https://\(address.value):2379"]
+      urls = ["https://\(HostPort(host: address.value, port: StandardPort.etcd).text)"]
     }
     map.add("clientURL", Self.oneOrMore(urls))
     map.add("peerURL", Self.oneOrMore(member.peerURLs.map(\.value)))
@@ -70,6 +81,7 @@ extension SpecBuilder {
   }
 
   private static func oneOrMore(_ texts: [String]) -> JSONValue? {
-    texts.count > 1 ? .texts(texts) : texts.first.map { .text($0) }
+    let texts = texts.map(\.withoutCredentials)
+    return texts.count > 1 ? .texts(texts) : texts.first.map { .text($0) }
   }
 }

@@ -1,29 +1,46 @@
 internal import ClusterFormats
-internal import ClusterModel
+package import ClusterModel
 internal import FaultTolerance
-internal import Syntax
+package import Syntax
 
-/// Builds a `Cluster` spec that has the same fault tolerance as a cluster.
-struct SpecBuilder {
+/// Builds the `Cluster` spec of a cluster from the model alone, for `convert`, `improve` and `plan`.
+package struct SpecBuilder {
+  /// Whether to use the short forms of keys, and one line for each machine.
+  package var isCompact = false
+  /// The files to list under `sources`.
+  package var sources: [(path: String, node: String?)] = []
+  /// The meaning of each placeholder address, for the `replace:` comment on its lines.
+  package var placeholders: [String: String] = [:]
+
   let cluster: Cluster
-  private let sources: SpecSources
   let flags: ComponentFlags
   /// The etcd endpoint policy of each API server.
   private let policies: [EndpointPolicy?]
 
-  init(_ cluster: Cluster, _ sources: SpecSources) {
+  package init(_ cluster: Cluster) {
     self.cluster = cluster
-    self.sources = sources
     flags = ComponentFlags(cluster)
     policies = cluster.apiServers.map { server in
       if case .policy(let policy) = server.servers.source { return policy }
+      // Unless etcd is stacked, a spec assumes that every member is listed.
+      if server.servers.source == .assumed, cluster.etcd.topology?.value != .stacked,
+        server.servers.members.count == 1, cluster.etcd.members.count > 1
+      {
+        return .local
+      }
       // A new member has no address yet, so the list cannot be written out.
       guard server.listsNewMember else { return nil }
       return server.servers.members.count > 1 ? .all : .local
     }
   }
 
-  var document: JSONValue {
+  /// The document as YAML.
+  package var yaml: String {
+    SpecYAML(document, isCompact: isCompact, placeholders: placeholders).text
+  }
+
+  /// The whole document.
+  package var document: JSONValue {
     var root = SpecMap()
     root.add("apiVersion", ClusterSchema.apiVersion)
     root.add("kind", ClusterSchema.kind)
@@ -34,35 +51,41 @@ struct SpecBuilder {
     return root.value
   }
 
-  private var spec: JSONValue {
+  /// The value of its `spec` key.
+  package var spec: JSONValue {
     var spec = SpecMap()
     let release = cluster.version.map { "\($0.major).\($0.minor)" }
     spec.add("kubernetesVersion", cluster.kubernetesVersion?.value ?? release)
-    spec.add("profile", cluster.stated.profile.map { $0.value?.rawValue ?? "auto" })
+    spec.add(
+      "profile",
+      cluster.stated.profile.map { $0.value?.rawValue ?? "auto" } ?? impliedProfile?.rawValue)
     spec.add("managedBy", cluster.managingTool?.option)
     spec.add("partial", .texts(partialLists))
     spec.add("seen", .texts(seen))
     spec.add("controlPlane", controlPlane)
-    spec.add("datastore", cluster.stated.otherDatastore?.value)
+    spec.add("datastore", cluster.stated.otherDatastore?.value.withoutCredentials)
     spec.add("etcd", etcd)
-    let balancers = cluster.balancers.map(balancer) + newVIP + kubeletPath
+    // The sections of one config fail together, so as separate entries they would look redundant.
+    let balancers =
+      cluster.balancers.uniqued { [$0.machineName, $0.kind.rawValue, $0.vip?.value] }.map(balancer)
+      + newVIP + kubeletPath
     if !balancers.isEmpty {
       spec.add("loadBalancers", .list(balancers))
     } else if cluster.stated.balancersStatedAt != nil {
       spec.addEmptyList("loadBalancers")
     }
     spec.add("workers", cluster.stated.workers.map { .object([("count", .number("\($0.value)"))]) })
-    spec.add("failureDomains", .texts(levels))
+    if !isCompact || levels.count > 1 { spec.add("failureDomains", .texts(levels)) }
     spec.add("webhooks", webhooks)
     spec.add("dependencies", dependencies)
-    if cluster.stated.requirements != nil {
-      spec.add("requirements", sources.value("requirements", of: cluster).map(Self.copy))
-    }
-    if cluster.stated.assumptions != nil {
-      spec.add("assumptions", sources.value("assumptions", of: cluster).map(Self.copy))
-    }
+    spec.add("sources", .list(sources.map(Self.source)))
+    spec.add("requirements", requirements)
+    spec.add("assumptions", assumptions)
     return spec.value
   }
+
+  /// The profile that the input's format implies, and that a spec has to state.
+  private var impliedProfile: Profile? { cluster.formats.contains(.kind) ? .lab : nil }
 
   /// The failure-domain types to declare. A declared order says that the types nest, and makes the first
   /// one the main type unless there are zones.
@@ -243,21 +266,11 @@ struct SpecBuilder {
     return parsed?.port.map { "\(node.name):\($0)" } ?? node.name
   }
 
-  // MARK: Values copied from a spec
-
-  private static func copy(_ node: DataNode) -> JSONValue {
-    switch node.kind {
-    case .mapping: .object(node.entries.map { ($0.key.text, copy($0.value)) })
-    case .sequence: .list(node.items.map(copy))
-    case .scalar:
-      if let flag = node.bool() {
-        .boolean(flag)
-      } else if node.style == .plain, Double(node.text) != nil {
-        .number(node.text)
-      } else {
-        .text(node.text)
-      }
-    }
+  private static func source(path: String, node: String?) -> JSONValue {
+    var map = SpecMap()
+    map.add("path", path)
+    map.add("node", node)
+    return map.value
   }
 }
 

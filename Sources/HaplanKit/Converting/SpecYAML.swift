@@ -16,57 +16,79 @@ struct SpecMap {
   var value: JSONValue { .object(entries) }
 }
 
-/// Writes values as block YAML that parses back to the same values.
+/// Writes values as YAML that parses back to the same values.
 struct SpecYAML {
   private(set) var text = ""
+  private let isCompact: Bool
+  private let placeholders: [String: String]
 
-  /// Writes a document whose root is a mapping.
-  init(_ root: JSONValue) {
+  /// Writes a document whose root is a mapping. `SpecBuilder` describes the options.
+  init(_ root: JSONValue, isCompact: Bool, placeholders: [String: String]) {
+    self.isCompact = isCompact
+    self.placeholders = placeholders
     if case .object(let entries) = root { write(entries, indent: 0) }
   }
 
   private mutating func write(_ entries: [(key: String, value: JSONValue)], indent: Int) {
-    for (index, entry) in entries.enumerated() {
+    for (index, (key, value)) in entries.enumerated() {
       // The first key of a list item follows its dash on the same line.
       if index > 0 || !text.hasSuffix("- ") { text += String(repeating: " ", count: indent) }
-      text += "\(YAMLText.scalar(entry.key, inFlow: false)):"
-      writeAfterKey(entry.value, indent: indent)
+      text += "\(YAMLText.scalar(key, inFlow: false)):"
+      let isShort =
+        value.isEmpty
+        || isCompact
+          && (["metadata", "failureDomains", "workers"].contains(key)
+            || indent > 2 && fitsLine(value))
+      switch value {
+      case .object(let entries) where !isShort:
+        text += "\n"
+        write(entries, indent: indent + 2)
+      case .list(let items) where !isShort:
+        text += "\n"
+        for item in items { write(item: item, indent: indent + 2) }
+      default: text += " " + line(value)
+      }
     }
   }
 
-  private mutating func writeAfterKey(_ value: JSONValue, indent: Int) {
-    switch value {
-    case .object(let entries):
-      text += entries.isEmpty ? " {}\n" : "\n"
-      write(entries, indent: indent + 2)
-    case .list(let items):
-      text += items.isEmpty ? " []\n" : "\n"
-      for item in items { write(item: item, indent: indent + 2) }
-    default: text += " \(Self.inline(value))\n"
-    }
+  private func fitsLine(_ value: JSONValue) -> Bool {
+    if case .object = value { Self.inline(value).utf8.count <= 120 } else { false }
   }
 
   private mutating func write(item: JSONValue, indent: Int) {
     text += String(repeating: " ", count: indent) + "- "
     switch item {
-    case .object(let entries) where !entries.isEmpty: write(entries, indent: indent + 2)
-    default: text += "\(Self.inline(item))\n"
+    case .object(let entries) where !entries.isEmpty && !isCompact:
+      write(entries, indent: indent + 2)
+    default: text += line(item)
     }
   }
 
-  private static func inline(_ value: JSONValue) -> String {
+  /// Returns the rest of a line: a value, and a comment that names its placeholders.
+  private func line(_ value: JSONValue) -> String {
+    let notes =
+      placeholders.isEmpty ? [] : Self.hosts(in: value).compactMap { placeholders[$0] }.uniqued
+    let comment = notes.isEmpty ? "" : "  # replace: " + notes.joined(separator: ", ")
+    return Self.inline(value, inFlow: false) + comment + "\n"
+  }
+
+  private static func hosts(in value: JSONValue) -> [String] {
     switch value {
-    case .text(let text): YAMLText.scalar(text, inFlow: false)
+    case .text(let text): [EndpointURL.parse(text)?.host ?? text]
+    case .object(let entries): entries.flatMap { hosts(in: $0.value) }
+    default: []
+    }
+  }
+
+  private static func inline(_ value: JSONValue, inFlow: Bool = true) -> String {
+    switch value {
+    case .text(let text): YAMLText.scalar(text, inFlow: inFlow)
     case .number(let text): text
     case .boolean(let flag): flag ? "true" : "false"
     case .null: "null"
-    case .list(let items): "[\(items.map(inFlow).joined(separator: ", "))]"
+    case .list(let items): "[\(items.map { inline($0) }.joined(separator: ", "))]"
     case .object(let entries):
-      "{\(entries.map { "\(YAMLText.quoted($0.key)): \(inFlow($0.value))" }.joined(separator: ", "))}"
+      "{\(entries.map { "\(YAMLText.scalar($0.key)): \(inline($0.value))" }.joined(separator: ", "))}"
     }
-  }
-
-  private static func inFlow(_ value: JSONValue) -> String {
-    if case .text(let text) = value { YAMLText.quoted(text) } else { inline(value) }
   }
 }

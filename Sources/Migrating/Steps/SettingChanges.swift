@@ -39,8 +39,12 @@ struct SettingChanges {
   private func edits(from old: Invocation, to new: Invocation) -> String? {
     let set = new.flags.filter { flag in
       !Self.isPerMachine(flag.name) && flag.text != nil
-        && old.flag(flag.name)?.flag.text != flag.text
-    }.map { "--\($0.name)=\(Redactor.value($0.text ?? "", ofFlag: $0.name))" }
+        && ![flag.value, .withheld].contains(old.flag(flag.name)?.flag.value)
+    }.map { flag in
+      let text = flag.text ?? ""
+      return Redactor.value(text, ofFlag: flag.name) == text
+        ? "--\(flag.name)=\(text)" : "--\(flag.name) to its value in the target"
+    }
     let removed = old.flags.filter {
       areSpecs && !Self.isPerMachine($0.name) && new.flag($0.name) == nil
     }
@@ -60,7 +64,9 @@ struct SettingChanges {
     let changes = from.balancers.compactMap { old -> (name: String, servers: [String])? in
       guard let new = to.balancers.first(where: { $0.name == old.name }) else { return nil }
       let servers = reached(new, to).intersection(kept)
-      return servers == reached(old, from).intersection(kept) ? nil : (old.name, servers.sorted())
+      // A spec lists no backends for a load balancer that fails to start.
+      return servers.isEmpty || servers == reached(old, from).intersection(kept)
+        ? nil : (old.name, servers.sorted())
     }
     return changes.map(\.servers).uniqued.map { servers in
       let names = changes.filter { $0.servers == servers }.map(\.name)

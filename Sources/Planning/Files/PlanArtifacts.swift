@@ -13,7 +13,7 @@ package enum PlanArtifacts {
     for tool in ArtifactTool.allCases where cluster.tools.contains(tool) {
       files += try Self.files(of: cluster, for: tool)
     }
-    let spec = PlanYAML.text(plan, (cluster, files))
+    let spec = PlannedSpec.text(plan, (cluster, files))
     files.insert(Artifact(path: "cluster.yaml", text: spec, machine: nil), at: 0)
     return [SetupGuide(plan: plan, cluster: cluster, files: files).file] + files
   }

@@ -1,6 +1,6 @@
 package import ClusterModel
 internal import FaultTolerance
-package import Syntax
+internal import Syntax
 
 /// Derives a plan request from an existing cluster: the same zones, topology and requirements.
 package enum ClusterPlanRequest {
@@ -18,17 +18,7 @@ package enum ClusterPlanRequest {
     package init() {}
   }
 
-  /// Returns the request for a cluster. `document` is its spec, whose dependencies and settings the
-  /// plan keeps.
-  package static func request(for cluster: Cluster, document: JSONValue, goals: Goals = Goals())
-    -> PlanRequest
-  {
-    var request = request(for: cluster, goals: goals)
-    request.settings = KeptSettings(cluster, document: document)
-    return request
-  }
-
-  /// Returns the request for the machines alone. A cluster without requirements gets the default goals and does not shrink.
+  /// Returns the request. A cluster without requirements gets the default goals and does not shrink.
   package static func request(for cluster: Cluster, goals: Goals = Goals()) -> PlanRequest {
     var request = PlanRequest(name: cluster.name)
     request.copyRequirements(of: cluster, goals: goals)

@@ -189,10 +189,11 @@ package struct PlanRequest: Sendable {
     keepBalancers(of: cluster)
   }
 
-  /// Copies a cluster's requirements, version and addresses.
+  /// Copies a cluster's requirements, flags, version and addresses.
   mutating func copyRequirements(of cluster: Cluster, goals: ClusterPlanRequest.Goals) {
     let stated = cluster.stated.requirements
     existing = cluster
+    settings = KeptSettings(cluster)
     survive = goals.survive.isEmpty ? stated?.allFailuresToSurvive ?? [] : goals.survive
     unavailability = stated?.unavailability?.value
     assumptions = cluster.stated.assumptions

@@ -1,6 +1,6 @@
 internal import ClusterAssembly
 internal import ClusterFormats
-package import ClusterModel
+internal import ClusterModel
 internal import FaultTolerance
 package import Syntax
 
@@ -13,18 +13,15 @@ package enum ServerPlanRequest {
     let unreadKeys: [String]
   }
 
-  /// Returns the request and the file's problems, or `nil` if the file is not a server list. `document`
-  /// converts a cluster to a spec, whose settings the plan keeps.
+  /// Returns the request and the file's problems, or `nil` if the file is not a server list.
   package static func read(
-    _ file: SourceFile, named name: String, goals: ClusterPlanRequest.Goals,
-    document: (Cluster) -> JSONValue
+    _ file: SourceFile, named name: String, goals: ClusterPlanRequest.Goals
   ) -> (request: PlanRequest, problems: [InputProblem])? {
     guard let list = ServerList(file) else { return nil }
     var request = PlanRequest(name: list.part.name?.value ?? name)
     guard list.problems.isEmpty else { return (request, list.problems) }
     let cluster = Cluster(merging: [list.part], name: request.name) { _ in file }
     request.copyRequirements(of: cluster, goals: goals)
-    request.settings = KeptSettings(cluster, document: document(cluster))
     request.servers = Remarks(
       workers: list.workers, guesses: list.part.stated.guesses.map(\.value),
       unreadKeys: list.unreadKeys)

@@ -66,7 +66,8 @@ package struct Redactor: Sendable {
   /// stands for a fact that is not a flag.
   package static func value(_ value: String, ofFlag name: String) -> String {
     let bytes = Array(value.utf8)
-    let isUnknown = !name.isEmpty && !Vocabulary.isHarmless(key: name.utf8)
+    let isKeyFile = name.hasSuffix("key") && bytes[...].isPath
+    let isUnknown = !name.isEmpty && !isKeyFile && !Vocabulary.isHarmless(key: name.utf8)
     let isSecret =
       isUnknown && !Vocabulary.isKeyword(bytes)
       || SecretName(Array(name.utf8)[...])?.holdsSecret(bytes[...]) == true

@@ -110,7 +110,7 @@ extension ArraySlice<UInt8> {
       .contains(where: begins)
   }
 
-  fileprivate var isPath: Bool {
+  var isPath: Bool {
     if ["./", "../", "~/"].contains(where: begins) { return true }
     if [".pem", ".key", ".crt", ".pub", ".json", ".yaml"].contains(where: ends) { return true }
     // Base64 can begin with a slash too, but hardly with a lowercase directory name.

@@ -18,7 +18,7 @@ struct Convert: ParsableCommand {
         haplan convert -o json kubeadm.yaml
 
       Each cluster becomes one YAML document. Use --merge to combine all inputs into one cluster. \
-      Facts that a spec cannot hold are listed on standard error.
+      Facts that a spec cannot hold are named in comments and on standard error.
       """)
 
   @Option(name: .output, help: "Output format.")
@@ -30,10 +30,11 @@ struct Convert: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
+    let converted = Converting(reading)
     switch output {
-    case .yaml: try Output.deliver(Converting.yaml(reading), to: request.outputFile)
+    case .yaml: try Output.deliver(converted.yaml, to: request.outputFile)
     case .json:
-      guard let bytes = Converting.json(reading) else {
+      guard let bytes = converted.json else {
         Output.printProblems(of: reading)
         let names = reading.clusters.prefix(3).map(\.name).joined(separator: ", ")
         Output.notice(
@@ -45,9 +46,7 @@ struct Convert: ParsableCommand {
       try Output.deliver(bytes, to: request.outputFile)
     }
     if !request.isQuiet {
-      for notice in ConversionLosses.notices(reading, converted: Converting.yaml(reading)) {
-        Output.notice(notice)
-      }
+      for notice in converted.notices { Output.notice(notice) }
     }
     try Output.exitOnProblems(of: reading)
   }

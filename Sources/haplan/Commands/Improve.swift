@@ -77,16 +77,17 @@ struct Improve: ParsableCommand {
       return try apply(spec.edited, of: report, to: list, request)
     }
     let paths = request.options.paths
+    lazy var yaml = spec.yaml
     let bytes =
       switch output {
       case .text:
         ImproveText.render(
           report, input: paths.count > 1 ? "INPUT" : paths.first ?? ".", on: request.terminal)
       case .json: ImproveJSON.form(report.files).render(report)
-      case .yaml: spec.yaml
+      case .yaml: yaml.bytes
       }
     try Output.deliver(bytes, to: request.outputFile)
-    if output == .yaml { for notice in spec.yamlNotices { Output.notice(notice) } }
+    if output == .yaml { for notice in yaml.notices { Output.notice(notice) } }
     try Output.exitOnProblems(of: reading)
     try end(report)
   }

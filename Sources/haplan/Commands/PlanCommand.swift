@@ -184,7 +184,7 @@ struct PlanCommand: ParsableCommand {
     }
     let bytes =
       switch format {
-      case .yaml: PlanYAML.render(plan)
+      case .yaml: PlannedSpec.render(plan)
       case .text:
         (ServerPlanText.render(plan, command: Self.invocation, on: terminal)
           ?? PlanText.render(plan, on: terminal, progress: line.show))

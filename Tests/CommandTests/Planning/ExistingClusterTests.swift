@@ -57,7 +57,9 @@ import Testing
   @Test func `plan invents no zone`() throws {
     let spec = Specs.spec(named: "flat", "controlPlane: {count: 3}", "etcd: stacked")
     let text = try run(spec, "plan").text
-    #expect(text.contains("- {name: master-3} etcd: stacked") && !text.contains("zone"), "\(text)")
+    #expect(
+      text.contains("- {name: master-3} etcdEndpoints: local etcd: stacked")
+        && !text.contains("zone"), "\(text)")
   }
 
   @Test func `improve confirms a combined requirement`() throws {

@@ -124,7 +124,7 @@ import Testing
       "masters: ['root:hun=ter2@m1', m2]\netcd: {members: ['https://u:hunter2@e1:2379']}")
     let cluster = try #require(file.reading.clusters.first)
     #expect(cluster.nodes.map(\.name) == ["m1", "m2", "e1"])
-    #expect(!String(decoding: Converting.yaml(file.reading), as: UTF8.self).contains("ter2"))
+    #expect(!String(decoding: Converting(file.reading).yaml, as: UTF8.self).contains("ter2"))
   }
 
   @Test(arguments: [

@@ -124,7 +124,7 @@ import Testing
       let plan = Plan(request)
       #expect(plan.isProven && (plan.best?.changes != 0) == mustChange, "\(design.spec)")
       guard !mustChange else { continue }
-      let (_, planned) = try assess(String(decoding: PlanYAML.render(plan), as: UTF8.self))
+      let (_, planned) = try assess(String(decoding: PlannedSpec.render(plan), as: UTF8.self))
       #expect(Self.counts(planned.cluster) == Self.counts(assessment.cluster), "\(design.spec)")
       #expect(planned.verdict == assessment.verdict, "\(design.spec)")
     }

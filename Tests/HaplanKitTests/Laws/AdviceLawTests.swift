@@ -11,7 +11,7 @@ import Testing
 /// is written as a spec and read again, so that no part of the search takes part in the test.
 @Suite struct AdviceLawTests {
   private static func asSpec(_ cluster: Cluster, of item: LawCase) throws -> LawCase {
-    let text = Converting.yaml(of: [cluster], in: item.reading.files)
+    let text = Array(SpecBuilder(cluster).yaml.utf8)
     return try LawCase(item.name, spec: String(decoding: text, as: UTF8.self))
   }
 

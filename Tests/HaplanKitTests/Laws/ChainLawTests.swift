@@ -53,7 +53,7 @@ import Testing
       cluster.etcd.isComplete, report.clusters[0].assessment.damage == nil
     else { return [] }
     let spec = ImprovedSpec(report, of: old, list, options)
-    let new = try LawCase(name, spec: String(decoding: spec.yaml, as: UTF8.self))
+    let new = try LawCase(name, spec: String(decoding: spec.yaml.bytes, as: UTF8.self))
     let comment: Comment =
       "\(name)\n\(files.map(\.text).joined().prefix(1500))\nbecame \(new.comment)"
     let target = try #require(new.cluster, comment)
@@ -91,7 +91,7 @@ import Testing
   /// Follows the runbook, and returns whether its steps could be replayed.
   private func arrives(from old: Reading, at new: LawCase, _ comment: Comment) throws -> Bool {
     let (cluster, target) = (old.clusters[0], new.reading.clusters[0])
-    guard let start = RunbookState(cluster, old.files) else { return false }
+    guard let start = RunbookState(cluster) else { return false }
     let isStacked = cluster.etcd.members.map(\.node) == cluster.apiServers.map(\.node)
     var isReplayed = false
     for tool in [ManagingTool.etcd] + (isStacked ? [.kubeadm] : []) {

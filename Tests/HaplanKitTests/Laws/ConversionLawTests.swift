@@ -10,7 +10,8 @@ import Testing
 @Suite struct ConversionLawTests {
   private static func convert(_ item: LawCase) throws -> (Summary, Summary, said: String)? {
     guard let cluster = item.cluster else { return nil }
-    let bytes = Converting.yaml(item.reading)
+    let conversion = Converting(item.reading)
+    let bytes = conversion.yaml
     let spec = try LawCase(item.name, spec: String(decoding: bytes, as: UTF8.self))
     #expect(spec.cluster != nil, "\(item.comment)\nbecame \(spec.comment)")
     guard let converted = spec.cluster else { return nil }
@@ -20,7 +21,7 @@ import Testing
     before.headline = original.designSummary.headline
     return (
       before, spec.reading.evaluate([converted])[0].summary,
-      ConversionLosses.notices(item.reading, converted: bytes).joined(separator: "\n")
+      conversion.notices.joined(separator: "\n")
     )
   }
 
@@ -64,7 +65,8 @@ import Testing
     var (compared, exempt) = (0, 0)
     for item in LawCorpus.examples + LawCorpus.recorded {
       guard let cluster = item.cluster else { continue }
-      let bytes = Converting.yaml(item.reading)
+      let conversion = Converting(item.reading)
+      let bytes = conversion.yaml
       let spec = Reading.read(spec: bytes, like: Options())
       let comment: Comment = "\(item.comment)\nbecame\n\(String(decoding: bytes, as: UTF8.self))"
       let converted = try #require(spec.problems.isEmpty ? spec.clusters.first : nil, comment)
@@ -73,7 +75,7 @@ import Testing
       // only if `convert` reports a loss.
       let lost = before.keys.filter { after[$0] == nil }.sorted()
       #expect(
-        lost.isEmpty || !ConversionLosses.notices(item.reading, converted: bytes).isEmpty,
+        lost.isEmpty || !conversion.notices.isEmpty,
         "\(lost) \(comment)")
       let changed = before.filter { after[$0.key] ?? $0.value != $0.value }.keys.sorted()
       if changed.isEmpty {
@@ -84,7 +86,7 @@ import Testing
       #expect(
         Self.exceedsSpec(cluster, of: item),
         "\(changed.map { "\($0): \(before[$0] ?? 0) to \(after[$0] ?? 0)" }) \(comment)")
-      #expect(!ConversionLosses.notices(item.reading, converted: bytes).isEmpty, comment)
+      #expect(!conversion.notices.isEmpty, comment)
     }
     Sample.expectCases(compared, atLeast: 20_000)
     #expect(exempt < 60, "\(compared) equal figures, \(exempt) exempt inputs")

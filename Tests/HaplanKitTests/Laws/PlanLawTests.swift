@@ -23,15 +23,14 @@ import Testing
     input in
     guard let cluster = input.cluster, cluster.isControlPlaneComplete, cluster.nodes.count < 12
     else { return nil }
-    let document = Converting.document(of: cluster, in: input.reading.files)
-    let request = ClusterPlanRequest.request(for: cluster, document: document)
+    let request = ClusterPlanRequest.request(for: cluster)
     return (input, cluster, Plan(request, steps: 100_000))
   }
 
   @Test func `the planned spec has no fault that plan does not report, and no new error`() throws {
     var (checked, fixed, blocked, reported) = (0, 0, 0, 0)
     for (input, cluster, plan) in Self.plans where plan.best != nil {
-      let spec = String(decoding: PlanYAML.render(plan), as: UTF8.self)
+      let spec = String(decoding: PlannedSpec.render(plan), as: UTF8.self)
       let comment: Comment = "\(input.comment)--- plan\n\(spec)"
       let output = try LawCase("plan", spec: spec)
       guard let planned = output.cluster else {

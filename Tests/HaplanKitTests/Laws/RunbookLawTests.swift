@@ -51,7 +51,7 @@ import Testing
     _ input: LawCase, goals: [Requirements.Survive], _ counts: inout Counts,
     runbook: (Migrator) throws -> MigrationReport
   ) throws {
-    guard let cluster = input.cluster, let start = RunbookState(cluster, input.reading.files),
+    guard let cluster = input.cluster, let start = RunbookState(cluster),
       cluster.refused.isEmpty, cluster.etcd.members.allSatisfy({ $0.node != nil })
     else { return }
     let isStacked =

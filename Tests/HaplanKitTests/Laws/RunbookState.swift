@@ -23,8 +23,8 @@ struct RunbookState {
   private(set) var mistakes: [String] = []
 
   /// Returns `nil` unless the input lists every node and member.
-  init?(_ cluster: Cluster, _ files: [SourceFile]) {
-    let json = Data(Converting.document(of: cluster, in: files).render())
+  init?(_ cluster: Cluster) {
+    let json = Data(SpecBuilder(cluster).document.render())
     guard let document = try? JSONSerialization.jsonObject(with: json) as? Object,
       let rest = document["spec"] as? Object, rest["partial"] == nil,
       let nodes = (rest["controlPlane"] as? Object)?["nodes"] as? [Object],

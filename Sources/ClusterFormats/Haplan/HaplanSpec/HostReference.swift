@@ -31,7 +31,7 @@ struct HostReference {
 
 extension String {
   /// The text without the `user:password@` of a URL or a login.
-  var withoutCredentials: String {
+  package var withoutCredentials: String {
     guard let sign = utf8.lastIndex(of: UInt8(ascii: "@")),
       let colon = self[..<sign].firstIndex(of: ":")
     else { return self }

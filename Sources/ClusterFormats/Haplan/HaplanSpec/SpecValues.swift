@@ -32,6 +32,7 @@ extension ClusterSpecReader {
 
   private static func value(_ text: String) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text) { return limited }
+    if Flag.Value.isWithheld(text) { return .withheld }
     return Placeholder.isUnknown(text)
       ? .unknown("`\(text)` is an unresolved placeholder") : .text(text)
   }
@@ -57,7 +58,7 @@ extension ClusterSpecReader {
   }
 
   private mutating func mark(_ flags: [Flag]) {
-    for flag in flags {
+    for flag in flags where flag.value != .withheld {
       guard case .unknown(let text) = flag.value else { continue }
       part.stated.marks.append(
         TextMark(kind: .placeholder, span: flag.valueSpan, text: text, isInUnitOrManifest: false))

@@ -1,5 +1,3 @@
-package import ClusterModel
-
 extension [Requirements.Failures] {
   /// The failures with equal types combined, so that `1 node + 1 node` becomes 2 nodes.
   package var summed: [Requirements.Failures] {

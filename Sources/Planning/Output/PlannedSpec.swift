@@ -1,0 +1,199 @@
+internal import ClusterAssembly
+internal import ClusterModel
+internal import HaplanKit
+internal import Syntax
+
+/// Turns a plan into the cluster model, from which `SpecBuilder` writes its spec.
+package struct PlannedSpec {
+  /// The cluster with its addresses, and the files generated alongside the spec.
+  typealias Emitted = (cluster: EmittedCluster, files: [Artifact])
+
+  private let request: PlanRequest
+  private let placement: Placement
+  private let cluster: PlannedCluster
+  private let emitted: Emitted?
+
+  /// Returns the spec with suppressions for findings that follow from the request, or nothing if
+  /// there is no placement.
+  package static func render(_ plan: Plan) -> [UInt8] {
+    guard let placement = plan.best?.placement else { return [] }
+    // The weaknesses of a plan that misses a goal are not as planned.
+    let accepted =
+      plan.isFeasible ? PlanSuppressions.weaknesses(PlanEvaluation(placement, plan.request)) : []
+    return Array((PlanSuppressions.comments(on: accepted) + text(plan)).utf8)
+  }
+
+  /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.
+  static func text(_ plan: Plan, _ emitted: Emitted? = nil) -> String {
+    guard let placement = plan.best?.placement else { return "" }
+    let faults = [plan.reason].compactMap(\.self) + plan.remainingFindings
+    return faults.map { "# Not fixed by this plan: \(Visible.text($0))\n" }.joined()
+      + PlannedSpec(placement, plan.request, emitted).text
+  }
+
+  init(_ placement: Placement, _ request: PlanRequest, _ emitted: Emitted? = nil) {
+    self.request = request
+    self.placement = placement
+    self.emitted = emitted
+    cluster = PlannedCluster(placement, request)
+  }
+
+  var text: String {
+    var builder = SpecBuilder(Cluster(merging: [fragment], name: request.name) { _ in nil })
+    builder.isCompact = true
+    guard let (generated, files) = emitted else { return builder.yaml }
+    // kubespray's variables are read with the inventory.
+    builder.sources = files.filter { !$0.path.hasPrefix("group_vars/") }.map {
+      ($0.path, $0.machine)
+    }
+    for address in generated.machines.map(\.address) + generated.certificateNames {
+      builder.placeholders[address.text] = address.placeholderNote
+    }
+    return """
+      # The topology chosen by `haplan plan`, with the zones and requirements that the other files lack.
+      # README.md has the steps to build it.
+      \(builder.yaml)
+      """
+  }
+
+  /// The location of every fact, since no file has them yet.
+  private let nowhere = Span(FileID(0), 0, 0)
+
+  private func located<Value>(_ value: Value?) -> Located<Value>? {
+    value.map { Located($0, nowhere) }
+  }
+
+  private var fragment: ClusterFragment {
+    var part = ClusterFragment(format: .haplan, anchor: nowhere, isWhole: true)
+    part.kubernetesVersion = located(request.kubernetesVersion)
+    part.endpoint = located(emitted?.cluster.endpoint.text ?? request.endpoint)
+    part.endpointPolicy = located(placement.endpoints(in: request))
+    part.nodes = cluster.nodes.map(node)
+    part.nodesStatedAt = nowhere
+    part.topology = located(placement.isFullyStacked ? .stacked : .external)
+    part.members = placement.isFullyStacked ? [] : members
+    part.memberList = placement.isFullyStacked ? .onEachNode : .complete(nowhere)
+    part.balancers = request.kept.all(in: cluster).map(balancer) + cluster.balancers.map(balancer)
+    part.stated.balancersStatedAt = part.balancers.isEmpty ? nil : nowhere
+    part.flagSets = Component.allCases.flatMap(flagSets)
+    let stated = request.existing?.stated.requirements
+    part.stated.requirements = Requirements(
+      survive: request.required, duringMaintenance: nil,
+      unavailability: located(request.unavailability),
+      controllerTakeover: stated?.controllerTakeover,
+      certificatesValidFor: stated?.certificatesValidFor,
+      dataLoss: stated?.dataLoss)
+    part.stated.assumptions = request.assumptions
+    if let existing = request.existing { keepSettings(of: existing, in: &part) }
+    return part
+  }
+
+  // MARK: Machines
+
+  /// Returns a machine's address from the generated files, or else from the request.
+  private func address(of machine: PlannedCluster.Machine) -> Located<String>? {
+    located(
+      emitted?.cluster.machines.first { $0.name == machine.name }?.address.text ?? machine.address)
+  }
+
+  private func node(_ machine: PlannedCluster.Machine) -> NodeFact {
+    var fact = NodeFact(name: machine.name, span: nowhere)
+    fact.address = address(of: machine)
+    fact.otherAddresses =
+      request.existing?.nodes.first { $0.name == machine.name }?.otherAddresses ?? []
+    fact.domains = request.domains(of: machine)
+    return fact
+  }
+
+  private var members: [MemberFact] {
+    (cluster.nodes.filter { $0.member != nil } + cluster.members).map { machine in
+      var fact = MemberFact(span: nowhere)
+      fact.name = located(machine.member ?? machine.name)
+      if machine.member != nil {
+        fact.node = located(machine.name)
+      } else {
+        fact.clientURLs = [address(of: machine)?.map(EmittedAddress.clientURL)].compactMap(\.self)
+        fact.domains = request.domains(of: machine)
+      }
+      return fact
+    }
+  }
+
+  private func balancer(on machine: PlannedCluster.Machine) -> LoadBalancerFact {
+    var fact = LoadBalancerFact(name: machine.name, span: nowhere)
+    fact.kind = emitted?.cluster.proxy?.balancerKind ?? request.balancerKind ?? .haproxy
+    fact.address = address(of: machine)
+    fact.vip = located(emitted.map(\.cluster.virtualIP?.text) ?? request.virtualAddress)
+    fact.domains = request.domains(of: machine)
+    return fact
+  }
+
+  private func balancer(_ kept: KeptBalancer) -> LoadBalancerFact {
+    // An entry merges with the config of the same name, and a config is named after its machine.
+    let tools = emitted?.cluster.tools ?? []
+    let prefix =
+      tools.contains { $0.kind != .controlPlane } ? "" : tools.contains(.talos) ? "vip-" : nil
+    let name = kept.node.flatMap { node in prefix.map { $0 + node } } ?? kept.name
+    var fact = LoadBalancerFact(name: name, span: nowhere)
+    fact.kind = kept.kind
+    fact.node = located(kept.node)
+    fact.address = located(kept.address)
+    fact.vip = located(kept.vip)
+    fact.domains = kept.domains
+    return fact
+  }
+
+  // MARK: Settings
+
+  private func flagSets(of component: Component) -> [FlagSet] {
+    let flags = request.settings.flags
+    // Generated files give every machine the same flags.
+    let machines = emitted == nil ? (cluster.nodes + cluster.members).map(\.name) : []
+    let lists: [(FlagSet.Machines, ComponentFlags.List?)] =
+      [(.all, flags.shared[component])] + machines.map { (.named($0), flags.own[component]?[$0]) }
+    return lists.compactMap { machines, list in
+      guard let list, !list.isEmpty else { return nil }
+      let flags = list.map {
+        Flag(
+          name: $0.key, value: .text($0.value), nameSpan: nowhere, valueSpan: nowhere,
+          entrySpan: nowhere)
+      }
+      return FlagSet(
+        component: component, machines: machines, flags: flags, style: .mapping(stringsOnly: false),
+        anchor: nowhere, format: .haplan)
+    }
+  }
+
+  /// Copies the facts that do not depend on the topology.
+  private func keepSettings(of existing: Cluster, in part: inout ClusterFragment) {
+    part.stated.levels = existing.stated.levels
+    part.stated.profile = existing.stated.profile
+    part.stated.workers = existing.stated.workers
+    // The generated files show which tool manages the cluster.
+    if emitted?.cluster.installer == nil, let tool = existing.managingTool {
+      part.stated.management = Management(tool, evidence: .declaration)
+    }
+    part.stated.maintenance.declaredBackup = existing.backup
+    part.stated.maintenance.certificates = existing.certificates
+    part.connections[.controllerManager] = located(existing.controllerManagers.first?.path)
+    part.connections[.scheduler] = located(existing.schedulers.first?.path)
+    for var webhook in existing.stated.webhooks {
+      webhook.replicas = webhook.replicas?.map(replica)
+      part.stated.webhooks.append(webhook)
+    }
+    for var dependency in existing.dependencies where dependency.kind == .external {
+      dependency.replicas = dependency.replicas.map(replica)
+      part.stated.dependencies.append(dependency)
+    }
+  }
+
+  /// Returns where a dependency's replica runs. If its node is not in the plan, it moves to the
+  /// node's replacement, or else the machine stays in its failure domains as a worker.
+  private func replica(_ replica: Dependency.Replica) -> Dependency.Replica {
+    guard let node = request.existing?.nodes.first(where: { $0.name == replica.machine }),
+      !(cluster.nodes + cluster.members).contains(where: { $0.name == node.name })
+    else { return replica }
+    if let new = cluster.replacements[node.name] { return .init(machine: new) }
+    return node.domains.isEmpty ? replica : .init(machine: node.name, domains: node.domains)
+  }
+}
