@@ -30,6 +30,8 @@ package struct Document: Sendable {
   package var host: String?
   /// The processes and addresses of `host`.
   package var hostState: HostState?
+  /// The state of the collected hosts that have no config, for the load balancers that the document lists.
+  package var blankHosts: [String: HostState] = [:]
   /// Whether the document was collected in this run, and so shows the present.
   package var isFresh = false
   /// The kubeconfig context of the running cluster that the document was read from.

@@ -17,7 +17,8 @@ extension ImprovedSpec {
     for change in option.changes {
       switch change {
       case .completeBackends, .listMembers, .start: break
-      case .fixBalancers, .holdVIPOnEveryNode, .useLocalAPIServers, .shareEndpoint, .leaseLocally,
+      case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .shareEndpoint,
+        .leaseLocally,
         .promote:
         guard isPartial else { return nil }
       case .assumeDedicatedMachines, .addStackedMembers: return nil
@@ -186,7 +187,8 @@ extension TopologyChange {
   /// Whether the change is independent of the lists of machines, so that a patch can do without it.
   var isOfSettings: Bool {
     switch self {
-    case .fixBalancers, .holdVIPOnEveryNode, .useLocalAPIServers, .shareEndpoint, .leaseLocally,
+    case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .shareEndpoint,
+      .leaseLocally,
       .promote:
       true
     default: false

@@ -37,7 +37,7 @@ import Testing
   @Test func `every kubeadm API server lists the URLs that etcd advertises`() {
     func kubeadm(_ arguments: String) -> String {
       "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n"
-        + "etcd: {local: {extraArgs: {\(arguments)}}}\n"
+        + "controlPlaneEndpoint: api.lab:6443\netcd: {local: {extraArgs: {\(arguments)}}}\n"
     }
     let open = assessment(kubeadm("quota-backend-bytes: \"1\""), Self.nodes)
     #expect(open.singlePointsOfFailure(of: .apiWrite)?.isEmpty == true)

@@ -119,6 +119,11 @@ struct Simulator {
     if case .host(let host) = sketch.endpoint, vips.contains(host) {
       return shared.contains { $0.vip == host && leads($0) }
     }
+    // Nothing holds an endpoint that is next to the VIP of every self-hosted load balancer.
+    let haveVIPs = sketch.balancers.allSatisfy {
+      $0.vip != nil && !["cloud", "dns", "node-local"].contains($0.kind)
+    }
+    if case .host = sketch.endpoint, haveVIPs { return nil }
     return vips.count > 1 ? nil : shared.contains(where: leads)
   }
 

@@ -27,10 +27,28 @@ struct BalancerDrafts {
       return HostName.addressKey(own.value) == HostName.addressKey(vip.value)
     }
 
+    /// Returns whether another source describes the same program on the same machine.
+    func isSameInstance(as other: Draft) -> Bool {
+      guard fact.span.file != other.fact.span.file, fact.kind.isSelfHosted,
+        other.fact.kind.isSelfHosted,
+        fact.placement == nil, mayHold(other.fact.vip)
+      else { return false }
+      let isSameMachine =
+        host != nil && host == other.host
+        || fact.address != nil && fact.address?.value == other.fact.address?.value
+          && fact.address?.value != fact.vip?.value
+      let kinds: Set = [fact.kind, other.fact.kind]
+      return isSameMachine
+        && (kinds.subtracting([.other, .keepalived]).count < 2
+          || fact.vip != nil && other.fact.vip != nil)
+    }
+
     /// Adopts the node, address and failure domains of a declared load balancer.
     mutating func adoptPlacement(like described: Draft) {
       host = described.fact.node?.value ?? host
       fact.node = fact.node ?? described.fact.node
+      fact.directPort = fact.directPort ?? described.fact.directPort
+      fact.usesBGP = fact.usesBGP || described.fact.usesBGP
       fact.address = fact.address ?? described.fact.address
       let levels = Set(fact.domains.map(\.level))
       fact.domains += described.fact.domains.filter { !levels.contains($0.level) }
@@ -200,57 +218,6 @@ struct BalancerDrafts {
       isDeclared: document.part.declaresIntendedState)
   }
 
-  /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts
-  /// only if the endpoint is the proxy itself, because another load balancer in front may send it.
-  func mismatch(of draft: Draft, for endpoint: Located<String>?) -> Located<ConnectionFault>? {
-    let own = draft.fact.mismatch
-    guard own == nil || own?.value == .awaitsHeader else { return own }
-    guard draft.format.has(.configuresProxy), draft.fact.kind != .nodeLocal,
-      !draft.fact.isGuessed,
-      let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
-      [draft.fact.vip, draft.fact.address].contains(where: { address in
-        address.map { HostName.key($0.value) } == HostName.key(wanted.host)
-      }), let first = draft.fact.listenAddresses.first
-    else { return nil }
-    let isHeard = all.contains { other in
-      other.program == draft.program
-        && other.fact.listenAddresses.contains { listen in
-          let number = listen.value.split(separator: ":").last.flatMap { Int($0) } ?? 0
-          let host = HostPort.parse(listen.value)?.host ?? ""
-          return number == 0
-            || number == port
-              && Self.acceptsConnections(host, at: wanted.host, isBoth: draft.format == .envoy)
-        }
-    }
-    return isHeard ? own : Located(.listensElsewhere, first.span)
-  }
-
-  /// Returns whether a draft is a proxy whose known ports all differ from the API server's.
-  func listensOnlyOnOtherPorts(_ draft: Draft) -> Bool {
-    let ports = all.filter { $0.process == draft.process }.flatMap(\.fact.listenAddresses).map {
-      $0.value.split(separator: ":").last.flatMap { Int($0) }
-    }
-    return draft.format.has(.configuresProxy) && !ports.isEmpty
-      && ports.allSatisfy { $0 != nil && $0 != StandardPort.apiServer }
-  }
-
-  /// Returns whether all backends are other load balancers that have backends.
-  func routesToOtherBalancers(_ draft: Draft) -> Bool {
-    guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
-    let hosts = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
-      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
-    return backends.allSatisfy { hosts.contains(HostName.key($0.host)) }
-  }
-
-  /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
-  /// resolved, so they are assumed to match.
-  private static func acceptsConnections(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
-    guard let own = IPAddress.parse(host) else { return host != "localhost" }
-    guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
-    let isEvery = own.bytes.allSatisfy { $0 == 0 }
-    return own == wanted || isEvery && (isBoth || own.bytes.count == wanted.bytes.count)
-  }
-
   /// Merges each VIP-only keepalived into the proxies on its machine. A loopback-only proxy stays
   /// node-local, unless the VIP is the cluster's endpoint.
   private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
@@ -296,10 +263,13 @@ struct BalancerDrafts {
     draft.fact.kind == .keepalived && draft.fact.backends == nil && !draft.fact.vrrp.isEmpty
   }
 
-  /// Merges a declared load balancer into the one with the same name. If two declarations disagree,
+  /// Merges a declared load balancer into the one with the same name or machine. If two declarations disagree,
   /// the value becomes unknown.
   private mutating func add(described draft: Draft) {
-    guard let twin = all.firstIndex(where: { $0.name == draft.name }) else {
+    guard
+      let twin = all.firstIndex(where: { $0.name == draft.name })
+        ?? all.firstIndex(where: { $0.isSameInstance(as: draft) })
+    else {
       all.append(draft)
       return
     }

@@ -40,10 +40,11 @@ extension Cluster {
       builder.endpointNode($0.value) ?? builder.unaddressedEndpointNode($0)
     }
     let balancers = builder.buildBalancers(
-      apiServers: apiServers, members: etcd.members, endpoint: endpoint)
+      apiServers: apiServers, members: etcd.members, endpoint: builder.resolving(endpoint))
     let kubernetesVersion = builder.resolveVersion()
     let levels = builder.levels
     var stated = builder.statedFacts()
+    stated.isSupposed = isInferred
     stated.countSource = builder.countSource(assuming: machines)
     (stated.identity, stated.formerName) = (name, formerName)
     stated.requirements = stated.requirements?.normalizingClassNames(levels)
@@ -57,7 +58,8 @@ extension Cluster {
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
     if stated.balancersStatedAt == nil {
-      stated.balancersStatedAt = builder.completeHolderListSpan(balancers, of: endpoint)
+      stated.balancersStatedAt = builder.completeHolderListSpan(
+        balancers, of: builder.resolving(endpoint))
     }
     let isCounted = !builder.isNodeCountUnknown
     let areMembersUnplaced =

@@ -17,6 +17,15 @@ extension ClusterBuilder {
     }
   }
 
+  /// Returns the endpoint with the address that an installer gives its DNS name.
+  func resolving(_ endpoint: Located<String>?) -> Located<String>? {
+    let address = first {
+      $0.part.endpoint?.value == endpoint?.value ? $0.part.stated.endpointAddress : nil
+    }
+    guard let address else { return endpoint }
+    return endpoint?.map { HostPort(host: address.value, port: HostPort.parse($0)?.port).text }
+  }
+
   /// Returns the load balancers with their nodes and backends resolved.
   mutating func buildBalancers(
     apiServers: [APIServer], members: [Member], endpoint: Located<String>?
@@ -52,16 +61,10 @@ extension ClusterBuilder {
         fact.vip = confirmed.value.map { Located($0, confirmed.span) }
       }
       let node = draft.host.flatMap { matcher.hosts[$0] }
-      // On a control-plane node, the API server itself listens on the endpoint's port.
-      let isOnControlPlane = node.map { nodes[$0].isControlPlane } ?? false
-      let mismatch = drafts.mismatch(of: draft, for: endpoint)
-      // A proxy that is running has started, whatever its file says now.
-      let isOutdated = mismatch?.value == .refused && fact.isRunning[draft.format] == true
-      fact.mismatch =
-        isOutdated || isOnControlPlane && mismatch?.value == .listensElsewhere ? nil : mismatch
-      if !fact.vrrp.isEmpty, drafts.listensOnlyOnOtherPorts(draft) {
-        fact.vrrp = fact.vrrp.map { $0.behindProxyOnAnotherPort() }
-      }
+      drafts.followPath(
+        from: endpoint, to: draft, isOnControlPlane: node.map { nodes[$0].isControlPlane } ?? false,
+        into: &fact)
+      addObservations(of: draft, among: drafts.all, on: node, to: &fact)
       // Backends whose addresses are all unknown are not absent.
       let areUnknown = fact.mayHaveMoreBackends && fact.backends?.value.isEmpty == true
       let backends =
@@ -80,6 +83,42 @@ extension ClusterBuilder {
       balancer.program.map(own.contains) != true || !balancer.routesToAnotherCluster
     }
     return sharingHolders(spreadingHolders(kept, over: apiServers))
+  }
+
+  /// Adds the state of a load balancer's machine, even if that has no config for it.
+  private func addObservations(
+    of draft: BalancerDrafts.Draft, among all: [BalancerDrafts.Draft], on node: Int?,
+    to fact: inout LoadBalancerFact
+  ) {
+    guard fact.kind.isSelfHosted,
+      documents.contains(where: { $0.hostState != nil || $0.part.isLive || !$0.blankHosts.isEmpty })
+    else { return }
+    let machine = node.map { nodes[$0].name } ?? draft.process
+    let peers = all.filter { !$0.isDeclared && $0.mayHold(fact.vip) && $0.fact.kind.isSelfHosted }
+    if fact.kind == .kubeVIP {
+      // A list of pods that shows kube-vip on other nodes would show it on this one too.
+      let lists = Set(peers.filter { $0.fact.isRunning[.kubeVIP] != nil }.map(\.fact.span.file))
+      guard draft.isDeclared,
+        documents.contains(where: { lists.contains($0.file) && self.node(of: $0) == machine })
+      else { return }
+      fact.programs = [.kubeVIP]
+      fact.isRunning = [.kubeVIP: false]
+      return
+    }
+    let address = fact.address.flatMap {
+      $0.value == fact.vip?.value ? nil : HostName.key($0.value)
+    }
+    let state = hostStates.first {
+      HostName.areEquivalent($0.name, machine) || $0.state.addresses.contains(address ?? "")
+    }?.state
+    guard let state,
+      let proxy = draft.isDeclared
+        ? FormatName(rawValue: fact.kind.rawValue) ?? peers.first?.format : draft.format
+    else { return }
+    let needsKeepalived =
+      !fact.vrrp.isEmpty || fact.vip != nil && peers.contains { !$0.fact.vrrp.isEmpty }
+    fact.programs = ([proxy] + (needsKeepalived ? [.keepalived] : [])).uniqued
+    fact.isRunning = state.isRunning
   }
 
   /// Gives the nodes that a count added the VIP holder of the only node that was found.
@@ -111,6 +150,16 @@ extension ClusterBuilder {
       return balancers
     }
     var spread: Set<[String?]> = []
+    // The config of a DaemonSet outranks a spec's entries for its instances.
+    let configs = balancers.filter { $0.placement != nil && $0.node == nil && $0.format != .haplan }
+    let replaced = balancers.filter { entry in
+      entry.format == .haplan && entry.node != nil && entry.stoppedProgram == nil
+        && configs.contains {
+          $0.vip?.value == entry.vip?.value && [$0.kind, .other].contains(entry.kind)
+            && holders(of: $0, among: apiServers.compactMap(\.node))?.isEmpty == false
+        }
+    }
+    let balancers = balancers.filter { own in !replaced.contains { $0.name == own.name } }
     return balancers.flatMap { balancer -> [LoadBalancer] in
       guard balancer.node == nil, balancer.domains.isEmpty,
         let hosts = holders(of: balancer, among: apiServers.compactMap(\.node)), !hosts.isEmpty
@@ -123,8 +172,10 @@ extension ClusterBuilder {
       }
       // A DaemonSet may be in the input twice, as a manifest and as the command that prints it.
       guard spread.insert([balancer.kind.rawValue, balancer.vip?.value]).inserted else { return [] }
-      return hosts.filter { host in !group.contains { $0.node == host } }.map {
-        balancer.replica(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
+      return hosts.filter { host in !group.contains { $0.node == host } }.map { host in
+        let name =
+          replaced.first { $0.node == host }?.name ?? "\(balancer.name)-\(nodes[host].name)"
+        return balancer.replica(named: name, on: host, in: [])
       }
     }
   }

@@ -87,12 +87,21 @@ extension ClusterBuilder {
     return running
   }
 
+  /// The processes and addresses of each collected host.
+  var hostStates: [(name: String, state: HostState)] {
+    var all: [String: HostState] = [:]
+    for document in documents {
+      all.merge(document.blankHosts) { first, _ in first }
+      if let host = document.host, let state = document.hostState {
+        all[machineNames[host] ?? host] = state
+      }
+    }
+    return all.sorted { $0.key < $1.key }.map { ($0, $1) }
+  }
+
   /// Records the state of the collected hosts, and an outage for each load balancer that is not running.
   private func resolveProcesses(_ stated: inout StatedFacts, balancers: [LoadBalancer]) {
-    for document in documents {
-      guard let host = document.host, let state = document.hostState else { continue }
-      stated.presence.hosts[machineNames[host] ?? host] = state
-    }
+    for (name, state) in hostStates { stated.presence.hosts[name] = state }
     let stopped = balancers.filter(\.kind.isSelfHosted).compactMap { balancer in
       balancer.stoppedProgram.map {
         Outage(.loadBalancer, balancer.machineName, .stopped($0), at: balancer.span)

@@ -321,6 +321,8 @@ extension StatedFacts {
     if !other.workerNames.isEmpty { workerNames.formUnion(other.workerNames) }
     additionalDomains += other.additionalDomains
     versions += other.versions
+    networks += other.networks
+    endpointAddress = endpointAddress ?? other.endpointAddress
     serving += other.serving
     leaseHolders += other.leaseHolders
     respondingEndpoints += other.respondingEndpoints

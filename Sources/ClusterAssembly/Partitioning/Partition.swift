@@ -21,13 +21,13 @@ struct Partition {
         in: all, missingFrom: guides.others + guides.pages.joined(), .repeatedPage
       ) { _ in first[0].path }
     }
-    let documents = guides.others
+    var documents = guides.others
     let references = References(documents)
     let hasNodeFiles = documents.contains { !$0.part.isWhole }
     var scanned: [Document] = []
     var explicit: [[Document]] = []
     var trees: [[Document]] = []
-    for set in references.sets {
+    for set in HostListPairing.joining(references.sets, of: &documents) {
       let members = set.map { documents[$0] }
       if !members.contains(where: \.part.isWhole) {
         if members.allSatisfy({ $0.root != nil }) {

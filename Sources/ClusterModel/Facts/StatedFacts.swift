@@ -26,6 +26,8 @@ public struct StatedFacts: Sendable {
   public var isPartialView = false
   /// Whether the input is the spec that `haplan init` writes, with nothing changed.
   public var isStarter = false
+  /// Whether the cluster is a typical topology that stands in for an incomplete input.
+  public var isSupposed = false
   /// Whether the input is a description in the user's own words rather than a spec.
   public var isDescription = false
   /// The failure domain levels whose order is specified, widest first.
@@ -40,6 +42,10 @@ public struct StatedFacts: Sendable {
   public var kubeletServer: Located<String>?
   /// The clients that have their own address for the API.
   public var clients: [APIClient] = []
+  /// The addresses of machines and VIPs that are written with a prefix length.
+  public var networks: [IPNetwork] = []
+  /// The address to which an installer maps the endpoint's DNS name.
+  public var endpointAddress: Located<String>?
   /// The tool that installs the cluster, if the file's format does not identify it.
   public var installer: Installer?
   /// The labels of the nodes whose labels the input shows, by node name.

@@ -19,6 +19,8 @@ public struct VRRPInstance: Sendable {
   public var interface: Located<String>?
   /// The VIPs without prefix lengths. Invalid addresses are skipped.
   public var addresses: [Located<String>] = []
+  /// The VIPs that have a prefix length.
+  public var networks: [IPNetwork] = []
   /// The unicast source address, if it is set.
   public var unicastSource: Located<String>?
   /// The unicast peers, located at the whole block; `nil` if the instance uses multicast.
@@ -65,6 +67,9 @@ public struct VRRPInstance: Sendable {
     return instance
   }
 
+  /// Whether no tracked script can notice that the local API server has failed.
+  public var ignoresAPIServer: Bool { !isIncomplete && scripts.allSatisfy(\.checksOnlyProxy) }
+
   /// The priority of the address owner, which tracking never changes (`VRRP_PRIO_OWNER`).
   public static let ownerPriority = 255
 
@@ -98,6 +103,8 @@ public struct VRRPScript: Sendable {
   public var asked: Located<String>?
   /// Whether the script's text is known, and tests nothing but the local API server's own port.
   public var probesOnlyAPIServer = false
+  /// Whether the script's text is known, and never looks at the API server or its port.
+  public var checksOnlyProxy = false
 
   public init(name: Located<String>) { self.name = name }
 

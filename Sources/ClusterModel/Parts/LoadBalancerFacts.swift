@@ -39,6 +39,14 @@ public struct LoadBalancerFact: Sendable {
   @Boxed public var placement: NodeSelection?
   /// The setting that makes IPVS forward by NAT.
   public var natSetting: Span?
+  /// Whether the VIP is announced by BGP, so that its holders may be in different networks.
+  public var usesBGP = false
+  /// For a VIP without a proxy, the API server's port as the config gives it.
+  public var directPort: Int?
+  /// The programs that it needs, if its own config does not show them all.
+  public var programs: [FormatName]?
+  /// The listener of a proxy that clients bypass, because the endpoint has the API server's port.
+  public var bypassedListener: Span?
   /// Whether only a guess connects the load balancer with its cluster.
   public var isGuessed = false
   /// Whether each of its programs was seen running, by the format of its config.

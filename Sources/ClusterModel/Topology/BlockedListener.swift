@@ -11,6 +11,38 @@ public struct BlockedListener: Hashable, Sendable {
 }
 
 extension Cluster {
+  /// The endpoint's port, if the VIP leads straight to API servers that listen on another one.
+  public var unservedEndpointPort: (port: Int, served: Int)? {
+    let holders = balancers.filter { $0.kind != .nodeLocal }
+    guard let served = holders.first?.directPort, stated.presence.query == nil,
+      let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
+      port != StandardPort.rke2Supervisor,
+      holders.allSatisfy({
+        ![nil, port].contains($0.directPort)
+          && $0.vip?.value == stated.endpointAddress?.value ?? wanted.host
+      }),
+      !flagSets.contains(where: { $0.flag("secure-port")?.text == String(port) })
+    else { return nil }
+    return (port, served)
+  }
+
+  /// Whether every load balancer holds a VIP that is next to the endpoint's address, but not the same.
+  public var isEndpointUnheld: Bool {
+    guard let host = (stated.endpointAddress ?? endpoint).map({ HostName.addressKey($0.value) }),
+      !balancers.isEmpty
+    else { return false }
+    return balancers.allSatisfy { balancer in
+      guard let vip = balancer.vip?.value, vip != host, balancer.kind.isSelfHosted else {
+        return false
+      }
+      return IPAddress.parse(vip).map {
+        $0.bytes.dropLast() == IPAddress.parse(host)?.bytes.dropLast()
+      } == true
+        && (balancer.format == .haplan || balancer.kind == .kubeVIP || balancer.directPort != nil
+          || !balancer.listedBackends.isEmpty)
+    } && endpointNode == nil && AddressRoles(self)[host] == .unknown
+  }
+
   /// Returns the reason why an API server does not listen on `host` and `port`. The result is `nil`
   /// if it does, if its flags are unknown, or if a local proxy may forward the connection.
   public func blockedListener(of apiServer: Int, at host: String, _ port: Int) -> BlockedListener? {

@@ -1,4 +1,4 @@
-import Syntax
+public import Syntax
 
 /// The first hop from a client's address to the API servers.
 public enum ClientRoute: Hashable, Sendable {
@@ -94,6 +94,35 @@ extension Cluster {
     let host = HostName.addressKey(server.value)
     let holders = balancers.filter { $0.vip.map { HostName.addressKey($0.value) } == host }
     return !holders.isEmpty && holders.allSatisfy { apiServers(behind: $0).isEmpty }
+  }
+
+  /// The kubeadm config that lacks `controlPlaneEndpoint`, if several nodes would have to join through it.
+  public var configWithoutEndpoint: Span? {
+    guard
+      let place = formats.contains(.kubeadm)
+        ? kubeadmAnchor : stated.kubeadmTemplateWithoutEndpoint,
+      // kubeadm does not read the endpoint in .haplan.yaml.
+      endpoint == nil || endpoint == stated.declaration?.endpoint,
+      apiServers.count >= 2, !stated.isEndpointShared, !lacks(.endpoint),
+      !conflicts.contains(where: { $0.fact == MissingFact.Topic.endpoint.rawValue })
+    else { return nil }
+    // Before 1.12, kubeadm could not join control-plane nodes; each was initialized separately.
+    if let version, version < KubernetesVersion(major: 1, minor: 12, patch: nil) { return nil }
+    let isExempt = stated.marks.contains { mark in
+      switch mark.kind {
+      case .configurationVersion:
+        ["kubeadm.k8s.io/v1alpha1", "kubeadm.k8s.io/v1alpha2"].contains(mark.text)
+      // Another template may set the endpoint.
+      case .placeholder: controlPlaneBasis == .assumed
+      default: false
+      }
+    }
+    return isExempt ? nil : place
+  }
+
+  /// The location of the kubeadm config, which may not be the cluster's first file.
+  private var kubeadmAnchor: Span {
+    formats.first == .kubeadm ? anchor : flagSets.first { $0.format == .kubeadm }?.anchor ?? anchor
   }
 
   /// Whether kube-proxy uses a loopback address, which works on a worker only through a local proxy.

@@ -93,6 +93,9 @@ extension Cluster {
   /// empty if no client can connect through the load balancer.
   public func apiServers(behind balancer: LoadBalancer) -> [Int] {
     if balancer.mismatch != nil || alwaysFailingScriptCheck(of: balancer) != nil { return [] }
+    if balancer.bypassedListener != nil {
+      return apiServers.indices.filter { apiServers[$0].node == balancer.node }
+    }
     guard case .stated(let all, _) = balancer.backends else {
       let isOut = balancer.check.map { !$0.failsOpen && answer(to: $0).passes == false } ?? false
       return isOut ? [] : Array(apiServers.indices)

@@ -64,6 +64,17 @@ public struct LoadBalancer: Sendable {
   @Boxed public private(set) var placement: NodeSelection?
   /// The setting that makes IPVS forward by NAT.
   public let natSetting: Span?
+  /// Whether the VIP is announced by BGP, so that its holders may be in different networks.
+  public private(set) var usesBGP: Bool
+  /// For a VIP without a proxy, the API server's port as the config gives it.
+  public let directPort: Int?
+  /// The listener of a proxy that clients bypass. The VIP then leads only to its holder's API server.
+  public private(set) var bypassedListener: Span?
+  /// The programs that it needs: its proxy or VIP holder, and keepalived if that holds its VIP.
+  public var programs: [FormatName] {
+    statedPrograms ?? ([format] + (vrrp.isEmpty ? [] : [.keepalived])).uniqued
+  }
+  private let statedPrograms: [FormatName]?
   /// Whether only a guess connects the load balancer with its cluster.
   public let isGuessed: Bool
   /// Whether each of its programs was seen running, by the format of its config.
@@ -106,6 +117,10 @@ public struct LoadBalancer: Sendable {
     span = fact.span
     natSetting = fact.natSetting
     isGuessed = fact.isGuessed
+    usesBGP = fact.usesBGP || fact.kubeVIP?.usesBGP.value == true
+    bypassedListener = fact.bypassedListener
+    directPort = fact.directPort
+    statedPrograms = fact.programs
     isRunning = fact.isRunning
     placement = fact.placement
     check = fact.check
@@ -134,9 +149,6 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
-  /// The programs that it needs: its proxy or VIP holder, and keepalived if that holds its VIP.
-  public var programs: [FormatName] { ([format] + (vrrp.isEmpty ? [] : [.keepalived])).uniqued }
-
   /// A program that it needs and that was seen to be stopped.
   public var stoppedProgram: FormatName? { programs.last { isRunning[$0] == false } }
 
@@ -161,10 +173,19 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
+  /// Returns a copy whose VIP is announced by BGP.
+  public func usingBGP() -> LoadBalancer {
+    var other = self
+    other.usesBGP = true
+    return other
+  }
+
   /// Returns a copy without the faults that block client connections.
   public func onceStarted() -> LoadBalancer {
     var other = self
-    (other.mismatch, other.check) = (nil, nil)
+    other.mismatch = nil
+    other.check = nil
+    other.bypassedListener = nil
     guard case .stated(let backends, let list) = backends else { return other }
     other.backends = .stated(
       backends.map { backend in
@@ -231,6 +252,11 @@ public struct LoadBalancer: Sendable {
 }
 
 extension Cluster {
+  /// Returns the name of the node or the dedicated machine that runs a load balancer.
+  public func machine(of balancer: LoadBalancer) -> String {
+    balancer.node.map { nodes[$0].name } ?? balancer.machineName
+  }
+
   /// The load balancer on the only control-plane node that can hold the VIP, if the load balancers
   /// were inferred from per-node files rather than listed.
   public var soleVIPHolder: LoadBalancer? {

@@ -48,6 +48,7 @@ struct ImprovementSearch: Sendable {
       }
     }
     if isListShort { settings.append(.completeBackends) }
+    if !cluster.holdersOutsideVIPNetwork.isEmpty { settings.append(.announceByBGP) }
     let shut = cluster.balancers.filter { balancer in
       !Set(balancer.listedBackends.compactMap(\.apiServer))
         .isSubset(of: cluster.apiServers(behind: balancer))

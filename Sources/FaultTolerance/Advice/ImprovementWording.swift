@@ -267,6 +267,7 @@ package struct ImprovementWording {
       "fix the config errors that keep \(Words.listed(names)) from passing traffic"
     case .fixBalancers(let names, false):
       "make \(Words.listed(names)) route to every listed API server"
+    case .announceByBGP: "announce the VIP by BGP"
     case .holdVIPOnEveryNode: "let every control-plane node hold the VIP"
     case .listMembers: "list every etcd member in --etcd-servers"
     case .useLocalAPIServers: "point each scheduler and controller manager at its local API server"

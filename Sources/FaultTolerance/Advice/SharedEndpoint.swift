@@ -17,9 +17,10 @@ package struct SharedEndpoint: Sendable {
 }
 
 extension Cluster {
-  /// Whether this is the single node of a plain `kubeadm init`, which no other control-plane node can join.
+  /// Whether kubeadm has no endpoint, so that no other control-plane node can join the first.
   package var isKubeadmWithoutEndpoint: Bool {
     endpoint == nil && apiServers.count == 1 && formats.contains(.kubeadm) && !lacks(.endpoint)
+      || configWithoutEndpoint != nil
   }
 
   /// The new endpoint; `nil` unless a proposed change has moved it.

@@ -43,6 +43,8 @@ package enum TopologyChange: Sendable, Hashable {
   case fixBalancers([String], isShut: Bool)
   /// Lets every control-plane node hold the VIP that only one can hold now.
   case holdVIPOnEveryNode
+  /// Lets the VIP move to holders in other networks.
+  case announceByBGP
   /// Makes every API server list every etcd member.
   case listMembers
   /// Points controller managers and schedulers at their local API server.
@@ -70,6 +72,7 @@ package enum TopologyChange: Sendable, Hashable {
     case .addStackedMembers: "add-members"
     case .completeBackends: "complete-backends"
     case .fixBalancers: "mend-balancers"
+    case .announceByBGP: "announce-by-bgp"
     case .holdVIPOnEveryNode: "hold-on-each-master"
     case .listMembers: "list-members"
     case .useLocalAPIServers: "ask-own-servers"

@@ -58,6 +58,7 @@ struct TopologyEditor {
     case .completeBackends: completeBackends()
     case .fixBalancers(let names, _):
       balancers = balancers.map { names.contains($0.name) ? $0.onceStarted() : $0 }
+    case .announceByBGP: balancers = balancers.map { $0.layer2VIP == nil ? $0 : $0.usingBGP() }
     case .holdVIPOnEveryNode:
       guard let holder = cluster.soleVIPHolder else { return false }
       for index in nodes.indices where nodes[index].isControlPlane && index != holder.node {

@@ -33,6 +33,10 @@ enum ClientPath {
       }
       return
     }
+    if !cluster.stated.isSupposed, cluster.configWithoutEndpoint != nil {
+      self = .server(0)
+      return
+    }
     if !cluster.bypassedBalancers.isEmpty {
       self = .balancers(cluster.endpointBalancers)
       return
@@ -40,6 +44,16 @@ enum ClientPath {
     // Node-local load balancers serve only their own node, so they are a last resort.
     let all = Array(cluster.balancers.indices)
     let shared = all.filter { cluster.balancers[$0].kind != .nodeLocal }
+    if !shared.isEmpty, shared == cluster.holdersOutsideVIPNetwork {
+      self = .unknown("no machine is known to be in the VIP's network")
+      return
+    }
+    if cluster.unservedEndpointPort != nil || cluster.isEndpointUnheld,
+      !cluster.stated.isEndpointShared
+    {
+      self = .unknown("nothing is known to listen on the endpoint")
+      return
+    }
     // A partial list of load balancers would understate the redundancy. Use it only if all the
     // known ones are broken.
     guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
@@ -91,7 +105,7 @@ enum ClientPath {
     let hosts = balancers.map { cluster.balancers[$0].vip.map { host(of: $0.value) } }
     let vips = hosts.compactMap(\.self).uniqued
     if vips.isEmpty { return .balancers(balancers) }
-    let endpoint = cluster.endpoint.map { host(of: $0.value) }
+    let endpoint = (cluster.stated.endpointAddress ?? cluster.endpoint).map { host(of: $0.value) }
     if let endpoint, vips.contains(endpoint) {
       return .balancers(zip(balancers, hosts).filter { $1 == endpoint }.map(\.0))
     }

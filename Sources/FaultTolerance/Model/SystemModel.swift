@@ -51,6 +51,7 @@ final class SystemModel {
   let excludedServices: [Service]
   /// The condition that any domain has failed, for each worst-case level.
   private var anyDomainDown: [String: Formula] = [:]
+  private lazy var outsideHolders = cluster.holdersOutsideVIPNetwork
   /// The variable order for decision diagrams.
   private(set) lazy var order = inventory.order(of: cluster)
   /// The classes with elements that can still fail, in report order.
@@ -171,9 +172,10 @@ final class SystemModel {
     ])
   }
 
-  /// Returns whether a load balancer cannot hold the VIP now, because its keepalived is not running.
-  func hasStoppedKeepalived(_ index: Int) -> Bool {
-    cluster.balancers[index].stoppedProgram == .keepalived && isGone(balancer: index)
+  /// Returns whether a load balancer is in another network than its VIP, or its keepalived is not running.
+  func cannotHoldVIP(_ index: Int) -> Bool {
+    outsideHolders.contains(index)
+      || cluster.balancers[index].stoppedProgram == .keepalived && isGone(balancer: index)
   }
 
   /// Returns whether a load balancer is among the elements that are already down.
@@ -184,7 +186,7 @@ final class SystemModel {
   private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
     guard let event = inventory.balancers[index] else { return .never }
-    if hasStoppedKeepalived(index) { return .always }
+    if cannotHoldVIP(index) { return .always }
     let suspect =
       balancer.kind.isSelfHosted
       ? worstCaseCondition(event, balancer.span, own: balancer.domains, node: balancer.node)

@@ -79,9 +79,17 @@ extension SystemModel {
       cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
     }
     return holds.compactMap { own in
-      guard own.vrrpHold.onProxyFailure != .givesUp, !hasStoppedKeepalived(own.index) else {
-        return nil
+      guard !cannotHoldVIP(own.index) else { return nil }
+      let balancer = cluster.balancers[own.index]
+      if balancer.bypassedListener != nil {
+        // The VIP leads to the local API server, and stays with the highest priority if that fails.
+        guard balancer.vrrp.allSatisfy(\.ignoresAPIServer), let server = backends[own.index].first
+        else { return nil }
+        let higher = holds.filter { $0.vrrpHold.priority ?? 0 > own.vrrpHold.priority ?? .max }
+        return formulas.all(
+          of: higher.map { balancersDown[$0.index] } + [failed(inventory.apiServers[server])])
       }
+      guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
       // The machine that was seen with the VIP outranks the one that the priorities suggest.
       let rivals = holds.filter {
         $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address

@@ -176,7 +176,9 @@ extension Cluster {
   }
 
   /// The nodes that are down, workers included.
-  var downMachines: Set<String> { Set(machineOutages.filter { $0.cause != .cordoned }.map(\.name)) }
+  package var downMachines: Set<String> {
+    Set(machineOutages.filter { $0.cause != .cordoned }.map(\.name))
+  }
 
   private var machineOutages: [Outage] {
     (stated.outages ?? []).filter { $0.failureClass == .node } + stated.presence.workerOutages

@@ -36,7 +36,7 @@ struct LoadBalancerReach {
     running = staying.filter(\.isSeenRunning).map(\.machineName).uniqued
     let unseen = staying.filter { !$0.isSeenRunning }
     if running.isEmpty, !unseen.isEmpty {
-      let hosts = unseen.map { $0.node.map { cluster.nodes[$0].name } ?? $0.machineName }.uniqued
+      let hosts = unseen.map(cluster.machine(of:)).uniqued
       let canAsk =
         unseen.allSatisfy { $0.kubeVIP == nil }
         && !hosts.contains { cluster.stated.presence.hosts[$0] != nil }

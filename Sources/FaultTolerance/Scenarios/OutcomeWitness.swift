@@ -119,6 +119,9 @@ extension ScenarioState {
       let subject = cluster.endpointNode == nil ? "kubelets connect" : "the endpoint points"
       return "\(subject) only to \(name), which \(notServingReason(ofServer: server) ?? "is up")"
     case .balancers(let balancers):
+      if balancers.allSatisfy({ cluster.balancers[$0].bypassedListener != nil }) {
+        return "clients bypass the proxy, and the VIP stays on a node whose API server is down"
+      }
       if firstWorkingRoute(through: path) != nil, let stranded = balancerWithStrandedVIP(balancers)
       {
         return "VIP \(stranded.address) stays on \(stranded.name), where no proxy is listening"

@@ -161,7 +161,7 @@ package struct SpecBuilder {
   private func node(_ node: Node) -> JSONValue {
     var map = SpecMap()
     map.add("name", node.name)
-    map.add("address", node.address?.value)
+    map.add("address", node.address.map(withPrefix))
     map.add("otherAddresses", .texts(node.otherAddresses.map(\.value)))
     map.add("domains", domains(node.domains))
     map.add("certificates", certificates(of: node))
@@ -190,6 +190,12 @@ package struct SpecBuilder {
       .scheduler: cluster.schedulers.map(\.name),
     ]
     return Component.allCases.filter { names[$0]?.contains(node.name) ?? true }
+  }
+
+  /// Returns an address with the prefix length that the input gives it.
+  private func withPrefix(_ address: Located<String>) -> String {
+    let network = cluster.stated.networks.first { $0.address == IPAddress.parse(address.value) }
+    return network.map { "\(address.value)/\($0.prefixLength)" } ?? address.value
   }
 
   func domains(_ places: [FailureDomain]) -> JSONValue {
@@ -229,9 +235,12 @@ package struct SpecBuilder {
     map.add("name", balancer.name)
     if balancer.kind != .other { map.add("kind", balancer.kind.rawValue) }
     map.add("node", balancer.node.map { cluster.nodes[$0].name })
-    map.add("address", balancer.address?.value)
+    map.add("address", balancer.address.map(withPrefix))
     let isShared = balancer.kind.isSelfHosted && cluster.sharedEndpoint?.isPlaceholder == true
-    map.add("vip", balancer.vip?.value ?? (isShared ? cluster.sharedEndpoint?.address.host : nil))
+    map.add(
+      "vip", balancer.vip.map(withPrefix) ?? (isShared ? cluster.sharedEndpoint?.address.host : nil)
+    )
+    if balancer.usesBGP { map.add("bgp", .boolean(true)) }
     map.add("domains", domains(balancer.domains))
     if let backends = backends(of: balancer) {
       if backends.isEmpty { map.addEmptyList("backends") }
@@ -245,6 +254,7 @@ package struct SpecBuilder {
   private func backends(of balancer: LoadBalancer) -> [Backend]? {
     // A load balancer that fails to start routes to no backend.
     if balancer.kubeVIP?.isRefused == true || balancer.mismatch != nil { return [] }
+    if balancer.bypassedListener != nil { return nil }
     let reached = cluster.apiServers(behind: balancer)
     guard case .stated(let backends, _) = balancer.backends else {
       return reached.isEmpty && !cluster.apiServers.isEmpty ? [] : nil

@@ -124,8 +124,10 @@ struct SettingChanges {
       let kind = balancer.kind == .other ? [] : [balancer.kind.rawValue]
       return (
         "load balancer \(balancer.name)",
-        (kind + [balancer.vip.map { "VIP \($0.value)" }].compactMap(\.self)).joined(
-          separator: " with ")
+        (kind
+          + [balancer.vip.map { "VIP \($0.value)" + (balancer.usesBGP ? " announced by BGP" : "") }]
+          .compactMap(\.self)).joined(
+            separator: " with ")
       )
     }
     return facts

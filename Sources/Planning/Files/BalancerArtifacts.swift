@@ -10,7 +10,7 @@ extension EmittedCluster {
   private var services: [(name: String, port: Int, backendPort: Int)] {
     [("kube-apiserver", endpointPort, StandardPort.apiServer)]
       + (installer == .rke2 && !isOnNodes
-        ? [("rke2-supervisor", Self.supervisorPort, Self.supervisorPort)] : [])
+        ? [("rke2-supervisor", StandardPort.rke2Supervisor, StandardPort.rke2Supervisor)] : [])
   }
 
   private var listensOnIPv6: Bool {

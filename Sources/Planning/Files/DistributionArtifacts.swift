@@ -4,9 +4,6 @@ internal import Syntax
 
 /// Generates the configs of k3s, RKE2 and Talos.
 extension EmittedCluster {
-  /// The port on which RKE2 servers register new nodes.
-  static let supervisorPort = 9345
-
   /// Returns the timing flags that differ from the defaults. k3s and RKE2 have a slow etcd election,
   /// which shorter leases would not outlast, so those bring etcd's own defaults with them.
   private func changedTimings(of component: Component) -> [(String, String)] {
@@ -25,7 +22,7 @@ extension EmittedCluster {
       var lines = ["# \(title(of: node))", "node-name: \(YAMLText.scalar(node.name))"]
       lines.append("node-ip: \(node.address.markedYAML)")
       if node != controlPlaneNodes.first {
-        let port = tool == .rke2 ? Self.supervisorPort : endpointPort
+        let port = tool == .rke2 ? StandardPort.rke2Supervisor : endpointPort
         lines.append("server: https://\(endpointAddress.host):\(port)\(endpoint.mark)")
         lines.append("token-file: /etc/rancher/\(tool.rawValue)/token")
       } else if tool == .k3s {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 extension Plan {
@@ -8,7 +9,7 @@ extension Plan {
     guard let placement = best?.placement else { return readingNotes }
     let planned = PlannedCluster(placement, request)
     let notes = [
-      newMachinesNote(planned), rateNote, leaseNote, latencyNote(placement), vipNote(planned),
+      newMachinesNote(planned), rateNote, leaseNote, latencyNote(placement), vipNote(placement),
       endpointNote,
       omissionNote,
     ]
@@ -55,19 +56,15 @@ extension Plan {
       + "the heartbeat should be about as long, and the election timeout at least 10 times as long."
   }
 
-  private func vipNote(_ planned: PlannedCluster) -> String? {
-    let hasVIP =
-      request.virtualAddress != nil || request.tools.contains { $0.kind != .controlPlane }
-    let domains = planned.balancerHosts(request).flatMap(request.domains)
-    return domains.map(\.level).uniqued.firstResult { level in
-      let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
-      guard names.count > 1,
-        Cluster.distantLevels.contains(level) || request.zones.contains(where: \.isWitness)
-          || hasVIP && level == "zone"
-      else { return nil }
-      return
-        "A VIP needs one layer 2 network across \(Words.plural(level)) \(Words.listed(names)), because ARP and VRRP "
-        + "do not cross routers. Between networks, use BGP, DNS or a cloud load balancer."
+  private func vipNote(_ placement: Placement) -> String? {
+    var request = request
+    // Load balancer machines will share a VIP, even if it has not been chosen yet.
+    if placement.balancers > 1 {
+      request.virtualAddress = request.virtualAddress ?? DocumentationNet.shared
+    }
+    guard request.virtualAddress != nil || !request.kept.hosted.isEmpty else { return nil }
+    return PlanEvaluation(placement, request).assessment.reviewAssumptions.first.map {
+      "Assumed that \($0.text)."
     }
   }
 

@@ -166,6 +166,10 @@ package struct PlannedSpec {
 
   /// Copies the facts that do not depend on the topology.
   private func keepSettings(of existing: Cluster, in part: inout ClusterFragment) {
+    part.stated.networks = existing.stated.networks
+    for index in part.balancers.indices {
+      part.balancers[index].usesBGP = existing.balancers.contains(where: \.usesBGP)
+    }
     part.stated.levels = existing.stated.levels
     part.stated.profile = existing.stated.profile
     part.stated.workers = existing.stated.workers

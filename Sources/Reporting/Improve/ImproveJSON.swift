@@ -108,6 +108,7 @@ extension TopologyChange {
   fileprivate static let actions = [
     "start-programs", "house-members", "add-members", "complete-backends", "mend-balancers",
     "hold-on-each-master", "list-members", "ask-own-servers", "share-endpoint", "lease-locally",
+    "announce-by-bgp",
     "promote-members",
     "forget-member", "place", "move", "add", "remove",
   ]

@@ -144,10 +144,11 @@ extension Assessment {
     let leads = isAtRisk || !cluster.failures.isEmpty
     let headline = leads && design.onceFixed == nil ? trouble : nil
     let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
+    let unseen = now == nil ? [] : cluster.unseenBalancers
     let calm =
       now == nil
       ? "the input does not show what is running"
-      : isProven ? Self.everythingIsUp : "nothing is known to be down"
+      : isProven && unseen.isEmpty ? Self.everythingIsUp : "nothing is known to be down"
     let present =
       [trouble ?? (failedWebhooks.isEmpty ? calm : nil)].compactMap(\.self)
       + irreplaceablePodClauses + dependentKubeletClauses
@@ -180,8 +181,8 @@ extension Assessment {
       unknown: doubts.map(\.unknown) + failures.map { .failedRequest(reason: $0.reason) }
         + common.unknown,
       unasked: common.unasked,
-      notChecked: cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
-        ? [.api] : [],
+      notChecked: (cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
+        ? [.api] : []) + unseen,
       next: Array(steps.prefix(NextSteps.limit)))
   }
 

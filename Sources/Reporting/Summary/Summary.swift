@@ -150,6 +150,11 @@ extension Assessment {
       next: steps.first, furtherSteps: steps.further)
   }
 
+  /// The assumptions that only a design review has to question.
+  package var reviewAssumptions: [Assumption] {
+    assumedLayer2Network.map { [.layer2Network(level: $0.level, names: $0.names)] } ?? []
+  }
+
   /// The headline of the summary.
   package var verdict: String { Headline(self).headline }
 

@@ -29,6 +29,8 @@ package enum Assumption: Hashable, Sendable {
   case externalEndpoint(node: String)
   /// A failure domain that holds the whole control plane stays up.
   case domainStaysUp(Element)
+  /// A VIP can move between these failure domains.
+  case layer2Network(level: String, names: [String])
   /// Nothing has changed since a dump was saved. `time` is its newest timestamp.
   case dumpIsCurrent(time: String?)
 }
@@ -95,6 +97,8 @@ package enum Unchecked: Hashable, Sendable {
   case upkeep([Upkeep], Collector)
   /// The API servers that kubelets and controllers use. The collector is `nil` if another line gives it.
   case kubeconfigs(Collector?)
+  /// Whether the load balancers on these machines are running, and whether `--ssh` would show that.
+  case balancers(hosts: [String], canAsk: Bool)
   /// Only hosts were read.
   case api
   /// An optional request failed.

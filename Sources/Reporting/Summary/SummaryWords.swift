@@ -25,6 +25,8 @@ extension Assumption {
       "nodes use a local proxy, so only external clients depend on \(node)"
     case .domainStaysUp(let domain):
       "\(Words.nameWithType(domain)) stays up; it holds the whole control plane"
+    case .layer2Network(let level, let names):
+      "\(Words.plural(level)) \(Words.listed(names)) share one layer 2 network, which the VIP needs unless it is announced by BGP"
     case .dumpIsCurrent(let time):
       "nothing has changed since the moment of the dump" + (time.map { " (\($0))" } ?? "")
     }
@@ -72,6 +74,9 @@ extension Unchecked {
     case .kubeconfigs(let collector):
       "the machines' config files, such as kubeconfigs"
         + (collector.map { " (\(Self.text(of: $0)))" } ?? "")
+    case .balancers(let hosts, let canAsk):
+      "whether the load balancer is running on \(Words.few(hosts))"
+        + (canAsk ? " (\(Self.text(of: .ssh(hosts: hosts))))" : "")
     case .api: "the Kubernetes API (no kubeconfig context was queried)"
     case .request(let failure): "\(failure.subject) (\(failure.remedy))"
     case .webhooks(let wasQueried): "webhooks" + (wasQueried ? "" : " (run `haplan check live:`)")

@@ -25,6 +25,18 @@ extension Cluster {
       + missingFacts(on: .hostedControlPlane).map { .hostedControlPlane($0) }
   }
 
+  /// The load balancers that were seen neither running nor stopped, as at most one entry.
+  var unseenBalancers: [Unchecked] {
+    let unseen = balancers.filter {
+      $0.kind.isSelfHosted && !$0.isSeenRunning && $0.stoppedProgram == nil
+    }
+    let hosts = unseen.map(machine(of:)).uniqued.filter { !downMachines.contains($0) }
+    let canAsk =
+      managingTool != .talos && unseen.contains { $0.kind != .kubeVIP }
+      && !hosts.contains { stated.presence.hosts[$0] != nil }
+    return hosts.isEmpty ? [] : [.balancers(hosts: hosts, canAsk: canAsk)]
+  }
+
   /// The distribution, if it is known from the nodes.
   private var distribution: ManagingTool? {
     stated.presence.learnerPromoter ?? stated.distribution?.value

@@ -52,6 +52,7 @@ struct ReviewTable {
     summary.unknown.removeAll { if case .moreInputs = $0 { true } else { false } }
     // The topology has a section of its own.
     summary.found = nil
+    summary.assumed += assessment.reviewAssumptions
     var conditions: [Condition] = assessment.unknowns.compactMap { gap in
       Self.mentions(summary, gap, of: assessment)
         ? nil : (gap.message, gap.file ?? MissingFactHints.hint(for: gap, of: cluster))

@@ -18,7 +18,11 @@ package enum TableJSON {
     .object("A cluster and the failures it survives.") {
       $0.key("name", .text, "The cluster's name.") { $0.cluster.name }
       $0.key("verdict", .text, "The headline.") { $0.verdict }
-      $0.key("summary", Summary.form) { $0.summary }
+      $0.key("summary", Summary.form) { (assessment: Assessment) -> Summary in
+        var summary = assessment.summary
+        summary.assumed += assessment.reviewAssumptions
+        return summary
+      }
       $0.key("requirements", .requirementResults, "The stated requirements.") {
         RequirementResult.all(of: $0)
       }

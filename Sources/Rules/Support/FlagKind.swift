@@ -134,7 +134,7 @@ struct FlagKind: Sendable {
       ) { $0.isEmpty || $0.hasSubstring("=") }
     case "service-cluster-ip-range":
       list("a CIDR with at least 8 addresses, such as 10.96.0.0/12") {
-        IPAddress.hostBits(ofNetwork: $0).map { $0 >= 3 } ?? false
+        (IPNetwork($0)?.hostBits).map { $0 >= 3 } ?? false
       }
     case "secure-port": integerKind(1...65535)
     case "kubernetes-service-node-port": integerKind(0...65535)
@@ -246,7 +246,7 @@ struct FlagKind: Sendable {
       "shutdown-watch-termination-grace-period")
     add(
       list("a CIDR with at most 1,048,576 addresses, such as 10.96.0.0/12") {
-        IPAddress.hostBits(ofNetwork: $0).map { $0 <= 20 } ?? true
+        (IPNetwork($0)?.hostBits).map { $0 <= 20 } ?? true
       }, "-1.34", "service-cluster-ip-range")
     add(
       integerKind(0...Int.max), "-", needs: "audit-log-path", "audit-log-maxage",

@@ -1,5 +1,7 @@
 /// The default ports of control-plane components.
 public enum StandardPort {
+  /// The port on which RKE2 servers register new nodes.
+  public static let rke2Supervisor = 9345
   /// `--secure-port`, kubeadm's `bindPort`.
   public static let apiServer = 6443
   /// The etcd client port.

@@ -32,16 +32,6 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     return text.hasSubstring(":") ? parseVersion6(text) : nil
   }
 
-  /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
-  /// invalid.
-  public static func hostBits(ofNetwork text: String) -> Int? {
-    guard let slash = text.offset(ofFirst: "/"), let length = Int(text.slice(from: slash + 1)),
-      let address = parse(text.slice(to: slash))
-    else { return nil }
-    let bits = 8 * address.bytes.count
-    return (0...bits).contains(length) ? bits - length : nil
-  }
-
   /// Parses four octets without leading zeros, in one pass.
   private static func parseVersion4(_ text: String) -> UInt32? {
     var text = text

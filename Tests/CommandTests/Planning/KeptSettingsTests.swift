@@ -63,14 +63,17 @@ import Testing
     #expect(try names("2 nodes").count == 5)
   }
 
-  @Test func `only a plan across sites has notes on latency and the VIP`() throws {
+  @Test
+  func `a plan across sites has notes on latency and the VIP, and one across racks on the VIP`()
+    throws
+  {
     func notes(_ level: String) throws -> String {
       let words = ["plan", "--zones", "p,q,r", "--survive", "1 \(level)", "--load-balancers", "2"]
       return try #require(try Haplan.run(words + ["-o", "json"]).json()["notes"] as? [String])
         .joined()
     }
     let distant = try notes("site")
-    #expect(distant.contains("--election-timeout=1000") && distant.contains("VRRP"))
-    #expect(try notes("rack").isEmpty)
+    #expect(distant.contains("--election-timeout=1000") && distant.contains("layer 2"))
+    #expect(try notes("rack").hasPrefix("Assumed that racks p and q share one layer 2 network"))
   }
 }

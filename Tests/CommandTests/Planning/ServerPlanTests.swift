@@ -66,7 +66,10 @@ import Testing
     (servers, "--emit talos,kube-vip", "Talos nodes hold the VIP themselves"),
     (servers, "--emit kubeadm", "These files alone do not serve 10.4.0.9:6443"),
     (servers, "--emit rke2,haproxy,keepalived --load-balancers 2", "bind :9345"),
-    (servers, "--emit talos", "one layer 2 network across zones z1, z2 and z0"),
+    (
+      servers.replacing("10.4.0.2", with: "10.5.0.2"), "--emit talos",
+      "zones z1, z2 and z0 share one layer 2 network"
+    ),
     (servers, "--emit talos", "We have never run the steps for talos"),
     (
       servers, "--emit kubeadm --load-balancers 2 --assume node=0.004",

@@ -223,6 +223,52 @@ import Testing
     Sample.expectCases(tally.safe, atLeast: wanted / 5)
   }
 
+  @Test(arguments: (0..<16 as Range<UInt64>).sampled)
+  func `a spec of the same design never turns a no into a yes`(seed: UInt64) throws {
+    var random = SeededRandom(seed + 2_000_000)
+    var cluster = SimulatedCluster(&random)
+    while cluster.balancers.isEmpty || cluster.layout == .external
+      || !cluster.survives(draining: [])
+    {
+      cluster = SimulatedCluster(&random)
+    }
+    if seed.isMultiple(of: 2) {
+      cluster.balancers[cluster.balancers.count - 1].stopped = ["haproxy", "keepalived"]
+    }
+    let nodes = cluster.nodes.indices.map {
+      "{name: \(cluster.nodes[$0].name), address: \(cluster.address(ofNode: $0))}"
+    }
+    let balancers = cluster.balancers.map { "{name: \($0.name), kind: haproxy, vip: 10.0.0.100}" }
+    let spec = """
+      apiVersion: haplan.dev/v1alpha1
+      kind: Cluster
+      spec:
+        controlPlane: {endpoint: "10.0.0.100:6443", nodes: [\(nodes.joined(separator: ", "))]}
+        etcd: stacked
+        loadBalancers: [\(balancers.joined(separator: ", "))]
+      """
+    let status = try TestRepository([
+      ("status.txt", cluster.endpointStatus), ("cluster.yaml", spec),
+    ])
+    var options = options(cluster, Evidence(), status: status)
+    let questions = (["m1", "m2"] + cluster.balancers.map(\.name)).map { [$0] }
+    let alone = answers(to: questions, options)
+    options.paths.append("\(status.path)/cluster.yaml")
+    options.merges = true
+    let merged = answers(to: questions, options)
+    #expect(merged.count == questions.count)
+    #expect(
+      Reading.read(options).clusters.map { $0.balancers.count(where: \.kind.isSelfHosted) } == [
+        balancers.count
+      ])
+    for (machines, (before, after)) in zip(questions, zip(alone, merged)) where after.status == .yes
+    {
+      #expect(
+        before.status != .no && isExcused(Set(machines), in: cluster, Evidence()),
+        "\(before.message) \(after.message)")
+    }
+  }
+
   @Test func `a unit on the nodes is stacked although kubeadm calls it external`() throws {
     var random = SeededRandom(0)
     var cluster = SimulatedCluster(&random)

@@ -18,6 +18,8 @@ extension SimulatedCluster {
         ("/etc/haproxy/haproxy.cfg", SampleFile.haproxy(backends, check: check)),
         ("/etc/keepalived/keepalived.conf", SampleFile.keepalived(priority: 110 - 10 * index)),
       ]
+      // A machine that runs neither program was reinstalled.
+      if balancers[index].stopped.count == 2 { files = [] }
       lines += ["haproxy", "keepalived"].map {
         "#haplan \(balancers[index].stopped.contains($0) ? "stopped" : "running") \($0)"
       }

@@ -19,6 +19,9 @@ extension DescribedCluster {
     }
     let shared = description.balancer
     if !part.balancers.isEmpty { spans += shared.kinds.map(\.span) }
+    if let port = shared.port, part.endpoint?.value.hasSuffix(":\(port.value)") == true {
+      spans.append(port.span)
+    }
     let hosts = ([part.endpoint] + part.balancers.flatMap { [$0.vip, $0.address] }).compactMap {
       $0.flatMap { EndpointURL.parse($0.value)?.host }
     }
@@ -41,6 +44,11 @@ extension DescribedCluster {
       addFlags(to: &reader.part)
       let balancer = description.balancer
       reader.part.endpoint = endpoint.flatMap(reader.endpoint) ?? balancer.vip ?? balancer.address
+      if let port = balancer.port, let host = reader.part.endpoint,
+        EndpointURL.isBareHost(host.value)
+      {
+        reader.part.endpoint = host.withPort(String(port.value))
+      }
       reader.part.endpointPolicy = description.endpointPolicy
       reader.part.kubernetesVersion = version
       reader.part.stated.workers = description.workers
@@ -53,6 +61,11 @@ extension DescribedCluster {
     var part = reader.part
     part.name = description.names.first
     part.stated.isDescription = true
+    part.stated.networks =
+      description.networks
+      + MachineEdit.List.allCases.flatMap { lists[$0]?.machines ?? [] }.compactMap {
+        $0.address.flatMap { IPNetwork($0.value) }
+      }
     part.stated.guesses = guesses.uniqued(by: \.value)
     part.stated.marks += description.marks
     part.stated.distribution = description.distribution
@@ -178,6 +191,7 @@ extension LoadBalancerFact {
   fileprivate mutating func complete(with stated: Description.Balancer) {
     if kind == .other { kind = stated.kind?.value ?? .other }
     vip = vip ?? stated.vip
+    usesBGP = usesBGP || stated.bgp != nil
     backends = backends ?? stated.backends?.map { $0.map { BackendFact(text: $0, entry: $0.span) } }
   }
 }

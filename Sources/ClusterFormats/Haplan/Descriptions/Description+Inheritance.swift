@@ -69,6 +69,7 @@ extension Description {
     entries += outer.entries
     inert += outer.inert + overridden + outer.names.map(\.span)
     marks += outer.marks
+    networks += outer.networks
     guesses += outer.guesses.filter { guess in !overridden.contains { $0.overlaps(guess.span) } }
     problems += outer.problems
   }

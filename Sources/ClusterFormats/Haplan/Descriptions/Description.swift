@@ -37,6 +37,8 @@ struct Description {
   var settings: [Setting] = []
   var goals: [Requirements.Survive] = []
   var unavailability: Located<Double>?
+  /// The VIPs that are written with a prefix length.
+  var networks: [IPNetwork] = []
   var tool: Located<ManagingTool>?
   /// The tool, if it calls its control-plane nodes servers.
   var distribution: Located<ManagingTool>? { [.k3s, .rke2].contains(tool?.value) ? tool : nil }
@@ -156,6 +158,9 @@ struct Description {
     /// The address that is called a host, and so may be the only machine.
     var host: Located<String>?
     var backends: Located<[Located<String>]>?
+    var port: Located<Int>?
+    /// The value that says that the VIP is announced by BGP.
+    var bgp: Span?
 
     var isEmpty: Bool { kinds.isEmpty && addresses.isEmpty && vips.isEmpty && backends == nil }
 
@@ -179,7 +184,7 @@ struct Description {
         kinds: kinds.isEmpty ? outer.kinds : kinds,
         addresses: addresses.isEmpty ? outer.addresses : addresses,
         vips: vips.isEmpty ? outer.vips : vips, host: host ?? outer.host,
-        backends: backends ?? outer.backends)
+        backends: backends ?? outer.backends, port: port ?? outer.port, bgp: bgp ?? outer.bgp)
     }
 
     var spans: [Span] {

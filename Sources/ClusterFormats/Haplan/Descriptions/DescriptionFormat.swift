@@ -98,9 +98,9 @@ package enum DescriptionFormat: Format {
       part.stated.marks += reading.marks
       return part
     }
-    result.problems =
-      found.flatMap { $0.doubts + $0.otherProblems }.uniqued
-      + Formats.addresses(in: result, of: input.file.id)
+    result.problems = found.flatMap { $0.doubts + $0.otherProblems }.uniqued
+    result.readTypedAddresses(of: input.file)
+    result.problems += Formats.addresses(in: result, of: input.file.id)
     return result
   }
 

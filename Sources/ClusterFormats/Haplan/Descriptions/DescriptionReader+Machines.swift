@@ -34,6 +34,7 @@ extension DescriptionReader {
       result.namedWorkers += items.map(\.machine)
       return true
     }
+    if scope.role == .balancers { items = droppingIngress(items) }
     var isGuess = false
     var unassigned =
       scope.terms.subject == nil ? items.filter { !$0.statesRole && !$0.isWitness } : []
@@ -74,6 +75,26 @@ extension DescriptionReader {
     }
     for item in items { readRest(of: item, scope) }
     return true
+  }
+
+  /// Returns the load balancers without those that serve applications instead of the API.
+  private mutating func droppingIngress(_ items: [MachineItem]) -> [MachineItem] {
+    let hasAPIPort = items.contains { $0.ports.contains { $0 > 1024 } }
+    func servesIngress(_ item: MachineItem) -> Bool {
+      if hasAPIPort, !item.ports.isEmpty { return item.ports.allSatisfy([80, 443].contains) }
+      let texts =
+        [item.machine.name?.value ?? ""] + item.others.flatMap(\.value.oneOrMore).map(\.value)
+      return item.isWorker
+        || texts.contains { RoleWords.mentions(["ingress"], in: $0) }
+          && !texts.contains { RoleWords.mentions(["api"], in: $0) }
+    }
+    guard !items.allSatisfy(servesIngress) else { return items }
+    for item in items where servesIngress(item) {
+      result.inert.append(item.span)
+      let name = item.machine.label.map { "load balancer \($0.value)" } ?? "one load balancer"
+      result.guesses.append(Located("\(name) serves applications, not the API", item.machine.span))
+    }
+    return items.filter { !servesIngress($0) }
   }
 
   /// Reads what an item says besides its place in a list: its flags, or that it is a witness.

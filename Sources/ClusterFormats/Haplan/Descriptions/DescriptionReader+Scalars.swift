@@ -62,6 +62,10 @@ extension DescriptionReader {
     -> Bool
   {
     if let level = own.level { return readDomainCount(number, entry, own, level: level, scope) }
+    if own.terms == [.port], scope.role == .balancers, (1...65535).contains(number) {
+      result.balancer.port = Located(number, entry.value.span)
+      return true
+    }
     let isCount = own.hasOnly { term in
       switch term {
       case .count, .machines, .topology, .balancer: true
@@ -146,6 +150,7 @@ extension DescriptionReader {
     else { return false }
     readBalancerKinds(own, at: text.span, scope)
     let host = Located(url.host, text.span)
+    result.networks += [IPNetwork(text.value)].compactMap(\.self)
     if scope.terms.has(.vip) {
       result.balancer.vips.append(host)
     } else if scope.role == .balancers, !own.has(.endpoint) {
@@ -160,6 +165,20 @@ extension DescriptionReader {
   }
 
   // MARK: Load balancers
+
+  /// Reads `bgp: true` or `mode: bgp` for the VIP.
+  mutating func readBGP(_ entry: Entry, _ scope: Scope) -> Bool {
+    let key = entry.key.text.inLowercase
+    guard
+      scope.role == .balancers || scope.terms.has(.vip)
+        || key == "bgp" && scope.path.count == 1 && entry.value.boolean != nil,
+      entry.value.text.inLowercase == "bgp"
+        || key.hasPrefix("bgp") && (entry.value["enabled"] ?? entry.value).boolean != false
+    else { return false }
+    result.balancer.bgp = entry.value.span
+    result.inert.append(entry.value.span)
+    return true
+  }
 
   /// Reads the kinds that a key names, as `haproxy_hosts` does.
   mutating func readBalancerKinds(_ own: KeyTerms, at span: Span, _ scope: Scope) {

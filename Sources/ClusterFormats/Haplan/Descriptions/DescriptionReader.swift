@@ -86,7 +86,7 @@ struct DescriptionReader {
     {
       return
     }
-    var isRead = readSetting(entry, own, outer) || readGoal(entry, outer)
+    var isRead = readBGP(entry, scope) || readSetting(entry, own, outer) || readGoal(entry, outer)
     if !isRead {
       if value.kind == .mapping, own == nil || own?.has(.backends) == true {
         sections.append((entry, outer))

@@ -21,6 +21,12 @@ struct MachineItem {
 
   var lists: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
 
+  /// The ports that the item lists.
+  var ports: [Int] {
+    others.filter { KeyTerms($0.key.text)?.has(.port) == true }.flatMap(\.value.oneOrMore)
+      .compactMap { Int($0.value) }
+  }
+
   /// Whether the item certainly runs no part of the control plane.
   var isWorker: Bool {
     !isWitness && !hasUnknownRole && (statesRole || !roles.isEmpty)

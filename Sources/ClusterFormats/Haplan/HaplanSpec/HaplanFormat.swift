@@ -296,6 +296,7 @@ struct ClusterSpecReader {
     fact.node = item.located("node")
     fact.address = item.located("address")
     fact.vip = item.located("vip")
+    fact.usesBGP = item["bgp"]?.bool() ?? false
     fact.domains = readDomains(item["domains"])
     if let list = item["backends"], list.kind == .sequence {
       fact.backends = Located(list.texts.map { BackendFact(text: $0, entry: $0.span) }, list.span)

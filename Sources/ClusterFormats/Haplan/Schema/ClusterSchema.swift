@@ -244,6 +244,9 @@ package enum ClusterSchema {
       .init("address", .text(example: "10.240.0.5"), "The load balancer's own address."),
       .init(
         "vip", .text(example: "10.240.0.4"), "The virtual IP shared with other load balancers."),
+      .init(
+        "bgp", .boolean,
+        "Whether the virtual IP is announced by BGP instead of ARP (default: false)."),
       domains(of: "load balancer"),
       .init(
         "backends", .list(of: .text(example: "10.240.0.10:6443")),

@@ -262,6 +262,7 @@ extension KubeKeyReader {
       return
     }
     part.endpoint = host.withPort(port)
+    if !isOutside, host != address { part.stated.endpointAddress = address }
   }
 
   /// Reads `apiserverArgs` and its siblings, which are lists of `name=value`.

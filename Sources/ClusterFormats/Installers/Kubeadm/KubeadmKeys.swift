@@ -190,7 +190,7 @@ struct KubeadmKeys {
   private func checkPodNetwork(_ node: DataNode) {
     guard let subnet = node["networking"]?["podSubnet"], subnet.kind == .scalar else { return }
     let isWrong = subnet.text.fields(at: ",").contains { network in
-      IPAddress.hostBits(ofNetwork: String(network)).map { bits in
+      (IPNetwork(String(network))?.hostBits).map { bits in
         !(network.hasSubstring(":") ? 64...80 : 8...24).contains(bits)
       } ?? false
     }

@@ -121,7 +121,7 @@ struct KubeadmValues {
       let parts = text.fields(at: ",", keepsEmpty: true)
       return parts.map { $0.hasSubstring(":") }.uniqued.count == parts.count
         && parts.allSatisfy { part in
-          guard let bits = IPAddress.hostBits(ofNetwork: String(part)) else { return false }
+          guard let bits = IPNetwork(String(part))?.hostBits else { return false }
           // The service subnet needs at least 10 addresses and at most 20 host bits.
           return form == .network || (4...20).contains(bits)
         }

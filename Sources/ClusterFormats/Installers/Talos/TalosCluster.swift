@@ -61,6 +61,7 @@ enum TalosEndpoint {
     var balancer = LoadBalancerFact(
       name: node.map { "vip-\($0.value)" } ?? "vip", span: address.span)
     balancer.vip = address
+    balancer.directPort = StandardPort.apiServer
     balancer.node = node
     return balancer
   }

@@ -28,6 +28,17 @@ package enum TalosFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
+    var result = readDocuments(of: input)
+    // The setting may be in a patch, so its value is left unknown.
+    for index in result.parts.indices where input.contains("localAPIServerPort") {
+      for place in result.parts[index].balancers.indices {
+        result.parts[index].balancers[place].directPort = nil
+      }
+    }
+    return result
+  }
+
+  private static func readDocuments(of input: FormatInput) -> ReadResult {
     let others = input.documents.documents.map(\.root).filter(TalosDocument.isAdditionalDocument)
     return ReadResult(input, detect: .certain) { document, facts in
       if document["kind"]?.text == "HostnameConfig", isControlPlaneTemplate(input) {

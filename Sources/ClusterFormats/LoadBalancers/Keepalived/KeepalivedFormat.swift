@@ -256,6 +256,7 @@ struct KeepalivedReader {
         .map { String($0.prefix { $0 != "/" }) }
     case "virtual_ipaddress", "virtual_ipaddress_excluded":
       instance.addresses += addresses(directive, &instance.hasUnknownAddresses)
+      instance.networks += (directive.children ?? []).compactMap { IPNetwork($0.name) }
     case "unicast_peer":
       instance.unicastPeers = Located(
         addresses(directive, &instance.hasUnknownAddresses), directive.nameSpan)
@@ -333,9 +334,9 @@ struct KeepalivedReader {
     if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
     if let word = block.last("rise")?.argument { script.rise = value(word) { Int($0) } }
     script.check = block.last("script").flatMap(Self.request)
-    script.probesOnlyAPIServer =
-      block.last("script").map { KeepalivedScript($0, besides: facts.input).probesOnlyAPIServer }
-      ?? false
+    let text = block.last("script").map { KeepalivedScript($0, besides: facts.input) }
+    script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true
+    script.checksOnlyProxy = text?.checksOnlyProxy == true
     if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
       let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
     {

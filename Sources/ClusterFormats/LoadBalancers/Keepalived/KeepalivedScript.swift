@@ -23,6 +23,14 @@ struct KeepalivedScript {
       } ?? command
   }
 
+  /// Whether it checks a process or a URL, and mentions neither the API server nor its port.
+  var checksOnlyProxy: Bool {
+    words.contains { ["haproxy", "nginx", "envoy"].contains($0) || $0.hasSubstring("://") }
+      && !words.contains { word in
+        ["\(StandardPort.apiServer)", "apiserver", "${"].contains(where: word.hasSubstring)
+      }
+  }
+
   /// Whether every probe is a request to the API server's port on the same machine.
   var probesOnlyAPIServer: Bool {
     let urls = words.filter { $0.hasSubstring("://") }.map { EndpointURL.parse(String($0)) }

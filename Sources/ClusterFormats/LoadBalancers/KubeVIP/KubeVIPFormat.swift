@@ -82,6 +82,8 @@ struct KubeVIPReader {
     if let vip = fact.vip {
       let port = values["port"].map(\.text).flatMap { Int($0) } ?? StandardPort.apiServer
       fact.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
+      let isKnown = values["lb_port"] == nil && values["port"].map { Int($0.text) != nil } != false
+      fact.directPort = isKnown ? port : nil
     }
     fact.kubeVIP = vip
     let ready = pod["status"]?["conditions"]?.children.first { $0["type"]?.text == "Ready" }

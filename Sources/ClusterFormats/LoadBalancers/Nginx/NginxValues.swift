@@ -12,7 +12,7 @@ enum NginxValues {
   private static let onOffConstraint = ValueConstraint.choice("on off")
   private static let network = ValueConstraint("an address, a network or `all`") { text in
     ["all", "unix:"].contains(text) || IPAddress.parse(text) != nil
-      || IPAddress.hostBits(ofNetwork: text) != nil
+      || IPNetwork(text)?.hostBits != nil
   }
   private static let directiveConstraints = [
     "proxy_connect_timeout": time, "proxy_timeout": time, "proxy_ssl": onOffConstraint,

@@ -2,19 +2,18 @@ internal import ClusterModel
 internal import Syntax
 
 extension ReadResult {
-  /// Reads `10.0.0.1/24` as the address `10.0.0.1`, and reports an address with a typographic
+  /// Reads `10.0.0.1/24` as the address `10.0.0.1` and its network, and reports an address with a typographic
   /// character. Either would match no other address, and so hide findings.
   mutating func readTypedAddresses(of file: SourceFile) {
     var found: [InputProblem] = []
+    var networks: [IPNetwork] = []
     func read(_ text: inout Located<String>) {
       if text.value.utf8.contains(where: { $0 >= 0x80 }), text.span.file == file.id {
         found += [LookalikeCharacters.problem(in: file, text.span.range)].compactMap(\.self)
       }
-      guard let slash = text.value.utf8.firstIndex(of: UInt8(ascii: "/")),
-        UInt8(text.value[slash...].dropFirst()) != nil,
-        IPAddress.parse(String(text.value[..<slash])) != nil
-      else { return }
-      text = text.map { String($0[..<slash]) }
+      guard let network = IPNetwork(text.value) else { return }
+      networks.append(network)
+      text = text.map { String($0.prefix { $0 != "/" }) }
     }
     func read(_ text: inout Located<String>?) {
       guard var value = text.take() else { return }
@@ -32,6 +31,8 @@ extension ReadResult {
         read(&parts[index].balancers[place].vip)
         read(&parts[index].balancers[place].address)
       }
+      if !networks.isEmpty { parts[index].stated.networks += networks }
+      networks = []
     }
     problems += found.uniqued.filter { !problems.contains($0) }
   }

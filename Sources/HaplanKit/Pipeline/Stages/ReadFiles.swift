@@ -78,6 +78,9 @@ struct ReadFiles {
       }
       if own.allSatisfy({ readings[$0].documents.isEmpty && readings[$0].problems.isEmpty }) {
         notices.append(Notice("found no control-plane or load balancer config on \(host.name)"))
+        for index in readings.indices where !readings[index].documents.isEmpty {
+          readings[index].documents[0].blankHosts[node ?? host.name] = host.state
+        }
       }
     }
     let paths = named.map(\.file.path)

@@ -163,6 +163,11 @@ struct SinglePointOfFailure: Rule {
   private func isReportedElsewhere(
     _ cause: OutageCause, _ failureClass: FailureClass, _ view: ClusterView
   ) -> Bool {
+    // lb-out-of-reach names the machines to which the VIP cannot move.
+    if [.otherMachine, .otherDomain].contains(cause), !view.cluster.holdersOutsideVIPNetwork.isEmpty
+    {
+      return true
+    }
     let least = Grade.warning.severity(in: view.profile) ?? .note
     let places = Set(view.cluster.places.filter { $0.level == failureClass.name }.map(\.span))
     return Catalog.rules.contains { rule in

@@ -3,18 +3,22 @@ import Syntax
 
 struct LBOutOfReach: Rule {
   private static let unknownHolderGrade = Grade.warning.only(
-    "if no known machine holds the endpoint's address")
+    "if no known machine serves the endpoint")
   private static let closed = Grade.warning.only("if only some backends are wrong")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
+  private static let offPath = Grade.warning.only(
+    "if clients bypass it, or its VIP is in another network")
+
   static let about = RuleMetadata(
     name: "lb-out-of-reach", category: .loadBalancer,
-    grades: [.error, unknownHolderGrade, closed, shut],
+    grades: [.error, unknownHolderGrade, closed, offPath, shut],
     summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
       Clients connect to the address and port in controlPlaneEndpoint. A load balancer receives none of \
       that traffic if it listens on another port, binds only another address, or holds a different \
-      virtual IP. Likewise, each backend must match its API server's --secure-port and --bind-address.
+      virtual IP. Likewise, each backend must match its API server's --secure-port and --bind-address. \
+      Unless it is announced by BGP, a virtual IP can move only within its own network.
       """,
     remedy: "Bind the load balancer to the endpoint's port on all addresses.",
     sources: ["haproxy configuration manual, bind", "nginx ngx_stream_core_module, listen"],
@@ -49,7 +53,8 @@ struct LBOutOfReach: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     mismatchedVIPs(view.cluster) + closed(view) + portTypos(view)
-      + incompleteFrontends(view.cluster)
+      + incompleteFrontends(view.cluster) + bypassedProxies(view.cluster)
+      + outsideHolders(view.cluster) + unservedPort(view.cluster)
       + view.cluster.balancers.compactMap { balancer in
         guard let mismatch = balancer.mismatch, mismatch.value == .listensElsewhere,
           let endpoint = view.cluster.endpoint
@@ -62,6 +67,55 @@ struct LBOutOfReach: Rule {
         violation.help = "bind the endpoint's port on all addresses"
         return violation
       }
+  }
+
+  /// Finds proxies on control-plane nodes whose VIP is used with the API server's own port.
+  private func bypassedProxies(_ cluster: Cluster) -> [Violation] {
+    let bypassed = cluster.balancers.filter { $0.bypassedListener != nil }
+    guard let listener = bypassed.first?.bypassedListener, let endpoint = cluster.endpoint else {
+      return []
+    }
+    var violation = Violation(
+      "clients bypass the proxy on \(Words.few(bypassed.map(\.machineName).uniqued)), because endpoint \(endpoint.value) has the API server's own port",
+      at: listener)
+    violation.label = "listens here"
+    violation.related = [.init("clients connect here", at: endpoint.span)]
+    violation.notes = ["only the API server on the node that holds the VIP gets requests"]
+    violation.help = "use the proxy's port in the endpoint"
+    violation.grade = Self.offPath
+    return [violation]
+  }
+
+  /// Finds an endpoint port that a VIP without a proxy does not serve.
+  private func unservedPort(_ cluster: Cluster) -> [Violation] {
+    guard let (port, served) = cluster.unservedEndpointPort, let endpoint = cluster.endpoint else {
+      return []
+    }
+    var violation = Violation(
+      "nothing is known to listen on port \(port) of the VIP, which leads to API servers on port \(served)",
+      at: endpoint.span)
+    violation.help =
+      "use port \(served) in the endpoint, or add the config of the proxy on port \(port)"
+    violation.grade = Self.unknownHolderGrade
+    return [violation]
+  }
+
+  /// Finds the machines that stated prefixes put outside the network of their VIP.
+  private func outsideHolders(_ cluster: Cluster) -> [Violation] {
+    let outside = cluster.holdersOutsideVIPNetwork.map { cluster.balancers[$0] }
+    guard let first = outside.first, let vip = first.vip,
+      let address = cluster.machineAddresses(of: first).first
+    else { return [] }
+    let names = outside.map(cluster.machine(of:)).uniqued
+    let network = first.layer2VIP.flatMap(cluster.network).map { " \($0)" } ?? ""
+    var violation = Violation(
+      "VIP \(vip.value) cannot move to \(Words.few(names)), which \(names.count == 1 ? "is" : "are") outside its network\(network)",
+      at: address.span)
+    violation.related = [.init("the VIP is set here", at: vip.span)]
+    violation.help =
+      "put the machines and the VIP in one network, or announce the VIP by BGP (`bgp: true` in a spec)"
+    violation.grade = Self.offPath
+    return [violation]
   }
 
   /// Finds frontends that have no `bind` or no backend.
@@ -173,17 +227,15 @@ struct LBOutOfReach: Rule {
   /// machine holds the endpoint, or if the machine takes part in the election for the endpoint.
   private func mismatchedVIPs(_ cluster: Cluster) -> [Violation] {
     guard let endpoint = cluster.endpoint, cluster.endpointNode == nil,
-      let wanted = HostPort.parse(endpoint.value).flatMap({ IPAddress.parse($0.host) }),
+      let wanted = HostPort.parse((cluster.stated.endpointAddress ?? endpoint).value).flatMap({
+        IPAddress.parse($0.host)
+      }),
       cluster.balancers.allSatisfy(\.kind.isSelfHosted)
     else { return [] }
     func address(_ text: Located<String>?) -> IPAddress? {
       text.flatMap { IPAddress.parse($0.value) }
     }
-    let isHeld = cluster.balancers.contains { balancer in
-      address(balancer.address) == wanted
-        || balancer.vrrp.contains { $0.addresses.contains { address($0) == wanted } }
-        || address(balancer.vip) == wanted
-    }
+    let isHeld = !cluster.isEndpointUnheld
     let isElected = cluster.balancers.contains { $0.kind == .kubeVIP && address($0.vip) == wanted }
     // Machines with the same virtual_router_id should hold the same VIP.
     let groups = Set(
@@ -197,10 +249,10 @@ struct LBOutOfReach: Rule {
       let isInEndpointGroup = balancer.vrrp.contains { instance in
         instance.unicastPeers != nil && instance.routerID.value.map(groups.contains) == true
       }
-      return isInEndpointGroup || !isHeld && !balancer.listedBackends.isEmpty
+      return isInEndpointGroup
+        || !isHeld
     }
-    guard let first = mismatchedVIPs.first, let vip = first.vip,
-      isHeld || mismatchedVIPs.count == cluster.balancers.count
+    guard let first = mismatchedVIPs.first, let vip = first.vip
     else { return [] }
     var violation = Violation(
       "\(first.name) holds VIP \(vip.value), but clients connect to \(endpoint.value)"

@@ -86,6 +86,7 @@ extension KubesprayReader {
       mapping.located("port").flatMap { resolvedValue($0, "loadbalancer_apiserver.port") }?.value
       ?? fact("kube_apiserver_port")?.value ?? String(StandardPort.apiServer)
     part.endpoint = host.withPort(port)
+    if host != address { part.stated.endpointAddress = address }
   }
 
   /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
@@ -98,7 +99,16 @@ extension KubesprayReader {
     let hasMode = ["kube_vip_arp_enabled", "kube_vip_bgp_enabled"].contains {
       clusterVariable($0) != nil && flag($0, default: true)
     }
-    if hasMode { return part.addVIP(address, heldBy: .kubeVIP, at: address.span) }
+    if hasMode {
+      part.addVIP(address, heldBy: .kubeVIP, at: address.span)
+      let usesBGP = flag("kube_vip_bgp_enabled", default: false)
+      for index in part.balancers.indices {
+        part.balancers[index].usesBGP = usesBGP
+        part.balancers[index].directPort =
+          fact("kube_apiserver_port").map { Int($0.value) } ?? StandardPort.apiServer
+      }
+      return
+    }
     let message = "kube-vip exits without `kube_vip_arp_enabled` or `kube_vip_bgp_enabled`"
     let endpoint = clusterVariable("loadbalancer_apiserver")?.collection?.located("address")
     guard

@@ -126,6 +126,10 @@ struct KubesprayReader {
       var fact = LoadBalancerFact(.other, host.value, at: host.span)
       fact.node = controlPlaneNames.contains(host.value) ? host : nil
       fact.address = addresses(of: host).first
+      for level in part.nodes.flatMap(\.domains).map(\.level).uniqued where fact.node == nil {
+        fact.domains += [known(level, of: host.value).map { FailureDomain(level, $0) }].compactMap(
+          \.self)
+      }
       return fact
     }
   }

@@ -48,9 +48,6 @@ struct PlaybookAccess {
     (self.input, self.controlPlane) = (input, controlPlane)
     for step in steps where limit == nil { read(step) }
     let texts = templates.values.map(\.source.bytes)
-    mentionsEndpoint = texts.contains {
-      $0.contains("controlPlaneEndpoint") || $0.contains("control-plane-endpoint")
-    }
     if texts.contains(where: { $0.contains("ClusterConfiguration") && $0.contains("external:") }) {
       stackedEtcd = nil
     }
@@ -109,6 +106,11 @@ struct PlaybookAccess {
     let rendering = TemplateRendering(
       template, variables: step.variables, host: host, budget: remainingBytes)
     remainingBytes -= rendering.cost
+    // A branch whose condition is known to be false sets nothing.
+    let text = rendering.unknownBlock == nil ? rendering.origin.text.bytes : template.source.bytes
+    if text.contains("controlPlaneEndpoint") || text.contains("control-plane-endpoint") {
+      mentionsEndpoint = true
+    }
     if remainingBytes < 0 { limit = Located(.renderedSize, step.span) }
     return limit == nil ? rendering : nil
   }

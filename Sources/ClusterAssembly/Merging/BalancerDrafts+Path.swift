@@ -1,0 +1,86 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Follows the path from the endpoint's address and port to a proxy's listener.
+extension BalancerDrafts {
+  /// Records whether clients reach a proxy, bypass it, or find nothing listening.
+  func followPath(
+    from endpoint: Located<String>?, to draft: Draft, isOnControlPlane: Bool,
+    into fact: inout LoadBalancerFact
+  ) {
+    fact.mismatch = mismatch(of: draft, for: endpoint)
+    // A proxy that is running has started, whatever its file says now.
+    if fact.mismatch?.value == .refused, fact.isRunning[draft.format] == true {
+      fact.mismatch = nil
+    }
+    if isOnControlPlane, let listener = fact.mismatch, listener.value == .listensElsewhere,
+      let wanted = endpoint.flatMap({ HostPort.parse($0.value) })
+    {
+      let serverPorts = (fact.backends?.value ?? []).compactMap {
+        HostPort.parse($0.text.value)?.port
+      }
+      let reachesServer = (serverPorts + [StandardPort.apiServer]).contains { $0 == wanted.port }
+      let isVIP = fact.vip.map { HostName.key($0.value) } == HostName.key(wanted.host)
+      if reachesServer || !isVIP || wanted.port == StandardPort.rke2Supervisor {
+        fact.mismatch = nil
+      }
+      if reachesServer, isVIP { return fact.bypassedListener = listener.span }
+    }
+    if !fact.vrrp.isEmpty, listensOnlyOnOtherPorts(draft) {
+      fact.vrrp = fact.vrrp.map { $0.behindProxyOnAnotherPort() }
+    }
+  }
+
+  /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts
+  /// only if the endpoint is the proxy itself, because another load balancer in front may send it.
+  private func mismatch(of draft: Draft, for endpoint: Located<String>?) -> Located<
+    ConnectionFault
+  >? {
+    let own = draft.fact.mismatch
+    guard own == nil || own?.value == .awaitsHeader else { return own }
+    guard draft.format.has(.configuresProxy), draft.fact.kind != .nodeLocal,
+      !draft.fact.isGuessed,
+      let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
+      [draft.fact.vip, draft.fact.address].contains(where: { address in
+        address.map { HostName.key($0.value) } == HostName.key(wanted.host)
+      }), let first = draft.fact.listenAddresses.first
+    else { return nil }
+    let isHeard = all.contains { other in
+      (other.program == draft.program || other.host != nil && other.host == draft.host)
+        && other.fact.listenAddresses.contains { listen in
+          let number = listen.value.split(separator: ":").last.flatMap { Int($0) } ?? 0
+          let host = HostPort.parse(listen.value)?.host ?? ""
+          return number == 0
+            || number == port
+              && Self.acceptsConnections(host, at: wanted.host, isBoth: draft.format == .envoy)
+        }
+    }
+    return isHeard ? own : Located(.listensElsewhere, first.span)
+  }
+
+  /// Returns whether a draft is a proxy whose known ports all differ from the API server's.
+  private func listensOnlyOnOtherPorts(_ draft: Draft) -> Bool {
+    let ports = all.filter { $0.process == draft.process }.flatMap(\.fact.listenAddresses).map {
+      $0.value.split(separator: ":").last.flatMap { Int($0) }
+    }
+    return draft.format.has(.configuresProxy) && !ports.isEmpty
+      && ports.allSatisfy { $0 != nil && $0 != StandardPort.apiServer }
+  }
+
+  /// Returns whether all backends are other load balancers that have backends.
+  func routesToOtherBalancers(_ draft: Draft) -> Bool {
+    guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
+    let hosts = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
+      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
+    return backends.allSatisfy { hosts.contains(HostName.key($0.host)) }
+  }
+
+  /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
+  /// resolved, so they are assumed to match.
+  private static func acceptsConnections(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
+    guard let own = IPAddress.parse(host) else { return host != "localhost" }
+    guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
+    let isEvery = own.bytes.allSatisfy { $0 == 0 }
+    return own == wanted || isEvery && (isBoth || own.bytes.count == wanted.bytes.count)
+  }
+}
