@@ -134,7 +134,8 @@ let package = Package(
     tests(
       of: "Planning",
       [
-        "Reporting", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
+        "HaplanKit", "Migrating", "Reporting", "FaultTolerance", "ClusterAssembly",
+        "ClusterFormats", "ClusterModel",
         "Syntax",
       ]),
     tests(of: "Migrating"),

@@ -59,14 +59,17 @@ struct MigrationRun {
   }
 
   /// Returns the migration to a planned cluster; `nil` without a plan or a supported installer.
-  func report(to plan: Plan) throws -> MigrationReport? {
+  func report(from origin: Reading, to plan: Plan) throws -> MigrationReport? {
     guard plan.isFeasible, let cluster = plan.cluster else { return nil }
-    let source = try read(from)
+    let source: MigrationSource = (origin.clusters, origin.parts)
     if let installer = migrator.unsupportedInstaller(of: source.clusters) {
       Output.notice("no migration steps, because \(installer) manages etcd itself")
       return nil
     }
-    return try report(from: source, to: ([cluster], parts: []), isPlanned: true)
+    // The names in a server list are real, so its steps are those of `migrate` to the printed spec.
+    let hasRealNames =
+      plan.request.servers != nil && !origin.clusters[0].nodes.contains(where: \.isUnnamed)
+    return try report(from: source, to: ([cluster], parts: []), isPlanned: !hasRealNames)
   }
 
   private func report(

@@ -21,6 +21,8 @@ enum Output {
   /// Keeps the secrets of these inputs out of all further output.
   static func hideSecrets(of reading: Reading) { redactor.learn(reading) }
 
+  static func hideSecrets(in file: SourceFile) { redactor.learn(file) }
+
   static func print(_ bytes: [UInt8]) throws(ExitStatus) {
     try printVerbatim(redactor.document(bytes))
   }

@@ -14,7 +14,9 @@ struct PlanEmission: ParsableArguments {
       """, completion: .list(ArtifactTool.allCases.map(\.rawValue)))
   var emit: [String] = []
 
-  @Option(help: "Output directory for --emit, created if necessary.", completion: .directory)
+  @Option(
+    name: [.long, .customLong("output-dir")],
+    help: "Output directory for --emit, created if necessary.", completion: .directory)
   var outputFolder: String?
 
   @ArgumentParser.Flag(help: "Overwrite files in the output directory that have different content.")
@@ -52,13 +54,8 @@ struct PlanEmission: ParsableArguments {
     }
     guard plan.isFeasible else { return nil }
     let bare = path.reversed().drop { $0 == "/" }.reversed()
-    var files = try PlanArtifacts.files(plan).map {
-      (path: $0.path, text: $0.text)
-    }
-    let warnings = Checking.warnings(inDrafts: files)
-    for (index, file) in files.enumerated() {
-      files[index].text = PlanSuppressions.comments(on: warnings[file.path] ?? []) + file.text
-    }
+    let (files, warnings) = try PlanArtifacts.checkedFiles(plan)
+    for warning in warnings { Output.notice("not fixed by this plan: \(warning)") }
     return DirectoryWriter(bare.isEmpty ? "/" : String(bare), files)
   }
 

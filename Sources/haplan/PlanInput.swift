@@ -4,46 +4,93 @@ import HaplanKit
 import Planning
 import Reporting
 import Syntax
+import SystemCalls
 
-/// Reads the input of `plan`: a plan request, a server list, or a cluster with requirements.
-enum PlanInput {
-  /// Returns the request. Exits with status 2 if the file is invalid or of another kind.
-  /// With `isCluster`, machines without a role are not read as a server list.
-  static func request(_ path: String, goals: ClusterPlanRequest.Goals = .init(), isCluster: Bool)
-    throws -> PlanRequest
-  {
-    let list = InputGatherer.gather([path])
-    let name = path == "-" ? InputGatherer.standardInputName : path
-    func servers(in file: SourceFile) -> (request: PlanRequest, problems: [InputProblem])? {
-      guard !isCluster else { return nil }
-      return ServerPlanRequest.read(
-        file, named: path == "-" ? "cluster" : PathName.stem(name), goals: goals)
+/// Reads the inputs of `plan`: a plan request, a server list, or a cluster with requirements.
+struct PlanInput {
+  /// The shared options, without paths.
+  private let base: InputRequest
+  /// The cluster of `--from`.
+  private(set) var origin: Reading?
+  /// The files that were read, which no output may replace.
+  private var paths: [String] = []
+
+  init(_ base: InputRequest, from: String?) throws {
+    self.base = base
+    guard let from else { return }
+    origin = try cluster(in: gather([from]))
+  }
+
+  /// Returns the request. Exits with status 2 if an input is invalid or of another kind.
+  mutating func request(_ files: [String], goals: ClusterPlanRequest.Goals) throws -> PlanRequest {
+    let existing = origin?.clusters.first
+    guard !files.isEmpty else {
+      return existing.map { ClusterPlanRequest.request(for: $0, goals: goals) }
+        ?? PlanRequest(name: "cluster")
     }
-    if list.inputs.count == 1, let input = list.inputs.first,
-      let read = PlanRequestReader.read(input.file, named: PathName.stem(name))
-        ?? servers(in: input.file)
-    {
-      guard read.problems.isEmpty else {
+    let input = gather(files)
+    var read: (request: PlanRequest, problems: [InputProblem])?
+    if let file = input.list.inputs.first?.file, input.list.inputs.count == 1 {
+      Output.hideSecrets(in: file)
+      read = PlanRequestReader.read(file, named: PathName.stem(file.path))
+      if read == nil, !goals.isAsWritten,
+        let servers = ServerListReading(input.list, options: input.request.options)
+      {
+        read = ServerPlanRequest.request(for: servers, goals: goals, from: existing)
+      }
+      if let problems = read?.problems, !problems.isEmpty {
         Output.printDiagnostics(
           ProblemReport(
-            problems: read.problems.map { .init(path: name, problem: $0) }, files: list.files))
+            problems: problems.map { .init(path: file.path, problem: $0) }, files: input.list.files)
+        )
         throw ExitStatus.impossible
       }
-      return read.request
     }
-    let reading = Reading.read(list, options: Options())
-    Output.hideSecrets(of: reading)
-    if reading.isUnsupported, !isCluster {
-      Output.notice("`haplan plan --help` shows the form of a server list")
+    var request =
+      try read?.request
+      ?? ClusterPlanRequest.request(for: cluster(in: input).clusters[0], goals: goals)
+    if let existing, request.servers == nil, !goals.isAsWritten {
+      request.start(from: ClusterPlanRequest.request(for: existing))
+    }
+    return request
+  }
+
+  /// Throws if writing one of these paths would replace an input.
+  func protect(from outputs: [String]) throws(Refusal) {
+    let inputs = Set(paths.compactMap(System.realPath))
+    guard let path = outputs.first(where: { System.realPath($0).map(inputs.contains) == true })
+    else { return }
+    throw Refusal(
+      "\(path) is an input of this command, and is never overwritten; write to another path")
+  }
+
+  private mutating func gather(_ files: [String]) -> (list: InputList, request: InputRequest) {
+    var request = base
+    request.options.paths = files
+    let list = Reading.gather(request.options)
+    paths += list.inputs.map(\.file.path)
+    return (list, request)
+  }
+
+  /// Reads inputs that must describe exactly one cluster.
+  private func cluster(in input: (list: InputList, request: InputRequest)) throws -> Reading {
+    let reading = Reading.read(input.list, options: input.request.options)
+    if reading.isUnsupported {
+      Output.notice(
+        "a server list needs a name or an IP address in each row; see `haplan plan --help`")
+    } else {
+      try input.request.requireInputs(reading)
     }
     try Output.exitOnProblems(of: reading)
-    guard let cluster = reading.clusters.first else {
+    let name = Words.listed(
+      input.request.options.paths.map { $0 == "-" ? InputGatherer.standardInputName : $0 })
+    if reading.clusters.isEmpty {
       throw Refusal("\(name) contains neither a plan request nor a cluster")
     }
     guard reading.clusters.count == 1 else {
       let names = reading.clusters.map(\.name).joined(separator: ", ")
       throw Refusal("\(name) contains several clusters (\(names)), but plan takes only one")
     }
-    return ClusterPlanRequest.request(for: cluster, goals: goals)
+    return reading
   }
 }

@@ -21,6 +21,7 @@ enum SharedOptions {
     return switch words.first(where: Haplan.commandNames.contains) {
     case "check": ["output-file", "profile", "control-planes", "ssh", "verbose"]
     case "status", "can-drain": ["output-file", "context", "kubeconfig", "from-command", "ssh"]
+    case "plan": ["output-file"]
     case "migrate": ["context", "ssh"]
     default: ["output-file", "control-planes", "merge"]
     }
@@ -58,8 +59,8 @@ enum SharedOptions {
     let introduction = """
       \(topic): options that most commands share
 
-      Every command that reads a cluster accepts these, except `plan`. `migrate`
-      accepts those for running clusters.
+      Every command that reads a cluster accepts these. `migrate` accepts only
+      those for running clusters.
       """
     return ([introduction[...]] + sections).joined(separator: "\n\n") + "\n"
   }

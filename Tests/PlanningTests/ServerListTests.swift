@@ -1,4 +1,5 @@
 import ClusterModel
+import HaplanKit
 import Syntax
 import TestSupport
 import Testing
@@ -11,11 +12,13 @@ import Testing
 
   struct List {
     var racks: [Int]
+    /// The power feed of each server, which crosses the racks; empty if the list has none.
+    var feeds: [Int] = []
     var roles: [String?]
     let isExternal: Bool
     let balancers: Int
-    /// The numbers of racks and of machines that fail together.
-    let goals: [(racks: Int, machines: Int)]
+    /// The numbers of racks, machines and feeds that fail together.
+    var goals: [(racks: Int, machines: Int, feeds: Int)]
 
     init(seed: Int) {
       var random = SeededRandom(UInt64(seed))
@@ -31,19 +34,26 @@ import Testing
         [
           [(0, 1)], [(1, 0)], [(0, 1), (1, 0)], [(0, balancers > 0 ? 1 : 2)],
           [(1, balancers > 0 ? 0 : 1)],
-        ][random.below(5)]
+        ][random.below(5)].map { (racks: Int, machines: Int) in (racks, machines, 0) }
+      guard seed >= 300 else { return }
+      let feedCount = 3 + random.below(5)
+      racks = racks.map { _ in random.below(spread + 2) }
+      feeds = racks.map { _ in random.below(feedCount) }
+      goals = random.below(5) == 0 && balancers == 0 ? [(1, 0, 1)] : [(1, 0, 0), (0, 0, 1)]
     }
 
     var text: String {
       let survive = goals.map { goal in
-        [(goal.racks, "rack"), (goal.machines, "machine")].filter { $0.0 > 0 }.map { "\($0) \($1)" }
+        [(goal.racks, "rack"), (goal.machines, "machine"), (goal.feeds, "power")].filter {
+          $0.0 > 0
+        }.map { "\($0) \($1)" }
           .joined(separator: " + ")
       }
       return "vip: 10.0.0.99\nrequirements: {survive: \(survive)}\n"
         + (isExternal ? "etcd: external\n" : "")
         + (balancers > 0 ? "load_balancers: \(balancers)\n" : "") + "servers:\n"
         + racks.indices.map {
-          "  - {name: s\($0), rack: r\(racks[$0])\(roles[$0].map { ", role: \($0)" } ?? "")}\n"
+          "  - {name: s\($0), rack: r\(racks[$0])\(feeds.isEmpty ? "" : ", power: p\(feeds[$0])")\(roles[$0].map { ", role: \($0)" } ?? "")}\n"
         }.joined()
     }
 
@@ -60,12 +70,18 @@ import Testing
 
     /// The sets of servers that can fail together, as bit masks.
     var failures: [Int] {
-      let rackMasks = Set(racks).map { rack in
-        racks.indices.filter { racks[$0] == rack }.reduce(0) { $0 | 1 << $1 }
+      func masks(_ domains: [Int], count: Int) -> [Int] {
+        if count == 0 { return [0] }
+        return Set(domains).map { domain in
+          domains.indices.filter { domains[$0] == domain }.reduce(0) { $0 | 1 << $1 }
+        }
       }
       return goals.flatMap { goal in
         let machines = (0..<1 << racks.count).filter { $0.nonzeroBitCount <= goal.machines }
-        return (goal.racks == 0 ? [0] : rackMasks).flatMap { rack in machines.map { rack | $0 } }
+        return [masks(racks, count: goal.racks), masks(feeds, count: goal.feeds)].reduce(machines) {
+          lost, more in
+          lost.flatMap { mask in more.map { mask | $0 } }
+        }
       }
     }
 
@@ -105,21 +121,25 @@ import Testing
 
   static func plan(_ text: String) throws -> Plan {
     let file = SourceFile(id: FileID(0), path: "servers.yaml", text: text)
-    var read = try #require(
-      ServerPlanRequest.read(file, named: "lab", goals: .init()), "\(text)")
+    var read = ServerPlanRequest.request(for: try #require(ServerListReading(file), "\(text)"))
     #expect(read.problems.isEmpty, "\(text)")
     read.request.complete(for: [])
     return Plan(read.request)
   }
 
-  @Test func `a plan works, and costs the same as the best assignment`() throws {
-    let lists = Array(0..<300).sampled.map(List.init)
+  @Test(arguments: [0..<300, 300..<500])
+  func `a plan works, and costs the same as the best assignment`(seeds: Range<Int>) throws {
+    let lists = Array(seeds).sampled.map(List.init)
     var feasible = 0
     for list in lists {
       let plan = try Self.plan(list.text)
       let fewest = list.fewestServers(choices: list.racks.indices.map(list.choices))
       #expect(plan.isProven && plan.best?.cost == fewest.map { PlanCost.one * $0 }, "\(list.text)")
       guard let best = plan.best else {
+        guard list.feeds.isEmpty else {
+          #expect(plan.reason?.isEmpty == false)
+          continue
+        }
         // No server helps if the list fixes the number of load balancers, and puts them all in one rack.
         let pinned = list.racks.indices.filter { list.roles[$0] == "load-balancer" }.map {
           list.racks[$0]

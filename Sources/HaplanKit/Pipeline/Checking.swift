@@ -1,9 +1,9 @@
 internal import ClusterFormats
-internal import ClusterModel
+package import ClusterModel
 internal import Discovery
 internal import FaultTolerance
 package import Reporting
-internal import Rules
+package import Rules
 internal import Settings
 internal import Syntax
 internal import SystemCalls
@@ -247,14 +247,14 @@ package enum Checking {
     }
   }
 
-  /// Checks generated files with the strictest profile before they are written to a directory of
-  /// their own. Returns the rules that report a warning or an error, by path.
-  package static func warnings(
-    inDrafts drafts: [(path: String, text: String)]
-  ) -> [String: Set<String>] {
+  /// Checks generated files before they are written to a directory of their own. Returns each
+  /// finding with the path of its file.
+  package static func findings(
+    inDrafts drafts: [(path: String, text: String)], profile: Profile?
+  ) -> [(path: String, finding: Finding)] {
     let directory = "draft"
     var options = Options()
-    options.profile = .prod
+    options.profile = profile
     options.allowsEmpty = true
     options.configuration = .none
     var list = InputList()
@@ -266,12 +266,10 @@ package enum Checking {
       list.inputs.append(.init(file: file, origin: .scanned(directory: directory)))
     }
     let reading = Reading.read(list, options: options, texts: texts, isClosed: true)
-    var warnings: [String: Set<String>] = [:]
-    for finding in report(of: reading, options: options).findings
-    where finding.severity >= .warning {
-      guard let path = reading.file(finding.span.file)?.path else { continue }
-      warnings[String(path.dropFirst(directory.count + 1)), default: []].insert(finding.rule)
+    return report(of: reading, options: options, detail: .findings).findings.compactMap { finding in
+      reading.file(finding.span.file).map {
+        (String($0.path.dropFirst(directory.count + 1)), finding)
+      }
     }
-    return warnings
   }
 }

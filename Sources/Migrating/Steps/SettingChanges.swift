@@ -46,7 +46,8 @@ struct SettingChanges {
         ? "--\(flag.name)=\(text)" : "--\(flag.name) to its value in the target"
     }
     let removed = old.flags.filter {
-      areSpecs && !Self.isPerMachine($0.name) && new.flag($0.name) == nil
+      areSpecs && [nil, new.machine ?? old.machine].contains(old.machine)
+        && !Self.isPerMachine($0.name) && new.flag($0.name) == nil
     }
     .map { "--\($0.name)" }
     let clauses = [("set", set), ("remove", removed)].filter { !$1.isEmpty }.map {

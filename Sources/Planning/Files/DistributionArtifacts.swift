@@ -28,6 +28,7 @@ extension EmittedCluster {
       } else if tool == .k3s {
         lines.append("cluster-init: true")
       }
+      lines += networkLines(pods: "cluster-cidr", services: "service-cidr")
       lines += ["tls-san:"] + certificateNames.map { "  - \($0.markedYAML)" }
       let arguments = [Component.controllerManager, .scheduler, .etcd].map {
         ("\($0.program)-arg", changedTimings(of: $0))
@@ -49,6 +50,9 @@ extension EmittedCluster {
       if !labels.isEmpty { lines += ["  nodeLabels:"] + labels.map { "    \($0): \"\($1)\"" } }
       lines += ["cluster:", "  clusterName: \(YAMLText.scalar(request.name))", "  controlPlane:"]
       lines.append("    endpoint: https://\(endpoint.text)\(endpoint.mark)")
+      let networks = networkLines(
+        pods: "    podSubnets", services: "    serviceSubnets", asLists: true)
+      if !networks.isEmpty { lines += ["  network:"] + networks }
       if certificateNames.count > 1 {
         lines +=
           ["  apiServer:", "    certSANs:"]

@@ -82,6 +82,7 @@ extension EmittedCluster {
     }
     guard holdsVIP, let vip = virtualIP?.text else { return nil }
     if IPAddress.parse(vip) == nil { return "virtualAddress `\(vip)` is not a valid IP address" }
+    if let kind = IPAddress.parse(vip)?.unusableKind { return "the VIP \(vip) is \(kind)" }
     return request.zones.flatMap(\.machines).first { $0.address == vip }.map {
       "the VIP is the address of \($0.name); pass a free address with --virtual-address"
     }

@@ -199,7 +199,22 @@ struct EmittedCluster {
   var hasIPv6Nodes: Bool { controlPlaneNodes.first?.address.isIPv6 == true }
 
   /// The range of service addresses. The API server requires the family of its own address.
-  var serviceRange: String { hasIPv6Nodes ? "fd00:10:96::/112" : "10.96.0.0/12" }
+  var serviceRange: String {
+    request.settings.serviceRange ?? (hasIPv6Nodes ? "fd00:10:96::/112" : "10.96.0.0/12")
+  }
+
+  /// Returns the lines that set the stated networks under an installer's names for them.
+  func networkLines(pods: String, services: String, asLists: Bool = false) -> [String] {
+    [(pods, request.settings.podRange), (services, request.settings.serviceRange)].compactMap {
+      key, range in
+      range.map {
+        "\(key): "
+          + (asLists
+            ? "[\($0.split(separator: ",").map { "\"\($0)\"" }.joined(separator: ", "))]"
+            : YAMLText.scalar($0, inFlow: false))
+      }
+    }
+  }
 
   /// Returns the node labels for those failure domains of a machine that are valid as labels.
   func labels(of machine: Machine) -> [(String, String)] {

@@ -76,9 +76,11 @@ struct KubeadmArtifacts {
       "controlPlaneEndpoint: \(YAMLText.scalar(endpoint.text))\(endpoint.mark)",
       "certificatesDir: /etc/kubernetes/pki",
     ]
-    if cluster.hasIPv6Nodes {
-      lines += ["networking:", "  serviceSubnet: \(cluster.serviceRange)"]
+    var networks = cluster.networkLines(pods: "  podSubnet", services: "  serviceSubnet")
+    if cluster.hasIPv6Nodes, cluster.request.settings.serviceRange == nil {
+      networks.append("  serviceSubnet: \(cluster.serviceRange)")
     }
+    if !networks.isEmpty { lines += ["networking:"] + networks }
     let names = cluster.certificateNames.dropFirst().map { "    - \($0.markedYAML)" }
     let servers = (names.isEmpty ? [] : ["  certSANs:"] + names) + serverArguments
     if !servers.isEmpty { lines += ["apiServer:"] + servers }

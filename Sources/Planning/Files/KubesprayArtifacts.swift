@@ -46,10 +46,16 @@ extension EmittedCluster {
       // Without the `v` since kubespray 2.28.
       lines.append("kube_version: \(YAMLText.scalar(String(version.dropFirst())))")
     }
-    lines += etcd
-    if let balancer = virtualIP ?? balancers.first?.address {
+    let family = hasIPv6Nodes ? "_ipv6" : ""
+    lines +=
+      etcd
+      + networkLines(pods: "kube_pods_subnet\(family)", services: "kube_service_addresses\(family)")
+    if let balancer = virtualIP ?? balancers.first?.address
+      ?? request.endpoint.map({ _ in endpointAddress })
+    {
       lines += ["loadbalancer_apiserver:"]
-      lines += ["  address: \(YAMLText.scalar(balancer.text))" + EmittedAddress.mark(balancer)]
+      // kubespray writes the address to /etc/hosts, so it cannot be a DNS name.
+      if balancer.text != endpointName { lines += ["  address: \(balancer.markedYAML)"] }
       lines += ["  port: \(endpointPort)"]
       if let name = endpointName {
         lines += ["apiserver_loadbalancer_domain_name: \(YAMLText.scalar(name))"]

@@ -1,4 +1,8 @@
+internal import ClusterModel
+internal import HaplanKit
 package import Reporting
+internal import Rules
+internal import Syntax
 
 /// Generates a plan's config files as one directory that haplan reads back as a single cluster.
 package enum PlanArtifacts {
@@ -16,6 +20,39 @@ package enum PlanArtifacts {
     let spec = PlannedSpec.text(plan, (cluster, files))
     files.insert(Artifact(path: "cluster.yaml", text: spec, machine: nil), at: 0)
     return [SetupGuide(plan: plan, cluster: cluster, files: files).file] + files
+  }
+
+  /// Returns the files with their suppression comments, and the warnings that only the files show.
+  /// Throws if they could not start, or could not be reached.
+  package static func checkedFiles(_ plan: Plan) throws(Refusal) -> (
+    files: [(path: String, text: String)], warnings: [String]
+  ) {
+    let drafts = try files(plan).map { (path: $0.path, text: $0.text) }
+    let found = Checking.findings(inDrafts: drafts, profile: nil)
+    let unexpected = found.map(\.finding).filter {
+      $0.severity >= .warning && !PlanSuppressions.isExpected($0)
+    }
+    if let fault = unexpected.first(where: \.makesClusterUnusable) {
+      throw Refusal(
+        "no files were written, because \(fault.message) [\(fault.rule)]"
+          + (fault.help.map { "; \($0)" } ?? ""))
+    }
+    let strict = Checking.findings(inDrafts: drafts, profile: .prod).filter {
+      $0.finding.severity >= .warning
+    }
+    let files = drafts.map { path, text in
+      (
+        path,
+        PlanSuppressions.comments(on: Set(strict.filter { $0.path == path }.map(\.finding.rule)))
+          + text
+      )
+    }
+    return (
+      files,
+      unexpected.map { "\($0.message) [\($0.rule)]" }.uniqued.filter {
+        !plan.remainingFindings.contains($0)
+      }
+    )
   }
 
   private static func files(

@@ -71,8 +71,16 @@ extension EmittedCluster {
   /// The part of the path to the API that none of the tools sets up.
   var pathGap: String? {
     if balancers.isEmpty {
-      return installer == .kubespray
-        ? nil : "Make \(endpoint.text) reach every API server. No file here does that."
+      guard installer != .kubespray || request.endpoint != nil else { return nil }
+      let backends = controlPlaneNodes.map { "\($0.address.host):\(StandardPort.apiServer)" }
+      let check =
+        installer?.embedsEtcd == true
+        ? "a TCP health check, because anonymous requests get a 401"
+        : "an HTTPS health check of `/readyz` that expects status 200"
+      return
+        "No file here serves \(endpoint.text). On your load balancer, pass TCP through to the backends \(Words.listed(backends)), without terminating TLS. Use \(check)."
+        + (installer == .rke2
+          ? " Forward port \(StandardPort.rke2Supervisor) to the same machines." : "")
     }
     let lacksProxy = proxy == nil && (!isOnNodes || request.hasProxyOnNodes)
     let usesKubeVIP = isOnNodes && !request.hasProxyOnNodes && installer != .systemd

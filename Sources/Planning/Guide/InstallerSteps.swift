@@ -53,7 +53,8 @@ extension EmittedCluster {
         "Install a container runtime, and kubeadm and the kubelet \(version), on every node first."
         + (statedVersion == nil
           ? " To use another version, pass `--kubernetes-version` to `haplan plan`." : "")
-        + " If your network plugin needs networking.podSubnet, set it in kubeadm.yaml now.",
+        + (request.settings.podRange == nil
+          ? " If your network plugin needs networking.podSubnet, set it in kubeadm.yaml now." : ""),
       commands: ["kubeadm init --config kubeadm.yaml"])
     let holders = tools.contains(.kubeVIP) ? balancers : []
     if first.allSatisfy(holders.contains) {

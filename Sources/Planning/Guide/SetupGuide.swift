@@ -73,12 +73,26 @@ struct SetupGuide {
   /// The parts of the plan that no file has.
   private var omissions: [String] {
     let request = cluster.request
-    let written = Component.allCases.flatMap(request.timings).map(\.0)
+    let written =
+      Component.allCases.flatMap(request.timings).map(\.0) + ["service-cluster-ip-range"]
+      + (cluster.installer == .systemd ? [] : ["cluster-cidr"])
     let flags = request.settings.flagNames.filter { !written.contains($0) }.map { "--\($0)" }
     let unlabeled = cluster.controlPlaneNodes.filter {
       cluster.labels(of: $0).count < $0.domains.count
     }
+    let services =
+      cluster.installer == .kubeadm || cluster.installer == .systemd || cluster.installer == .talos
+      ? IPNetwork(cluster.serviceRange) : nil
+    let inside = cluster.machines.first {
+      IPAddress.parse($0.address.text).flatMap { services?.contains($0) } == true
+    }
     return [
+      inside.map {
+        "The address of \($0.name) is inside the service network \(cluster.serviceRange). Set `serviceSubnet` in the server list."
+      },
+      request.usesBGP
+        ? "These files announce the VIP by ARP. Configure BGP and its peers before you use them."
+        : nil,
       flags.isEmpty
         ? nil : "Add your own values of \(Words.listed(flags)) to the generated config.",
       unlabeled.isEmpty

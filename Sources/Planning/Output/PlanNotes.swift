@@ -1,3 +1,4 @@
+internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
 internal import Reporting
@@ -11,14 +12,29 @@ extension Plan {
     let notes = [
       newMachinesNote(planned), rateNote, leaseNote, latencyNote(placement), vipNote(placement),
       endpointNote,
-      omissionNote,
+      omissionNote, freshInstallNote,
     ]
     return readingNotes + notes.compactMap(\.self)
   }
 
   private var readingNotes: [String] {
     guard let servers = request.servers else { return [] }
-    return servers.guesses.map { "Assumed that \($0)." }
+    let excluded = servers.excluded.map { "\($0.name) (\($0.reason))" }
+    let uncovered = servers.uncoveredLevels.map { level in
+      "The plan does not survive the loss of any 1 \(level), because "
+        + (isProven
+          ? "no choice of these servers does."
+          : "the search stopped before it found such a choice.")
+    }
+    let removed =
+      cluster.map { planned in
+        servers.running.filter { !planned.machineDomains.map(\.name).contains($0) }
+      } ?? []
+    return uncovered
+      + (removed.isEmpty
+        ? [] : ["The plan removes \(Words.listed(removed)) from the control plane."])
+      + (excluded.isEmpty ? [] : ["Skipped: \(Words.truncated(excluded, after: 12))."])
+      + servers.guesses.map { "Assumed that \($0)." }
       + (servers.unreadKeys.isEmpty ? [] : ["Not read: \(Words.few(servers.unreadKeys))."])
   }
 
@@ -29,6 +45,15 @@ extension Plan {
     let places = new.map { $0.name + (request.hasDomains ? " in \(request.level) \($0.zone)" : "") }
     return "The plan needs \(Words.counted(new.count, "new machine")): \(Words.listed(places))."
       + (planned.spares.isEmpty ? "" : " It does not use \(Words.few(planned.spares.map(\.name))).")
+  }
+
+  private var freshInstallNote: String? {
+    guard request.changesRunningCluster,
+      let installer = request.tools.first(where: { $0.kind == .controlPlane })
+    else { return nil }
+    return
+      "The \(installer.rawValue) files create a new cluster, and may lack your installer settings, such as the pod network. "
+      + "Do not apply them to the running cluster; follow the migration steps, which `-o text` prints."
   }
 
   private var leaseNote: String? {
@@ -63,7 +88,9 @@ extension Plan {
       request.virtualAddress = request.virtualAddress ?? DocumentationNet.shared
     }
     guard request.virtualAddress != nil || !request.kept.hosted.isEmpty else { return nil }
-    return PlanEvaluation(placement, request).assessment.reviewAssumptions.first.map {
+    let planned =
+      request.virtualAddress == self.request.virtualAddress ? cluster.map { Assessment($0) } : nil
+    return (planned ?? PlanEvaluation(placement, request).assessment).reviewAssumptions.first.map {
       "Assumed that \($0.text)."
     }
   }
@@ -79,8 +106,10 @@ extension Plan {
   private var omissionNote: String? {
     guard let cluster = request.existing else { return nil }
     let omitted =
-      cluster.overrides.map(\.title)
-      + (cluster.stated.otherDatastore.map { ["datastore \($0.value)"] } ?? [])
+      cluster.overrides.dropFirst(self.cluster?.overrides.count ?? 0).map(\.title)
+      + (cluster.stated.otherDatastore.map {
+        ["datastore \($0.value.withoutCredentials.prefix { $0 != "?" })"]
+      } ?? [])
     return omitted.isEmpty ? nil : "The plan does not include \(Words.listed(omitted))."
   }
 }

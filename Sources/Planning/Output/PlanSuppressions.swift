@@ -14,8 +14,10 @@ package enum PlanSuppressions {
     }
   }
 
-  /// Returns whether a rule's findings are suppressed in a planned spec.
-  static func covers(_ rule: String) -> Bool { reason(for: rule) != nil }
+  /// Returns whether a finding follows from the request, or is about a value that is left to the user.
+  static func isExpected(_ finding: Finding) -> Bool {
+    reason(for: finding.rule) != nil || finding.rule == Catalog.placeholder.name
+  }
 
   /// Returns the rules that report a warning or error for the planned cluster.
   static func weaknesses(_ evaluation: PlanEvaluation) -> Set<String> {
@@ -27,5 +29,14 @@ package enum PlanSuppressions {
     rules.sorted().compactMap { rule in
       reason(for: rule).map { "# haplan: ignore-file[\(rule)] \($0)\n" }
     }.joined()
+  }
+}
+
+extension Finding {
+  /// Whether a component cannot start, or clients cannot reach the API.
+  var makesClusterUnusable: Bool {
+    rule == Catalog.outOfReach.name
+      || severity == .error
+        && (category == .input || Catalog.rule(named: rule)?.about.stopsComponent == true)
   }
 }

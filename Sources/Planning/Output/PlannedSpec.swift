@@ -155,7 +155,9 @@ package struct PlannedSpec {
       guard let list, !list.isEmpty else { return nil }
       let flags = list.map {
         Flag(
-          name: $0.key, value: .text($0.value), nameSpan: nowhere, valueSpan: nowhere,
+          name: $0.key,
+          value: .text($0.key == "apiserver-count" ? "\(cluster.nodes.count)" : $0.value),
+          nameSpan: nowhere, valueSpan: nowhere,
           entrySpan: nowhere)
       }
       return FlagSet(
@@ -168,7 +170,7 @@ package struct PlannedSpec {
   private func keepSettings(of existing: Cluster, in part: inout ClusterFragment) {
     part.stated.networks = existing.stated.networks
     for index in part.balancers.indices {
-      part.balancers[index].usesBGP = existing.balancers.contains(where: \.usesBGP)
+      part.balancers[index].usesBGP = request.usesBGP
     }
     part.stated.levels = existing.stated.levels
     part.stated.profile = existing.stated.profile

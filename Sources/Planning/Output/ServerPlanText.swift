@@ -17,14 +17,20 @@ package enum ServerPlanText {
     let planned = PlannedCluster(best.placement, request)
     let spares = planned.spares.count > maxListedSpares ? [] : planned.spares
     var table = TextGrid(on: terminal)
-    func add(_ name: String, _ zone: String, _ runs: String) {
-      table.add(request.hasDomains ? [name, zone, runs] : [name, runs])
+    table.add(
+      ["Machine"] + remarks.levels.map { $0.prefix(1).uppercased() + $0.dropFirst() } + ["Runs"])
+    for machine in planned.machines + spares {
+      let domains = request.domains(of: machine)
+      let places = remarks.levels.map { level in
+        domains.first { $0.level == level }?.names.joined(separator: "+") ?? "?"
+      }
+      let runs =
+        spares.contains(machine) ? "free for workloads" : planned.duties(of: machine, request)
+      table.add(
+        [machine.name] + places + [
+          runs + (remarks.running.contains(machine.name) ? " (existing)" : "")
+        ])
     }
-    add("Machine", request.level.prefix(1).uppercased() + request.level.dropFirst(), "Runs")
-    for machine in planned.machines {
-      add(machine.name, machine.zone, planned.duties(of: machine, request))
-    }
-    for machine in spares { add(machine.name, machine.zone, "free for workloads") }
 
     var facts: [(label: String, text: String)] = []
     if spares.count < planned.spares.count {
@@ -40,7 +46,7 @@ package enum ServerPlanText {
     facts += plan.remainingFindings.map { ("Not fixed", $0) } + plan.notes.map { ("Note", $0) }
     let hasPath = !cluster.balancers.isEmpty || request.endpoint != nil
     if !hasPath {
-      facts.append(("Next", "choose a free IP address for clients, and add it as `vip`"))
+      facts.append(("Next", "choose a free IP address for clients, and pass it with --vip"))
     }
     var grid = TextGrid(on: terminal, indent: 0, hasLabels: true)
     for fact in facts { grid.add([fact.label, fact.text]) }
@@ -48,7 +54,7 @@ package enum ServerPlanText {
     var lines = terminal.paragraph(
       "\(request.name): \(Assessment(cluster).verdict)", first: "", rest: "  ")
     lines += [""] + table.lines + [""] + grid.lines
-    if hasPath, request.tools.isEmpty {
+    if hasPath, request.tools.isEmpty, remarks.running.isEmpty, !plan.isUnusable {
       let tools = suggestedTools(request, best.placement).map(\.rawValue).joined(separator: ",")
       let label = Terminal.padded("Next", max(4, facts.map(\.label.count).max() ?? 0) + 2)
       let options = "--emit \(tools) --output-folder \(ShellWord.quoted(request.name))"

@@ -14,6 +14,8 @@ package enum ClusterPlanRequest {
     package var isFewestChanges = false
     /// Whether the cluster is to be emitted as it is, so that no goal or zone is added.
     package var isAsWritten = false
+    /// The VIP from the command line.
+    package var virtualAddress: String?
 
     package init() {}
   }

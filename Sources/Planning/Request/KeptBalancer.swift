@@ -94,5 +94,8 @@ extension Cluster {
   /// Returns whether a load balancer runs on a dedicated machine.
   func hasOwnMachine(_ balancer: LoadBalancer) -> Bool {
     balancer.kind.isSelfHosted && balancer.kind != .kubeVIP && balancer.node == nil
+      // A description that gives only a VIP names no machine for it.
+      && !(stated.isDescription && stated.balancersStatedAt == nil && balancer.kind == .other
+        && balancer.vip != nil)
   }
 }

@@ -6,13 +6,11 @@ internal import Syntax
 struct KeptSettings: Sendable {
   private(set) var flags = ComponentFlags()
 
-  private static let topologyFlags = ["etcd-servers", "apiserver-count"]
-
   init() {}
 
   init(_ cluster: Cluster) {
     func kept(_ flags: ComponentFlags.List) -> ComponentFlags.List {
-      flags.filter { $0.value != ComponentFlags.unknown && !Self.topologyFlags.contains($0.key) }
+      flags.filter { $0.value != ComponentFlags.unknown && $0.key != "etcd-servers" }
         // Only a single node can do without leader election.
         .map { ($0, $0 == LeaderElection.electFlag ? "true" : $1) }
     }
@@ -23,6 +21,24 @@ struct KeptSettings: Sendable {
 
   /// The names of the flags that are set on any machine.
   var flagNames: [String] { flags.all.map(\.key).uniqued }
+
+  /// Adds the shared flags of other settings, which take precedence.
+  mutating func add(_ other: KeptSettings) {
+    flags.shared.merge(other.flags.shared) { own, new in
+      own.filter { !new.map(\.key).contains($0.key) } + new
+    }
+  }
+
+  /// The stated range of service addresses.
+  var serviceRange: String? { range("service-cluster-ip-range", of: .apiServer) }
+  /// The stated range of pod addresses.
+  var podRange: String? { range("cluster-cidr", of: .controllerManager) }
+
+  private func range(_ flag: String, of component: Component) -> String? {
+    flags.shared[component]?.first {
+      $0.key == flag && $0.value.split(separator: ",").allSatisfy { IPNetwork(String($0)) != nil }
+    }?.value
+  }
 
   /// Sets flags of the controller manager and the scheduler.
   mutating func setElectionFlags(_ new: [(String, String)]) {

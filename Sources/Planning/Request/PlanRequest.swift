@@ -29,8 +29,10 @@ package struct PlanRequest: Sendable {
     package var address: String?
     /// The stated role; `nil` if the machine can take any.
     package var role: Role?
-    /// The type and the names of each failure domain besides its zone.
-    var otherDomains: [[String]] = []
+    /// In a server list, all of its failure domains.
+    var domains: [FailureDomain] = []
+    /// The roles that its name suggests, which only break ties.
+    var suggestedRoles: [Role]?
   }
 
   /// A zone to build in.
@@ -89,6 +91,8 @@ package struct PlanRequest: Sendable {
   package var assumptions: Assumptions?
   /// The cluster that the request was derived from.
   package internal(set) var existing: Cluster?
+  /// Whether the plan changes a cluster that is running.
+  package var changesRunningCluster = false
   /// The entries of `survive` that haplan assumed.
   package internal(set) var assumed: [Requirements.Survive] = []
   /// The minimum number of control-plane nodes.
@@ -103,8 +107,10 @@ package struct PlanRequest: Sendable {
   var balancerKind: LoadBalancer.Kind?
   /// The tools that files are generated for.
   var tools: [ArtifactTool] = []
-  /// Set for a server list, in which case `existing` has every server as a node.
-  package internal(set) var servers: ServerPlanRequest.Remarks?
+  /// Set for a server list. Without `--from`, `existing` then has every server as a node.
+  package internal(set) var servers: ServerPlanRequest.Servers?
+  /// Whether the VIP is announced by BGP.
+  var usesBGP = false
   /// The maximum number of machines besides the listed ones, or `nil` for no limit.
   var maxNewMachines: Int?
   /// Whether load balancer machines were given the failure rate of the nodes.
@@ -119,7 +125,8 @@ package struct PlanRequest: Sendable {
 
   /// Whether the zones are real failure domains, rather than the placeholder for a cluster without any.
   var hasDomains: Bool {
-    existing?.levels.isEmpty != true || zones.map(\.name) != [Self.placeholderZone]
+    servers == nil && existing?.levels.isEmpty != true
+      || zones.map(\.name) != [Self.placeholderZone]
   }
 
   /// The external services and webhooks that the existing cluster needs.
@@ -131,7 +138,8 @@ package struct PlanRequest: Sendable {
   var needsExactDowntime: Bool {
     guard let assumptions else { return false }
     guard let existing else { return !kept.isEmpty }
-    return !keptDependencies.isEmpty || !kept.isEmpty || existing.levels.count > 1
+    return !keptDependencies.isEmpty || !kept.isEmpty
+      || (servers?.levels ?? existing.levels).count > 1
       || assumptions.elements.keys.contains { $0 != level }
   }
 
@@ -184,8 +192,17 @@ package struct PlanRequest: Sendable {
   /// Sets the existing cluster, for a request that was written separately.
   package mutating func start(from other: PlanRequest) {
     guard let cluster = other.existing else { return }
-    guard servers == nil else { return present = other.present }
-    (present, existing, settings) = (other.present, cluster, other.settings)
+    present = other.present
+    existing = cluster
+    settings = other.settings
+    usesBGP = other.usesBGP
+    kubernetesVersion = kubernetesVersion ?? other.kubernetesVersion
+    // The existing machines keep their names, so that the plan and its steps agree.
+    let listed = zones.flatMap(\.machines).map(\.name)
+    for index in zones.indices {
+      let own = other.zones.first { $0.name == zones[index].name }?.machines ?? []
+      zones[index].machines.insert(contentsOf: own.filter { !listed.contains($0.name) }, at: 0)
+    }
     keepBalancers(of: cluster)
   }
 
@@ -199,6 +216,7 @@ package struct PlanRequest: Sendable {
     assumptions = cluster.stated.assumptions
     kubernetesVersion = cluster.kubernetesVersion?.value
     endpoint = cluster.endpoint?.value
+    usesBGP = cluster.balancers.contains(where: \.usesBGP)
     virtualAddress = cluster.balancers.compactMap(\.vip?.value).first
   }
 
@@ -223,7 +241,7 @@ package struct PlanRequest: Sendable {
   /// Returns an error message if a plan cannot model failures of the given type, or else `nil`.
   package func objection(to className: String) -> String? {
     let classes =
-      FailureClass.names + (servers == nil ? [] : existing?.levels.filter { $0 != level } ?? [])
+      FailureClass.names + (servers?.levels.filter { $0 != level } ?? [])
     guard className != level, !classes.contains(className) else { return nil }
     return "unknown component type or failure domain `\(className)`; expected one of \(level), "
       + classes.joined(separator: ", ")

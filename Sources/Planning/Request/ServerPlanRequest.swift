@@ -1,94 +1,125 @@
-internal import ClusterAssembly
 internal import ClusterFormats
-internal import ClusterModel
+package import ClusterModel
 internal import FaultTolerance
+package import HaplanKit
 package import Syntax
 
 /// Derives a plan request from a list of servers.
 package enum ServerPlanRequest {
-  /// The parts of a server list that a plan only reports.
-  package struct Remarks: Sendable {
+  /// The facts of a server list besides its usable machines.
+  package struct Servers: Sendable {
+    /// The failure-domain types, widest first.
+    let levels: [String]
     let workers: [String]
     let guesses: [String]
     let unreadKeys: [String]
+    var excluded: [(name: String, reason: String)]
+    /// The machines of the existing cluster, which stay unless the goal needs them to move.
+    var running: [String] = []
+    /// The types whose loss the plan does not survive, because no choice of servers was found that does.
+    var uncoveredLevels: [String] = []
   }
 
-  /// Returns the request and the file's problems, or `nil` if the file is not a server list.
-  package static func read(
-    _ file: SourceFile, named name: String, goals: ClusterPlanRequest.Goals
-  ) -> (request: PlanRequest, problems: [InputProblem])? {
-    guard let list = ServerList(file) else { return nil }
-    var request = PlanRequest(name: list.part.name?.value ?? name)
-    guard list.problems.isEmpty else { return (request, list.problems) }
-    let cluster = Cluster(merging: [list.part], name: request.name) { _ in file }
+  /// Returns the request, or the list's problems. `origin` is the cluster that the plan changes.
+  package static func request(
+    for reading: ServerListReading, goals: ClusterPlanRequest.Goals = .init(),
+    from origin: Cluster? = nil
+  )
+    -> (request: PlanRequest, problems: [InputProblem])
+  {
+    let list = reading.list
+    var request = PlanRequest(name: origin?.name ?? reading.cluster?.name ?? "")
+    guard let cluster = reading.cluster else { return (request, list.problems) }
     request.copyRequirements(of: cluster, goals: goals)
-    request.servers = Remarks(
-      workers: list.workers, guesses: list.part.stated.guesses.map(\.value),
-      unreadKeys: list.unreadKeys)
+    var machines = cluster.nodes.map { node in
+      PlanRequest.Machine(
+        name: node.name, address: node.address?.value, role: list.roles[node.name]?.first.map(role),
+        domains: node.domains,
+        suggestedRoles: ServerList.roles(suggestedBy: node.name)?.map(role))
+    }
+    let counts = Dictionary(grouping: cluster.nodes.flatMap(\.domains), by: \.level).mapValues {
+      Set($0.flatMap(\.names)).count
+    }
+    request.servers = Servers(
+      levels: counts.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(\.key),
+      workers: list.workers,
+      guesses: list.part.stated.guesses.map(\.value), unreadKeys: list.unreadKeys,
+      excluded: list.excluded)
     request.maxNewMachines = 0
-    request.level = level(of: cluster, goals: request.survive)
-    let problems = addZones(of: cluster, roles: list.roles, to: &request)
-    copyLayout(of: list, cluster, to: &request)
+    copyLayout(of: list, cluster, roles: machines.compactMap(\.role), to: &request)
+    var problems = origin.map { request.grow($0, with: &machines, of: list, goals: goals) } ?? []
+    if let vip = goals.virtualAddress { request.setVirtualAddress(vip) }
+    let validation = ServerValidation(list: list, cluster: cluster, request: request)
+    let outside = validation.serversOutsideVIPNetwork
+    let spare = machines.filter { $0.role == nil && outside.contains($0.name) }.map(\.name)
+    machines.removeAll { spare.contains($0.name) }
+    request.servers?.excluded += spare.map { ($0, "outside the VIP's network") }
+    request.level = mainLevel(of: machines, counts: counts, request)
+    problems += validation.problems + addZones(of: machines, in: cluster, to: &request)
     if request.survive.isEmpty, request.unavailability == nil, !goals.hasAvailability {
-      let types = [FailureClass.machine.name] + (request.zones.count >= 3 ? [request.level] : [])
-      request.assumed = types.map {
-        .init(
-          failures: [.init(className: $0, count: 1)], service: .controlPlane, span: cluster.anchor)
-      }
+      request.assumed = [request.goal(losingOne: FailureClass.machine.name)]
       request.survive = request.assumed
     }
     return (request, problems)
   }
 
-  /// Returns the widest failure-domain type that a goal names, or else the widest that has three domains.
-  private static func level(of cluster: Cluster, goals: [Requirements.Survive]) -> String {
-    let domains = cluster.nodes.flatMap(\.domains)
-    let levels = cluster.levels.map { level in
-      (name: level, count: Set(domains.filter { $0.level == level }.flatMap(\.names)).count)
-    }.sorted { $0.count < $1.count }
-    let named = goals.flatMap(\.failures).map(\.className)
-    return
-      (levels.first { named.contains($0.name) } ?? levels.first { $0.count >= 3 } ?? levels.last)?
-      .name ?? "zone"
+  private static func role(_ list: MachineEdit.List) -> PlanRequest.Machine.Role {
+    switch list {
+    case .nodes: .controlPlane
+    case .members: .etcd
+    case .balancers: .loadBalancer
+    }
+  }
+
+  /// Returns the failure-domain type by which the search counts machines: the widest that a goal names, or
+  /// else the widest that has three domains. Each machine must be in exactly one domain of it.
+  private static func mainLevel(
+    of machines: [PlanRequest.Machine], counts: [String: Int], _ request: PlanRequest
+  ) -> String {
+    let single = (request.servers?.levels ?? []).filter { level in
+      machines.allSatisfy { $0.names(at: level).count < 2 }
+    }
+    let complete = single.filter { level in machines.allSatisfy { !$0.names(at: level).isEmpty } }
+    let named = request.survive.flatMap(\.failures).map(\.className)
+    return complete.first(where: named.contains) ?? complete.first { counts[$0] ?? 0 >= 3 }
+      ?? complete.last ?? single.last ?? "zone"
   }
 
   private static func addZones(
-    of cluster: Cluster, roles: [String: [MachineEdit.List]], to request: inout PlanRequest
+    of machines: [PlanRequest.Machine], in cluster: Cluster, to request: inout PlanRequest
   ) -> [InputProblem] {
     let level = request.level
-    let hasDomains = !cluster.levels.isEmpty
-    for node in cluster.nodes {
-      let own = node.domains.first { $0.level == level }?.names.first
-      guard let zone = own ?? (hasDomains ? nil : PlanRequest.placeholderZone) else {
-        return [InputProblem("this server has no \(level), but others do; add one", node.span)]
+    for machine in machines {
+      guard
+        let zone = cluster.levels.contains(level)
+          ? machine.names(at: level).first : PlanRequest.placeholderZone
+      else {
+        let span = cluster.nodes.first { $0.name == machine.name }?.span
+        let step = span == nil ? "add it to the list with its \(level)" : "add one"
+        return [
+          InputProblem("server \(machine.name) has no \(level), but others do; \(step)", span)
+        ]
       }
       let index = request.zones.firstIndex { $0.name == zone } ?? request.zones.count
       if index == request.zones.count { request.zones.append(.init(name: zone)) }
-      let role: PlanRequest.Machine.Role? =
-        switch roles[node.name]?.first {
-        case .nodes: .controlPlane
-        case .members: .etcd
-        case .balancers: .loadBalancer
-        case nil: nil
-        }
-      request.zones[index].machines.append(
-        .init(
-          name: node.name, address: node.address?.value, role: role,
-          otherDomains: node.domains.filter { $0.level != level }.map { [$0.level] + $0.names }))
+      request.zones[index].machines.append(machine)
     }
     return request.survive.compactMap { goal in
       goal.failures.first { !(cluster.levels + FailureClass.names).contains($0.className) }.map {
-        InputProblem(
-          "no server has a `\($0.className)`, which the requirement \"\(goal.failures.described)\" needs",
+        let known =
+          cluster.levels.isEmpty
+          ? "" : "; the list has \(Words.listed(cluster.levels.map { "`\($0)`" }))"
+        return InputProblem(
+          "no server has a `\($0.className)`, which the requirement \"\(goal.failures.described)\" needs\(known)",
           nil)
       }
     }
   }
 
   private static func copyLayout(
-    of list: ServerList, _ cluster: Cluster, to request: inout PlanRequest
+    of list: ServerList, _ cluster: Cluster, roles: [PlanRequest.Machine.Role],
+    to request: inout PlanRequest
   ) {
-    let roles = request.zones.flatMap(\.machines).compactMap(\.role)
     let hasWitness = list.topology == .stacked && roles.contains(.etcd)
     if let topology = list.topology, !hasWitness {
       request.layout = topology == .external ? .external : .stacked
@@ -107,5 +138,19 @@ package enum ServerPlanRequest {
     request.balancerKind =
       cluster.balancers.map(\.kind).first { $0.isSelfHosted && $0 != .other }
       ?? (isProxyOnNode ? .haproxy : nil)
+  }
+}
+
+extension PlanRequest.Machine {
+  /// Returns its failure domains of one type. With several, it is lost only if all of them are.
+  func names(at level: String) -> [String] { domains.first { $0.level == level }?.names ?? [] }
+}
+
+extension PlanRequest {
+  /// Returns the goal of surviving one failure of a type.
+  func goal(losingOne type: String) -> Requirements.Survive {
+    .init(
+      failures: [.init(className: type, count: 1)], service: .controlPlane,
+      span: Span(FileID(0), 0, 0))
   }
 }

@@ -45,6 +45,18 @@ struct Infeasibility {
       open.zones.append(Self.newZone(open, isWitness: false, capacity: nil))
     }
     guard var found = best(open) else { return nil }
+    let crossing = request.survive.filter {
+      $0.failures.contains { request.crossingLevels.contains($0.className) }
+    }
+    if found.newMachines == 0,
+      let goal = crossing.first(where: request.lacksDomains) ?? crossing.last
+    {
+      let types = request.survive.flatMap(\.failures).map(\.className).filter {
+        !FailureClass.names.contains($0)
+      }.uniqued
+      return
+        "no choice of the listed servers meets the requirement \"\(goal.failures.described)\"; add servers that share no \(Words.listed(types, "or")) with the others"
+    }
     while found.newMachines > 1 {
       open.maxNewMachines = found.newMachines - 1
       guard let smaller = best(open) else { break }

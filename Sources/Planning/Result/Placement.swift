@@ -4,6 +4,8 @@ package import ClusterModel
 @dynamicMemberLookup
 package struct Placement: Sendable, Hashable {
   package var zones: [ZoneLoad]
+  /// For a server list, the names of each zone's machines in the order of `ServerChoice.kinds`.
+  var servers: [[String]]?
 
   /// Returns the total across all zones of a `ZoneLoad` count, such as `members` or `nodes`.
   package subscript(dynamicMember count: KeyPath<ZoneLoad, Int>) -> Int {

@@ -23,11 +23,14 @@ package struct Plan: Sendable {
 
   /// A goal that `best` misses because of something that the existing cluster keeps.
   let shortfall: PlanEvaluation.Shortfall?
-  /// The errors and unconfirmed requirements that `check` still reports for the planned version of
-  /// an existing cluster, apart from `shortfall`.
+  /// The warnings and errors that `check` reports for the planned cluster, apart from `shortfall`.
   package private(set) var remainingFindings: [String] = []
   /// Whether one of `remainingFindings` is a requirement that is not met.
   package private(set) var missesOtherRequirement = false
+  /// Whether one of them keeps the cluster from starting or from being reached.
+  package private(set) var isUnusable = false
+  /// The planned cluster in the form that `check` evaluates, or `nil` if there is no placement.
+  package private(set) var cluster: Cluster?
   /// Whether `check` can neither confirm nor refute one of the planned cluster's requirements.
   private var hasUnknownRequirement = false
 
@@ -46,16 +49,19 @@ package struct Plan: Sendable {
   ) {
     let budget = SearchBudget(steps, progress: progress)
     let rated = request.withBalancerFailureRate ?? request
-    let search = PlacementSearch(Self.reachable(rated, budget), budget: budget)
-    let request = search.best?.placement.balancers == 0 ? request : rated
-    let evaluation = search.best.flatMap {
-      request.existing == nil && request.kept.isEmpty
-        ? nil : PlanEvaluation.best($0.placement, request).retimed
-    }
+    let search = ServerSearch(Self.reachable(rated, budget), budget: budget)
+    var request = search.best?.placement.balancers == 0 ? request : rated
+    request.zones = search.request.zones
+    request.survive = search.request.survive
+    request.assumed = search.request.assumed
+    request.servers = search.request.servers
+    let evaluation = search.best.map { PlanEvaluation.best($0.placement, request).retimed }
     self.request = evaluation?.request ?? request
     self.steps = steps
     var best = search.best
-    if let exact = evaluation?.unavailability { best?.unavailability = exact }
+    if request.existing != nil || !request.kept.isEmpty, let exact = evaluation?.unavailability {
+      best?.unavailability = exact
+    }
     self.best = best
     isProven = search.isComplete
     considered = search.considered
@@ -112,18 +118,21 @@ package struct Plan: Sendable {
   }
 
   private mutating func recordFindings(of evaluation: PlanEvaluation) {
+    cluster = evaluation.assessment.cluster
     let stated = evaluation.assessment.cluster.stated
     let requirements = stated.requirements
     let searched = (requirements?.survive ?? []).map(\.span) + [requirements?.unavailability?.span]
-    for finding in evaluation.findings(in: stated.profile?.value ?? .standard)
-    where finding.severity == .error || finding.category == .requirements {
+    for finding in evaluation.findings(
+      in: request.existing?.stated.selectedProfile ?? stated.profile?.value ?? .standard)
+    where finding.severity >= .warning || finding.category == .requirements {
       let isUnmet = finding.rule == Catalog.unmetRequirement.name
-      if PlanSuppressions.covers(finding.rule)
+      if PlanSuppressions.isExpected(finding)
         || isUnmet && shortfall != nil && searched.contains(finding.span)
       {
         continue
       }
       remainingFindings.append("\(finding.message) [\(finding.rule)]")
+      isUnusable = isUnusable || finding.makesClusterUnusable
       // A component that cannot start leaves no failure to survive, which the search does not model.
       let stopsComponent =
         finding.severity == .error
@@ -143,18 +152,13 @@ package struct Plan: Sendable {
 
   /// Whether the planned cluster is known to meet every stated requirement.
   package var meetsEveryRequirement: Bool {
-    isFeasible && !missesOtherRequirement && !hasUncheckedRequirement
+    isFeasible && !isUnusable && !missesOtherRequirement && !hasUncheckedRequirement
   }
 
   /// The outcome in a few words, if the plan is not feasible.
   package var refusal: String {
     if let shortfall { return shortfall.isCertain ? "not possible" : "no placement found" }
     return isProven ? "not possible" : "no placement found"
-  }
-
-  /// The planned cluster in the form that `check` evaluates, or `nil` if there is no placement.
-  package var cluster: Cluster? {
-    best.map { PlanEvaluation($0.placement, request).assessment.cluster }
   }
 
   /// Whether the existing cluster misses a goal that its machines could meet, so that its config is at fault.

@@ -37,9 +37,10 @@ package struct PlannedCluster: Sendable {
 
   package init(_ placement: Placement, _ request: PlanRequest) {
     var names = Names(request)
-    for (zone, load) in zip(request.zones, placement.zones) {
+    for (index, (zone, load)) in zip(request.zones, placement.zones).enumerated() {
+      var chosen = placement.servers?[index][...]
       func next(_ role: PlanRequest.Machine.Role) -> Machine {
-        let machine = names.next(role, in: zone)
+        let machine = names.next(role, in: zone, named: chosen?.popFirst())
         return Machine(
           name: machine.name, zone: zone.name, address: machine.address,
           isNew: !names.used.contains(machine.name))
@@ -67,8 +68,6 @@ package struct PlannedCluster: Sendable {
     private let reservedNames: Set<String>
     /// The listed machines that have been assigned.
     private(set) var used: Set<String> = []
-    /// For each role, the other failure domains of its machines so far.
-    private var occupied: [PlanRequest.Machine.Role: [[String]]] = [:]
     private var counts: [String: Int] = [:]
 
     init(_ request: PlanRequest) {
@@ -77,17 +76,15 @@ package struct PlannedCluster: Sendable {
     }
 
     mutating func next(
-      _ role: PlanRequest.Machine.Role, in zone: PlanRequest.Zone
+      _ role: PlanRequest.Machine.Role, in zone: PlanRequest.Zone, named chosen: String?
     ) -> PlanRequest.Machine {
       let unused = zone.machines.filter { !used.contains($0.name) }
-      func overlap(_ machine: PlanRequest.Machine) -> Int {
-        occupied[role, default: []].count(where: machine.otherDomains.contains)
-      }
-      if let machine = unused.first(where: { $0.role == role })
-        ?? unused.filter({ $0.role == nil }).min(by: { overlap($0) < overlap($1) })
+      if let machine = unused.first(where: { $0.name == chosen }) ?? unused.first(where: {
+        $0.role == role
+      })
+        ?? unused.first(where: { $0.role == nil })
       {
         used.insert(machine.name)
-        occupied[role, default: []] += machine.otherDomains
         return machine
       }
       let name =
@@ -114,6 +111,14 @@ package struct PlannedCluster: Sendable {
 extension PlanRequest {
   /// Returns the failure domains of a planned machine.
   func domains(of machine: PlannedCluster.Machine) -> [FailureDomain] {
+    if servers != nil,
+      let listed = zones.first(where: { $0.name == machine.zone })?.machines.first(where: {
+        $0.name == machine.name
+      })
+    {
+      return listed.domains.filter { $0.level == level }
+        + listed.domains.filter { $0.level != level }
+    }
     guard hasDomains else { return [] }
     let own = FailureDomain(level: level, names: [machine.zone], span: Span(FileID(0), 0, 0))
     return (machine.zone == Self.unknownZone ? [] : [own])
@@ -122,16 +127,20 @@ extension PlanRequest {
 }
 
 extension Cluster {
+  /// The failure domains of each machine. A machine with several roles is listed first as an etcd member.
+  var machineDomains: [(name: String, domains: [FailureDomain])] {
+    etcd.members.map { member in
+      let node = member.node.map { nodes[$0] }
+      return (name: node?.name ?? member.name, domains: (node?.domains ?? []) + member.domains)
+    } + nodes.map { ($0.name, $0.domains) } + balancers.map { ($0.name, $0.domains) }
+  }
+
   /// Returns a planned machine's failure domains of the types other than `level`. An existing machine
   /// keeps its own. A new one shares those that span several domains of `level`, such as a region,
   /// with its neighbors, and gets the others, such as a rack, to itself.
   func otherDomains(of machine: PlannedCluster.Machine, besides level: String) -> [FailureDomain] {
     guard levels.count > 1 else { return [] }
-    let machines: [(name: String, domains: [FailureDomain])] =
-      etcd.members.map { member in
-        let node = member.node.map { nodes[$0] }
-        return (name: node?.name ?? member.name, domains: (node?.domains ?? []) + member.domains)
-      } + nodes.map { ($0.name, $0.domains) } + balancers.map { ($0.name, $0.domains) }
+    let machines = machineDomains
     func domain(_ level: String, _ domains: [FailureDomain]) -> FailureDomain? {
       domains.first { $0.level == level }
     }

@@ -5,9 +5,9 @@ struct ChangeCount {
   /// The existing machines in zones that the request does not list.
   private let inUnlistedZones: ZoneLoad
 
-  /// Returns `nil` if the request does not minimize changes.
+  /// Returns `nil` if the request does not minimize changes, or leaves that to `ServerSearch`.
   init?(_ request: PlanRequest) {
-    guard request.minimizesChanges else { return nil }
+    guard request.minimizesChanges, request.servers == nil else { return nil }
     present = request.zones.map { request.present[$0.name] ?? ZoneLoad() }
     let names = Set(request.zones.map(\.name))
     inUnlistedZones = request.present.filter { !names.contains($0.key) }.values.reduce(

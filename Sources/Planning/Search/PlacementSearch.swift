@@ -17,6 +17,7 @@ struct PlacementSearch {
   private var table: UnavailabilityTable
   private let changes: ChangeCount?
   private let stock: MachineStock?
+  private var choice: ServerChoice?
   /// Placements with more changes than this are pruned.
   private var maxChanges = Int.max
   /// The allowed number of load balancers per zone, for the total being placed.
@@ -32,11 +33,13 @@ struct PlacementSearch {
     self.request = request
     self.budget = budget
     groups = ZoneGroups.groups(of: request)
-    survivalTest = SurvivalTest(endpoints: request.endpoints, kept: request.kept)
+    survivalTest = SurvivalTest(
+      endpoints: request.endpoints, kept: request.kept, uncountedLevels: request.crossingLevels)
     table = UnavailabilityTable(request, groups: groups)
     changes = counting ? ChangeCount(request) : nil
     stock = MachineStock(request, groups: groups)
-    run()
+    choice = ServerChoice(request, groups: groups, budget: budget)
+    if choice == nil || !request.survive.contains(where: request.lacksDomains) { run() }
   }
 
   /// Runs the search. To minimize changes, it deepens `maxChanges` iteratively, which prunes most
@@ -190,10 +193,17 @@ struct PlacementSearch {
     var candidate = PlanCandidate(
       placement: placement, cost: placement.cost(in: request), unavailability: unavailability,
       changes: changes.map { $0(placement.zones) } ?? 0, newMachines: stock?.shortage(loads) ?? 0)
-    if request.needsExactDowntime, best.map(candidate.isBetter) ?? true {
+    guard best.map(candidate.isBetter) ?? true else { return }
+    if choice != nil {
+      guard let chosen = choice?.placement(for: placement.zones) else {
+        return isComplete = budget.left > 0
+      }
+      candidate.placement = chosen
+    }
+    if request.needsExactDowntime {
       // The table omits what the cluster keeps, so its figure is only a lower bound.
       _ = budget.take(Self.stepsPerEvaluation, considered: considered, best: best)
-      let exact = PlanEvaluation.best(placement, request).unavailability ?? unavailability
+      let exact = PlanEvaluation.best(candidate.placement, request).unavailability ?? unavailability
       if let limit = request.unavailability, exact > limit { return }
       candidate.unavailability = exact
     }

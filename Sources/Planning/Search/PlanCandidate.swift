@@ -1,6 +1,7 @@
 /// A placement that satisfies a request, with the values that rank it.
 package struct PlanCandidate: Sendable, Hashable {
-  package let placement: Placement
+  /// The machines in each zone.
+  package internal(set) var placement: Placement
   package let cost: PlanCost
   /// The unavailability of `api-write` as a fraction of time, or 0 without assumptions.
   package var unavailability: Double

@@ -8,6 +8,8 @@ struct SurvivalTest {
   let endpoints: EndpointPolicy
   /// The load balancers that the placement does not include.
   let kept: KeptBalancers
+  /// The failure-domain types whose losses the caller accounts for.
+  var uncountedLevels: [String] = []
 
   /// The failure counts of one requirement, by component type.
   private struct Failures {
@@ -37,13 +39,14 @@ struct SurvivalTest {
   }
 
   /// Returns whether the service's dependencies in `needs` survive every combination of the entry's
-  /// failures.
+  /// failures. `whole` is the size of the cluster, if `zones` has only what is left of it.
   func survives(
-    _ entry: Requirements.Survive, _ zones: [ZoneLoad], needs: Set<Need> = Set(Need.allCases)
+    _ entry: Requirements.Survive, _ zones: [ZoneLoad], of whole: ZoneLoad? = nil,
+    needs: Set<Need> = Set(Need.allCases)
   ) -> Bool {
     let failures = count(entry.failures)
     let wanted = Self.needs(of: entry.service).intersection(needs)
-    return wanted.allSatisfy { isSatisfied($0, failures, zones) }
+    return wanted.allSatisfy { isSatisfied($0, failures, zones, of: whole) }
   }
 
   private func count(_ list: [Requirements.Failures]) -> Failures {
@@ -57,18 +60,20 @@ struct SurvivalTest {
       case .controllerManager: failures.managers += failure.count
       case .loadBalancer: failures.balancers += failure.count
       case .machine: failures.machines += failure.count
-      case .domain: failures.zones += failure.count
+      case .domain(let level): failures.zones += uncountedLevels.contains(level) ? 0 : failure.count
       case .dependency: break
       }
     }
     return failures
   }
 
-  private func isSatisfied(_ need: Need, _ failures: Failures, _ zones: [ZoneLoad]) -> Bool {
+  private func isSatisfied(
+    _ need: Need, _ failures: Failures, _ zones: [ZoneLoad], of whole: ZoneLoad?
+  ) -> Bool {
     let machines = failures.nodes + failures.machines
     switch need {
     case .quorum:
-      let total = zones.reduce(0) { $0 + $1.members }
+      let total = whole?.members ?? zones.reduce(0) { $0 + $1.members }
       let left = remaining(zones.map(\.members), failures.zones) - machines - failures.members
       return total > 0 && left >= EtcdCluster.quorum(of: total)
     case .balancers:
@@ -76,7 +81,7 @@ struct SurvivalTest {
       if !kept.hosted.isEmpty {
         return remaining(zones.map(\.controlPlane), failures.zones) > failures.balancers + machines
       }
-      let total = zones.reduce(0) { $0 + $1.balancers }
+      let total = whole?.balancers ?? zones.reduce(0) { $0 + $1.balancers }
       // Without load balancers, clients connect to the API servers directly.
       guard total > 0 else { return failures.balancers == 0 }
       let left = remaining(zones.map(\.balancers), failures.zones)
@@ -99,18 +104,10 @@ struct SurvivalTest {
   private func workingServerCount(_ failures: Failures, _ zones: [ZoneLoad]) -> Int {
     let members = endpoints == .local ? failures.members : 0
     guard members > 0 else { return remaining(zones.map(\.controlPlane), failures.zones) }
-    return Self.subsets(of: zones, without: min(failures.zones, zones.count)).map { left in
+    return zones.combinations(of: max(0, zones.count - failures.zones)).map { left in
       let stacked = left.reduce(0) { $0 + $1.stacked }
       let nodesWithoutEtcd = left.reduce(0) { $0 + $1.nodesWithoutEtcd }
       return nodesWithoutEtcd + max(0, stacked - members)
     }.min() ?? 0
-  }
-
-  private static func subsets(of zones: [ZoneLoad], without count: Int) -> [[ZoneLoad]] {
-    guard count > 0 else { return [zones] }
-    guard count < zones.count, let first = zones.first else { return [[]] }
-    let rest = Array(zones.dropFirst())
-    return subsets(of: rest, without: count - 1)
-      + subsets(of: rest, without: count).map { [first] + $0 }
   }
 }

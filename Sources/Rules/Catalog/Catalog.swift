@@ -143,6 +143,10 @@ package enum Catalog {
 
   /// The rule that reports a requirement that is not met.
   package static var unmetRequirement: RuleMetadata { RequirementUnmet.about }
+  /// The rule for a value that has not been filled in.
+  package static var placeholder: RuleMetadata { PlaceholderLeft.about }
+  /// The rule for a broken link between the endpoint and the API servers.
+  package static var outOfReach: RuleMetadata { LBOutOfReach.about }
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
 

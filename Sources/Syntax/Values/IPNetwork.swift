@@ -19,6 +19,13 @@ public struct IPNetwork: Hashable, Sendable, CustomStringConvertible {
   /// Returns whether an address has the same prefix.
   public func contains(_ other: IPAddress) -> Bool { masked(other) == masked(address) }
 
+  /// Returns whether an address is the first or the last of an IPv4 network, which no host can have.
+  public func reserves(_ other: IPAddress) -> Bool {
+    guard other.bytes.count == 4, hostBits > 1 else { return false }
+    let mask = 1 << hostBits - 1
+    return [0, mask].contains(other.bytes.reduce(0) { $0 << 8 | Int($1) } & mask)
+  }
+
   /// The network in CIDR notation, such as `10.0.0.0/24`.
   public var description: String {
     "\(IPAddress.from(bytes: masked(address)) ?? address)/\(prefixLength)"

@@ -59,31 +59,16 @@ struct Migrate: ParsableCommand {
   @Option(name: .output, help: "Output format.")
   var output = PageFormat.text
 
-  @Option(
-    help: ArgumentHelp(
-      "Node, etcd member or address that is gone for good. Without TO, it is replaced. Comma-separated or repeated.",
-      valueName: "name"))
-  var dead: [String] = []
+  @OptionGroup var migration: MigrationOptions
 
   @ArgumentParser.Flag(
     help: "Print the recovery from a lost quorum, which can lose writes. Requires --dead.")
   var recover = false
 
   @Option(
-    help: """
-      Tool that manages the cluster, which determines the commands; none uses etcdctl. (default: \
-      detected from the files)
-      """)
-  var tool: ManagingTool?
-
-  @Option(
     help: "File with the current output of `etcdctl member list`, to find the step to resume at.",
     completion: .file())
   var live: [String] = []
-
-  @ArgumentParser.Flag(
-    help: "Allow steps in which the tool briefly loses etcd quorum.")
-  var acceptOutage = false
 
   @Option(
     name: .customLong("output-file"), help: "Write to this file instead of standard output.",
@@ -109,7 +94,7 @@ struct Migrate: ParsableCommand {
     if to != nil, !survive.isEmpty {
       throw ValidationError("pass either a target cluster or --survive")
     }
-    if recover, dead.isEmpty || !survive.isEmpty || to != nil && to != inputs.first {
+    if recover, migration.dead.isEmpty || !survive.isEmpty || to != nil && to != inputs.first {
       throw ValidationError(
         "--recover requires --dead, and takes neither a target cluster nor --survive")
     }
@@ -120,10 +105,8 @@ struct Migrate: ParsableCommand {
     request.outputFile = outputFile
     request.color = color
     var run = MigrationRun(from: from, to: [to].compactMap(\.self), live: live, running: running)
-    run.migrator.dead = dead.flatMap { $0.split(separator: ",").map(String.init) }
-    run.migrator.tool = tool
-    run.migrator.acceptsOutage = acceptOutage
-    let isRepair = to == nil || to == inputs.first && !dead.isEmpty
+    run.migrator = migration.migrator
+    let isRepair = to == nil || to == inputs.first && !migration.dead.isEmpty
     let report =
       !survive.isEmpty
       ? try run.report(surviving: survive)

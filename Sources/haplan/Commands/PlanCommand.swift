@@ -26,6 +26,7 @@ struct PlanCommand: ParsableCommand {
     discussion: """
       EXAMPLES
         haplan plan servers.yaml               choose a role for each server
+        haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
         haplan plan servers.yaml --emit kubeadm,kube-vip --output-folder lab
         haplan plan --zones a,b,c --survive '1 zone' -o text
         haplan plan --zones a,b,c --survive zone=1,node=1 --members 9 > cluster.yaml
@@ -36,18 +37,15 @@ struct PlanCommand: ParsableCommand {
         haplan plan --from cluster.yaml --fewest-changes --survive '1 zone' -o text
         haplan plan design.yaml --as-written --emit k3s --output-folder prod
 
-      SERVER LIST
+      The input is a server list, a PlanRequest or a cluster, and has no default.
+
+      SERVER LIST (also JSON, CSV or an Ansible inventory)
         vip: 10.0.0.5
         servers:
           - {name: ash, ip: 10.0.0.11, rack: r1}
           - {name: elm, ip: 10.0.0.21, rack: r2, role: control-plane}
           - {name: oak, ip: 10.0.0.31, rack: r3}
       """)
-
-  @Argument(
-    help: "A server list, a PlanRequest, or a cluster with requirements; - for standard input.",
-    completion: .file())
-  var file: String?
 
   @Option(
     help: """
@@ -125,7 +123,9 @@ struct PlanCommand: ParsableCommand {
   @Option(help: "Control-plane endpoint for clients, such as k8s.example:6443.")
   var endpoint: String?
 
-  @Option(help: "Virtual IP (VIP). Without --load-balancers, the control-plane nodes hold it.")
+  @Option(
+    name: [.long, .customLong("vip")],
+    help: "Virtual IP (VIP). Without --load-balancers, the control-plane nodes hold it.")
   var virtualAddress: String?
 
   @OptionGroup var emission: PlanEmission
@@ -133,10 +133,12 @@ struct PlanCommand: ParsableCommand {
   @Option(help: "Maximum number of search steps. The default takes about ten seconds.")
   var searchSteps = Plan.defaultStepLimit
 
-  @Option(
-    name: .customLong("output-file"), help: "Write to this file instead of standard output.",
-    completion: .file())
-  var outputFile: String?
+  @OptionGroup(title: "Migration steps for --from") var migration: MigrationOptions
+  @OptionGroup var input: InputOptions
+  @OptionGroup var live: LiveFlags
+
+  private var file: String? { input.paths.first }
+  private var outputFile: String? { input.outputFile }
 
   func validate() throws {
     guard searchSteps > 0 else { throw ValidationError("--search-steps must be at least 1") }
@@ -162,22 +164,29 @@ struct PlanCommand: ParsableCommand {
   }
 
   func run() throws {
-    var request = InputRequest()
-    request.outputFile = outputFile
+    guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
+      throw Refusal(
+        "pass a server list or a request file, or --zones and --survive; see `haplan plan --help`")
+    }
+    let shared = input.request(live)
     let isTerminalOutput = outputFile == nil && System.isTerminal(1)
-    let terminal = request.terminal
+    let terminal = shared.terminal
     let format = output ?? (isTerminalOutput && emission.emit.isEmpty ? .text : .yaml)
+    var inputs = try PlanInput(shared, from: from.map { live.paths([$0])[0] })
+    let request = try request(from: &inputs)
     let line = SearchProgressLine()
     let plan =
       try asWritten
-      ? Plan(asWritten: self.request())
-      : Plan(self.request(), steps: searchSteps, progress: line.show)
+      ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: line.show)
     line.end()
     if format != .text { printDiagnostics(plan) }
-    let way = try from.flatMap { try MigrationRun(from: [$0]).report(to: plan) }
+    let way = try inputs.origin.flatMap {
+      try MigrationRun(from: [], migrator: migration.migrator).report(from: $0, to: plan)
+    }
     let writer = try emission.writer(for: plan)
+    try inputs.protect(from: (writer?.paths ?? []) + [outputFile].compactMap(\.self))
     // Without -o, the list of generated files is the only output.
-    if let writer, output == nil {
+    if let writer, output == nil, outputFile == nil {
       try emission.write(writer, list: .results)
       if !plan.meetsEveryRequirement { throw ExitStatus.found }
       return
@@ -231,16 +240,18 @@ struct PlanCommand: ParsableCommand {
       Output.notice(PlanText.proof(plan, best))
     }
     for finding in plan.remainingFindings { Output.notice("not fixed by this plan: \(finding)") }
-    for note in plan.notes { Output.notice(note) }
+    for note in plan.notes where !input.quiet { Output.notice(note) }
   }
 
   /// Returns the request from the file, with the flags applied on top.
-  private func request() throws -> PlanRequest {
-    guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
-      throw Refusal(
-        "pass a server list or a request file, or --zones and --survive; see `haplan plan --help`")
-    }
-    var request = try baseRequest()
+  private func request(from inputs: inout PlanInput) throws -> PlanRequest {
+    var goals = ClusterPlanRequest.Goals()
+    goals.survive = survive
+    goals.hasAvailability = availability != nil
+    goals.isFewestChanges = fewestChanges
+    goals.isAsWritten = asWritten
+    goals.virtualAddress = virtualAddress
+    var request = try inputs.request(file == nil ? [] : live.paths(input.paths), goals: goals)
     try resolveZones(of: &request)
     if !survive.isEmpty { request.survive = survive }
     if zones != nil, file == nil, request.existing?.levels.isEmpty ?? true {
@@ -260,26 +271,11 @@ struct PlanCommand: ParsableCommand {
     request.kubernetesVersion = kubernetesVersion ?? request.kubernetesVersion
     if let virtualAddress { request.setVirtualAddress(virtualAddress) }
     request.endpoint = endpoint ?? request.endpoint
+    request.changesRunningCluster = from != nil
     request.complete(for: try emission.tools())
     if fewestChanges { request.minimizeChanges() }
     let classes = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
     if let objection = classes.compactMap(request.objection).first { throw Refusal(objection) }
-    return request
-  }
-
-  /// Returns the request of FILE or --from, before the other flags are applied.
-  private func baseRequest() throws -> PlanRequest {
-    guard let path = file ?? from else { return PlanRequest(name: "cluster") }
-    var goals = ClusterPlanRequest.Goals()
-    goals.survive = survive
-    goals.hasAvailability = availability != nil
-    goals.isFewestChanges = fewestChanges
-    goals.isAsWritten = asWritten
-    var request = try PlanInput.request(path, goals: goals, isCluster: file == nil || asWritten)
-    if asWritten { return request }
-    // Standard input can be read only once, and the migration needs it.
-    guard file != nil, let from, from != "-" || fewestChanges else { return request }
-    request.start(from: try PlanInput.request(from, isCluster: true))
     return request
   }
 
@@ -297,7 +293,7 @@ struct PlanCommand: ParsableCommand {
     }
     if let zones {
       // Keep the machines and settings of the named zones, unless a cluster is planned from scratch.
-      let isListed = request.existing == nil || request.servers != nil
+      let isListed = request.existing == nil || request.servers != nil || from != nil
       let known = request.zones.filter { fewestChanges || isListed && !$0.machines.isEmpty }
       let count = Int(zones).flatMap { $0 > 1 ? $0 : nil }
       request.zones = (count.map(Self.defaultZoneNames) ?? Self.list(zones)).map { name in

@@ -112,12 +112,12 @@ import Testing
     }
     #expect(
       changes == [
-        "promote etcd-4", "add-api-server master-3", "remove-api-server beta",
+        "promote etcd-4", "add-api-server master-1", "remove-api-server beta",
         "remove-member etcd-2",
       ])
     let text = try Haplan.run(words + ["-o", "text"], cwd: directory.url)
     #expect(text.stdout.hasPrefix("ring: 3 control-plane nodes"))
-    #expect(text.stdout.contains("Go or no-go"))
+    #expect(text.stdout.contains("Go or no-go") && text.stdout.contains("master-1 + etcd"))
     #expect(try Haplan.run(words, cwd: directory.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 

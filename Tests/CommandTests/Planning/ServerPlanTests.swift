@@ -4,7 +4,7 @@ import Testing
 
 /// Plans for real servers, and reads the generated files back.
 @Suite(.slow) struct ServerPlanTests {
-  private static func tolerance(_ cluster: [String: Any]?, _ type: String) -> NSDictionary? {
+  static func tolerance(_ cluster: [String: Any]?, _ type: String) -> NSDictionary? {
     let service = (cluster?["services"] as? [[String: Any]])?.first {
       $0["name"] as? String == "control-plane"
     }
@@ -76,8 +76,11 @@ import Testing
       "machine: {unavailability: 0.004}"
     ),
     (servers + "colour: red\n", "--emit k3s", "Not read: colour."),
-    (servers + "  - {name: s6}\n", "--emit k3s", "this server has no zone"),
-    (servers + "  - {name: s6, ip: 10.4.0.1, zone: z1}\n", "--emit k3s", "same name or address"),
+    (servers + "  - {name: s6}\n", "--emit k3s", "server s6 has no zone"),
+    (
+      servers + "  - {name: s6, ip: 10.4.0.1, zone: z1}\n", "--emit k3s",
+      "s1 and s6 have the same address"
+    ),
     (quick, "--emit k3s,kube-vip", "- leader-elect-lease-duration=6s"),
     (quick, "--emit kubespray,kube-vip", "  leader-elect-retry-period: 800ms"),
     (design, "--emit kubeadm --as-written", "advertiseAddress: 10.4.0.3"),

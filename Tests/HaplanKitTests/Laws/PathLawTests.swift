@@ -24,7 +24,7 @@ import Testing
     let servers = (1...5).map { "  - {name: s\($0), ip: 10.0.0.1\($0)}\n" }.joined()
     let file = SourceFile(
       id: FileID(0), path: "lab.yaml", text: "vip: 10.0.0.5\nservers:\n" + servers)
-    var request = try #require(ServerPlanRequest.read(file, named: "lab", goals: .init())).request
+    var request = ServerPlanRequest.request(for: try #require(ServerListReading(file))).request
     if layout.hasSuffix("dedicated") { request.placeBalancers(2...2) }
     request.complete(
       for: layout.split(separator: ",").compactMap { ArtifactTool(rawValue: String($0)) })

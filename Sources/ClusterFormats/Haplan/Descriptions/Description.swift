@@ -30,8 +30,10 @@ struct Description {
   var countsPerDomain: [CountPerDomain] = []
   /// The etcd members that only vote, in addition to the other members.
   var witnesses: [Machine] = []
-  /// The named machines that the file gives no role, even if `lists` has a guess for them.
+  /// In a server list, every row, the machines that can take any role, and those that are ruled out.
+  var rows: [(machine: Machine, isUsable: Bool)] = []
   var unassigned: [Machine] = []
+  var excluded: [(name: String, reason: String)] = []
   var namedWorkers: [Machine] = []
   var balancer = Balancer()
   var settings: [Setting] = []

@@ -107,7 +107,7 @@ package enum DescriptionFormat: Format {
   /// Returns the reason why a named file that resembles a description is not one.
   package static func nearMiss(in input: FormatInput) -> InputProblem? {
     let start = Span(input.file.id, 0, 0)
-    if ServerList(input.file) != nil {
+    if let list = ServerList(input.file), list.problems.isEmpty, !list.addresses.isEmpty {
       return InputProblem(
         "this is a list of servers without roles; to choose their roles, run `haplan plan \(ShellWord.quoted(input.file.path))`",
         start)

@@ -9,8 +9,17 @@ extension DescriptionReader {
     guard scope.machine == nil, scope.role != nil || scope.terms.subject == nil else {
       return false
     }
-    func inner(_ name: Located<String>) -> Scope {
+    /// Returns the scope in a domain. In a server list, its `body` can name others, as a hypervisor names its rack.
+    func inner(_ name: Located<String>, body: DataNode? = nil) -> Scope {
       var inner = scope
+      let fields: [Entry] = body?.entries.map { $0 } ?? []
+      for (key, other) in fields where facts.input.isServerList {
+        guard let wider = ServerColumn(heading: key.text)?.level ?? KeyTerms(key.text)?.level,
+          wider != level,
+          let text = other.located, !key.text.hasSuffix("s")
+        else { continue }
+        inner.domains.append(FailureDomain(wider, text))
+      }
       inner.domains.append(FailureDomain(level, name))
       return inner
     }
@@ -36,7 +45,7 @@ extension DescriptionReader {
           result.inert.append(name.span)
         }
         for field in item.entries where field.value.valueSpan != name.span {
-          visit(field, inner(name))
+          visit(field, inner(name, body: item))
         }
       }
       return true
@@ -49,7 +58,7 @@ extension DescriptionReader {
         continue
       }
       if field.value.kind == .mapping {
-        descend(field.value, inner(name))
+        descend(field.value, inner(name, body: field.value))
       } else if let number = field.value.number {
         let machines = counted(
           number, field.value, origin: .domainCounts(value), inner(name).domains)

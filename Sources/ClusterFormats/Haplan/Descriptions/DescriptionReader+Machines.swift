@@ -26,8 +26,13 @@ extension DescriptionReader {
 
   /// Reads a list, a mapping of hosts, or a string with commas or spaces between them.
   mutating func readMachines(_ entry: Entry, _ scope: Scope) -> Bool {
-    var items = MachineItem.items(of: entry.value)
+    let areServers = facts.input.isServerList && scope.terms.subject == nil
+    var items = MachineItem.items(
+      of: entry.value, areServers: facts.input.isServerList && scope.role != .members)
     guard !items.isEmpty else { return false }
+    if facts.input.isServerList {
+      items = takingServers(from: items, canBeUnassigned: areServers, scope)
+    }
     if scope.terms.subject == .worker {
       let count = items.reduce(0) { $0 + min(max(0, $1.count?.number ?? 1), 1_000_000) }
       result.workers = Located(count, entry.key.span)
@@ -36,12 +41,10 @@ extension DescriptionReader {
     }
     if scope.role == .balancers { items = droppingIngress(items) }
     var isGuess = false
-    var unassigned =
-      scope.terms.subject == nil ? items.filter { !$0.statesRole && !$0.isWitness } : []
     if let subject = scope.terms.subject {
       guard scope.role != nil else { return false }
       for index in items.indices { items[index].roles.append(subject) }
-    } else if !items.contains(where: \.statesRole) {
+    } else if !areServers, !items.contains(where: \.statesRole) {
       let names = items.map { $0.machine.name?.value ?? "" }
       isGuess = names.allSatisfy { MachineItem.roles(inName: $0).isEmpty }
       for (index, name) in names.enumerated() {
@@ -54,17 +57,9 @@ extension DescriptionReader {
       }
       if !isGuess {
         result.guesses.append(Located("the machines' names show their roles", entry.key.span))
-        let hasNodes = items.contains { $0.lists.contains(.nodes) }
-        unassigned.removeAll {
-          hasNodes || !MachineItem.roles(inName: $0.machine.name?.value ?? "").isEmpty
-        }
       }
     }
-    for item in unassigned where item.count == nil && item.machine.label != nil {
-      result.unassigned += machines(of: item, scope)
-    }
-    let open = Set(unassigned.map(\.span))
-    result.namedWorkers += items.filter { $0.isWorker && !open.contains($0.span) }.map(\.machine)
+    result.namedWorkers += items.filter(\.isWorker).map(\.machine)
     for role in MachineEdit.List.allCases {
       let own = items.filter {
         $0.lists.contains(role) && (!$0.isWitness || scope.role == .members)
@@ -75,6 +70,47 @@ extension DescriptionReader {
     }
     for item in items { readRest(of: item, scope) }
     return true
+  }
+
+  /// Records the servers that can take any role and those that are ruled out, and returns the others.
+  private mutating func takingServers(
+    from items: [MachineItem], canBeUnassigned: Bool, _ scope: Scope
+  ) -> [MachineItem] {
+    // An asset register calls everything a server, which is a role only beside an agent or another role.
+    func isGeneric(_ item: MachineItem) -> Bool {
+      item.roleText.map {
+        KeyTerms($0)?.hasOnly(.machines) == true && KeyTerms($0)?.subject == nil
+          || $0.inLowercase.hasPrefix("compute")
+      } == true
+    }
+    let usable = items.filter { $0.exclusion == nil }
+    let hasRoles = usable.contains {
+      !isGeneric($0) && !$0.hasUnknownRole && (!$0.lists.isEmpty || $0.roleText == "agent")
+    }
+    let hasFreeServers = usable.contains { !$0.statesRole || isGeneric($0) }
+    if canBeUnassigned {
+      result.rows += items.filter { $0.count == nil }.map {
+        ($0.machine, $0.exclusion == nil && $0.machine.outOfService == nil)
+      }
+    }
+    return items.filter { item in
+      let hasOtherRole = item.hasUnknownRole && item.problems.isEmpty && item.lists.isEmpty
+      let isFree =
+        !item.statesRole
+        || !hasRoles
+          && (isGeneric(item) || !hasFreeServers && item.hasUnknownRole && item.problems.isEmpty)
+      if let reason = item.exclusion ?? item.machine.outOfService?.value
+        ?? (hasOtherRole && !isFree && canBeUnassigned ? item.roleText : nil)
+      {
+        result.excluded.append((item.machine.label?.value ?? "an unnamed row", reason))
+        result.inert += [item.span] + item.machine.domains.map(\.span)
+        return false
+      }
+      guard canBeUnassigned, isFree, !item.isWitness, item.count == nil else { return true }
+      result.problems += item.problems
+      if item.machine.label != nil { result.unassigned += machines(of: item, scope) }
+      return false
+    }
   }
 
   /// Returns the load balancers without those that serve applications instead of the API.

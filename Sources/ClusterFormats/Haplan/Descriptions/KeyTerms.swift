@@ -188,7 +188,10 @@ struct KeyTerms {
     (.subject(.component(.controllerManager)), "controllermanager controllermgr kcm cm"),
     (.subject(.component(.scheduler)), "scheduler sched"),
     (.subject(.component(.etcd)), "etcd datastore"),
-    (.machines, "node host machine instance vm server member peer voter pool group inventory"),
+    (
+      .machines,
+      "node host machine instance vm server member peer voter pool group inventory device"
+    ),
     (.count, "count replica size number num nr no n total quantity qty amount capacity"),
     (.per, "per by"), (.name, "name hostname nodename"),
     (.address, "ip ipv4 ipv6 address addresses addr url fqdn dns dnsname"), (.endpoint, "endpoint"),

@@ -17,7 +17,11 @@ struct MachineItem {
   /// The fields that are not about the machine itself, such as its flags.
   private(set) var others: [Entry] = []
   private(set) var problems: [InputProblem] = []
-  private var hasUnknownRole = false
+  private(set) var hasUnknownRole = false
+  /// In a server list, the role as it is written.
+  var roleText: String?
+  /// In a server list, the status or the role that rules the machine out.
+  var exclusion: String?
 
   var lists: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
 
@@ -34,19 +38,19 @@ struct MachineItem {
   }
 
   /// Returns the items of a list, a mapping of hosts, or a string of several hosts.
-  static func items(of node: DataNode) -> [MachineItem] {
+  static func items(of node: DataNode, areServers: Bool = false) -> [MachineItem] {
     switch node.kind {
     case .sequence:
       return node.children.compactMap { child in
         // An entry such as `- m1: 10.0.0.1` has the name as its key.
         let only = child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
-        var item = MachineItem(only?.value ?? child, named: only?.key.located)
+        var item = MachineItem(only?.value ?? child, named: only?.key.located, isServer: areServers)
         item?.machine.origins = [.item(of: node, key: nil, child)]
         return item
       }
     case .mapping:
       return node.entries.compactMap { key, value in
-        var item = MachineItem(value, named: key.located)
+        var item = MachineItem(value, named: key.located, isServer: areServers)
         item?.machine.origins = [.item(of: node, key: key, value)]
         return item
       }
@@ -60,12 +64,12 @@ struct MachineItem {
     identify(by: word)
   }
 
-  init?(_ node: DataNode, named name: Located<String>?) {
+  init?(_ node: DataNode, named name: Located<String>?, isServer: Bool = false) {
     machine = .init(span: name?.span ?? node.valueSpan)
     span = name?.span.union(node.span) ?? node.span
     if let name { identify(by: name, isName: true) }
     if node.kind == .mapping {
-      readFields(of: node)
+      read(isServer ? readColumns(of: node) : Array(node.entries))
       machine.span = machine.label?.span ?? node.span
     } else if name != nil,
       node.oneOrMore.contains(where: {
@@ -115,7 +119,7 @@ struct MachineItem {
   // MARK: Fields
 
   /// Reads the name first and a private address next, so that the order of keys makes no difference.
-  private mutating func readFields(of mapping: DataNode) {
+  private mutating func read(_ entries: [Entry]) {
     func rank(_ field: Entry) -> (Int, String) {
       let key = field.key.text.inLowercase
       let address = field.value.located.flatMap { HostReference($0).host }
@@ -125,7 +129,7 @@ struct MachineItem {
         key
       )
     }
-    let fields = mapping.entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
+    let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
     for (field, _) in fields where !readState(field) && !read(field) { others.append(field) }
   }
 
@@ -138,7 +142,7 @@ struct MachineItem {
     }
     if value.kind == .mapping {
       guard own.hasOnly(.layout), own.subject == nil else { return false }
-      readFields(of: value)
+      read(Array(value.entries))
     } else if let isOn = value.boolean {
       return read(Located(isOn, value.span), key: field.key.text, own)
     } else if let level = own.level {
@@ -230,7 +234,7 @@ struct MachineItem {
 
   // MARK: Roles
 
-  private mutating func readRoles(_ node: DataNode) {
+  mutating func readRoles(_ node: DataNode) {
     statesRole = true
     for text in node.oneOrMore {
       let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)

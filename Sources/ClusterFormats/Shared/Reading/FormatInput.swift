@@ -41,6 +41,8 @@ package final class FormatInput {
 
   /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
   package var isNamed = false
+  /// Whether the file is read as a list of servers whose roles `plan` chooses.
+  var isServerList = false
   /// The node label or inventory variable that the user has declared for each failure-domain type.
   package var domainKeys: [String: String] = [:]
 

@@ -1,4 +1,4 @@
-internal import Syntax
+package import Syntax
 
 /// A constraint on the value of a configuration keyword.
 struct ValueConstraint: Sendable {
@@ -50,7 +50,7 @@ struct ValueConstraint: Sendable {
 
 extension InputProblem {
   /// Creates a problem if `host` is numeric but not a valid IP address, such as `10.0.1.312`.
-  init?(noAddress host: Substring, _ span: Span) {
+  package init?(noAddress host: Substring, _ span: Span) {
     guard host.hasSubstring("."), host.utf8.allSatisfy({ $0.isDigit || ".,".utf8.contains($0) }),
       !host.hasSubstring(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,
       IPAddress.parse(String(host)) == nil

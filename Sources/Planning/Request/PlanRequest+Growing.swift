@@ -1,0 +1,83 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import Syntax
+
+extension PlanRequest {
+  /// Makes the request of a server list start from an existing cluster. The cluster keeps its machines and
+  /// every setting that the list does not state.
+  mutating func grow(
+    _ origin: Cluster, with machines: inout [Machine], of list: ServerList,
+    goals: ClusterPlanRequest.Goals
+  ) -> [InputProblem] {
+    var asWritten = goals
+    asWritten.isAsWritten = true
+    let old = ClusterPlanRequest.request(for: origin, goals: asWritten)
+    var stated = origin.stated
+    stated.networks += existing?.stated.networks ?? []
+    stated.requirements = existing?.stated.requirements ?? stated.requirements
+    existing = origin.with(stated: stated)
+    let own = settings
+    settings = old.settings
+    settings.add(own)
+    if survive.isEmpty { survive = old.survive }
+    unavailability = unavailability ?? old.unavailability
+    assumptions = assumptions ?? old.assumptions
+    kubernetesVersion = kubernetesVersion ?? old.kubernetesVersion
+    usesBGP = usesBGP || old.usesBGP
+    if list.topology == nil { layout = old.layout }
+    if list.part.endpointPolicy == nil { endpoints = old.endpoints }
+    keepClientAccess(of: old, origin)
+    let running = old.zones.flatMap(\.machines).filter { machine in
+      !origin.nodes.contains { $0.name == machine.name && $0.isUnnamed }
+    }
+    maxMembers = max(maxMembers, origin.etcd.members.count | 1)
+    servers?.running = running.map(\.name)
+    return running.flatMap { machine in
+      let names =
+        list.addresses.filter { $0.address.value == machine.address }.map(\.name) + [machine.name]
+      return list.excluded.contains { names.contains($0.name) }
+        ? [] : Self.add(machine, of: origin, to: &machines)
+    }
+  }
+
+  private mutating func keepClientAccess(of old: PlanRequest, _ origin: Cluster) {
+    // The list's VIP replaces an endpoint that is one machine's address, or another VIP.
+    let host = old.endpoint.map(HostName.addressKey)
+    let isShared =
+      origin.endpointNode == nil && (host == virtualAddress || host.flatMap(IPAddress.parse) == nil)
+    if endpoint == nil || endpoint == virtualAddress && isShared {
+      endpoint = old.endpoint ?? endpoint
+    }
+    virtualAddress = virtualAddress ?? old.virtualAddress
+    guard kept.isEmpty, balancers.atLeast == 0 else { return }
+    kept = old.kept
+    kept.isOnEveryNode =
+      kept.isOnEveryNode || !kept.hosted.isEmpty && origin.controlPlaneNodes.count == 1
+    if virtualAddress != old.virtualAddress { kept.vip = virtualAddress }
+    balancers = old.balancers
+    balancerKind = balancerKind ?? old.balancerKind
+  }
+
+  /// Adds a running machine with its role, or gives that role to its row in the list.
+  private static func add(_ running: Machine, of origin: Cluster, to machines: inout [Machine])
+    -> [InputProblem]
+  {
+    var machine = running
+    machine.domains = origin.machineDomains.first { $0.name == running.name }?.domains ?? []
+    let index =
+      machines.firstIndex { $0.address != nil && $0.address == running.address }
+      ?? machines.firstIndex { HostName.areEquivalent($0.name, running.name) }
+    let listed = index.map { machines.remove(at: $0) }
+    let conflicts = (listed?.domains ?? []).filter {
+      ![[], $0.names].contains(machine.names(at: $0.level))
+    }.map {
+      InputProblem(
+        "\(machine.name) is in \($0.level) \(Words.listed(machine.names(at: $0.level))) in the existing cluster; correct one of the two",
+        $0.span)
+    }
+    machine.address = running.address ?? listed?.address
+    machine.domains = ((listed?.domains ?? []) + machine.domains).uniqued(by: \.level)
+    machines.insert(machine, at: machines.firstIndex { $0.role == nil } ?? machines.count)
+    return conflicts
+  }
+}
