@@ -27,61 +27,19 @@ extension Topics {
 
       Common errors, with the meaning and the next command:
 
-      \(errors.map { "  \($0.message)\n      \($0.meaning)\n      next: \($0.next)" }.joined(separator: "\n"))
+      \(KnownError.all.map(entry).joined(separator: "\n"))
 
       Without any input, `haplan explain PAGE` shows an installer's steps:
 
       \(Explanation.indent(Explanation.wrap(ManagingTool.documented.map(\.page).joined(separator: ", "), width: 76)))
       """)
 
-  private static let errors: [(message: String, meaning: String, next: String)] = [
-    (
-      "etcdserver: no leader", "This member is running, but cannot reach a majority.",
-      "etcdctl endpoint status -w json, on every member"
-    ),
-    (
-      "etcdserver: request timed out", "Quorum is lost, or a disk or the network is too slow.",
-      "etcdctl endpoint status -w json, on every member"
-    ),
-    (
-      "context deadline exceeded",
-      "The member is down, has no quorum, or rejects the client certificate.",
-      "etcdctl endpoint status, which needs no quorum"
-    ),
-    (
-      "etcdserver: unhealthy cluster",
-      "etcd rejects a membership change while a member is unreachable.",
-      "etcdctl endpoint health --cluster"
-    ),
-    (
-      "[check-etcd] ... etcd cluster is not healthy",
-      "kubeadm join found a member that is down, often that of a deleted node.",
-      "etcdctl member list, then haplan migrate INPUT --dead MEMBER"
-    ),
-    (
-      "member ... has already been bootstrapped",
-      "The member has lost its data, and must be removed and added again.",
-      "haplan migrate INPUT --dead MEMBER"
-    ),
-    (
-      "member count is unequal", "The new member's --initial-cluster differs from the member list.",
-      "etcdctl member list"
-    ),
-    (
-      "cluster ID mismatch", "A member has started its own cluster, or has another cluster's data.",
-      "etcdctl endpoint status -w json, on every member"
-    ),
-    (
-      "mvcc: database space exceeded",
-      "etcd has reached its quota and rejects writes. Quorum is intact.",
-      "etcdctl alarm list, then haplan migrate INPUT"
-    ),
-    (
-      "x509: certificate has expired or is not yet valid",
-      "A certificate has expired, or a clock is wrong. The data is intact.",
-      "haplan status --ssh NODE"
-    ),
-  ]
+  private static func entry(_ error: KnownError) -> String {
+    let lines = [error.meaning, "next: " + error.next].flatMap {
+      Explanation.wrap($0, width: 72).split(separator: "\n")
+    }
+    return (error.messages.map { "  " + $0 } + lines.map { "      " + $0 }).joined(separator: "\n")
+  }
 
   /// Returns the page with an installer's procedures, which is not part of the manual.
   static func recovery(named name: String) -> Topics? {

@@ -8,6 +8,7 @@ extension ClusterBuilder {
     balancers: [LoadBalancer]
   ) {
     stated.presence.learnerPromoter = learnerPromoter
+    defer { stated.presence.pastedError = first { $0.part.stated.presence.pastedError } }
     defer { resolveProcesses(&stated, balancers: balancers) }
     guard stated.outages != nil || !stated.respondingEndpoints.isEmpty || !stated.serving.isEmpty
     else {

@@ -40,6 +40,9 @@ public struct Presence: Sendable {
   /// The webhooks with an unknown match, as they would be if it held.
   public var possibleWebhooks: [Dependency] = []
 
+  /// An error message that was pasted with the cluster's output.
+  @Boxed public var pastedError: Located<KnownError>?
+
   public init() {}
 
   /// Returns whether a component was seen running on the machine of this command line, or on any

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 internal import SystemCalls
 
@@ -73,7 +74,8 @@ struct Kubectl {
     case .ended(let result):
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
       let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
-      return failure("kubectl: \(error)")
+      let advice = KnownError.first(in: String(error)).map { " (\($0.meaning); \($0.next))" }
+      return failure("kubectl: \(error)\(advice ?? "")")
     case .timedOut where isAtDeadline:
       return failure("kubectl timed out after \(seconds) s, at the end of --wait")
     case .timedOut:

@@ -11,6 +11,8 @@ package enum Damage: Hashable, Sendable {
   /// No member is known to be up. Without quorum, those that are running fail health checks too.
   case noHealthyMember
   case moved(MovedNode)
+  /// A pasted error is the only sign of a fault.
+  case reported(KnownError)
   /// Quorum holds. `stale` are the members that have no machine or never started, and `replaceable`
   /// the machines or members that `migrate --dead` can replace or remove.
   case down([Outage], stale: [String], replaceable: [String])
@@ -116,7 +118,9 @@ extension Assessment {
     if cluster.certificates.contains(where: \.stopsComponent) { return .expiredCertificates }
     let (etcd, failures) = (cluster.etcd, cluster.failures)
     let stale = etcd.members.filter { !$0.canVote }.map(\.name)
-    guard !failures.isEmpty || !stale.isEmpty else { return nil }
+    guard !failures.isEmpty || !stale.isEmpty else {
+      return cluster.stated.presence.pastedError.map { .reported($0.value) }
+    }
     let silent = cluster.silentMembers
     func names(_ members: [Member]) -> [String] {
       members.map { cluster.machine(ofMember: $0.name) }.uniqued

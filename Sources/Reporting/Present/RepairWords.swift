@@ -39,6 +39,7 @@ extension Damage {
     }
     func dead(_ names: [String]) -> [String] { ["--dead", names.joined(separator: ",")] }
     switch self {
+    case .reported(let error): return error.next
     case .rejectsWrites(.noSpace):
       return "free space in etcd and disarm the alarm: for the steps, \(migrate())"
     case .expiredCertificates: return "renew the expired certificates: for the steps, \(migrate())"

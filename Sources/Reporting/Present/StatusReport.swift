@@ -99,7 +99,11 @@ extension Assessment {
 
   fileprivate var isAtRisk: Bool {
     isEndangered || cluster.refusal != nil || cluster.needsUrgentMaintenance
-      || !failedWebhooks.isEmpty
+      || !failedWebhooks.isEmpty || reportedError?.provesOutage == true
+  }
+
+  private var reportedError: KnownError? {
+    if case .reported(let error) = damage { error } else { nil }
   }
 
   /// The blocking webhooks that are down, even if every service is up.
@@ -134,14 +138,17 @@ extension Assessment {
     let doubts = cluster.stated.presence.unconfirmed.doubts
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
-    let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
+    let isProven =
+      doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
+      && reportedError == nil
     let named = Headline(self).failedDependency
     let webhooks = failedWebhooks.filter { $0.failure != named?.failure }
     let clauses =
-      [webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence].compactMap(\.self)
+      [reportedError?.meaning, webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence]
+      .compactMap(\.self)
       + cluster.maintenanceClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
-    let leads = isAtRisk || !cluster.failures.isEmpty
+    let leads = reportedError != nil || isAtRisk || !cluster.failures.isEmpty
     let headline = leads && design.onceFixed == nil ? trouble : nil
     let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
     let unseen = now == nil ? [] : cluster.unseenBalancers

@@ -116,6 +116,11 @@ extension Assessment {
       summary.headline = now
       if isEndangered { summary.standing = .fatal }
     }
+    if case .reported(let error) = damage {
+      summary.onceFixed = summary.onceFixed ?? summary.headline
+      summary.headline = error.meaning
+      summary.standing = error.provesOutage || summary.standing == .fatal ? .fatal : .open
+    }
     func waits(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
     summary.unasked += summary.unknown.filter(waits)
     summary.unknown.removeAll(where: waits)
@@ -164,6 +169,8 @@ extension Assessment {
       return ["start the server with --cluster-init and join two more servers to it"]
     }
     if case .moved = damage { return [] }
+    // A change to the design may be the very thing that has just failed.
+    if case .reported = damage { return [] }
     return cluster.nodes.count <= Self.maxMachinesForFix ? ChangeSentence.fix(self) : []
   }
 }

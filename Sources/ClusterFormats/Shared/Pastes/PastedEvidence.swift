@@ -1,13 +1,16 @@
-internal import ClusterModel
-internal import Syntax
+package import ClusterModel
+package import Syntax
 
 /// The evidence around the output in a paste: etcdctl's certificate paths, and kubectl's errors.
 enum PastedEvidence {
   private static let maxLines = 20_000
+  /// The number of lines at the end of a paste that are looked up in the table of errors.
+  fileprivate static let maxErrorLines = 2_000
   /// The starts of kubectl's errors for an API that does not work, as opposed to a bad request.
-  private static let apiErrors = [
+  fileprivate static let apiErrors = [
     "Error from server: etcdserver:", "Error from server (Timeout)",
     "Error from server (ServiceUnavailable)",
+    "Error from server (InternalError): an error on the server",
     "Error from server: rpc error", "Unable to connect to the server",
     "The connection to the server",
   ]
@@ -33,6 +36,16 @@ enum PastedEvidence {
     }
   }
 
+  /// Records the known error in a paste. An object's status and a repository's documentation only quote errors.
+  static func noteError(in parts: inout [ClusterFragment], of input: FormatInput) {
+    guard let first = parts.firstIndex(where: \.isLive), !input.looksLikeJSON,
+      !input.outline.hasObjects,
+      input.isNamed || !input.isPage
+    else { return }
+    let lastList = parts.filter { $0.format == .nodeDump }.map { Int($0.anchor.start) }.max()
+    parts[first].stated.presence.pastedError = input.file.knownError(lastAnswer: lastList ?? 0)
+  }
+
   private static func certificateOwner(in file: SourceFile) -> ManagingTool? {
     guard file.bytes.contains("--cacert") || file.bytes.contains("ETCDCTL_CACERT") else {
       return nil
@@ -52,5 +65,22 @@ enum PastedEvidence {
     }.map(file.located).last {
       !$0.value.hasSubstring("localhost:8080") && !$0.value.hasSubstring("metrics")
     }
+  }
+}
+
+extension SourceFile {
+  /// Returns the known error that is closest to the cause. kubectl's errors before the offset of
+  /// `lastAnswer` are over, because the API has answered since.
+  package func knownError(lastAnswer: Int = 0) -> Located<KnownError>? {
+    let found = lines.suffix(PastedEvidence.maxErrorLines).compactMap {
+      line -> Located<KnownError>? in
+      let text = located(line)
+      let isOver =
+        line.lowerBound < lastAnswer
+        && PastedEvidence.apiErrors.contains(where: text.value.hasPrefix)
+      guard !isOver, !text.value.hasSubstring("grep ") else { return nil }
+      return KnownError.first(in: text.value).map { Located($0, text.span) }
+    }
+    return KnownError.all.firstResult { error in found.last { $0.value == error } }
   }
 }

@@ -14,6 +14,7 @@ extension Formats {
     MachineHeadings.note(in: &result.parts, of: input)
     MaintenanceReader.add(to: &result, of: input)
     PastedCommand.note(in: &result.parts, of: input.file)
+    PastedEvidence.noteError(in: &result.parts, of: input)
     return ClaimResolver(input, formats: result).result
   }
 
@@ -27,6 +28,7 @@ extension Formats {
       result = paste
     }
     PastedCommand.note(in: &result.parts, of: input.file)
+    PastedEvidence.noteError(in: &result.parts, of: input)
     return result
   }
 

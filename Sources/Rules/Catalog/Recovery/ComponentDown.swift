@@ -34,6 +34,13 @@ struct ComponentDown: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    if let pasted = cluster.stated.presence.pastedError,
+      view.assessment.damage == .reported(pasted.value)
+    {
+      var violation = Violation(pasted.value.meaning, at: pasted.span)
+      if pasted.value.provesOutage { violation.grade = Self.outageGrade }
+      return [violation]
+    }
     // etcd-stale-member reports a member that no longer matches its node.
     let stale = cluster.etcd.members.filter(\.isMachineGone).map(\.name)
     let moved = cluster.movedNodes.filter { stale.contains($0.member) }.map(\.node)
