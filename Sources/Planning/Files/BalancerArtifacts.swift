@@ -59,7 +59,9 @@ extension EmittedCluster {
   /// The nginx configs. nginx has no active health checks, so it counts failed connections.
   var nginx: [Artifact] {
     var lines = [
-      "include /etc/nginx/modules-enabled/*.conf;", "worker_processes auto;", "",
+      "# Debian and RHEL load the stream module from different directories.",
+      "include /etc/nginx/modules-enabled/*.conf;", "include /usr/share/nginx/modules/*.conf;",
+      "worker_processes auto;", "worker_rlimit_nofile 8192;", "",
       "events {", "    worker_connections 4096;", "}", "", "stream {",
     ]
     for service in services {
@@ -91,18 +93,26 @@ extension EmittedCluster {
   /// as requests through its proxy fail.
   var keepalived: [Artifact] {
     guard let shared = virtualIP else { return [] }
+    // The proxy also answers on a node without RKE2, where nothing would accept joins at the VIP.
+    let probes: [(name: String, url: String)] =
+      [(name: "apiserver", url: "\(endpointPort)/readyz")]
+      + (installer == .rke2 && isOnNodes
+        ? [("supervisor", "\(StandardPort.rke2Supervisor)/ping")] : [])
     return balancers.enumerated().map { index, balancer in
       let peers = balancers.filter { $0 != balancer }
       var lines = peers.isEmpty ? [] : Self.keepalivedNote
       lines += ["global_defs {", "    router_id \(balancer.name)", "    script_user root"]
-      lines += ["    enable_script_security", "}", "", "vrrp_script apiserver {"]
-      lines += [
-        "    script \"/usr/bin/curl -s -k \(canReadHealth ? "-f " : "")-m \(RecommendedTimings.scriptSeconds) -o /dev/null "
-          + "https://127.0.0.1:\(endpointPort)/readyz\"",
-        "    interval \(RecommendedTimings.scriptSeconds)",
-        "    fall \(RecommendedTimings.checkFailures)",
-        "    rise \(RecommendedTimings.checkSuccesses)", "}", "",
-      ]
+      lines += ["    enable_script_security", "}", ""]
+      for probe in probes {
+        lines += [
+          "vrrp_script \(probe.name) {",
+          "    script \"/usr/bin/curl -s -k \(canReadHealth ? "-f " : "")-m \(RecommendedTimings.scriptSeconds) -o /dev/null "
+            + "https://127.0.0.1:\(probe.url)\"",
+          "    interval \(RecommendedTimings.scriptSeconds)",
+          "    fall \(RecommendedTimings.checkFailures)",
+          "    rise \(RecommendedTimings.checkSuccesses)", "}", "",
+        ]
+      }
       lines += ["vrrp_instance kubernetes {", "    state BACKUP"]
       lines += [
         "    interface \(MarkedPlaceholder.interface)  # replace: interface of \(balancer.name)"
@@ -118,7 +128,8 @@ extension EmittedCluster {
         lines.append("    }")
       }
       lines += ["    virtual_ipaddress {", "        \(shared.text)" + EmittedAddress.mark(shared)]
-      lines += ["    }", "    track_script {", "        apiserver", "    }", "}"]
+      lines +=
+        ["    }", "    track_script {"] + probes.map { "        \($0.name)" } + ["    }", "}"]
       return artifact(balancer, "keepalived.conf", lines)
     }
   }

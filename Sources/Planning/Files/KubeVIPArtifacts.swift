@@ -57,11 +57,16 @@ extension EmittedCluster {
       "nodeSelector: {node-role.kubernetes.io/control-plane: \"true\"}",
       "tolerations: [{operator: Exists}]",
     ]
+    let localAPI = [
+      "# Renew the lease through this node's API server, so that the VIP leaves if that fails.",
+      "- {name: KUBERNETES_SERVICE_HOST, value: \"\(hasIPv6Nodes ? "::1" : "127.0.0.1")\"}",
+      "- {name: KUBERNETES_SERVICE_PORT, value: \"\(StandardPort.apiServer)\"}",
+    ].map { "      " + $0 }
     return [
       "apiVersion: apps/v1", "kind: DaemonSet", Self.metadata, "spec:",
       "  selector: {matchLabels: {app: kube-vip}}",
       "  template:", "    metadata: {labels: {app: kube-vip}}", "    spec:",
-    ] + (placement + podSpec(vip)).map { "      " + $0 }
+    ] + (placement + podSpec(vip) + localAPI).map { "      " + $0 }
   }
 
   private static let access = [

@@ -26,7 +26,7 @@ extension EmittedCluster {
   private func host(_ machine: Machine) -> [String] {
     let address = YAMLText.scalar(machine.address.text) + EmittedAddress.mark(machine.address)
     var lines = ["    \(YAMLText.scalar(machine.name)):", "      ansible_host: \(address)"]
-    lines += ["      ip: \(address)"]
+    lines += ["      \(machine.address.isIPv6 ? "ip6" : "ip"): \(address)"]
     if let member = members.first(where: { $0.machine == machine }) {
       lines.append("      etcd_member_name: \(YAMLText.scalar(member.name))")
     }
@@ -46,6 +46,7 @@ extension EmittedCluster {
       // Without the `v` since kubespray 2.28.
       lines.append("kube_version: \(YAMLText.scalar(String(version.dropFirst())))")
     }
+    if hasIPv6Nodes { lines += ["ipv4_stack: false", "ipv6_stack: true"] }
     let family = hasIPv6Nodes ? "_ipv6" : ""
     lines +=
       etcd
