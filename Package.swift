@@ -77,7 +77,8 @@ let package = Package(
     module(
       "Planning",
       [
-        "HaplanKit", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats",
+        "HaplanKit", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
+        "ClusterFormats",
         "ClusterModel",
         "Syntax",
       ]),

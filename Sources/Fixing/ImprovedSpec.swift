@@ -215,7 +215,7 @@ package struct ImprovedSpec {
   private func endpointNotices(_ cluster: Cluster) -> [String] {
     guard let endpoint = cluster.sharedEndpoint, endpoint.isPlaceholder else { return [] }
     let balancer =
-      endpoint.needsBalancer ? ", and kube-vip with the load balancer that you set up" : ""
+      endpoint.needsBalancer ? ", and kube-vip with keepalived if you prefer that" : ""
     return ["replace \(endpoint.address.host) with your own shared address\(balancer)"]
   }
 

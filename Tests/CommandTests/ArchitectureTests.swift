@@ -15,7 +15,8 @@ import Testing
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
     "Reporting": ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
     "Planning": [
-      "HaplanKit", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats",
+      "HaplanKit", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
+      "ClusterFormats",
       "ClusterModel",
       "Syntax",
     ],

@@ -18,4 +18,17 @@ public struct FailureDomain: Sendable, Hashable {
 extension FailureDomain {
   /// The prefix of the node label for a type that Kubernetes has no label for, such as a rack.
   public static let labelPrefix = "topology.haplan.dev/"
+
+  /// The key and value of the node label for this domain; `nil` if it would not be a valid label.
+  public var nodeLabel: (String, String)? {
+    func isValid(_ text: String) -> Bool {
+      let name = text.replacing("_", with: "-")
+      return name.count <= 63 && HostName.isPlain(name) && HostName.isPlain(String(name.suffix(1)))
+    }
+    guard names.count == 1, isValid(level), isValid(names[0]) else { return nil }
+    return (
+      (["zone", "region"].contains(level) ? "topology.kubernetes.io/" : Self.labelPrefix) + level,
+      names[0]
+    )
+  }
 }

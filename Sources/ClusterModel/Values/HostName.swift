@@ -67,3 +67,12 @@ public enum HostName {
     return key.slice(to: end)
   }
 }
+
+extension HostName {
+  /// Returns whether a name is safe as a directory name, a hostname and a word in every format.
+  public static func isPlain(_ name: String) -> Bool {
+    guard let first = name.utf8.first, name.utf8.count <= 253 else { return false }
+    return (first.isLetter || first.isDigit)
+      && name.utf8.allSatisfy { $0.isLetter || $0.isDigit || "-.".utf8.contains($0) }
+  }
+}

@@ -223,11 +223,13 @@ package struct SpecBuilder {
   private var newVIP: [JSONValue] {
     guard let endpoint = cluster.sharedEndpoint, endpoint.needsBalancer else { return [] }
     let kind = LoadBalancer.Kind.kubeVIP.rawValue
-    return [
+    // With an entry for each node, any other kind can take the place of kube-vip.
+    return cluster.controlPlaneNodes.map { node in
       .object([
-        ("name", .text("api")), ("kind", .text(kind)), ("vip", .text(endpoint.address.host)),
+        ("name", .text("vip-\(node.name)")), ("kind", .text(kind)), ("node", .text(node.name)),
+        ("vip", .text(endpoint.address.host)),
       ])
-    ]
+    }
   }
 
   private func balancer(_ balancer: LoadBalancer) -> JSONValue {

@@ -1,3 +1,5 @@
+internal import ClusterModel
+
 /// The repairs of distributions that manage etcd themselves, from their manuals and sources.
 extension RepairProcedure {
   // MARK: k3s and RKE2
@@ -17,7 +19,7 @@ extension RepairProcedure {
     let hasLostQuorum =
       [hasUnit(unit)] + holdsData(in: "\(db)/etcd", if: "systemctl is-active -q \(unit)") + [
         isAPIDown(kubectl)
-      ]
+      ] + metricsShowNoLeader(at: "http://127.0.0.1:2381")
     let isSafeToChange = [hasCopy, hasStopped(in: "\(db)/etcd")]
     let replace: [Step] = [
       .init(
@@ -26,8 +28,8 @@ extension RepairProcedure {
       .init(
         "Join a clean machine in place of {node}", on: .node,
         note:
-          "Install it with the same token and settings, but with \(server) and without cluster-init.",
-        ["systemctl enable --now \(unit)"]),
+          "Its config needs the same token and settings, but with \(server) and without cluster-init.",
+        building: .rancher(isRKE2 ? .rke2 : .k3s)), restoreBalancer,
     ]
     let reset: [Step] = [
       .init(
@@ -37,7 +39,7 @@ extension RepairProcedure {
       .init(
         "Stop \(program), and copy its database", on: .live,
         note: isRKE2 ? "Stopping the unit alone leaves the etcd container running." : "",
-        ["systemctl stop \(unit)"] + (isRKE2 ? ["rke2-killall.sh"] : []) + [
+        ["systemctl stop \(unit)"] + (isRKE2 ? ["RKE2_DATA_DIR={data} rke2-killall.sh"] : []) + [
           hasStopped(in: "\(db)/etcd")
         ] + copy(db)),
       .init(
@@ -109,18 +111,41 @@ extension RepairProcedure {
 
   private static let talosReplacement = Step(
     "Join a clean machine in place of {node}", on: .workstation,
-    note: "Use the same control-plane config. Never run `talosctl bootstrap` on this machine.",
-    ["talosctl -n {address} apply-config --insecure --file controlplane.yaml"])
+    note:
+      "Use this machine's own config or patch, which has its hostname, labels and VIP. Never run `talosctl bootstrap` on this machine.",
+    [
+      MachineStage.talosCommand(node: "{node}", address: "{address}").joined(separator: " ")
+        + "  # replace: your files"
+    ])
 
   private static let talosSnapshot = Step(
     "Save a snapshot", on: .workstation,
-    ["talosctl -n {survivor-address} etcd snapshot db.snapshot"])
+    ["umask 077", "talosctl -n {survivor-address} etcd snapshot db.snapshot"])
 
   private static let runsTalos = check(
     "talosctl -n {survivor-address} service etcd",
     else: "talosctl finds no etcd service; check --tool")
 
+  private static let talosWipe =
+    "talosctl -n {address} reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL"
+
   static let talos: [State: RepairProcedure] = [
+    .deadNode: .init(
+      steps: guarded(
+        [talosSnapshot]
+          + [
+            .init(
+              "Wipe {node}, so that it joins etcd again", on: .workstation,
+              note:
+                "This destroys its EPHEMERAL partition, so back up any workload data there first. If the machine is gone, apply its config to a clean one instead.",
+              [
+                "MEMBERS=$(talosctl -n {survivor-address} etcd members)",
+                check(
+                  "! echo \"$MEMBERS\" | grep -wF -e {node} -e {address}",
+                  else: "this node is an etcd member"), talosWipe,
+              ], isIrreversible: true)
+          ].repeated(for: .dead), on: .workstation, by: [runsTalos]),
+      link: talosPages + "etcd-maintenance"),
     .deadMember: .init(
       steps: guarded(
         [talosSnapshot] + [talosRemoval, talosReplacement].repeated(for: .dead), on: .workstation,
@@ -138,7 +163,10 @@ extension RepairProcedure {
               "Copy the database of {node}", on: .workstation,
               note:
                 "If the snapshot failed, recover from the copy of {survivor}, with --recover-skip-hash-check.",
-              ["mkdir {node}", "talosctl -n {address} cp /var/lib/etcd/member/snap/db {node}"])
+              [
+                "mkdir -m 700 {node}.etcd",
+                "talosctl -n {address} cp /var/lib/etcd/member/snap/db {node}.etcd",
+              ])
           ].repeated(for: .live) + [powerOff]
           + [
             .init(
@@ -148,8 +176,8 @@ extension RepairProcedure {
                 + "replica of a Longhorn volume, which no etcd snapshot contains: back it up first. If etcd has its "
                 + "own partition, wipe ETCD instead. Change a machine of type init to controlplane beforehand.",
               [
-                check("[ -s {node}/db ]", else: "the database has not been copied"),
-                "talosctl -n {address} reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL",
+                check("[ -s {node}.etcd/db ]", else: "the database has not been copied"),
+                talosWipe,
               ],
               isIrreversible: true)
           ].repeated(for: .live) + [
@@ -160,7 +188,9 @@ extension RepairProcedure {
                 + "the other nodes join by themselves.",
               ["talosctl -n {survivor-address} bootstrap --recover-from=db.snapshot"])
           ] + [talosReplacement].repeated(for: .dead), on: .workstation,
-        by: [runsTalos, isAPIDown("kubectl")]), link: talosPages + "disaster-recovery"),
+        by: [runsTalos, isAPIDown("kubectl")]
+          + reportsNoLeader("talosctl -n {survivor-address} etcd status")),
+      link: talosPages + "disaster-recovery"),
     .noSpace: .init(
       steps: guarded(
         [.init("Defragment {node}", on: .workstation, ["talosctl -n {address} etcd defrag"])]
@@ -201,7 +231,7 @@ extension RepairProcedure {
 
   private static let k0sBackup = "k0s backup --save-path=/root{data-flag}"
   private static let k0sFlags =
-    "Keep the old unit's flags, such as those that make it a worker too."
+    "Add the old unit's other flags. With k0sctl, run `k0sctl apply` afterwards, which restores the installFlags."
   private static let runsK0s = hasUnit("k0scontroller")
   private static let k0sPages = "https://docs.k0sproject.io/stable/"
 
@@ -228,11 +258,13 @@ extension RepairProcedure {
             "Save a backup", on: .survivor,
             note:
               "k0s has no supported way to force a new cluster. If the backup fails without quorum, use your latest "
-              + "one, and stop here if there is none.", [k0sBackup]), powerOff,
+              + "one from this controller, because a backup has its peer address. Stop here if there is none.",
+            [k0sBackup]), powerOff,
           .init(
             "Stop k0s, and copy its data", on: .live,
             [
-              "k0s stop", hasStopped(in: "{data}/etcd"),
+              "(umask 077 && systemctl cat k0scontroller >{data}-unit.copy)", "k0s stop",
+              hasStopped(in: "{data}/etcd"),
               "cp -a {data}/pki {data}-pki.copy-$(date +%s)",
             ]
               + copy("{data}/etcd", to: "{data}-etcd")),
@@ -257,7 +289,11 @@ extension RepairProcedure {
               ] + k0sJoin, isIrreversible: true),
           ].repeated(for: .others)
           + [k0sToken, k0sReplacement].repeated(for: .dead), on: .live,
-        by: [runsK0s] + holdsData(in: "{data}/etcd") + [isAPIDown("k0s kubectl{data-flag}")]),
+        by: [runsK0s] + holdsData(in: "{data}/etcd") + [isAPIDown("k0s kubectl{data-flag}")]
+          + metricsShowNoLeader(
+            at:
+              "--cacert {data}/pki/etcd/ca.crt --cert {data}/pki/apiserver-etcd-client.crt --key {data}/pki/apiserver-etcd-client.key https://127.0.0.1:2379"
+          )),
       link: k0sPages + "backup/"),
     .noSpace: .init(
       steps: guarded(

@@ -17,35 +17,12 @@ extension RepairProcedure {
 
   static let kubeadm: [State: RepairProcedure] = [
     .lostQuorum: .init(
-      steps: guarded(
-        [snapshot, powerOff] + [
-          .init(
-            "Stop the control plane, and copy etcd's data", on: .live,
-            [
-              "mkdir -p \(stopped)",
-              "(cd \(manifests) && mv etcd.yaml \(controlPlanePods) \(stopped)/)",
-              "while pgrep -x etcd >/dev/null || pgrep -x kube-apiserver >/dev/null; do sleep 1; done",
-            ] + copy("{data}")), restore,
-          .init(
-            "Start the control plane", on: .survivor,
-            note:
-              "The cluster accepts writes from here on, so you cannot go back to another member's data.",
-            [
-              "mv \(stopped)/*.yaml \(manifests)/", "again etcdctl endpoint health",
-              "export KUBECONFIG=/etc/kubernetes/admin.conf", "again kubectl get --raw=/readyz",
-            ], isIrreversible: true),
-          .init(
-            "Restart the kubelets", on: .workstation,
-            note: "Run `systemctl restart kubelet` on {survivor} and on every worker."),
-          .init(
-            "Delete the other control-plane nodes", on: .survivor,
-            ["kubectl delete node {rejoining} --ignore-not-found"]),
+      steps: staticPodRecovery(
+        then: [
           .init(
             "Print a join command", on: .survivor, note: "It is valid for two hours.",
-            printJoinCommand(flags: "")),
-        ] + kubeadmJoin.repeated(for: .rejoining), on: .live,
-        by: ["etcd", "kube-apiserver"].map(hasStaticPod) + holdsData(in: "{data}") + lacksQuorum
-          + [isAPIDown("kubectl --kubeconfig=/etc/kubernetes/admin.conf")]),
+            KubeadmNode.printJoinCommand(flags: ""))
+        ] + kubeadmJoin.repeated(for: .rejoining)),
       link: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/",
       isTested: true),
     .deadNode: kubeadmNode, .noSpace: freeSpace, .expiredCertificates: renewal,
@@ -99,12 +76,42 @@ extension RepairProcedure {
       by: ["{runs-etcd}"] + holdsData(in: "{data}") + lacksQuorum)
   }
 
-  static func printJoinCommand(flags: String) -> [String] {
-    [
-      "KEY=$(kubeadm init phase upload-certs --upload-certs\(flags) | tail -n 1)",
-      "kubeadm token create --certificate-key \"$KEY\" --print-join-command",
-    ]
+  /// Returns the recovery of an etcd that kubeadm runs on the control-plane nodes.
+  private static func staticPodRecovery(then rejoining: [Step]) -> [Step] {
+    guarded(
+      [snapshot, powerOff] + [
+        .init(
+          "Stop the control plane, and copy etcd's data", on: .live,
+          [
+            "mkdir -p \(stopped)",
+            "(cd \(manifests) && mv etcd.yaml \(controlPlanePods) \(stopped)/)",
+            "while pgrep -x etcd >/dev/null || pgrep -x kube-apiserver >/dev/null; do sleep 1; done",
+          ] + copy("{data}")), restore,
+        .init(
+          "Start the control plane", on: .survivor,
+          note:
+            "The cluster accepts writes from here on, so you cannot go back to another member's data.",
+          [
+            "mv \(stopped)/*.yaml \(manifests)/", "again etcdctl endpoint health",
+            "export KUBECONFIG=/etc/kubernetes/admin.conf", "again kubectl get --raw=/readyz",
+          ], isIrreversible: true),
+        .init(
+          "Restart the kubelets", on: .workstation,
+          note: "Run `systemctl restart kubelet` on {survivor} and on every worker."),
+        .init(
+          "Delete the other control-plane nodes", on: .survivor,
+          ["kubectl delete node {rejoining} --ignore-not-found"]),
+      ] + rejoining, on: .live,
+      by: ["etcd", "kube-apiserver"].map(hasStaticPod) + holdsData(in: "{data}") + lacksQuorum
+        + [isAPIDown("kubectl --kubeconfig=/etc/kubernetes/admin.conf")])
   }
+
+  /// kubespray writes files of its own on each node, so it has to do the joining even if kubeadm runs etcd.
+  static let kubesprayStaticPodRecovery = RepairProcedure(
+    steps: staticPodRecovery(
+      then: [Step("Reset {node}", on: .node, [hasCopy, "kubeadm reset -f"], isIrreversible: true)]
+        .repeated(for: .others) + [kubesprayInstall]),
+    link: kubesprayPage)
 
   static let kubeadmJoin: [Step] = [
     .init(
@@ -113,21 +120,24 @@ extension RepairProcedure {
         "Set JOIN to the join command, in quotes. Bring up one machine at a time, and wait until its node "
         + "is Ready. The reset deletes its etcd data and static pod manifests.",
       [
-        Shell.stop, check("echo \"${JOIN:-}\" | grep -q '^kubeadm join'", else: "set JOIN"),
-        "kubeadm reset -f", "eval \"$JOIN\"",
-      ], isIrreversible: true),
-    Step(
-      title: "Restore kube-vip on {node}", place: .node,
-      note:
-        "Unless kube-vip is a DaemonSet, copy its manifest from \(manifests) on {survivor}, and check "
-        + "vip_interface. Until then, {node} cannot hold the VIP.", needsKubeVIP: true),
+        check("echo \"${JOIN:-}\" | grep -q '^kubeadm join'", else: "set JOIN"), "kubeadm reset -f",
+      ],
+      building: .kubeadm, isIrreversible: true),
+    restoreBalancer, .init("Restore kube-vip on {node}", on: .node, building: .kubeVIP),
   ]
+
+  static let restoreBalancer = Step(
+    "Restore the load balancer on {node}", on: .node, building: .balancer)
+
+  /// kubespray's join_etcd_member.yml names the existing members by their position in the inventory.
+  static let kubesprayNamesAdvice =
+    "remove any etcd_member_name, which can give two members one name"
 
   static let kubesprayInstall = Step(
     "Install clean machines in place of {dead}", on: .workstation,
     note:
       "Delete their old Node objects. In the inventory, put the new machines last in etcd and "
-      + "kube_control_plane, because the playbook relies on the first host of each group.",
+      + "kube_control_plane, because the playbook relies on the first host of each group. Also \(kubesprayNamesAdvice).",
     ["ansible-playbook -i INVENTORY -b cluster.yml -e etcd_retries=10  # replace: INVENTORY"])
 
   static let powerOff = Step(
@@ -160,7 +170,7 @@ extension RepairProcedure {
       hasCopy, hasStopped(in: "{data}"),
       "if [ -s \"${SNAPSHOT:?}\" ]; then set -- \"$SNAPSHOT\"; else set -- {data}/member/snap/db --skip-hash-check; fi",
       "TOOL=$(command -v etcdutl || command -v etcdctl)",
-      "if \"$TOOL\" snapshot restore --help | grep -q bump-revision; then set -- \"$@\" --bump-revision=1000000000 --mark-compacted; fi",
+      "if \"$TOOL\" snapshot restore --help | grep -q bump-revision; then set -- \"$@\" --bump-revision=1000000000 --mark-compacted; else echo 'WARNING: this etcd cannot bump the revision, so restart every controller afterwards'; fi",
       "\"$TOOL\" snapshot restore \"$@\" --data-dir=\"$SNAPSHOT.restored\" --name={survivor-member} "
         + "--initial-cluster={survivor-member}={survivor-peer-url} --initial-advertise-peer-urls={survivor-peer-url} "
         + "--initial-cluster-token=recovery-$(date +%s)",
@@ -177,12 +187,12 @@ extension RepairProcedure {
   /// A voting member that failed to start would cost the quorum again, so each joins as a learner.
   private static let rejoin: [Step] = [
     .init(
+      "Prepare {node}", on: .node, note: "A new machine needs the old address.", building: .etcd),
+    .init(
       "Add {node} as a learner", on: .survivor,
       ["again etcdctl member add {member} --learner --peer-urls={peer-url}"]),
     .init(
       "Start {node} without its old data", on: .node,
-      note:
-        "A new machine needs the same address, certificates and etcd config.",
       [
         Shell.stop, "{stop-etcd}", "{join-config}",
         "if [ -e {data}/member ]; then \(hasStopped(in: "{data}")) && \(moveData); fi",
@@ -193,7 +203,7 @@ extension RepairProcedure {
       [
         "ID=$(etcdctl member list -w simple | grep ', true$' | cut -d, -f1)",
         "again etcdctl member promote \"$ID\"", "again etcdctl endpoint health --cluster",
-      ]),
+      ]), restoreBalancer,
   ]
 
   static let compaction = Step(

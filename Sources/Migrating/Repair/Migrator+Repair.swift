@@ -79,6 +79,9 @@ private struct Repair {
     -> MigrationReport?
   {
     guard var procedure = table(for: state).procedures[state] else { return nil }
+    if state == .lostQuorum, tool == .kubespray, cluster.stated.delegatesEtcdToKubeadm {
+      procedure = .kubesprayStaticPodRecovery
+    }
     // The plain etcd recovery has been run only on units.
     if state == .lostQuorum, table(for: state) == .etcd,
       tool != .etcd || cluster.formats.contains(.staticPod)
@@ -87,10 +90,10 @@ private struct Repair {
     }
     var subjects = RepairSubjects.example(tool)
     let live = cluster.etcd.members.filter { !isDead($0) && $0.canVote }
-    if let survivor = survivor.map({ MigrationElement($0, in: cluster).withReachablePeerURL }) {
+    if let survivor = survivor.map({ element($0).withReachablePeerURL }) {
       subjects = RepairSubjects(
-        survivor: survivor, live: live.map { MigrationElement($0, in: cluster) },
-        dead: dead.map { MigrationElement($0, in: cluster) },
+        survivor: survivor, live: live.map(element),
+        dead: dead.map(element),
         controlPlane: ["every control-plane node"],
         tool: tool, cluster: cluster)
     }
@@ -107,9 +110,18 @@ private struct Repair {
 
   /// Returns the tool whose steps apply. kubeadm does not manage an external etcd.
   private func table(for state: RepairProcedure.State) -> ManagingTool {
-    guard state == .lostQuorum else { return tool }
-    if tool == .kubeadm, cluster.hasExternalMembers { return .etcd }
-    return tool == .kubespray && cluster.stated.delegatesEtcdToKubeadm ? .kubeadm : tool
+    state == .lostQuorum && tool == .kubeadm && cluster.hasExternalMembers ? .etcd : tool
+  }
+
+  /// kubeadm names a member after its Node, so a member list knows that name better than a proxy's config.
+  private func element(_ member: Member) -> MigrationElement {
+    var element = MigrationElement(member, in: cluster)
+    if tool == .kubeadm, element.isStacked, member.id != nil, member.isNameStated,
+      !cluster.formats.contains(.nodeDump)
+    {
+      element.node = element.name
+    }
+    return element
   }
 
   private func refusing(_ objection: RecoveryEvidence.Objection, to purpose: String)

@@ -16,8 +16,8 @@ extension RepairProcedure {
         .init(
           "Start the control plane on a new {node}", on: .node,
           note:
-            "Give the machine the old address, and the units, kubeconfigs, certificates and service account keys "
-            + "that {survivor} has, adapted to that address.", ["{start-api}"]),
+            "Give the machine the old address, its own certificates and kubeconfigs, and the cluster's CAs and service account keys.",
+          building: .controlPlaneUnits), restoreBalancer,
       ].repeated(for: .dead), on: .workstation, by: [isSameCluster]),
     link: "https://kubernetes.io/docs/setup/best-practices/certificates/")
 
@@ -30,7 +30,7 @@ extension RepairProcedure {
           [
             "export KUBECONFIG=/etc/kubernetes/admin.conf", "CONFIG=$(mktemp)",
             "kubectl -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration} >\"$CONFIG\"",
-          ] + printJoinCommand(flags: " --config \"$CONFIG\""))
+          ] + KubeadmNode.printJoinCommand(flags: " --config \"$CONFIG\""))
       ] + ([deletion] + kubeadmJoin).repeated(for: .dead), on: .survivor,
       by: [hasStaticPod("kube-apiserver")]),
     link: "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/"

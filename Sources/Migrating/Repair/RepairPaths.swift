@@ -36,7 +36,8 @@ struct RepairPaths {
         isPod ? RepairProcedure.hasStaticPod("etcd") : RepairProcedure.hasUnit("etcd")
       ],
       "{stop-etcd}": isPod ? MemberSetup.stopPod : ["systemctl stop etcd"],
-      "{start-etcd}": [isPod ? MemberSetup.startPod : "systemctl start etcd"],
+      "{start-etcd}": isPod
+        ? [MemberSetup.startPod] : ["systemctl enable etcd", "systemctl start etcd"],
       "{join-config}": joinConfig,
       "{stop-api}": hasUnits
         ? ["systemctl stop \(units)"]

@@ -63,7 +63,23 @@ extension RepairProcedure {
 
   static let hasCopy = check("[ \"$CHECKED\" = copied ]", else: "the data has not been copied")
 
-  /// Reading one object takes a quorum.
+  /// Requires etcd's own word that it has no leader. A member that was restarted without quorum serves
+  /// no client, so its log is the only evidence then.
+  static func reportsNoLeader(_ query: String, as pattern: String = "no leader") -> [String] {
+    [
+      "# If etcd does not answer, but keeps logging \"starting a new election\", set NO_LEADER=yes.",
+      check(
+        "\(query) 2>&1 | grep -q '\(pattern)' || [ \"${NO_LEADER:-}\" = yes ]",
+        else: "etcd does not report a lost quorum"),
+    ]
+  }
+
+  /// Returns `reportsNoLeader` for a machine without etcdctl. `target` has curl's flags and the server's URL.
+  static func metricsShowNoLeader(at target: String) -> [String] {
+    reportsNoLeader("curl -sS -m 10 \(target)/metrics", as: "^etcd_server_has_leader 0")
+  }
+
+  /// Reading one object takes a quorum. kubectl can fail for many reasons, so this only rules a recovery out.
   static func isAPIDown(_ kubectl: String) -> String {
     check(
       "! \(kubectl) get namespace default --request-timeout=10s >/dev/null 2>&1",
@@ -76,14 +92,15 @@ extension RepairProcedure {
   ]
 
   /// An alarm fails the health check too, but leaves a leader.
-  static let lacksQuorum = [
-    check("etcdctl version >/dev/null", else: "install etcdctl"), "{etcdctl-setup}",
-    check("[ -r \"${ETCDCTL_KEY:-/}\" ]", else: "correct the certificate paths"),
-    check(
-      "! ETCDCTL_ENDPOINTS={client-urls} etcdctl endpoint health 2>&1 | grep 'is healthy'",
-      else: "etcd has quorum"),
-    check(
-      "! etcdctl endpoint status -w json 2>&1 | grep -q '\"leader\":[1-9]'",
-      else: "etcd has a leader"),
-  ]
+  static let lacksQuorum =
+    [
+      check("etcdctl version >/dev/null", else: "install etcdctl"), "{etcdctl-setup}",
+      check("[ -r \"${ETCDCTL_KEY:-/}\" ]", else: "correct the certificate paths"),
+      check(
+        "! ETCDCTL_ENDPOINTS={client-urls} etcdctl endpoint health 2>&1 | grep 'is healthy'",
+        else: "etcd has quorum"),
+      check(
+        "! etcdctl endpoint status -w json 2>&1 | grep -q '\"leader\":[1-9]'",
+        else: "etcd has a leader"),
+    ] + reportsNoLeader("etcdctl endpoint status -w json")
 }

@@ -44,8 +44,8 @@ package struct RepairProcedure: Sendable {
     var commands: [String] = []
     var isIrreversible = false
     var group: Group?
-    /// Whether the step applies only to a cluster with kube-vip.
-    var needsKubeVIP = false
+    /// The stage that follows the step's own note and commands. A machine without it skips the step.
+    var part: MachineRebuild.Part?
   }
 
   let steps: [Step]
@@ -60,10 +60,12 @@ package struct RepairProcedure: Sendable {
 extension RepairProcedure.Step {
   init(
     _ title: String, on place: RepairProcedure.Place, note: String = "",
-    _ commands: [String] = [], isIrreversible: Bool = false
+    _ commands: [String] = [], building part: MachineRebuild.Part? = nil,
+    isIrreversible: Bool = false
   ) {
     self.init(
-      title: title, place: place, note: note, commands: commands, isIrreversible: isIrreversible)
+      title: title, place: place, note: note, commands: commands, isIrreversible: isIrreversible,
+      part: part)
   }
 }
 

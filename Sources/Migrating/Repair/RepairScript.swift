@@ -70,6 +70,14 @@ struct RepairSubjects {
         steps += run.flatMap { self.steps(for: $0, about: node) }
       }
     }
+    if [.deadMember, .deadNode, .lostQuorum].contains(state), !steps.isEmpty,
+      let check = cluster?.toleranceCheck
+    {
+      steps.append(
+        .init(
+          title: "Check the result", note: "Check that \(check.expect).", machines: [],
+          commands: [check.run].compactMap(\.self), isIrreversible: false))
+    }
     return RepairScript(
       tool: tool, state: state, steps: steps, link: procedure.link,
       isTested: procedure.isTested, owner: procedure.owner)
@@ -89,8 +97,10 @@ struct RepairSubjects {
   private func steps(for step: RepairProcedure.Step, about node: MigrationElement) -> [RepairScript
     .Step]
   {
-    if step.needsKubeVIP, cluster?.balancers.contains(where: { $0.kind == .kubeVIP }) == false {
-      return []
+    if let part = step.part {
+      let stage = MachineRebuild(machine: node, cluster: cluster).stage(part)
+      return stage.map { [filled(step, node, host: node, machines: [node.machine], stage: $0)] }
+        ?? []
     }
     switch step.place {
     case .workstation: return [filled(step, node, host: survivor, machines: [])]
@@ -118,7 +128,7 @@ struct RepairSubjects {
   /// Returns a step about `node`, with the paths and flags of `host`.
   private func filled(
     _ step: RepairProcedure.Step, _ node: MigrationElement, host: MigrationElement,
-    machines: [String]
+    machines: [String], stage: MachineStage? = nil
   ) -> RepairScript.Step {
     let setup = MemberSetup(of: host, in: cluster, tool: tool)
     let joined = [survivor] + members(of: .rejoining).prefix { $0.name != node.name } + [node]
@@ -134,9 +144,12 @@ struct RepairSubjects {
       "data-flag": spaced(setup.flags.filter { $0.hasPrefix("--data-dir=") }),
       "flags": spaced(setup.flags),
     ]) { $1 }
-    let commands = step.commands.flatMap { paths.commands[$0] ?? [Self.filled($0, words)] }
+    var commands = step.commands.flatMap { paths.commands[$0] ?? [Self.filled($0, words)] }
+    // A blank machine's shell has none of the functions yet.
+    if let own = stage?.restoreCommands, !own.isEmpty { commands = [Shell.stop] + commands + own }
+    let notes = [Self.filled(step.note, prose), stage?.restoreNote ?? ""].filter { !$0.isEmpty }
     return RepairScript.Step(
-      title: Self.filled(step.title, prose), note: Self.filled(step.note, prose),
+      title: Self.filled(step.title, prose), note: notes.joined(separator: " "),
       machines: machines, commands: Shell.chained(commands),
       isIrreversible: step.isIrreversible)
   }

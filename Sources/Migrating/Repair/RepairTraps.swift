@@ -35,6 +35,15 @@ extension Cluster {
         )
       }
     }
+    let bootstrapping = invocations(of: .etcd).filter {
+      $0.flag("initial-cluster-state")?.flag.text == "new"
+    }
+    .compactMap(\.machine).filter(emptied.contains).uniqued
+    if bootstrapping.count >= max(2, etcd.quorum) {
+      traps.append(
+        "The etcd configs of \(Words.listed(bootstrapping)) have --initial-cluster-state=new, so on empty disks they form a second, empty cluster. Start them only as these steps say."
+      )
+    }
     if let node = endpointNode.map({ nodes[$0].name }), emptied.contains(node) {
       traps.append(
         "The API endpoint is the address of \(node), so kubectl and joins fail without it. First move that "

@@ -53,8 +53,11 @@ extension MigrationContext {
       until: "\(site.title) is set up")
     step.run.insert(contentsOf: configSource(of: site), at: 1)
     if let (host, units) = units(of: site) {
+      let stage = MachineStage.balancer(
+        [site.balancer.kind] + (site.balancer.vip == nil ? [] : [.keepalived]))
+      step.run.insert(contentsOf: stage.map { ["# " + $0.prerequisites] } ?? [], at: 1)
       step.run += validation(of: site.balancer.kind, on: host)
-      step.run += ["enable", "restart"].map { on(host, "sudo systemctl \($0) \(units)") }
+      step.run += (stage?.start ?? []).map { on(host, "sudo " + $0) }
       step.undo = [on(host, "sudo systemctl disable --now \(units)")]
     }
     step.duringNote = "the other load balancers keep serving"

@@ -10,11 +10,22 @@ extension MigrationContext {
     let member = member(index)
     var step = step(.issueCertificates, member, state, state)
     step.duringNote = "the cluster is not affected"
+    let rebuild = MachineRebuild(machine: member, cluster: isReplaced(index) ? from : to)
+    if isReplaced(index), let stage = rebuild.stage(.etcd) {
+      step.run = build(stage, on: member)
+    } else {
+      step.run = ["# \(MachineStage.etcd.prerequisites) Install an etcd unit, but do not start it."]
+    }
+    if setup(index).source == .environmentFile {
+      step.run.append(
+        RepairProcedure.check(
+          on(member.host, "\"systemctl show -p EnvironmentFiles etcd | grep -qF $ETCD_FILE\""),
+          else: "the unit does not read ETCD_FILE; pass the unit to haplan"))
+    }
     if member.peerURL.hasPrefix("https") {
       let host = EndpointURL.parse(member.peerURL)?.host ?? member.peerURL
-      step.run = [
-        "# first issue a server and peer certificate for \(host), signed by the etcd CA, "
-          + "and install it at the paths below",
+      step.run += [
+        "# the machine needs a server and peer certificate for \(host), signed by the etcd CA, at these paths:",
         on(member.host, "sudo ls -l \"$ETCD_CA\" \"$ETCD_CERT\" \"$ETCD_KEY\""),
       ]
     }

@@ -7,6 +7,8 @@ extension MigrationContext {
   /// line, and the key is valid for two hours.
   func joinCommands(_ server: MigrationElement) -> [String] {
     let host = retainedHost(besides: server)
+    var node = server
+    node.node = server.name
     let upload = "sudo kubeadm init phase upload-certs --upload-certs"
     // With external etcd, `upload-certs` needs the cluster config or it looks for a local etcd CA.
     let isExternal = !sides.members.contains(where: \.isStacked)
@@ -19,8 +21,10 @@ extension MigrationContext {
       "JOIN=$("
         + on(
           host, "sudo kubeadm token create --certificate-key \"$KEY\" --print-join-command") + ")",
-      on(server.host, "sudo \"$JOIN\""),
     ]
+      + build(
+        MachineRebuild(machine: node, cluster: to).kubeadm(version: version), on: node,
+        passing: "env \"JOIN='$JOIN'\" ")
   }
 
   /// Returns the commands that remove a reachable node.
@@ -78,14 +82,19 @@ extension MigrationContext {
       // Clear the state left from before the machine failed.
       step.run = [requireMembers(before), on(server.host, "sudo kubeadm reset -f")]
     }
-    step.run += joinCommands(server)
-    if sides.problem.servers[index].before != nil,
-      from.balancers.contains(where: { $0.kind == .kubeVIP })
-    {
-      step.run += Shell.manual(
-        "unless kube-vip is a DaemonSet, copy its static pod manifest from another node",
-        until: "kube-vip runs on \(server.name)")
+    // A new machine's load balancer has a step of its own.
+    let rebuild = sides.problem.servers[index].before.map { _ in
+      MachineRebuild(machine: server, cluster: from)
     }
+    let balancer = rebuild?.stage(.balancer)
+    // Its files are checked first, because the step cannot be repeated once the node has joined.
+    step.run +=
+      balancer.map {
+        build(MachineStage(prerequisites: $0.prerequisites, files: $0.files), on: server)
+      } ?? []
+    step.run += joinCommands(server)
+    step.run += (balancer?.start ?? []).map { on(server.host, "sudo " + $0) }
+    step.run += rebuild?.stage(.kubeVIP).map { build($0, on: server) } ?? []
     step.waitUntil = "\(server.name) is Ready and \(MigrationWords.listed(step.after))"
     step.timeout = "10m"
     step.verify = [memberList(after), health(after), readyz(server)]

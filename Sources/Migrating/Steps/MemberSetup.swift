@@ -63,7 +63,7 @@ struct MemberSetup {
   }
 
   private static let manifest = "\(RepairProcedure.manifests)/etcd.yaml"
-  private static let stoppedManifest = "/etc/kubernetes/etcd.yaml.stopped"
+  static let stoppedManifest = "/etc/kubernetes/etcd.yaml.stopped"
   static let stopPod = ["if [ -e \(manifest) ]; then mv \(manifest) \(stoppedManifest); fi"]
   static let startPod = "mv \(stoppedManifest) \(manifest)"
 

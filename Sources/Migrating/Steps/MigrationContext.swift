@@ -61,6 +61,21 @@ struct MigrationContext {
       : "ssh \(ShellWord.quoted(host)) -- \(command)"
   }
 
+  /// Returns the instructions of a stage, and the command that runs it on a host with these variables.
+  func build(_ stage: MachineStage, on machine: MigrationElement, passing variables: String = "")
+    -> [String]
+  {
+    let note = "Prepare \(machine.machine). \(stage.restoreNote)"
+    guard !stage.restoreCommands.isEmpty else {
+      return Shell.manual(note, until: "\(machine.machine) is prepared")
+    }
+    let script =
+      [on(machine.host, "sudo \(variables)sh -e <<'EOF'"), Shell.stop] + stage.restoreCommands + [
+        "EOF"
+      ]
+    return ["# " + note, script.joined(separator: "\n")]
+  }
+
   /// Returns a shell expression that looks up a member's ID at run time.
   func id(_ index: Int) -> String { "\"$(member_id \(key(index)))\"" }
 

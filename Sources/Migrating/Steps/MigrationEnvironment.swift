@@ -20,8 +20,10 @@ struct CertificateFiles {
     let ca = value(.etcd, "trusted-ca-file") ?? value(.apiServer, "etcd-cafile")
     let server = value(.etcd, "cert-file")
     let serverKey = value(.etcd, "key-file")
-    let client = value(.apiServer, "etcd-certfile") ?? server
-    let clientKey = value(.apiServer, "etcd-keyfile") ?? serverKey
+    // A dedicated etcd machine does not have the API server's key.
+    let isStacked = cluster?.hasExternalMembers != true
+    let client = (isStacked ? value(.apiServer, "etcd-certfile") : nil) ?? server
+    let clientKey = (isStacked ? value(.apiServer, "etcd-keyfile") : nil) ?? serverKey
     let directory = "/etc/etcd/pki"
     self.ca = ca ?? "\(directory)/ca.crt"
     self.client = client ?? "\(directory)/client.crt"
@@ -145,7 +147,9 @@ extension MigrationContext {
     let urls = endpointMembers.map { member($0).clientURL }
     let files = certificateFiles
     var lines = [
-      "# run on a machine that can reach etcd; you need ssh and sudo on the others",
+      etcdctlHost == nil
+        ? "# run on a machine that can reach etcd; you need ssh and sudo on the others"
+        : "# you need ssh and sudo on the machines; etcdctl runs on one that has its certificates",
       "export ETCDCTL_ENDPOINTS=\(ShellWord.quoted(urls.joined(separator: ",")))",
     ]
     if sides.members.contains(where: { $0.peerURL.hasPrefix("https") }) {
@@ -157,7 +161,23 @@ extension MigrationContext {
       ]
     }
     if addsMembersManually { lines += newMachineVariables }
-    return lines + ["SNAPSHOT=\"$PWD/before-migration.db\""]
+    guard let host = etcdctlHost else { return lines + ["SNAPSHOT=\"$PWD/before-migration.db\""] }
+    // sudo's own PATH may lack /usr/local/bin.
+    let asRoot = "sudo env PATH=/usr/local/bin:/usr/bin"
+    let variables = ["ENDPOINTS", "CACERT", "CERT", "KEY"].map {
+      "\"ETCDCTL_\($0)='$ETCDCTL_\($0)'\""
+    }.joined(separator: " ")
+    return lines + [
+      "etcdctl() { \(on(host, "\(asRoot) \(variables) etcdctl \"$@\"")) </dev/null; }",
+      "etcdutl() { \(on(host, "\(asRoot) etcdutl \"$@\"")) </dev/null; }",
+      "SNAPSHOT=/var/lib/etcd-before-migration.db",
+    ]
+  }
+
+  /// The dedicated etcd machine on which etcdctl runs, because the stated certificates are only there.
+  var etcdctlHost: String? {
+    guard certificateFiles.isStated, from.hasExternalMembers else { return nil }
+    return retained.map(member).first { !$0.isStacked && $0.peerURL.hasPrefix("https") }?.host
   }
 
   /// How etcdctl reaches etcd.

@@ -10,7 +10,7 @@ extension MigrationContext {
     switch tool {
     case .kubespray:
       step.intermediateStates = []
-      kubespray(&step, joining: names)
+      kubespray(&step, joining: names, states[0])
     case .kops: kops(&step, joining: names)
     case .clusterAPI: scale(&step, states)
     case .kubeadm, .none: break
@@ -64,18 +64,19 @@ extension MigrationContext {
   // MARK: kubespray
 
   /// Follows kubespray's docs/operations/nodes.md. Its etcd role adds voting members one at a time.
-  private func kubespray(_ step: inout Step, joining names: [String]) {
+  private func kubespray(_ step: inout Step, joining names: [String], _ before: MigrationState) {
     let listed = names.joined(separator: ", ")
     step.duringNote =
       "kubespray adds a voting member before starting it, so it counts toward quorum while still down"
     step.precheck = [
-      health(migration.start),
+      health(before),
       Check(
         "ansible -i \"$INVENTORY\" \(names.map(ShellWord.quoted).joined(separator: ":")) -b -m ping",
         expect: "SUCCESS for \(listed)"),
     ]
     step.run = Shell.manual(
-      "add \(listed) to \"$INVENTORY\", after the existing hosts", until: "the inventory is changed"
+      "add \(listed) to \"$INVENTORY\", after the existing hosts, and \(RepairProcedure.kubesprayNamesAdvice)",
+      until: "the inventory is changed"
     )
     step.run += [
       "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",
@@ -99,7 +100,8 @@ extension MigrationContext {
         "ansible -i \"$INVENTORY\" etcd --list-hosts",
         expect:
           "\(listed) is not listed first, because kubespray cannot remove the first host of a group. If it is, move "
-          + "it down in etcd and kube_control_plane, and run cluster.yml before this step")
+          + "it down in etcd and kube_control_plane"
+          + (isAlive ? ", and run cluster.yml before this step" : ""))
     ]
     step.run = names.map { "require_not_first \(ShellWord.quoted($0))" }
     step.run.append(removal(names, isAlive: isAlive))

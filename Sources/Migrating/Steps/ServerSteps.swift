@@ -83,7 +83,7 @@ extension MigrationContext {
         "on \(server.name), install certificates, kubeconfigs and units as on the other control-plane nodes, "
           + "with --etcd-servers=\(urls(of: sides.problem.servers[index].after))",
         until: "the units are installed")
-        + [on(server.host, "sudo systemctl enable --now \(components)")]
+        + MachineStage.controlPlaneUnits.start.map { on(server.host, "sudo " + $0) }
     step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "10m"
     step.verify = [readyz(server)]

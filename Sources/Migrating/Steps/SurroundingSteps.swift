@@ -78,11 +78,6 @@ extension MigrationContext {
     case .pod, .ssh, .managed:
       step.run = ["etcdctl snapshot save \"$SNAPSHOT\"", "{ \(status); }"]
       step.verify = [Check(status, expect: expected)]
-      if let host = snapshotHost {
-        step.run.append(on(host, "sudo cat \"$SNAPSHOT\"") + " > before-migration.db")
-        step.verify.append(
-          Check("ls -l before-migration.db", expect: "the same size as the snapshot"))
-      }
     case .described:
       step.verify = [
         Check(
@@ -91,11 +86,19 @@ extension MigrationContext {
             + "under backups/etcd/ in the state store")
       ]
     }
+    if let host = snapshotHost {
+      // The snapshot contains every Secret.
+      step.run.append("(umask 077 && \(on(host, "sudo cat \"$SNAPSHOT\"")) > before-migration.db)")
+      step.verify.append(
+        Check("ls -l before-migration.db", expect: "the same size as the snapshot"))
+    }
     return step
   }
 
+  /// The machine on which the snapshot is saved, if it has to be copied from there.
   private var snapshotHost: String? {
-    guard tool != .clusterAPI else { return nil }
+    guard tool != .clusterAPI, tool != .kops else { return nil }
+    if case .directAccess = etcdAccess { return etcdctlHost }
     let endpointMembers = endpointMembers
     return (endpointMembers.first { member($0).isStacked } ?? endpointMembers.first).map {
       member($0).host
@@ -155,6 +158,9 @@ extension MigrationContext {
       unfreeze.verify = [Check("kops validate cluster", expect: "ready")]
     } else {
       unfreeze.verify = [health(state), memberList(state)]
+    }
+    if !sides.members.indices.allSatisfy(isAlive), !to.controlPlaneNodes.isEmpty {
+      unfreeze.verify.append(to.toleranceCheck)
     }
     unfreeze.ifItFails = "investigate any unhealthy member before anything restarts"
     unfreeze.typicalDuration = "minutes"

@@ -69,7 +69,7 @@ struct EmittedCluster {
     throws(Refusal) -> EmittedAddress
   {
     let name = machine.name
-    guard Self.isHostName(name) else {
+    guard HostName.isPlain(name) else {
       throw Refusal(
         "`\(name)` is not a valid machine name; use only letters, digits, `-` and `.`")
     }
@@ -95,7 +95,7 @@ struct EmittedCluster {
     if let vip = request.virtualAddress, !Self.isHost(vip) {
       throw Refusal("virtualAddress `\(vip)` is not a valid IP address")
     }
-    guard KubernetesVersion.parse(version) != nil, Self.isHostName(version) else {
+    guard KubernetesVersion.parse(version) != nil, HostName.isPlain(version) else {
       throw Refusal("`\(version)` is not a Kubernetes version, such as v1.36.5")
     }
     if let endpoint = request.endpoint,
@@ -110,15 +110,8 @@ struct EmittedCluster {
   /// Returns whether a string is an IP address or a DNS name. `10.0.0.300` is neither.
   private static func isHost(_ text: String) -> Bool {
     if IPAddress.parse(text) != nil { return true }
-    return isHostName(text) && !text.hasSubstring("..")
+    return HostName.isPlain(text) && !text.hasSubstring("..")
       && text.split(separator: ".").last?.allSatisfy(\.isNumber) == false
-  }
-
-  /// Returns whether a name is safe as a directory name, a hostname and a word in every format.
-  private static func isHostName(_ name: String) -> Bool {
-    guard let first = name.utf8.first, name.utf8.count <= 253 else { return false }
-    return (first.isLetter || first.isDigit)
-      && name.utf8.allSatisfy { $0.isLetter || $0.isDigit || "-.".utf8.contains($0) }
   }
 
   // MARK: Control-plane endpoint
@@ -218,18 +211,7 @@ struct EmittedCluster {
 
   /// Returns the node labels for those failure domains of a machine that are valid as labels.
   func labels(of machine: Machine) -> [(String, String)] {
-    func isValid(_ text: String) -> Bool {
-      let name = text.replacing("_", with: "-")
-      return name.count <= 63 && Self.isHostName(name) && Self.isHostName(String(name.suffix(1)))
-    }
-    return machine.domains.filter {
-      $0.names.count == 1 && isValid($0.level) && isValid($0.names[0])
-    }.map {
-      let prefix =
-        ["zone", "region"].contains($0.level)
-        ? "topology.kubernetes.io/" : FailureDomain.labelPrefix
-      return (prefix + $0.level, $0.names[0])
-    }
+    machine.domains.compactMap(\.nodeLabel)
   }
 
   /// Returns a single line such as `m1, zone a`, for the header comment of a machine's files.

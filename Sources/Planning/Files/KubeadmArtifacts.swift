@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Migrating
 internal import Reporting
 internal import Syntax
 
@@ -7,11 +8,8 @@ internal import Syntax
 /// and are external to kubeadm.
 struct KubeadmArtifacts {
   let cluster: EmittedCluster
-  private let version: String
-  private let usesArgumentList: Bool
+  private let version: KubernetesVersion
 
-  /// Selects v1beta4 for 1.31 and later, or v1beta3 for 1.22 and later
-  /// (cmd/kubeadm/app/apis/kubeadm).
   init(_ cluster: EmittedCluster) throws(Refusal) {
     self.cluster = cluster
     guard let version = KubernetesVersion.parse(cluster.version),
@@ -21,8 +19,7 @@ struct KubeadmArtifacts {
         "kubeadm configs can be generated only for Kubernetes 1.22 or later, not \(cluster.version)"
       )
     }
-    usesArgumentList = version >= KubernetesVersion(major: 1, minor: 31, patch: nil)
-    self.version = "kubeadm.k8s.io/\(usesArgumentList ? "v1beta4" : "v1beta3")"
+    self.version = version
   }
 
   var files: [Artifact] {
@@ -31,30 +28,10 @@ struct KubeadmArtifacts {
       + (cluster.isStacked ? [] : cluster.memberUnits)
   }
 
-  private func documentHeader(_ kind: String) -> [String] {
-    ["apiVersion: \(version)", "kind: \(kind)"]
-  }
-
-  private func localEndpoint(_ node: EmittedCluster.Machine, indent: String) -> [String] {
-    [
-      "localAPIEndpoint:",
-      "  advertiseAddress: \(YAMLText.scalar(node.address.text))"
-        + EmittedAddress.mark(node.address),
-      "  bindPort: \(StandardPort.apiServer)",
-    ].map { indent + $0 }
-  }
-
-  /// Without `node-ip`, a kubelet prefers IPv4, and may register the VIP as its own address.
-  private func registration(_ node: EmittedCluster.Machine) -> [String] {
-    let labels = cluster.labels(of: node).map { "\($0)=\($1)" }.joined(separator: ",")
-    let needsAddress = cluster.isOnNodes || node.address.isIPv6
-    let flags =
-      arguments(labels.isEmpty ? [] : [("node-labels", labels)], indent: "  ").dropFirst()
-      + arguments(
-        needsAddress ? [("node-ip", node.address.text)] : [], [node.address], indent: "  "
-      ).dropFirst()
-    return ["nodeRegistration:", "  name: \(YAMLText.scalar(node.name))"]
-      + (flags.isEmpty ? [] : ["  kubeletExtraArgs:"] + flags)
+  private func settings(of node: EmittedCluster.Machine) -> KubeadmNode {
+    KubeadmNode(
+      name: node.name, address: node.address.text, addressMark: EmittedAddress.mark(node.address),
+      domains: node.domains, version: version)
   }
 
   // MARK: The first node
@@ -63,8 +40,8 @@ struct KubeadmArtifacts {
     Artifact(
       on: node, "kubeadm.yaml",
       ["# \(cluster.title(of: node)): kubeadm init --config kubeadm.yaml"]
-        + documentHeader("InitConfiguration") + registration(node)
-        + localEndpoint(node, indent: "") + ["---"] + documentHeader("ClusterConfiguration")
+        + settings(of: node).initConfig + ["---"]
+        + settings(of: node).header(kind: "ClusterConfiguration")
         + body)
   }
 
@@ -124,12 +101,8 @@ struct KubeadmArtifacts {
     _ list: [(String, String)], _ addresses: [EmittedAddress] = [], indent: String
   ) -> [String] {
     let mark = EmittedAddress.mark(addresses)
-    return ["\(indent)extraArgs:"]
-      + list.map { name, value in
-        usesArgumentList
-          ? "\(indent)  - {name: \(name), value: \"\(value)\"}\(mark)"
-          : "\(indent)  \(name): \"\(value)\"\(mark)"
-      }
+    let first = settings(of: cluster.controlPlaneNodes[0])
+    return ["\(indent)extraArgs:"] + list.map { "\(indent)  \(first.argument($0, $1))\(mark)" }
   }
 
   // MARK: Joining nodes
@@ -139,14 +112,10 @@ struct KubeadmArtifacts {
     return Artifact(
       on: node, "kubeadm.yaml",
       ["# \(cluster.title(of: node)): kubeadm join --config kubeadm.yaml"]
-        + documentHeader("JoinConfiguration") + registration(node)
-        + [
-          "discovery:", "  bootstrapToken:",
-          "    apiServerEndpoint: \(YAMLText.scalar(endpoint.text))\(endpoint.mark)",
-          "    token: \(MarkedPlaceholder.token)  # replace: join token", "    caCertHashes:",
-          "      - sha256:\(MarkedPlaceholder.digest)  # replace: CA certificate hash",
-          "controlPlane:",
-          "  certificateKey: \"\(MarkedPlaceholder.digest)\"  # replace: certificate key",
-        ] + localEndpoint(node, indent: "  "))
+        + settings(of: node).joinConfig(
+          endpoint: YAMLText.scalar(endpoint.text) + endpoint.mark,
+          token: "\(MarkedPlaceholder.token)  # replace: join token",
+          caHash: "sha256:\(MarkedPlaceholder.digest)  # replace: CA certificate hash",
+          certificateKey: "\"\(MarkedPlaceholder.digest)\"  # replace: certificate key"))
   }
 }

@@ -1,3 +1,5 @@
+internal import ClusterModel
+internal import Migrating
 internal import Syntax
 
 /// The steps that come before Kubernetes: certificates, load balancers and etcd.
@@ -40,25 +42,17 @@ extension EmittedCluster {
   }
 
   var balancerSteps: [SetupGuide.Step] {
-    let files: [ArtifactTool: String] = [
-      .haproxy: "haproxy.cfg", .nginx: "nginx.conf", .keepalived: "keepalived.conf",
-    ]
-    let services = ArtifactTool.allCases.filter { tools.contains($0) && files[$0] != nil }
-    let names = services.map(\.rawValue).joined(separator: " ")
     var steps: [SetupGuide.Step] = []
-    if !services.isEmpty {
-      let programs = services.map { $0 == .nginx ? "nginx with its stream module" : $0.rawValue }
-      let hasVRRP = tools.contains(.keepalived)
+    if let stage = MachineStage.balancer(
+      tools.compactMap { LoadBalancer.Kind(rawValue: $0.rawValue) })
+    {
+      let vrrpNote =
+        " The VIP comes up once an API server is ready. Change virtual_router_id if another cluster on the network uses 51."
       steps.append(
         .init(
           title: "Start the load balancers", machines: balancers,
-          note: "Install \(Words.listed(programs + (hasVRRP ? ["curl"] : []))) first."
-            + (hasVRRP
-              ? " The VIP comes up once an API server is ready. Allow VRRP (IP protocol 112) between these "
-                + "machines, and change virtual_router_id if another cluster on the network uses 51."
-              : ""),
-          commands: services.map { "install -D -m 644 -t /etc/\($0.rawValue) \(files[$0] ?? "")" }
-            + ["systemctl enable \(names)", "systemctl restart \(names)"]))
+          note: stage.prerequisites + (tools.contains(.keepalived) ? vrrpNote : ""),
+          commands: stage.installCommands))
     }
     if let gap = pathGap { steps.append(.init(title: "Provide the endpoint", note: gap)) }
     if let endpointName, let address = virtualIP ?? balancers.first?.address {
@@ -100,11 +94,12 @@ extension EmittedCluster {
         commands: ["mkdir -p /etc/kubernetes", "cp -r pki /etc/kubernetes/"]),
       .init(
         title: "Start etcd", machines: hosts,
-        note: "Install etcd and etcdctl in /usr/local/bin first.",
-        commands: [
-          "install -D -m 644 -t /etc/systemd/system etcd.service",
-          "systemctl enable --now --no-block etcd",
-        ]),
+        note: MachineStage.etcd.prerequisites
+          + (installer == .kubeadm
+            ? " kubeadm rejects an old etcd; `kubeadm config images list` shows the release to use."
+            : "")
+          + " This starts a new cluster, so use `haplan migrate --dead` to replace a member later.",
+        commands: MachineStage.etcd.installCommands),
       .init(
         title: "Check that etcd is healthy", machines: Array(hosts.prefix(1)),
         commands: [

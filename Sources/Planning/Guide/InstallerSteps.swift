@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Migrating
 internal import Syntax
 
 /// The steps that start the control plane with each installer.
@@ -27,7 +28,7 @@ extension EmittedCluster {
         ? [
           Step(
             title: "Start kube-vip", machines: balancers, note: Self.kubeVIPNote,
-            commands: [Self.installKubeVIP])
+            commands: Self.installKubeVIP)
         ] : []
     }
   }
@@ -35,9 +36,8 @@ extension EmittedCluster {
   private var first: [Machine] { Array(controlPlaneNodes.prefix(1)) }
   private var joining: [Machine] { Array(controlPlaneNodes.dropFirst()) }
 
-  private static let installKubeVIP = "install -D -m 600 -t /etc/kubernetes/manifests kube-vip.yaml"
-  private static let kubeVIPNote =
-    "kube-vip uses the interface of the default route, unless you set vip_interface."
+  private static let installKubeVIP = MachineStage.kubeVIP.installCommands
+  private static let kubeVIPNote = MachineStage.kubeVIP.prerequisites
 
   /// Whether admin.conf gets its permissions only after the API server is up, as it does since 1.29.
   private var hasSuperAdmin: Bool {
@@ -50,7 +50,7 @@ extension EmittedCluster {
     var start = Step(
       title: "Create the cluster", machines: first,
       note:
-        "Install a container runtime, and kubeadm and the kubelet \(version), on every node first."
+        "Prepare every node first. \(KubeadmNode.prerequisites(version: version))"
         + (statedVersion == nil
           ? " To use another version, pass `--kubernetes-version` to `haplan plan`." : "")
         + (request.settings.podRange == nil
@@ -64,8 +64,8 @@ extension EmittedCluster {
         " " + Self.kubeVIPNote
         + (hasSuperAdmin ? " It needs super-admin.conf until `kubeadm init` is done." : "")
       start.commands =
-        [Self.installKubeVIP]
-        + (hasSuperAdmin ? [bootstrap] + start.commands + [Self.installKubeVIP] : start.commands)
+        Self.installKubeVIP
+        + (hasSuperAdmin ? [bootstrap] + start.commands + Self.installKubeVIP : start.commands)
     }
     guard !joining.isEmpty else { return [start] }
     return [
@@ -74,16 +74,13 @@ extension EmittedCluster {
         title: "Create the join credentials", machines: first,
         note: "Copy the token, the hash and the key from the output into kubeadm.yaml on "
           + "\(Words.listed(joining.map(\.name))). The key expires in two hours.",
-        commands: [
-          "KEY=$(kubeadm init phase upload-certs --upload-certs --config kubeadm.yaml | tail -n 1)",
-          "kubeadm token create --certificate-key \"$KEY\" --print-join-command",
-        ]),
+        commands: KubeadmNode.printJoinCommand(flags: " --config kubeadm.yaml")),
       Step(
         title: "Join the other nodes, one at a time", machines: joining,
         commands: ["kubeadm join --config kubeadm.yaml"]),
       Step(
         title: "Start kube-vip on the other nodes", machines: joining.filter(holders.contains),
-        commands: [Self.installKubeVIP]),
+        commands: Self.installKubeVIP),
     ].filter { !$0.machines.isEmpty }
   }
 
@@ -95,7 +92,7 @@ extension EmittedCluster {
       return Step(
         title: "Start the control plane on \(node.name)", machines: [node],
         note: first.contains(node)
-          ? "Install the three Kubernetes servers in /usr/local/bin first. kubeadm only creates certificates "
+          ? "\(MachineStage.controlPlaneUnits.prerequisites) kubeadm only creates certificates "
             + "and kubeconfigs here; yours is /etc/kubernetes/\(admin).conf." : "",
         commands: [
           "kubeadm init phase certs apiserver \(address) \\",
@@ -105,29 +102,30 @@ extension EmittedCluster {
           "for name in controller-manager scheduler \(admin); do",
           "  kubeadm init phase kubeconfig $name \(address) \\",
           "    --control-plane-endpoint \(ShellWord.quoted(endpoint.text))", "done",
-          "install -D -m 644 -t /etc/systemd/system kube-*.service",
-          "systemctl enable --now kube-apiserver kube-controller-manager kube-scheduler",
+        ] + MachineStage.controlPlaneUnits.installCommands)
+    } + [
+      Step(
+        title: "Let the API servers call the kubelets", machines: first,
+        note: "`kubectl logs` and `kubectl exec` need this. Wait until the endpoint answers.",
+        commands: [
+          "kubectl --kubeconfig /etc/kubernetes/\(admin).conf \\",
+          "  create clusterrolebinding kube-apiserver-kubelet-client \\",
+          "  --clusterrole system:kubelet-api-admin --user kube-apiserver-kubelet-client",
         ])
-    }
+    ]
   }
 
   private var rancherSteps: [Step] {
     let name = installerName
-    let release =
-      statedVersion.map {
-        "INSTALL_\(name.uppercased())_VERSION=\($0)+\(installer == .k3s ? "k3s1" : "rke2r1") "
-      } ?? ""
-    let start =
-      [
-        "install -D -m 600 -t /etc/rancher/\(name) \(name)/config.yaml",
-        "curl -sfL https://get.\(name).io | \(release)sh -",
-      ]
-      + (installer == .rke2 ? ["systemctl enable --now rke2-server"] : [])
+    let stage = MachineStage.rancher(
+      installer == .k3s ? .k3s : .rke2, version: request.kubernetesVersion)
+    let start = stage.installCommands
     let server = "/var/lib/rancher/\(name)/server"
     let hasKubeVIP = tools.contains(.kubeVIP)
     return [
       Step(
-        title: "Create the cluster", machines: first, note: hasKubeVIP ? Self.kubeVIPNote : "",
+        title: "Create the cluster", machines: first,
+        note: stage.prerequisites + (hasKubeVIP ? " " + Self.kubeVIPNote : ""),
         commands: (hasKubeVIP ? ["install -D -m 600 -t \(server)/manifests kube-vip.yaml"] : [])
           + start),
       Step(
@@ -147,7 +145,7 @@ extension EmittedCluster {
       Step(
         title: "Generate the base config",
         note:
-          "This needs Talos 1.12 or later, and creates the cluster's secrets: keep its files out of version "
+          "This needs Talos 1.12 or later, and talosctl of the same minor version. It creates the cluster's secrets: keep its files out of version "
           + "control. Talos erases /dev/sda, unless you add `--install-disk`.",
         commands: [
           "talosctl gen config \(ShellWord.quoted(Visible.text(request.name))) \(ShellWord.quoted("https://" + endpoint.text)) \\",
@@ -157,11 +155,9 @@ extension EmittedCluster {
         title: "Configure the nodes",
         note:
           "Boot each machine from the Talos image first. The patches set no addresses, so reserve these in DHCP.",
-        commands: controlPlaneNodes.flatMap {
-          [
-            "talosctl apply-config --insecure --nodes \($0.address.text) \\",
-            "  --file controlplane.yaml --config-patch @\($0.name)/talos.yaml",
-          ]
+        commands: controlPlaneNodes.map {
+          MachineStage.talosCommand(node: $0.name, address: $0.address.text).joined(
+            separator: " \\\n  ")
         }),
       Step(
         title: "Bootstrap etcd, once",

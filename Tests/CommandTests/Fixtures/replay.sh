@@ -31,6 +31,9 @@ ssh() {
   esac
 }
 
+# The last check of a repair queries the Kubernetes API, which a replay does not have.
+haplan() { :; }
+
 finish() {
   touch "$lab/stop"
   [ -z "${writer:-}" ] || wait "$writer"

@@ -101,6 +101,7 @@ import Testing
       "version: v1alpha1\nmachine: {type: controlplane}\ncluster:\n  controlPlane: {endpoint: 'https://10.3.0.9:6443'}\n"
     return inputs + [
       Input("k0s", ["members.json": "{\"members\":{\(peers)}}\n"]),
+      Input("k0s", ["paste.txt": "$ k0s etcd member-list\n{\"members\":{\(peers)}}\n"]),
       Input("talos", ["controlplane.yaml": machine, "members.txt": members]),
       Input(
         "microk8s",

@@ -47,6 +47,7 @@ import Testing
         etcdctl() { [ "$1 ${2:-}" = 'snapshot save' ] || command etcdctl "$@"; }
         command() { if [ "$*" = '-v etcdctl' ]; then type -P etcdctl; else builtin command "$@"; fi; }
         launch e1.env; while flock -n e1.data/member/snap/db true; do sleep 0.2; done
+        until grep -q 'starting a new election' e1.log; do sleep 0.2; done; NO_LEADER=yes
         repair --dead e2,e3 --recover; verify
         """),
     // The writes exceed the socket buffers of the paused member, and the leader that has them dies.

@@ -7,11 +7,11 @@ spec:
   kubernetesVersion: v1.36.5
   controlPlane:
     endpoint: 203.0.113.254:6443  # replace: VIP of the load balancers
-    etcdEndpoints: local
     nodes:
       - {name: master-1, address: 192.0.2.1, domains: {zone: eu-1a}}  # replace: address of master-1
       - {name: master-2, address: 192.0.2.2, domains: {zone: eu-1b}}  # replace: address of master-2
       - {name: master-3, address: 192.0.2.3, domains: {zone: eu-1c}}  # replace: address of master-3
+    etcdEndpoints: local
   etcd: stacked
   loadBalancers:
     - {name: lb-1, kind: haproxy, address: 203.0.113.1, vip: 203.0.113.254, domains: {zone: eu-1a}}  # replace: address of lb-1, VIP of the load balancers

@@ -6,16 +6,16 @@ metadata: {name: cluster}
 spec:
   controlPlane:
     endpoint: 203.0.113.254:6443  # replace: VIP of the load balancers
-    etcdEndpoints: all
     nodes:
       - {name: master-1, address: 192.0.2.1, domains: {zone: north}}  # replace: address of master-1
       - {name: master-2, address: 192.0.2.2, domains: {zone: south}}  # replace: address of master-2
+    etcdEndpoints: all
   etcd:
-    topology: external  # except for the members with a node, which are stacked
+    topology: external
     members:
       - {name: etcd-1, node: master-1}
       - {name: etcd-2, node: master-2}
-      - {name: etcd-3, clientURL: "https://198.51.100.1:2379", domains: {zone: tie}}  # replace: address of etcd-3
+      - {name: etcd-3, clientURL: https://198.51.100.1:2379, domains: {zone: tie}}  # replace: address of etcd-3
   loadBalancers:
     - {name: lb-1, kind: nginx, address: 203.0.113.1, vip: 203.0.113.254, domains: {zone: north}}  # replace: address of lb-1, VIP of the load balancers
     - {name: lb-2, kind: nginx, address: 203.0.113.2, vip: 203.0.113.254, domains: {zone: south}}  # replace: address of lb-2, VIP of the load balancers

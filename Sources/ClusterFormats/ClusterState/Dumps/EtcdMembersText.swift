@@ -16,6 +16,7 @@ struct EtcdMembersText {
 
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
+  private var management: Management?
   private var statuses: [MemberFact] = []
   private var answers: [EtcdEndpointStatus] = []
   private var versions: [RunningVersion] = []
@@ -66,6 +67,7 @@ struct EtcdMembersText {
       if let answer = Self.json(line, file) {
         members += answer.memberList.statedAt == nil ? [] : answer.members
         topology = topology ?? answer.topology
+        management = management ?? answer.stated.management
         statuses += answer.memberList.statedAt == nil ? answer.members : []
         let outages = answer.stated.outages ?? []
         silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
@@ -131,6 +133,7 @@ struct EtcdMembersText {
   private var currentFragments: [ClusterFragment] {
     var list = EtcdMembersReader.part(of: self.members, isComplete: true)
     list?.topology = topology
+    list?.stated.management = management
     let told = Set(statuses.flatMap(\.clientURLs).map(\.value))
     func members(at endpoints: [Located<String>]) -> [MemberFact] {
       endpoints.map { MemberFact(clients: [$0], at: $0.span) }

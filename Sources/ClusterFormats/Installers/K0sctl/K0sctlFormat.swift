@@ -145,9 +145,19 @@ struct K0sctlReader {
     let roleFlags =
       (entry.isWorker ? ["--enable-worker"] : [])
       + (host["noTaints"]?.bool() == true ? ["--no-taints"] : [])
+    // Other flags may hold a secret or name a local file.
+    let kept = ["--disable-", "--enable-", "--labels", "--taints", "--no-taints", "--profile"]
+    let installFlags = (host["installFlags"]?.oneOrMore ?? []).filter {
+      kept.contains(where: $0.value.hasPrefix)
+    }
+    .map {
+      $0.value.filter { !"\"'".contains($0) }.split(separator: " ", maxSplits: 1).joined(
+        separator: "=")
+    }
+    .filter { !$0.hasSubstring(" ") }
     for key in [entry.name, own, address].compactMap({ $0?.value }) where entry.isControlPlane {
       part.stated.setups[key] = MachineSetup(
-        dataDirectory: host.known("dataDir")?.value, flags: roleFlags)
+        dataDirectory: host.known("dataDir")?.value, flags: roleFlags + installFlags)
     }
     return entry
   }

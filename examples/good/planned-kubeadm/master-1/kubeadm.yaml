@@ -5,6 +5,7 @@ nodeRegistration:
   name: master-1
   kubeletExtraArgs:
     - {name: node-labels, value: "topology.kubernetes.io/zone=eu-1a"}
+    - {name: node-ip, value: "192.0.2.1"}  # replace: address of master-1
 localAPIEndpoint:
   advertiseAddress: 192.0.2.1  # replace: address of master-1
   bindPort: 6443

@@ -5,6 +5,7 @@ nodeRegistration:
   name: master-2
   kubeletExtraArgs:
     - {name: node-labels, value: "topology.kubernetes.io/zone=eu-1b"}
+    - {name: node-ip, value: "192.0.2.2"}  # replace: address of master-2
 discovery:
   bootstrapToken:
     apiServerEndpoint: 203.0.113.254:6443  # replace: VIP of the load balancers

@@ -1,0 +1,101 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Selects the stages that a blank machine needs to take its place in a cluster.
+struct MachineRebuild {
+  let machine: MigrationElement
+  /// The cluster; `nil` in the manual.
+  let cluster: Cluster?
+
+  /// The name of a stage in a repair procedure.
+  enum Part: Sendable {
+    case kubeadm, etcd, controlPlaneUnits, balancer, kubeVIP, rancher(ManagingTool)
+  }
+
+  /// Returns a stage, or `nil` if this machine does not need it.
+  func stage(_ part: Part) -> MachineStage? {
+    let version = cluster?.kubernetesVersion?.value
+    switch part {
+    case .kubeadm: return kubeadm(version: version.flatMap { KubernetesVersion.parse($0) })
+    case .etcd: return etcdPreparation
+    case .controlPlaneUnits: return .controlPlaneUnits
+    case .balancer:
+      return .balancer(
+        balancers.flatMap {
+          [$0.kind] + ($0.vip != nil && [.haproxy, .nginx].contains($0.kind) ? [.keepalived] : [])
+        })
+    case .kubeVIP:
+      guard cluster?.balancers.contains(where: { $0.kind == .kubeVIP }) != false else { return nil }
+      // A spec does not say how kube-vip is deployed, so no command can insist on the file.
+      return MachineStage(
+        prerequisites:
+          "Skip this if kube-vip is a DaemonSet. \(MachineStage.restoring(MachineStage.kubeVIP.files.map(\.path))) Two nodes with one vip_nodename both take the VIP."
+      )
+    case .rancher(let tool):
+      var stage = MachineStage.rancher(tool, version: version ?? "vX.Y.Z")
+      if version == nil { stage.start[0] += "  # replace: the cluster's version" }
+      return stage
+    }
+  }
+
+  func kubeadm(version: KubernetesVersion?) -> MachineStage {
+    KubeadmNode(
+      name: machine.machine, address: machine.host, domains: machine.domains, version: version
+    ).joining
+  }
+
+  /// The load balancers on this machine. If `--ssh` has read only other nodes, it is assumed to match those.
+  private var balancers: [LoadBalancer] {
+    guard let cluster, machine.isStacked else { return [] }
+    let hosted = cluster.balancers.compactMap { balancer in
+      balancer.node.map { (balancer, node: cluster.nodes[$0]) }
+    }
+    let own = hosted.filter {
+      $0.node.name == machine.machine || $0.node.address?.value == machine.host
+    }
+    let collected = cluster.stated.presence.hosts
+    return
+      (own.isEmpty && collected[machine.machine] == nil
+      ? hosted.filter { collected[$0.node.name] != nil } : own).map(\.0)
+  }
+
+  /// etcd's stage without its start, which has to wait until the member has been added.
+  private var etcdPreparation: MachineStage {
+    let files = CertificateFiles(of: cluster)
+    let hasTLS = machine.peerURL.hasPrefix("https")
+    let isPod = MemberSetup(of: machine, in: cluster, tool: .etcd).source == .staticPod
+    let config = isPod ? "etcd manifest (as \(MemberSetup.stoppedManifest))" : "etcd unit"
+    let certificates = (hasTLS && files.isStated && !isPod ? [files.ca] : []).map {
+      RepairProcedure.check("[ -s \(ShellWord.quoted($0)) ]", else: "restore the certificates")
+    }
+    return MachineStage(
+      prerequisites: (isPod ? "" : MachineStage.etcd.prerequisites + " ")
+        + MachineStage.restoring([config] + (hasTLS ? ["certificates"] : []))
+        + " Do not start etcd yet, or it may form a second cluster.",
+      start: certificates
+        + (isPod
+          ? []
+          : [
+            "systemctl daemon-reload",
+            RepairProcedure.check("systemctl cat etcd >/dev/null", else: "restore the etcd unit"),
+          ]))
+  }
+}
+
+extension Cluster {
+  /// The check that ends a repair. It reads the machines, because the API does not show a stopped standby.
+  var toleranceCheck: MigrationReport.Check {
+    let hosts =
+      controlPlaneNodes.filter { !$0.isUnnamed }.map { MigrationElement($0).host }
+      + etcd.members.map { MigrationElement($0, in: self) }.filter(\.hasAddress).map(\.host)
+      + balancers.filter(\.kind.isSelfHosted).compactMap {
+        $0.address.map { Visible.text($0.value) }
+      }
+    let ssh =
+      hosts.isEmpty || managingTool == .talos
+      ? "" : " --ssh \(ShellWord.quoted(hosts.uniqued.joined(separator: ",")))"
+    return .init(
+      "haplan status live:\(ssh)",
+      expect: "nothing is down, and the cluster tolerates as many machine failures as before")
+  }
+}

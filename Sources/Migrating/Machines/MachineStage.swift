@@ -1,0 +1,129 @@
+package import ClusterModel
+internal import Syntax
+
+/// One part of building a blank machine. The README of a new cluster, the runbooks and the repairs all
+/// use these, and differ only in where the machine's files come from.
+package struct MachineStage: Sendable {
+  /// A file that belongs to one machine.
+  struct File: Sendable {
+    /// The path in the machine's directory of a plan.
+    let source: String
+    let directory: String
+    var mode = "644"
+    /// A pattern that the file must contain, which tells it from a package's default.
+    var pattern = "."
+
+    var path: String { "\(directory)/\(PathName.base(source))" }
+  }
+
+  /// Sentences on what the machine needs first.
+  package let prerequisites: String
+  var files: [File] = []
+  /// The commands to run as root once the files are in place.
+  var start: [String] = []
+
+  /// The commands for a new cluster, to be run in the machine's directory of the plan.
+  package var installCommands: [String] {
+    files.map { "install -D -m \($0.mode) -t \($0.directory) \($0.source)" } + start
+  }
+
+  /// The commands for a running cluster. haplan does not have the files, so they stop until those exist.
+  var restoreCommands: [String] {
+    files.map {
+      RepairProcedure.check(
+        "grep -qs \(ShellWord.quoted($0.pattern)) \($0.path)", else: "restore \($0.path)")
+    } + start
+  }
+
+  /// The instructions that go with `restoreCommands`.
+  var restoreNote: String {
+    files.isEmpty ? prerequisites : "\(prerequisites) \(Self.restoring(files.map(\.path)))"
+  }
+
+  static func restoring(_ files: [String]) -> String {
+    "Restore this machine's own \(Words.listed(files)) from your repository, a backup or the output of `haplan plan`. "
+      + "Never use a copy from another machine."
+  }
+}
+
+extension MachineStage {
+  // MARK: Load balancers
+
+  /// Returns the stage that starts HAProxy, nginx or keepalived; `nil` if `kinds` has none of them.
+  package static func balancer(_ kinds: [LoadBalancer.Kind]) -> MachineStage? {
+    let configs: [(kind: LoadBalancer.Kind, file: File)] = [
+      (
+        .haproxy,
+        File(source: "haproxy.cfg", directory: "/etc/haproxy", pattern: "^[[:space:]]*server")
+      ),
+      (.nginx, File(source: "nginx.conf", directory: "/etc/nginx", pattern: "stream")),
+      (.keepalived, File(source: "keepalived.conf", directory: "/etc/keepalived")),
+    ]
+    let own = configs.filter { kinds.contains($0.kind) }
+    guard !own.isEmpty else { return nil }
+    let units = own.map(\.kind.rawValue).joined(separator: " ")
+    let programs = own.map { $0.kind == .nginx ? "nginx with its stream module" : $0.kind.rawValue }
+    let hasVRRP = kinds.contains(.keepalived)
+    return MachineStage(
+      prerequisites:
+        "Install \(Words.listed(programs + (hasVRRP ? ["curl"] : []))), and open the endpoint's port"
+        + (hasVRRP ? " and VRRP (IP protocol 112)" : "") + " in the firewall."
+        + (kinds.contains(.haproxy)
+          ? " With SELinux, run `setsebool -P haproxy_connect_any 1`." : ""),
+      files: own.map(\.file), start: ["systemctl enable \(units)", "systemctl restart \(units)"])
+  }
+
+  /// kube-vip as a static pod.
+  package static let kubeVIP = MachineStage(
+    prerequisites:
+      "kube-vip uses the interface of the default route, unless you set vip_interface.",
+    files: [File(source: "kube-vip.yaml", directory: RepairProcedure.manifests, mode: "600")])
+
+  // MARK: Units
+
+  /// etcd under systemd. The first members of a cluster wait for each other, so the start must not block.
+  package static let etcd = MachineStage(
+    prerequisites:
+      "Install etcd, etcdctl and etcdutl of one release in /usr/local/bin, and open TCP ports 2379 and 2380.",
+    files: [File(source: "etcd.service", directory: "/etc/systemd/system")],
+    start: ["systemctl enable --now --no-block etcd"])
+
+  /// The API server, the controller manager and the scheduler under systemd.
+  package static let controlPlaneUnits = MachineStage(
+    prerequisites:
+      "Install the three Kubernetes servers in /usr/local/bin, and open TCP port 6443.",
+    files: [File(source: "kube-*.service", directory: "/etc/systemd/system")],
+    start: ["systemctl enable --now kube-apiserver kube-controller-manager kube-scheduler"])
+
+  // MARK: Distributions
+
+  /// Returns the stage for a k3s or RKE2 server. Without a `version`, it installs the stable release.
+  package static func rancher(_ tool: ManagingTool, version: String?) -> MachineStage {
+    let name = tool.option
+    let release = version.map { text in
+      let version = (text.hasPrefix("v") ? "" : "v") + text
+      // Not every patch version has a release, so a minor version selects a channel.
+      let isMinor = version.count { $0 == "." } == 1
+      let suffix = isMinor || version.hasSubstring("+") ? "" : tool == .k3s ? "+k3s1" : "+rke2r1"
+      return
+        "INSTALL_\(name.uppercased())_\(isMinor ? "CHANNEL" : "VERSION")=\(ShellWord.quoted(Visible.text(version + suffix))) "
+    }
+    return MachineStage(
+      prerequisites: "Open TCP ports 2379, 2380, 6443\(tool == .rke2 ? ", 9345" : "") and 10250.",
+      files: [
+        File(
+          source: "\(name)/config.yaml", directory: "/etc/rancher/\(name)", mode: "600",
+          pattern: "^server:")
+      ],
+      start: ["curl -sfL https://get.\(name).io | \(release ?? "")sh -"]
+        + (tool == .rke2 ? ["systemctl enable --now rke2-server"] : []))
+  }
+
+  /// Returns the command that configures a Talos machine. Its patch has the hostname, labels and VIP.
+  package static func talosCommand(node: String, address: String) -> [String] {
+    [
+      "talosctl apply-config --insecure --nodes \(address)",
+      "--file controlplane.yaml --config-patch @\(node)/talos.yaml",
+    ]
+  }
+}

@@ -1,0 +1,80 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// A replacement gets what the README of a new cluster gives the same machine.
+@Suite struct RebuildLawTests {
+  private func plan(_ options: String) throws -> TemporaryDirectory {
+    let directory = try TemporaryDirectory()
+    try directory.write(
+      "servers.yaml",
+      "vip: 10.3.0.9\nservers:\n"
+        + (1...5).map { "- {name: n\($0), ip: 10.3.0.\($0), rack: r\($0)}\n" }.joined())
+    let result = try Haplan.run(
+      ["plan", "servers.yaml", "--output-dir", "out", "--emit"]
+        + options.components(separatedBy: " "), cwd: directory.url)
+    try #require(result.status == 0, "\(result)")
+    return directory
+  }
+
+  private func repair(_ dead: String, in directory: TemporaryDirectory, format: String = "markdown")
+    throws -> Haplan.Result
+  {
+    try Haplan.run(
+      ["migrate", "out", "-o", format, "--dead", dead] + (dead.contains(",") ? ["--recover"] : []),
+      cwd: directory.url)
+  }
+
+  @Test(
+    .slow,
+    arguments: ["kubeadm,nginx,keepalived", "kubeadm,kube-vip", "rke2,haproxy,keepalived", "talos"])
+  func `a repair restores every file of the machine`(tools: String) throws {
+    let directory = try plan(tools)
+    let files = try FileManager.default.subpathsOfDirectory(atPath: directory.file("out/n2").path)
+    for dead in ["n2", "n2,n3"] {
+      let text = try repair(dead, in: directory).stdout
+      #expect(text.contains("haplan status live:"))
+      for file in files where file != "kubeadm.yaml" {
+        #expect(text.contains("/\(file)"), "\(dead): \(file)")
+      }
+      guard files.contains("kubeadm.yaml") else { continue }
+      let config = try String(contentsOf: directory.file("out/n2/kubeadm.yaml"), encoding: .utf8)
+      // The credentials and the endpoint come from the join command.
+      for line in config.split(separator: "\n") where !line.contains(/#|apiServerEndpoint/) {
+        #expect(text.contains(line), "\(dead): \(line)")
+      }
+    }
+  }
+
+  @Test(.slow) func `a Talos recovery starts only if etcd reports that it has no leader`() throws {
+    let directory = try plan("talos")
+    let procedure =
+      try repair("n2,n3", in: directory, format: "json").json()["procedure"] as? [String: Any]
+    let check = try #require((procedure?["steps"] as? [[String: Any]])?.first?["run"] as? [String])
+      .joined(separator: "\n")
+    for (answer, passes) in [
+      ("5a1f 900 false", false), ("connection refused", false), ("etcdserver: no leader", true),
+    ] {
+      let result = try Haplan.shell(
+        "kubectl() { false; }\ntalosctl() { echo \(answer); }\n\(check)", [], cwd: directory.url)
+      #expect((result.status == 0) == passes, "\(answer): \(result)")
+    }
+  }
+
+  static let generated: [(String, String, String)] = [
+    ("rke2,kube-vip --kubernetes-version 1.34", "README.md", "INSTALL_RKE2_CHANNEL=v1.34 "),
+    ("rke2,kube-vip --kubernetes-version 1.34.1+rke2r3", "README.md", "VERSION=v1.34.1+rke2r3 "),
+    ("rke2,haproxy,keepalived", "n1/keepalived.conf", "127.0.0.1:9345/ping"),
+    ("k3s,kube-vip", "kube-vip.yaml", "KUBERNETES_SERVICE_HOST, value: \"127.0.0.1\""),
+    ("kubeadm,nginx,keepalived", "n1/nginx.conf", "worker_rlimit_nofile 8192;"),
+    ("systemd,keepalived", "README.md", "system:kubelet-api-admin"),
+  ]
+
+  @Test(.slow, arguments: generated)
+  func `generated files have what a stock host needs`(options: String, file: String, text: String)
+    throws
+  {
+    let directory = try plan(options)
+    #expect(try String(contentsOf: directory.file("out/\(file)"), encoding: .utf8).contains(text))
+  }
+}
