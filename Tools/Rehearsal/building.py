@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+import runtime
 from cluster import ENDPOINT
 from gate import WrongAnswer
 from hosts import write
@@ -22,7 +23,7 @@ KUBECONFIG = WORK / "admin.conf"
 
 
 class Server(Node):
-    """A machine with the programs installed, and nothing configured."""
+    """A machine with the prerequisites that the steps list, and nothing else."""
 
     def __init__(self, name: str, address: str) -> None:
         if not (WORK / "bin").exists():
@@ -32,15 +33,19 @@ class Server(Node):
         self.output("for user in haproxy nobody; do echo $user:x:0:0::/:/bin/sh; done >>/etc/passwd")
         write(self, "group", "root:x:0:\nhaproxy:x:0:\nnogroup:x:0:\n")
         write(self, "nginx/modules-enabled/stream.conf", "load_module /usr/lib/nginx/modules/ngx_stream_module.so;\n")
+        self.output("echo 1 >/proc/sys/net/ipv4/ip_forward")
         self.start("systemctl")
 
 
 def install_commands() -> None:
-    """Puts systemctl, scp and a kubeadm that needs no container runtime on the PATH."""
+    """Puts systemctl, scp and kubeadm on the PATH, and starts the container runtime."""
+    runtime.serve()
     commands = {
         "systemctl": f'exec "{sys.executable}" -S "{SYSTEMD}" "$@"',
         "scp": f'home={WORK}/home/${{3%%:*}}; mkdir -p "$home" && cp "$1" "$2" "$home/${{3#*:}}"',
-        "kubeadm": 'case "$1 $2" in *\\ phase) ;; init* | join*) set -- "$@" --skip-phases=preflight ;; esac\n'
+        # A scenario cannot choose its kernel, and Debian 12's etcd is older than kubeadm accepts.
+        "kubeadm": "IGNORED=--ignore-preflight-errors=SystemVerification,ExternalEtcdVersion\n"
+                   'case "$1 $2" in *\\ phase) ;; init* | join*) set -- "$@" $IGNORED ;; esac\n'
                    f'exec {shutil.which("kubeadm")} "$@"',
     }
     (WORK / "bin").mkdir()

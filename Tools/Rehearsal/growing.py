@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from building import KUBECONFIG, Server, workstation
+from building import KUBECONFIG, Server, wait_until_ready, workstation
 from cluster import ENDPOINT
 from gate import WrongAnswer
 from recovering import KUBECTL, check_data, is_healthy
@@ -38,6 +38,13 @@ def follow(runbook: dict[str, Any], nodes: list[Server]) -> None:
         print(f"  {time.monotonic() - start:3.0f} s  {step['title']}", flush=True)
 
 
+def fill_in(spec: str, new_nodes: list[Server]) -> str:
+    """Makes the edits that `improve` asks for: the addresses, and keepalived in place of kube-vip."""
+    for node in new_nodes:
+        spec = re.sub(rf"( +)- name: {node.name}\n", rf"\g<0>\1  address: {node.address}\n", spec, count=1)
+    return spec.replace("192.0.2.10", ENDPOINT).replace("kube-vip", "keepalived")
+
+
 def scenario(init_options: str) -> Callable[[], bool]:
     def run() -> bool:
         nodes = [Server(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
@@ -49,21 +56,19 @@ def scenario(init_options: str) -> Callable[[], bool]:
         KUBECONFIG.write_text(m1.output("cat /etc/kubernetes/admin.conf"))
         if "haplan migrate live: new.yaml" not in workstation("haplan improve live:"):
             raise WrongAnswer("improve does not lead to the runbook")
-        (WORK / "new.yaml").write_text(json.dumps({
-            "apiVersion": "haplan.dev/v1alpha1", "kind": "Cluster", "spec": {
-                "controlPlane": {"endpoint": f"{ENDPOINT}:8443",
-                                 "nodes": [{"name": n.name, "address": n.address} for n in nodes]},
-                "etcd": "stacked",
-                "loadBalancers": [{"name": f"lb-{n.name}", "kind": "haproxy", "node": n.name, "vip": ENDPOINT}
-                                  for n in nodes]}}))
+        (WORK / "new.yaml").write_text(fill_in(workstation("haplan improve live: -o yaml"), nodes[1:]))
         follow(json.loads(workstation("haplan migrate live: new.yaml -o json")), nodes)
         if not wait_for(lambda: is_healthy(list(nodes)), 60):
             raise WrongAnswer("the cluster did not end with three healthy members")
+        for node in nodes[1:]:
+            node.power_off()
+            node.power_on()
+            wait_until_ready(nodes)
         m1.power_off()
         check_data(m2, "without m1")
         join_worker(m2, new_worker)
         old_worker.output("kubectl --kubeconfig=/etc/kubernetes/kubelet.conf --request-timeout=20s get node w1")
-        workstation(f"kubectl -n kube-system get configmap kube-proxy -o yaml | grep {ENDPOINT}:8443")
+        workstation(f"kubectl -n kube-system get configmap kube-proxy -o yaml | grep {ENDPOINT}:6443")
         print("  without m1: a worker joined, and the old worker and the administrator reach the API", flush=True)
         return True
     return run

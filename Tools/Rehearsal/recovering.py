@@ -18,6 +18,7 @@ from sandbox import WORK, SetupError, run, wait_for
 KUBELET = str(Path(__file__).resolve().with_name("kubelet.py"))
 # The preflight checks require a container runtime, and pull images.
 NO_PREFLIGHT = "--skip-phases=preflight"
+SKIP_JOIN_PREFLIGHT = f'kubeadm() {{ [ "$1" != join ] || set -- "$@" {NO_PREFLIGHT}; command kubeadm "$@"; }}'
 KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=10s"
 ETCDCTL = ("etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
            "--cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key")
@@ -140,7 +141,7 @@ def follow(steps: list[dict[str, Any]], nodes: list[Node]) -> None:
             if rejoins:
                 if not join:
                     raise WrongAnswer("no step printed a join command")
-                shells[node.name].run(f"JOIN='{join}'")
+                shells[node.name].run(f"JOIN='{join}'\n{SKIP_JOIN_PREFLIGHT}")
             for script in step["run"]:
                 output = shells[node.name].run(script)
                 join = join or join_command(output)

@@ -16,6 +16,7 @@ import growing
 import image
 import recipes
 import recovering
+import repairing
 import replacing
 import routing
 import sandbox
@@ -163,6 +164,11 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "kubeadm-move-endpoint": growing.scenario("--control-plane-endpoint 198.18.0.1:6443"),
     "plan-on-nodes": building.scenario(3, "--emit kubeadm,haproxy,keepalived"),
     "plan-external": building.scenario(7, "--emit kubeadm,nginx,keepalived --topology external --load-balancers 2"),
+    "repair-stacked-node": repairing.scenario(repairing.STACKED, "kubeadm.yaml", 1),
+    "repair-stacked-quorum": repairing.scenario(repairing.STACKED, "kubeadm.yaml", 2),
+    "repair-external-member": repairing.scenario(repairing.EXTERNAL, "etcd.service", 1),
+    "repair-external-quorum": repairing.scenario(repairing.EXTERNAL, "etcd.service", 2),
+    "repair-external-node": repairing.scenario(repairing.EXTERNAL, "kubeadm.yaml", 1),
     "failover-api-server": failover.api_server,
     "failover-vip-holder": failover.vip_holder,
     "failover-external-member": writing.external_member,

@@ -55,6 +55,10 @@ def supervise() -> None:
 
 def systemctl(arguments: list[str]) -> None:
     verb, *units = (word for word in arguments if not word.startswith("-"))
+    if verb == "show":
+        # The generated units have no other property that a runbook asks for.
+        print(f"/etc/systemd/system/{units[-1]}.service" if "FragmentPath" in units else "")
+        return
     # kubelet.py always runs, and rereads its config by itself.
     for unit in (unit for unit in units if unit != "kubelet"):
         command(unit)
@@ -64,7 +68,9 @@ def systemctl(arguments: list[str]) -> None:
             (ENABLED / unit).touch()
         if verb in ("start", "restart", "reload") or verb == "enable" and "--now" in arguments:
             (STARTED / unit).touch()
-        if verb == "stop":
+        if verb == "disable":
+            (ENABLED / unit).unlink(missing_ok=True)
+        if verb == "stop" or verb == "disable" and "--now" in arguments:
             (STARTED / unit).unlink(missing_ok=True)
 
 
