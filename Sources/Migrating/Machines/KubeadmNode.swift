@@ -24,7 +24,7 @@ package struct KubeadmNode: Sendable {
 
   /// Returns the sentences on what kubeadm's preflight checks require.
   package static func prerequisites(version: String) -> String {
-    "Install a container runtime, and kubeadm and the kubelet \(version). Turn off swap, set "
+    "Install a container runtime, and kubeadm and the kubelet \(version). Enable the kubelet, turn off swap, set "
       + "`net.ipv4.ip_forward=1` in /etc/sysctl.d, and open TCP ports 2379, 2380, 6443 and 10250."
   }
 
@@ -103,7 +103,8 @@ package struct KubeadmNode: Sendable {
     return MachineStage(
       prerequisites: Self.prerequisites(
         version: version.map { "v\($0.major).\($0.minor)" }
-          ?? "of the cluster's version (assumed to be 1.31 or later)"),
+          ?? "of the cluster's version (assumed to be 1.31 or later)")
+        + " Labels other than failure domains, and your own taints, are not set.",
       start: [hasAddress].compactMap(\.self) + [
         "eval \"set -- $JOIN\"", "install -D -m 600 /dev/null \(file)",
         (["cat >\(file) <<END"] + config + ["END"]).joined(separator: "\n"),

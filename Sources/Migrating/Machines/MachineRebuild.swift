@@ -33,7 +33,7 @@ struct MachineRebuild {
       )
     case .rancher(let tool):
       var stage = MachineStage.rancher(tool, version: version ?? "vX.Y.Z")
-      if version == nil { stage.start[0] += "  # replace: the cluster's version" }
+      if version == nil { stage.start[0] += "  # replace: your version" }
       return stage
     }
   }
@@ -71,7 +71,7 @@ struct MachineRebuild {
     return MachineStage(
       prerequisites: (isPod ? "" : MachineStage.etcd.prerequisites + " ")
         + MachineStage.restoring([config] + (hasTLS ? ["certificates"] : []))
-        + " Do not start etcd yet, or it may form a second cluster.",
+        + " Create any user that the config names, with a data directory that it owns. Do not start etcd yet, or it may form a second cluster.",
       start: certificates
         + (isPod
           ? []

@@ -12,6 +12,8 @@ package struct MachineStage: Sendable {
     var mode = "644"
     /// A pattern that the file must contain, which tells it from a package's default.
     var pattern = "."
+    /// The words for that pattern, if the old machine's file may lack it too.
+    var addition = ""
 
     var path: String { "\(directory)/\(PathName.base(source))" }
   }
@@ -31,7 +33,8 @@ package struct MachineStage: Sendable {
   var restoreCommands: [String] {
     files.map {
       RepairProcedure.check(
-        "grep -qs \(ShellWord.quoted($0.pattern)) \($0.path)", else: "restore \($0.path)")
+        "grep -qs \(ShellWord.quoted($0.pattern)) \($0.path)",
+        else: "restore \($0.path)\($0.addition)")
     } + start
   }
 
@@ -42,7 +45,7 @@ package struct MachineStage: Sendable {
 
   static func restoring(_ files: [String]) -> String {
     "Restore this machine's own \(Words.listed(files)) from your repository, a backup or the output of `haplan plan`. "
-      + "Never use a copy from another machine."
+      + "Never use a copy from another machine, and keep the old address."
   }
 }
 
@@ -113,7 +116,7 @@ extension MachineStage {
       files: [
         File(
           source: "\(name)/config.yaml", directory: "/etc/rancher/\(name)", mode: "600",
-          pattern: "^server:")
+          pattern: "^server:", addition: ", and set server in it")
       ],
       start: ["curl -sfL https://get.\(name).io | \(release ?? "")sh -"]
         + (tool == .rke2 ? ["systemctl enable --now rke2-server"] : []))

@@ -112,7 +112,7 @@ extension RepairProcedure {
   private static let talosReplacement = Step(
     "Join a clean machine in place of {node}", on: .workstation,
     note:
-      "Use this machine's own config or patch, which has its hostname, labels and VIP. Never run `talosctl bootstrap` on this machine.",
+      "Boot it into maintenance mode, and pass the address that it has there. Use this machine's own config or patch, which has its hostname, labels and VIP. Never run `talosctl bootstrap` on this machine.",
     [
       MachineStage.talosCommand(node: "{node}", address: "{address}").joined(separator: " ")
         + "  # replace: your files"

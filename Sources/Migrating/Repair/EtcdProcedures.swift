@@ -131,7 +131,7 @@ extension RepairProcedure {
 
   /// kubespray's join_etcd_member.yml names the existing members by their position in the inventory.
   static let kubesprayNamesAdvice =
-    "remove any etcd_member_name, which can give two members one name"
+    "remove etcd_member_name from all hosts, because it can give two members one name"
 
   static let kubesprayInstall = Step(
     "Install clean machines in place of {dead}", on: .workstation,
@@ -187,7 +187,7 @@ extension RepairProcedure {
   /// A voting member that failed to start would cost the quorum again, so each joins as a learner.
   private static let rejoin: [Step] = [
     .init(
-      "Prepare {node}", on: .node, note: "A new machine needs the old address.", building: .etcd),
+      "Prepare {node}", on: .node, building: .etcd),
     .init(
       "Add {node} as a learner", on: .survivor,
       ["again etcdctl member add {member} --learner --peer-urls={peer-url}"]),

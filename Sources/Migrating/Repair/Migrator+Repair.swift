@@ -84,7 +84,7 @@ private struct Repair {
     }
     // The plain etcd recovery has been run only on units.
     if state == .lostQuorum, table(for: state) == .etcd,
-      tool != .etcd || cluster.formats.contains(.staticPod)
+      cluster.formats.contains(.staticPod)
     {
       procedure.isTested = false
     }

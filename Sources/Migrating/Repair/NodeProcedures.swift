@@ -33,7 +33,9 @@ extension RepairProcedure {
           ] + KubeadmNode.printJoinCommand(flags: " --config \"$CONFIG\""))
       ] + ([deletion] + kubeadmJoin).repeated(for: .dead), on: .survivor,
       by: [hasStaticPod("kube-apiserver")]),
-    link: "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/"
+    link:
+      "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/",
+    isTested: true
   )
 
   static let kubesprayNode = RepairProcedure(

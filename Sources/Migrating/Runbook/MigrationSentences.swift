@@ -35,7 +35,11 @@ extension MigrationReport {
 
   /// A sentence that names the tool whose commands the steps use.
   var toolNotice: String {
-    if let toolEvidence { return "These steps use \(tool ?? "etcdctl"), based on \(toolEvidence)." }
+    if let toolEvidence {
+      let isUntested = script == nil && ![nil, ManagingTool.kubeadm.rawValue].contains(tool)
+      return "These steps use \(tool ?? "etcdctl"), based on \(toolEvidence)."
+        + (isUntested ? " We have not run them on a real cluster." : "")
+    }
     let options = ManagingTool.documented.filter { $0 != .etcd }.map(\.option)
     return
       "These steps assume a manually managed etcd, because no input shows an installer. If one manages "

@@ -75,7 +75,7 @@ extension MigrationContext {
         expect: "SUCCESS for \(listed)"),
     ]
     step.run = Shell.manual(
-      "add \(listed) to \"$INVENTORY\", after the existing hosts, and \(RepairProcedure.kubesprayNamesAdvice)",
+      "add \(listed) to \"$INVENTORY\" with its address and all its groups, after the existing hosts, and \(RepairProcedure.kubesprayNamesAdvice)",
       until: "the inventory is changed"
     )
     step.run += [

@@ -34,6 +34,8 @@ import Testing
     for dead in ["n2", "n2,n3"] {
       let text = try repair(dead, in: directory).stdout
       #expect(text.contains("haplan status live:"))
+      // An `&&` inside a comment would let the next command run after a failed check.
+      #expect(!text.contains(/# replace: .*&&/))
       for file in files where file != "kubeadm.yaml" {
         #expect(text.contains("/\(file)"), "\(dead): \(file)")
       }
