@@ -8,7 +8,11 @@ extension ClusterBuilder {
     balancers: [LoadBalancer]
   ) {
     stated.presence.learnerPromoter = learnerPromoter
-    defer { stated.presence.pastedError = first { $0.part.stated.presence.pastedError } }
+    defer {
+      stated.presence.pastedError = first {
+        $0.part.authority == .documentation ? nil : $0.part.stated.presence.pastedError
+      }
+    }
     defer { resolveProcesses(&stated, balancers: balancers) }
     guard stated.outages != nil || !stated.respondingEndpoints.isEmpty || !stated.serving.isEmpty
     else {

@@ -34,6 +34,14 @@ import Testing
     #expect(try words("check", error).contains("this error means that \(meaning)"))
   }
 
+  @Test(arguments: ["README.md", "docs/outage.txt"])
+  func `a scan does not take an error from documentation`(path: String) throws {
+    let text = try ManagingToolLawTests.run(
+      ["check", "."], [path: "```\n\(Self.nodes)\(Self.unavailable)```\n"]
+    ).words
+    #expect(!text.contains("cannot serve"), "\(text)")
+  }
+
   @Test(arguments: [
     unavailable + nodes, nodes + "$ journalctl | grep 'leaderelection lost'\n",
     nodes
