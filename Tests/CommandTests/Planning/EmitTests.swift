@@ -20,11 +20,11 @@ import Testing
 
   @Test func `every emitted file is listed`() throws {
     for plan in try EmittedPlan.all.get() {
-      let expected = ["Latency is not modeled", "A VIP needs one layer 2 network", "new machine"]
+      let expected = ["Latency is not modeled", "share one layer 2 network", "new machine"]
       let notices = plan.result.stderr.split(separator: "\n").filter {
         !expected.contains(where: $0.contains)
       }
-      #expect(plan.result.status == 0 && notices.isEmpty, "\(plan)")
+      #expect(plan.result.status == 0 && notices.isEmpty, "\(plan): \(notices)")
       let listed = plan.result.stdout.split(separator: "\n").map(String.init).sorted()
       #expect(try listed == plan.files.map { plan.directory.path + "/" + $0 }.sorted(), "\(plan)")
     }
@@ -92,7 +92,7 @@ import Testing
         zones:
           - name: a
             machines:
-              - {name: cp-a, address: 10.1.0.10}
+              - {name: cp-a, address: "2001:4860::a"}
               - {name: lb-a, address: 10.1.0.5, role: load-balancer}
           - name: b
             machines:
@@ -107,7 +107,7 @@ import Testing
     let words = ["--emit", "systemd,haproxy", "--output-folder", directory.file("out").path]
     let result = try Haplan.run(["plan", "-"] + words, text: request)
     #expect(result.status == 0, "\(result.stderr)")
-    let servers = "server cp-a 10.1.0.10:6443\n    server cp-b [2001:4860::b]:6443\n"
+    let servers = "server cp-a [2001:4860::a]:6443\n    server cp-b [2001:4860::b]:6443\n"
     #expect(try directory.read("out/lb-a/haproxy.cfg").hasSuffix(servers))
     #expect(
       try directory.read("out/tie/etcd.service").contains("etcd-2=https://[2001:4860::b]:2380"))
