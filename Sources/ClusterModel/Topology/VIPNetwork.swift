@@ -30,6 +30,8 @@ extension Cluster {
       vip, holders -> [Int] in
       guard let vip else { return [] }
       let network = network(ofVIP: vip)
+      // A placeholder stands for an address in the right network.
+      if network == nil, vip.isDocumentation { return [] }
       let addresses = holders.map {
         machineAddresses(of: balancers[$0]).map(\.value).filter {
           $0.bytes.count == vip.bytes.count
