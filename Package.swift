@@ -157,8 +157,11 @@ let package = Package(
       ], exclude: ["Answers/cases"]),
     tests(
       of: "Fixing", ["HaplanKit", "Discovery", "Reporting", "Rules", "ClusterModel", "Syntax"]),
+    // These tests only run the executable. CI builds it anyway, so they need not wait for it there.
     .testTarget(
-      name: "CommandTests", dependencies: ["haplan", "TestSupport"], exclude: omittedCommandTests,
+      name: "CommandTests",
+      dependencies: isOptimizedTest ? ["TestSupport"] : ["haplan", "TestSupport"],
+      exclude: omittedCommandTests,
       swiftSettings: testSettings),
   ],
   swiftLanguageModes: [.v6]
