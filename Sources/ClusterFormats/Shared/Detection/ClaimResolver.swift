@@ -172,7 +172,8 @@ struct ClaimResolver {
   /// Whether the format has more evidence than a list of hosts with roles, which a description has too.
   var isFormatCertain: Bool {
     guard !input.hasObjects, input.readWith.isEmpty,
-      input.detection(of: MachinePoolFormat.self) != .certain
+      input.detection(of: MachinePoolFormat.self) != .certain,
+      input.detection(of: EnvoyFormat.self) != .certain
     else { return true }
     lazy var keys = input.documents.documents.flatMap(\.root.entries)
       .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.map(\.key.text)
