@@ -8,9 +8,9 @@ import Testing
 /// Compares every availability figure with an enumeration of all failure sets, for random clusters
 /// and failure probabilities.
 @Suite struct AvailabilityTests {
-  /// The number of clusters to check: a twentieth of the full set unless HAPLAN_LONG_TESTS is set.
+  /// The number of clusters to check: a tenth of the full set unless HAPLAN_LONG_TESTS is set.
   static let rounds =
-    ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 110 : 2_200
+    ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 220 : 2_200
 
   @Test(.slow, arguments: 0..<4) func `every availability figure matches brute force`(
     of quarter: Int

@@ -9,7 +9,7 @@ import Testing
 @Suite struct BruteForceTests {
   /// The number of clusters to check. HAPLAN_LONG_TESTS multiplies it by ten.
   static let rounds =
-    ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(500) : 10_000
+    ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(1_000) : 10_000
 
   @Test(arguments: 0..<4) func `every figure matches brute force`(of quarter: Int) {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
