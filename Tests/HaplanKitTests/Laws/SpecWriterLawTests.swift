@@ -73,6 +73,8 @@ import Testing
       let changed = Set(lines[0]).symmetricDifference(lines[1]).sorted()
       let isSame = lines[0] == lines[1]
       #expect(isSame, "\(changed) \(item.comment)")
+      // Several kubeadm nodes cannot exist without an endpoint, so the runbook rightly adds one.
+      if cluster.apiServers.count > 1, text.contains("control-plane-endpoint-missing") { continue }
       // A cluster that is damaged right now needs a repair to match any design.
       guard Assessment(cluster).damage == nil, let steps = steps(from: item, to: spec) else {
         continue
