@@ -20,7 +20,7 @@ EXEC = """kubectl() {
 
 def join_worker(node: Server, worker: Server) -> None:
     worker.output(node.output("kubeadm token create --print-join-command"))
-    node.output(f"{KUBECTL} get node {worker.name}")
+    node.output(f"{KUBECTL} wait --for=create node/{worker.name} --timeout=60s")
 
 
 def follow(runbook: dict[str, Any], nodes: list[Server]) -> None:
