@@ -31,6 +31,9 @@ import Testing
         text.contains("paste: \(meaning)") && text.contains(next)
           && !text.contains("everything is up"), "\(text)")
     }
+    let drain = try ManagingToolLawTests.run(
+      ["can-drain", "n1", "paste.txt"], ["paste.txt": Self.nodes + error])
+    #expect(!drain.words.hasPrefix("yes"), "\(drain.words)")
     #expect(try words("check", error).contains("this error means that \(meaning)"))
   }
 

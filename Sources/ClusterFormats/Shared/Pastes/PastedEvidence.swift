@@ -44,6 +44,11 @@ enum PastedEvidence {
     else { return }
     let lastList = parts.filter { $0.format == .nodeDump }.map { Int($0.anchor.start) }.max()
     parts[first].stated.presence.pastedError = input.file.knownError(lastAnswer: lastList ?? 0)
+    // Beside such an error, a Ready node alone does not show that its etcd member is up.
+    guard parts[first].stated.presence.pastedError != nil,
+      parts.allSatisfy({ $0.format == .nodeDump })
+    else { return }
+    for index in parts.indices { parts[index].stated.presence.sightings = [] }
   }
 
   private static func certificateOwner(in file: SourceFile) -> ManagingTool? {
