@@ -88,7 +88,7 @@ struct PlacementSearch {
         var next = loads
         next[zone].stacked = stacked
         next[zone].dedicatedMembers = dedicatedMembers
-        if isCanonicalOrder(next, zone, by: [\.stacked, \.dedicatedMembers]) {
+        if isCanonicalOrder(next, at: zone) {
           placeMembers(left - stacked - dedicatedMembers, zone: zone + 1, next)
         }
       }
@@ -166,9 +166,7 @@ struct PlacementSearch {
     {
       var further = loads
       further[zone][keyPath: kind] = count
-      if isCanonicalOrder(
-        further, zone, by: [\.stacked, \.dedicatedMembers, \.nodesWithoutEtcd, \.balancers])
-      {
+      if isCanonicalOrder(further, at: zone) {
         place(left - count, zone: zone + 1, further, at: kind, then: next)
       }
     }
@@ -249,16 +247,12 @@ struct PlacementSearch {
 
   /// Returns whether a zone holds no more than the previous zone in its group. Any other order is
   /// the same placement with zones swapped.
-  private func isCanonicalOrder(
-    _ loads: [ZoneLoad], _ zone: Int, by kinds: [KeyPath<ZoneLoad, Int>]
-  )
-    -> Bool
-  {
-    guard let before = groups[..<zone].lastIndex(of: groups[zone]) else { return true }
-    for kind in kinds where loads[before][keyPath: kind] != loads[zone][keyPath: kind] {
-      return loads[before][keyPath: kind] > loads[zone][keyPath: kind]
+  private func isCanonicalOrder(_ loads: [ZoneLoad], at zone: Int) -> Bool {
+    func counts(_ load: ZoneLoad) -> (Int, Int, Int, Int) {
+      (load.stacked, load.dedicatedMembers, load.nodesWithoutEtcd, load.balancers)
     }
-    return true
+    guard let before = groups[..<zone].lastIndex(of: groups[zone]) else { return true }
+    return counts(loads[before]) >= counts(loads[zone])
   }
 
   /// Returns the equivalent placement in which the earlier zones of each group are the fullest.

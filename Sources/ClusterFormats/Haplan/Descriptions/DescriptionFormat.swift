@@ -133,6 +133,12 @@ package enum DescriptionFormat: Format {
 
   /// Returns whether another format certainly owns a file that lists machines.
   static func isOtherConfig(_ input: FormatInput) -> Bool {
+    // If no format has any facts, the file need not be read as a description once more.
+    if !input.hasObjects, !ScriptLimit.isExceeded(by: input),
+      Formats.readFixedSchemas(input).parts.isEmpty
+    {
+      return false
+    }
     let other = Formats.read(input)
     guard other.parts.contains(where: { !$0.stated.isDescription }) else {
       return other.parts.isEmpty && input.hasObjects && !input.hasOurHeader

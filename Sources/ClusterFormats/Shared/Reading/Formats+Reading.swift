@@ -9,13 +9,18 @@ extension Formats {
       return input.isPage ? ReadResult() : LookalikeCharacters.explain(ReadResult(), of: input)
     }
     if ScriptLimit.isExceeded(by: input) { return ScriptLimit.rejection(of: input.file) }
+    return ClaimResolver(input, formats: readFixedSchemas(input)).result
+  }
+
+  /// Reads a file with every format but that of descriptions.
+  static func readFixedSchemas(_ input: FormatInput) -> ReadResult {
     var result = PasteCleanup.read(input)
     if !input.isPage { addCodeBlocks(to: &result, of: input) }
     MachineHeadings.note(in: &result.parts, of: input)
     MaintenanceReader.add(to: &result, of: input)
     PastedCommand.note(in: &result.parts, of: input.file)
     PastedEvidence.noteError(in: &result.parts, of: input)
-    return ClaimResolver(input, formats: result).result
+    return result
   }
 
   /// Adds the pasted content of a documentation page that the user passed explicitly. In other
