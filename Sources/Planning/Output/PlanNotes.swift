@@ -21,7 +21,7 @@ extension Plan {
     guard let servers = request.servers else { return [] }
     let excluded = servers.excluded.map { "\($0.name) (\($0.reason))" }
     let uncovered = servers.uncoveredLevels.map { level in
-      "The plan does not survive the loss of any 1 \(level), because "
+      "The plan does not survive the loss of any 1 \(Words.noun(forDomainType: level)), because "
         + (isProven
           ? "no choice of these servers does."
           : "the search stopped before it found such a choice.")

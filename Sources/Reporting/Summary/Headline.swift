@@ -167,7 +167,7 @@ struct Headline {
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
-    return (proven.map { " or any \(Words.counted($0, main))" } ?? "")
+    return (proven.map { " or any \(Words.counted($0, Words.noun(forDomainType: main)))" } ?? "")
       + (fatal.map(notSurvivedClause) ?? "")
   }
 

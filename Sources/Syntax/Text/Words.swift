@@ -10,6 +10,11 @@ package enum Words {
     count == 1 ? noun : plural(noun)
   }
 
+  /// Returns the noun with which a sentence counts the failure domains of a type.
+  package static func noun(forDomainType type: String) -> String {
+    type == "power" ? "power feed" : type
+  }
+
   /// Returns the plural of a noun, such as `nodes` or `facilities`.
   package static func plural(_ noun: String) -> String {
     guard noun.hasSuffix("y"), let before = noun.dropLast().last, !"aeiou".contains(before) else {

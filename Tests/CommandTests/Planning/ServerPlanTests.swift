@@ -98,6 +98,27 @@ import Testing
     #expect(result.stdout.contains(expected), "\(result.stdout.prefix(400))")
   }
 
+  @Test(arguments: [("zone: {name: d#}", "zone"), ("power: d#", "power feed")])
+  func `the headline names the failure domain`(field: String, noun: String) throws {
+    let list = (1...3).map {
+      "- {name: s#, ip: 10.4.0.#, \(field)}\n".replacing("#", with: "\($0)")
+    }
+    let result = try Haplan.run(
+      ["plan", "-", "--vip", "10.4.0.9", "-o", "text"], text: list.joined())
+    #expect(result.stdout.contains("any 1 machine or any 1 \(noun)\n"), "\(result)")
+  }
+
+  @Test func `a single node keeps the rack in its inventory`() throws {
+    let files = [
+      "old.ini": "[kube_control_plane]\nm1 ansible_host=10.4.0.8 rack=r1\n[etcd]\nm1\n",
+      "new.csv": "name,ip,rack\n" + (1...3).map { "s\($0),10.4.0.\($0),r\($0)\n" }.joined(),
+    ]
+    let text = try ManagingToolLawTests.run(
+      ["plan", "new.csv", "--from", "old.ini", "--vip", "10.4.0.9", "-o", "text"], files
+    ).words
+    #expect(text.contains("m1 r1 control plane") && text.contains("s1 r1 free"), "\(text)")
+  }
+
   @Test func `a table names load balancer machines without a failure rate`() throws {
     for (type, isNamed) in [("node", true), ("machine", false)] {
       let text =

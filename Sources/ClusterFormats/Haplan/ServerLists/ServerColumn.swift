@@ -96,9 +96,10 @@ extension MachineItem {
     var otherNames: [Entry] = []
     for ((key, cell), _) in fields {
       let column = ServerColumn(heading: key.text)
+      let isKnown = column != nil || key.text.inLowercase == "zone"
       // NetBox's API has an object in place of each value.
       let value =
-        cell.kind == .mapping && column != nil
+        cell.kind == .mapping && isKnown
         ? ["address", "value", "name"].firstResult { cell[$0] } ?? cell : cell
       if value != cell { machine.evidence.append(cell.span) }
       if column == .name, machine.name != nil || IPAddress.parse(value.text) != nil {

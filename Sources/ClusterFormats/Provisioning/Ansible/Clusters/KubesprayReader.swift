@@ -145,7 +145,11 @@ struct KubesprayReader {
         node.domains.contains { $0.level == level } ? nil : known(level, of: node.name)
       }
       let places = values.compactMap { $0?.span }.uniqued
-      guard places.count > 1 else { continue }
+      // One value for several hosts is more likely a setting, such as a DNS zone.
+      let hosts = (part.nodes + part.etcdHosts).map(\.name).uniqued
+      guard places.count > 1 || places.count == 1 && hosts.count == 1 && level == "rack" else {
+        continue
+      }
       for (index, value) in values.enumerated() {
         guard let value else { continue }
         let domain = FailureDomain(level: level, names: [value.value], span: value.span)
