@@ -55,6 +55,9 @@ package enum Improving {
       return entry
     }
     if case .moved = described.damage { return entry(.kept(open: nil), nil) }
+    if case .reported(let error) = described.damage {
+      return entry(.unknown("\(error.meaning). First \(error.next)."), nil)
+    }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):
       return entry(answer(unknownFor: reason, assessment, described: described), nil)

@@ -32,8 +32,8 @@ struct FileReading: Sendable {
   var outcomes: [DocumentOutcome] = []
   /// Whether the file is a spec or a description.
   var isOwnFormat = false
-  /// Whether the file is unsupported, and its problem says what it lacks.
-  var resemblesDescription = false
+  /// Whether the file is unsupported, and its problem says what to do next.
+  var hasNextStep = false
   var status = Status.unrelated
   /// The limit that the file's path and content put on the authority of its facts.
   var limit = Authority.observed
@@ -273,13 +273,13 @@ struct FileReading: Sendable {
       let problem = Self.problemOfUnsupported(input)
       status = .unsupported(isWellFormed: problem == nil)
       let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil
-      resemblesDescription = hint != nil
       let error =
         [".yaml", ".yml", ".json"].contains(where: file.name.hasSuffix)
         ? nil
         : file.knownError().map {
           InputProblem("this error means that \($0.value.meaning); \($0.value.next)", $0.span)
         }
+      hasNextStep = hint != nil || error != nil
       problems.append(
         error ?? problem ?? hint
           ?? InputProblem(

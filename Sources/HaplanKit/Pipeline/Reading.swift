@@ -91,7 +91,7 @@ package struct Reading: Sendable {
   package var isUnsupported: Bool {
     !inputs.isEmpty
       && inputs.allSatisfy {
-        $0.status == .unsupported(isWellFormed: true) && !$0.resemblesDescription
+        $0.status == .unsupported(isWellFormed: true) && !$0.hasNextStep
       }
   }
 }

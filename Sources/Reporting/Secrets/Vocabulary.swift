@@ -115,7 +115,7 @@ enum Vocabulary {
       etcd etcdctl kubectl kubeadm kubelet kube-apiserver kube-controller-manager kube-scheduler \
       k3s rke2 k0s k3sup sealos microk8s talosctl get.k3s.io get.rke2.io init join install agent \
       controller control-plane controlplane worker node machine zone rack address vip replace \
-      stacked external \
+      stacked external unable \
       running pending succeeded completed failed error unknown terminating evicted oomkilled ago \
       crashloopbackoff imagepullbackoff errimagepull errimageneverpull invalidimagename starterror \
       containercreating podinitializing createcontainererror createcontainerconfigerror nodelost \

@@ -34,7 +34,10 @@ import Testing
     let drain = try ManagingToolLawTests.run(
       ["can-drain", "n1", "paste.txt"], ["paste.txt": Self.nodes + error])
     #expect(!drain.words.hasPrefix("yes"), "\(drain.words)")
-    #expect(try words("check", error).contains("this error means that \(meaning)"))
+    #expect(try words("improve", Self.nodes + error).contains("First run `"))
+    let alone = try words("check", error)
+    #expect(
+      alone.contains("this error means that \(meaning)") && !alone.contains("start from these"))
   }
 
   @Test(arguments: ["README.md", "docs/outage.txt"])
