@@ -47,7 +47,7 @@ extension KeyTable {
     : apiVersion kind parallelism=int leaderElection clientConnection profiles extenders \
     enableProfiling=bool enableContentionProfiling=bool percentageOfNodesToScore=int \
     podInitialBackoffSeconds=int podMaxBackoffSeconds=int healthzBindAddress metricsBindAddress \
-    delayCacheUntilActive=bool
+    delayCacheUntilActive=bool percentageOfPlacementsToScore=int
     leaderElection!: leaderElect=bool leaseDuration renewDeadline retryPeriod resourceLock \
     resourceName resourceNamespace
     clientConnection!: kubeconfig acceptContentTypes contentType qps burst=int
