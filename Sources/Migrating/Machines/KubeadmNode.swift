@@ -105,7 +105,10 @@ package struct KubeadmNode: Sendable {
         version: version.map { "v\($0.major).\($0.minor)" }
           ?? "of the cluster's version (assumed to be 1.31 or later)")
         + " Labels other than failure domains, and your own taints, are not set.",
-      start: [hasAddress].compactMap(\.self) + [
+      checks: [
+        RepairProcedure.check("command -v kubeadm >/dev/null", else: "install kubeadm"), hasAddress,
+      ].compactMap(\.self),
+      start: [
         "eval \"set -- $JOIN\"", "install -D -m 600 /dev/null \(file)",
         (["cat >\(file) <<END"] + config + ["END"]).joined(separator: "\n"),
         "kubeadm join --config \(file)",

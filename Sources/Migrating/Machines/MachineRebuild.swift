@@ -19,11 +19,7 @@ struct MachineRebuild {
     case .kubeadm: return kubeadm(version: version.flatMap { KubernetesVersion.parse($0) })
     case .etcd: return etcdPreparation
     case .controlPlaneUnits: return .controlPlaneUnits
-    case .balancer:
-      return .balancer(
-        balancers.flatMap {
-          [$0.kind] + ($0.vip != nil && [.haproxy, .nginx].contains($0.kind) ? [.keepalived] : [])
-        })
+    case .balancer: return balancer
     case .kubeVIP:
       guard cluster?.balancers.contains(where: { $0.kind == .kubeVIP }) != false else { return nil }
       // A spec does not say how kube-vip is deployed, so no command can insist on the file.
@@ -40,23 +36,50 @@ struct MachineRebuild {
 
   func kubeadm(version: KubernetesVersion?) -> MachineStage {
     KubeadmNode(
-      name: machine.machine, address: machine.host, domains: machine.domains, version: version
+      name: machine.machine, address: address, domains: machine.domains, version: version
     ).joining
   }
 
+  /// The machine's address, which only the load balancers' backends may have.
+  private var address: String {
+    guard let cluster, !machine.hasAddress else { return machine.host }
+    let addresses = cluster.balancers.flatMap(\.listedBackends).filter { backend in
+      let node = backend.apiServer.flatMap { cluster.apiServers[$0].node }
+      return backend.isAddress && !backend.isInferred
+        && node.map { cluster.nodes[$0].name } == machine.machine
+    }.map(\.fact.host).uniqued
+    return addresses.count == 1 ? addresses[0] : machine.host
+  }
+
   /// The load balancers on this machine. If `--ssh` has read only other nodes, it is assumed to match those.
-  private var balancers: [LoadBalancer] {
-    guard let cluster, machine.isStacked else { return [] }
+  private var balancer: MachineStage? {
+    guard let cluster, machine.isStacked else { return nil }
     let hosted = cluster.balancers.compactMap { balancer in
-      balancer.node.map { (balancer, node: cluster.nodes[$0]) }
+      balancer.node.map { (balancer: balancer, node: cluster.nodes[$0]) }
     }
-    let own = hosted.filter {
+    var own = hosted.filter {
       $0.node.name == machine.machine || $0.node.address?.value == machine.host
     }
+    var guesses: [String] = []
     let collected = cluster.stated.presence.hosts
-    return
-      (own.isEmpty && collected[machine.machine] == nil
-      ? hosted.filter { collected[$0.node.name] != nil } : own).map(\.0)
+    if own.isEmpty, collected[machine.machine] == nil {
+      own = hosted.filter { collected[$0.node.name] != nil }
+      guesses.append("this machine had the same load balancer as the other nodes")
+    }
+    var kinds = own.map(\.balancer.kind)
+    let hasProxyVIP = own.contains {
+      $0.balancer.vip != nil && [.haproxy, .nginx].contains($0.balancer.kind)
+    }
+    if hasProxyVIP, !kinds.contains(.keepalived), !kinds.contains(.kubeVIP) {
+      kinds.append(.keepalived)
+      if !cluster.formats.contains(.keepalived) { guesses.append("keepalived holds the VIP") }
+    }
+    var stage = MachineStage.balancer(kinds)
+    if !guesses.isEmpty {
+      stage?.prerequisites +=
+        " This assumes that \(Words.listed(guesses, "and that")); if not, leave out those commands."
+    }
+    return stage
   }
 
   /// etcd's stage without its start, which has to wait until the member has been added.

@@ -19,7 +19,9 @@ package struct MachineStage: Sendable {
   }
 
   /// Sentences on what the machine needs first.
-  package let prerequisites: String
+  package internal(set) var prerequisites: String
+  /// Read-only commands that fail if a prerequisite is missing.
+  var checks: [String] = []
   var files: [File] = []
   /// The commands to run as root once the files are in place.
   var start: [String] = []
@@ -29,18 +31,28 @@ package struct MachineStage: Sendable {
     files.map { "install -D -m \($0.mode) -t \($0.directory) \($0.source)" } + start
   }
 
-  /// The commands for a running cluster. haplan does not have the files, so they stop until those exist.
-  var restoreCommands: [String] {
+  /// The commands for a running cluster.
+  var restoreCommands: [String] { checks + fileChecks + start }
+
+  /// The commands that stop until the machine has its own files, which haplan does not have.
+  var fileChecks: [String] {
     files.map {
       RepairProcedure.check(
         "grep -qs \(ShellWord.quoted($0.pattern)) \($0.path)",
         else: "restore \($0.path)\($0.addition)")
-    } + start
+    }
   }
 
   /// The instructions that go with `restoreCommands`.
   var restoreNote: String {
     files.isEmpty ? prerequisites : "\(prerequisites) \(Self.restoring(files.map(\.path)))"
+  }
+
+  /// Returns a stage that changes nothing, and passes once a machine is ready for all of these stages.
+  static func preparation(for stages: [MachineStage]) -> MachineStage {
+    MachineStage(
+      prerequisites: stages.map(\.prerequisites).joined(separator: " "),
+      checks: stages.flatMap(\.checks), files: stages.flatMap(\.files))
   }
 
   static func restoring(_ files: [String]) -> String {
@@ -120,6 +132,23 @@ extension MachineStage {
       ],
       start: ["curl -sfL https://get.\(name).io | \(release ?? "")sh -"]
         + (tool == .rke2 ? ["systemctl enable --now rke2-server"] : []))
+  }
+
+  /// The playbook run that builds every blank machine of a kubespray inventory.
+  package static let kubesprayCommand = "ansible-playbook -i \"$INVENTORY\" -b cluster.yml"
+
+  /// Returns the inventory change and the commands that join machines to a running kubespray cluster
+  /// (docs/operations/nodes.md). Its join_etcd_member.yml names the existing members by their position.
+  static func kubespray(joining hosts: String) -> (change: String, commands: [String]) {
+    (
+      "list \(hosts) in the inventory, last in each group, because the playbook relies on the first host. "
+        + "Also remove etcd_member_name from all hosts, because it can give two members one name",
+      [
+        "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",
+        kubesprayCommand
+          + " --limit=etcd,kube_control_plane -e ignore_assert_errors=yes -e etcd_retries=10",
+      ]
+    )
   }
 
   /// Returns the command that configures a Talos machine. Its patch has the hostname, labels and VIP.

@@ -129,16 +129,17 @@ extension RepairProcedure {
   static let restoreBalancer = Step(
     "Restore the load balancer on {node}", on: .node, building: .balancer)
 
-  /// kubespray's join_etcd_member.yml names the existing members by their position in the inventory.
-  static let kubesprayNamesAdvice =
-    "remove etcd_member_name from all hosts, because it can give two members one name"
+  private static let kubesprayJoin = MachineStage.kubespray(joining: "the new machines")
 
+  /// The last run has no limit, so that the workers' proxies learn of the new machines.
   static let kubesprayInstall = Step(
     "Install clean machines in place of {dead}", on: .workstation,
     note:
-      "Delete their old Node objects. In the inventory, put the new machines last in etcd and "
-      + "kube_control_plane, because the playbook relies on the first host of each group. Also \(kubesprayNamesAdvice).",
-    ["ansible-playbook -i INVENTORY -b cluster.yml -e etcd_retries=10  # replace: INVENTORY"])
+      "Delete their old Node objects, and set INVENTORY to the inventory's path. Then \(kubesprayJoin.change).",
+    [Shell.stop, check("[ -e \"${INVENTORY:-}\" ]", else: "set INVENTORY")] + kubesprayJoin.commands
+      + [
+        MachineStage.kubesprayCommand
+      ])
 
   static let powerOff = Step(
     "Power off {dead}", on: .workstation,

@@ -146,7 +146,9 @@ struct RepairSubjects {
     ]) { $1 }
     var commands = step.commands.flatMap { paths.commands[$0] ?? [Self.filled($0, words)] }
     // A blank machine's shell has none of the functions yet.
-    if let own = stage?.restoreCommands, !own.isEmpty { commands = [Shell.stop] + commands + own }
+    if let stage, !stage.restoreCommands.isEmpty {
+      commands = [Shell.stop] + stage.checks + commands + stage.fileChecks + stage.start
+    }
     let notes = [Self.filled(step.note, prose), stage?.restoreNote ?? ""].filter { !$0.isEmpty }
     return RepairScript.Step(
       title: Self.filled(step.title, prose), note: notes.joined(separator: " "),

@@ -5,7 +5,10 @@ internal import Syntax
 extension MigrationContext {
   /// Returns the commands that join a node. `upload-certs` prints the certificate key on its last
   /// line, and the key is valid for two hours.
-  func joinCommands(_ server: MigrationElement) -> [String] {
+  ///
+  /// A replacement is reset first and gets its load balancer back. A new machine's load balancer has a
+  /// step of its own.
+  func joinCommands(_ server: MigrationElement, isReplacement: Bool = false) -> [String] {
     let host = retainedHost(besides: server)
     var node = server
     node.node = server.name
@@ -16,15 +19,21 @@ extension MigrationContext {
       "'sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get configmap "
       + "kubeadm-config -o jsonpath={.data.ClusterConfiguration} > cluster.yaml && \(upload) "
       + "--config cluster.yaml'"
-    return [
+    let join = MachineRebuild(machine: node, cluster: to).kubeadm(version: version)
+    let rebuild = isReplacement ? MachineRebuild(machine: server, cluster: from) : nil
+    let balancer = rebuild?.stage(.balancer)
+    // Everything is checked first, because the step cannot be repeated once the node has joined.
+    var commands = build(.preparation(for: [join, balancer].compactMap(\.self)), on: node)
+    if isReplacement { commands.append(on(server.host, "sudo kubeadm reset -f")) }
+    commands += [
       "KEY=$(\(on(host, isExternal ? told : upload)) | tail -n 1)", "[ -n \"$KEY\" ]",
       "JOIN=$("
         + on(
           host, "sudo kubeadm token create --certificate-key \"$KEY\" --print-join-command") + ")",
+      asRoot(join.start, on: node, passing: "env \"JOIN='$JOIN'\" "),
     ]
-      + build(
-        MachineRebuild(machine: node, cluster: to).kubeadm(version: version), on: node,
-        passing: "env \"JOIN='$JOIN'\" ")
+    commands += (balancer?.start ?? []).map { on(server.host, "sudo " + $0) }
+    return commands + (rebuild?.stage(.kubeVIP).map { build($0, on: server) } ?? [])
   }
 
   /// Returns the commands that remove a reachable node.
@@ -79,22 +88,9 @@ extension MigrationContext {
           on(server.host, "'sudo ls -A /var/lib/etcd /etc/kubernetes/manifests 2>/dev/null'"),
           expect: "only the directory names"))
     } else {
-      // Clear the state left from before the machine failed.
-      step.run = [requireMembers(before), on(server.host, "sudo kubeadm reset -f")]
+      step.run = [requireMembers(before)]
     }
-    // A new machine's load balancer has a step of its own.
-    let rebuild = sides.problem.servers[index].before.map { _ in
-      MachineRebuild(machine: server, cluster: from)
-    }
-    let balancer = rebuild?.stage(.balancer)
-    // Its files are checked first, because the step cannot be repeated once the node has joined.
-    step.run +=
-      balancer.map {
-        build(MachineStage(prerequisites: $0.prerequisites, files: $0.files), on: server)
-      } ?? []
-    step.run += joinCommands(server)
-    step.run += (balancer?.start ?? []).map { on(server.host, "sudo " + $0) }
-    step.run += rebuild?.stage(.kubeVIP).map { build($0, on: server) } ?? []
+    step.run += joinCommands(server, isReplacement: sides.problem.servers[index].before != nil)
     step.waitUntil = "\(server.name) is Ready and \(MigrationWords.listed(step.after))"
     step.timeout = "10m"
     step.verify = [memberList(after), health(after), readyz(server)]

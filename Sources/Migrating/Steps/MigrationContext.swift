@@ -62,18 +62,20 @@ struct MigrationContext {
   }
 
   /// Returns the instructions of a stage, and the command that runs it on a host with these variables.
-  func build(_ stage: MachineStage, on machine: MigrationElement, passing variables: String = "")
-    -> [String]
-  {
+  func build(_ stage: MachineStage, on machine: MigrationElement) -> [String] {
     let note = "Prepare \(machine.machine). \(stage.restoreNote)"
     guard !stage.restoreCommands.isEmpty else {
       return Shell.manual(note, until: "\(machine.machine) is prepared")
     }
-    let script =
-      [on(machine.host, "sudo \(variables)sh -e <<'EOF'"), Shell.stop] + stage.restoreCommands + [
-        "EOF"
-      ]
-    return ["# " + note, script.joined(separator: "\n")]
+    return ["# " + note, asRoot([Shell.stop] + stage.restoreCommands, on: machine)]
+  }
+
+  /// Returns one command that runs a script on a machine, and stops at its first failure.
+  func asRoot(_ script: [String], on machine: MigrationElement, passing variables: String = "")
+    -> String
+  {
+    ([on(machine.host, "sudo \(variables)sh -e <<'EOF'")] + script + ["EOF"]).joined(
+      separator: "\n")
   }
 
   /// Returns a shell expression that looks up a member's ID at run time.

@@ -74,15 +74,8 @@ extension MigrationContext {
         "ansible -i \"$INVENTORY\" \(names.map(ShellWord.quoted).joined(separator: ":")) -b -m ping",
         expect: "SUCCESS for \(listed)"),
     ]
-    step.run = Shell.manual(
-      "add \(listed) to \"$INVENTORY\" with its address and all its groups, after the existing hosts, and \(RepairProcedure.kubesprayNamesAdvice)",
-      until: "the inventory is changed"
-    )
-    step.run += [
-      "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",
-      "ansible-playbook -i \"$INVENTORY\" -b cluster.yml --limit=etcd,kube_control_plane "
-        + "-e ignore_assert_errors=yes -e etcd_retries=10",
-    ]
+    let join = MachineStage.kubespray(joining: listed)
+    step.run = Shell.manual(join.change, until: "the inventory is changed") + join.commands
     step.verify = [Check("etcdctl member list -w table", expect: "\(step.after.voters) started")]
     step.ifItFails =
       "an unstarted member counts toward quorum, so run the playbook again or "

@@ -20,7 +20,7 @@ extension EmittedCluster {
             "First list the workers under kube_node in inventory.yaml, and set KUBESPRAY to your checkout.",
           commands: [
             "INVENTORY=$PWD/inventory.yaml",
-            "(cd \"${KUBESPRAY:?}\" && ansible-playbook -i \"$INVENTORY\" -b cluster.yml)",
+            "(cd \"${KUBESPRAY:?}\" && \(MachineStage.kubesprayCommand))",
           ])
       ]
     default:

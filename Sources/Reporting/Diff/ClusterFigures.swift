@@ -121,7 +121,8 @@ package struct ClusterFigures {
         value: .init(
           number.map { row.isUpperBound ? "≤ \($0)" : $0 } ?? "unknown",
           number: row.figures.map { isAny ? .infinity : Double($0.guaranteed) }),
-        meaning: .moreIsBetter)
+        // The figure for certificates only reflects how many of them each side has seen.
+        meaning: row.failureClass == .dependency(.certificate) ? .neither : .moreIsBetter)
     }
     if let points = assessment.singlePointsOfFailure(of: service) {
       func listed(_ name: (Element) -> String) -> String {

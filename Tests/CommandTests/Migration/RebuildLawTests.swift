@@ -25,6 +25,44 @@ import Testing
       cwd: directory.url)
   }
 
+  @Test func `a join takes an address from the backends, and labels its guess at the VIP`() throws {
+    let spec = """
+      apiVersion: haplan.dev/v1alpha1
+      kind: Cluster
+      metadata: {name: shop}
+      spec:
+        managedBy: kubeadm
+        controlPlane: {nodes: [{name: n1}, {name: n2}, {name: n3}]}
+        etcd: stacked
+        loadBalancers:
+          - {name: p1, kind: haproxy, node: n1, vip: 10.3.0.9}
+          - {name: p2, kind: haproxy, node: n2, vip: 10.3.0.9}
+      """
+    let config =
+      "listen kube-apiserver\n  bind :8443\n  mode tcp\n"
+      + (1...3).map { "  server n\($0) 10.3.0.\($0):6443 check\n" }.joined()
+    let text = try ManagingToolLawTests.run(
+      ["migrate", ".", "--dead", "n2", "-o", "json"],
+      ["cluster.yaml": spec, "n1/haproxy.cfg": config]
+    ).words
+    #expect(text.contains("advertiseAddress: 10.3.0.2"))
+    #expect(text.contains("This assumes that keepalived holds the VIP"))
+  }
+
+  @Test func `seeing the certificates of more nodes is not a regression`() throws {
+    func spec(datedNodes: Int) -> String {
+      let nodes = (1...3).map {
+        "{name: n\($0)\($0 > datedNodes ? "" : ", certificates: {apiserver: 2099-01-01}")}"
+      }
+      return "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nmetadata: {name: shop}\n"
+        + "spec: {etcd: stacked, controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}}\n"
+    }
+    let text = try ManagingToolLawTests.run(
+      ["diff", "a.yaml", "b.yaml"], ["a.yaml": spec(datedNodes: 1), "b.yaml": spec(datedNodes: 3)]
+    ).words
+    #expect(text.contains("certificates that can be lost") && !text.contains("worse"), "\(text)")
+  }
+
   @Test(
     .slow,
     arguments: ["kubeadm,nginx,keepalived", "kubeadm,kube-vip", "rke2,haproxy,keepalived", "talos"])
@@ -41,6 +79,8 @@ import Testing
       }
       guard files.contains("kubeadm.yaml") else { continue }
       let config = try String(contentsOf: directory.file("out/n2/kubeadm.yaml"), encoding: .utf8)
+      let check = try #require(text.firstRange(of: "ip -o address show to 10.3.0.2"))
+      #expect(text[check.upperBound...].prefix(600).contains("kubeadm reset -f"), "\(dead)")
       // The credentials and the endpoint come from the join command.
       for line in config.split(separator: "\n") where !line.contains(/#|apiServerEndpoint/) {
         #expect(text.contains(line), "\(dead): \(line)")
