@@ -6,6 +6,5 @@ exclude:
   - examples/good/*
   - "!examples/good/stacked-3"
   - "!examples/good/three-zones"
-  - examples/*/*/expected/
   - Tests/
   - Benchmarks/

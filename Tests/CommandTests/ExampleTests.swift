@@ -81,7 +81,7 @@ import Testing
     for (file, words) in Self.commands(for: example) {
       let printed = try Haplan.run(words, env: ["COLUMNS": "80"]).stdout
       let output = file.hasSuffix(".html") ? Self.withoutAssets(printed) : printed
-      let place = example.url.appendingPathComponent("expected/\(file)")
+      let place = example.recordings.appendingPathComponent(file)
       if Self.isRecording {
         try FileManager.default.createDirectory(
           at: place.deletingLastPathComponent(), withIntermediateDirectories: true)
@@ -96,7 +96,7 @@ import Testing
 
   @Test(arguments: Example.all)
   func `has no recording that is not compared`(_ example: Example) throws {
-    let files = try FileManager.default.contentsOfDirectory(atPath: example.url.path + "/expected")
+    let files = try FileManager.default.contentsOfDirectory(atPath: example.recordings.path)
     #expect(Set(files) == Set(Self.commands(for: example).map(\.file)))
   }
 
@@ -107,20 +107,22 @@ import Testing
     for words in [["check"], ["check", "-o", "json"], ["check", "-o", "concise"]] {
       let result = try Haplan.run(words + level + [example.path])
       #expect(result.status == (example.kind == .bad ? 1 : 0), "\(result.stderr)")
-      // A recorded migration page shows commands, so the scan reports it as documentation.
-      #expect(result.stderr.split(separator: "\n").allSatisfy { $0.contains("/migrate.md") })
+      #expect(result.stderr == "")
     }
     #expect(try Haplan.run(["table", example.path]).status == 0)
   }
 
   @Test(.slow, arguments: Example.all)
   func `recorded output is not read as input`(_ example: Example) throws {
-    let result = try Haplan.run(["check", "-o", "json", example.path])
+    let directory = try TemporaryDirectory()
+    try FileManager.default.copyItem(at: example.url, to: directory.file("site"))
+    try FileManager.default.copyItem(at: example.recordings, to: directory.file("site/expected"))
+    let result = try Haplan.run(["check", "-o", "json", "site"], cwd: directory.url)
     let summary = try #require(try result.json()["summary"] as? [String: Any])
     // Files that another file references do not count as separate inputs.
     let files = try #require(summary["files"] as? Int)
     #expect((1...(try example.inputs().count)).contains(files))
-    #expect(!result.stdout.contains("\(example.path)/expected"))
+    #expect(!result.stdout.contains("site/expected"))
   }
 
   @Test(.slow, arguments: Example.all.filter { $0.kind == .stock })

@@ -112,8 +112,7 @@ import Testing
     let result = try Haplan.run(["inputs", "-o", "json", example.path])
     let inputs = try #require(try result.json()["inputs"] as? [[String: Any]])
     #expect(result.status == 0)
-    // Recorded migration pages show commands, so the scan ignores them as documentation.
-    for input in inputs where (input["path"] as? String)?.contains("/expected/") != true {
+    for input in inputs {
       #expect(["read", "read-with"].contains(input["status"] as? String))
       let isSilent = (input["formats"] as? [[String: String]])?.isEmpty == true
       #expect(isSilent || (input["clusters"] as? [String])?.isEmpty == false)
@@ -122,6 +121,6 @@ import Testing
     }
     let text = try Haplan.run(["inputs", example.path])
     #expect(text.status == 0)
-    #expect(text.stderr.split(separator: "\n").allSatisfy { $0.contains("/expected/") })
+    #expect(text.stderr == "")
   }
 }

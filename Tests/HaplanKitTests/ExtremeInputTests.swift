@@ -22,8 +22,7 @@ import Testing
       .appendingPathComponent("../../examples").standardizedFileURL
     let walk = FileManager.default.enumerator(at: top, includingPropertiesForKeys: nil)
     let files = (walk?.allObjects as? [URL] ?? []).filter { file in
-      !file.path.hasSubstring("/expected/")
-        && ["yaml", "cfg", "conf", "service"].contains(file.pathExtension)
+      ["yaml", "cfg", "conf", "service"].contains(file.pathExtension)
     }
     return files.sorted { $0.path < $1.path }
   }()

@@ -22,7 +22,7 @@ import Testing
       at: directory.file("out/README.md"), to: directory.file("out/SETUP.md"))
     let written = try FileManager.default.subpathsOfDirectory(atPath: directory.file("out").path)
     let kept = try FileManager.default.subpathsOfDirectory(atPath: example.path).filter {
-      $0 != "README.md" && !$0.hasPrefix("expected")
+      $0 != "README.md"
     }
     #expect(written.sorted() == kept.sorted())
     for path in kept where !path.isEmpty {

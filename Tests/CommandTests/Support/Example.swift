@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// A directory under `examples/` with a README, inputs, and the recorded output.
+/// A directory under `examples/` with a README and inputs.
 struct Example: CustomStringConvertible {
   enum Kind: String, CaseIterable { case good, bad, stock }
 
@@ -11,6 +11,8 @@ struct Example: CustomStringConvertible {
   var path: String { "examples/\(kind.rawValue)/\(name)" }
   var description: String { path }
   var url: URL { Haplan.root.appendingPathComponent(path) }
+  /// The directory with the example's recorded output.
+  var recordings: URL { Haplan.root.appending(path: "Tests/Recordings/\(kind.rawValue)/\(name)") }
 
   /// Every example, sorted.
   static let all: [Example] = Kind.allCases.flatMap { kind in
@@ -19,13 +21,13 @@ struct Example: CustomStringConvertible {
     return names.filter { !$0.hasPrefix(".") }.sorted().map { Example(kind: kind, name: $0) }
   }
 
-  /// Returns the relative paths of the input files, excluding the README and recorded output.
+  /// Returns the relative paths of the input files, excluding the README.
   func inputs() throws -> [String] {
     try FileManager.default.subpathsOfDirectory(atPath: url.path).filter { path in
       var isDirectory: ObjCBool = false
       let place = url.appendingPathComponent(path).path
       return FileManager.default.fileExists(atPath: place, isDirectory: &isDirectory)
-        && !isDirectory.boolValue && path != "README.md" && !path.hasPrefix("expected/")
+        && !isDirectory.boolValue && path != "README.md"
     }.sorted()
   }
 }

@@ -64,7 +64,7 @@ enum LawCorpus {
         name in
         let directory = "\(root)/\(kind)/\(name)"
         let paths = (fixture { try manager.subpathsOfDirectory(atPath: directory) }).sorted()
-        let files = paths.filter { $0 != "README.md" && !$0.hasPrefix("expected") }.compactMap {
+        let files = paths.filter { $0 != "README.md" }.compactMap {
           path -> (path: String, text: String)? in
           let file = URL(filePath: "\(directory)/\(path)", directoryHint: .checkFileSystem)
           return file.hasDirectoryPath
