@@ -2,6 +2,7 @@
 # `haplan check .` covers two examples that are meant to be copied.
 exclude:
   - examples/bad/
+  - examples/starters/
   - examples/stock/
   - examples/good/*
   - "!examples/good/stacked-3"

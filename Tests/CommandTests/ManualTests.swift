@@ -5,7 +5,7 @@ import Testing
 /// Runs every command that the README and docs show with output, in order, in one directory for each
 /// page. Set HAPLANTEST_RECORD=1 to update the output in the pages.
 @Suite struct ManualTests {
-  static let pages = ["README.md"] + markdownFiles(in: "docs")
+  static let pages = ["README.md", "examples/README.md"] + markdownFiles(in: "docs")
 
   /// Every page whose links are checked.
   static let linkedPages =
@@ -43,13 +43,14 @@ import Testing
     return (directory, environment)
   }
 
-  /// A YAML block that starts with a comment such as `# cluster.yaml` is saved as that file.
+  /// A YAML, INI or text block that starts with a comment such as `# cluster.yaml` is saved as that file.
   @Test(arguments: Sample.isPartial ? ["README.md"] : pages)
   func `console blocks match the real output`(_ page: String) throws {
     let url = Haplan.root.appending(path: page)
     let lines = try String(contentsOf: url, encoding: .utf8).components(separatedBy: "\n")
     let (directory, environment) = try place(
       hasExamples: lines.contains { $0.hasPrefix("$ ") && $0.contains("examples/") })
+    var workingDirectory = directory.file("work")
     var result: [String] = []
     var isConsole = false
     var isSkipping = false
@@ -58,11 +59,14 @@ import Testing
         isSkipping = true
         result.append(line)
         let run = try Haplan.shell(
-          "exec 2>&1; \(line.dropFirst(2))", [], env: environment, cwd: directory.file("work"))
+          "exec 2>&1; \(line.dropFirst(2))", [], env: environment, cwd: workingDirectory)
+        if let path = line.wholeMatch(of: /\$ cd (\S+)/)?.1 { workingDirectory.append(path: path) }
         result += run.stdout.isEmpty ? [] : run.stdout.dropLast().components(separatedBy: "\n")
         continue
       }
-      if line == "```yaml", let name = lines[index + 1].wholeMatch(of: /# (\S+\.yaml)/)?.1 {
+      if ["```yaml", "```ini", "```text"].contains(line),
+        let name = lines[index + 1].wholeMatch(of: /# (\S*\.\w+)/)?.1
+      {
         let block = lines[(index + 1)...].prefix { $0 != "```" }
         try directory.write("work/\(name)", block.joined(separator: "\n") + "\n")
       }
@@ -80,6 +84,14 @@ import Testing
       if shown != printed { break }
     }
     #expect(Self.isRecording || lines.count == result.count)
+  }
+
+  @Test func `the example repository has the workflow that init writes`() throws {
+    let url = Haplan.root.appending(
+      path: "examples/starters/repository/.github/workflows/haplan.yml")
+    let workflow = try Haplan.run(["init", "--ci", "github", "--print"]).stdout
+    if Self.isRecording { try workflow.write(to: url, atomically: true, encoding: .utf8) }
+    #expect(try String(contentsOf: url, encoding: .utf8) == workflow)
   }
 
   /// Returns the lines of a page that are outside code blocks.

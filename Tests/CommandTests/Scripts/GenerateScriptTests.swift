@@ -7,6 +7,7 @@ import Testing
     let checkout = try TemporaryDirectory()
     let list = "Tools/data/interface.txt"
     try checkout.write(list, "# A comment.\nhaplan check --lost\n")
+    try checkout.write("examples/README.md", "# Examples\n")
     for kind in ["good", "bad", "stock"] {
       try checkout.write("examples/\(kind)/empty/README.md", "# Empty\n")
     }

@@ -15,7 +15,6 @@ struct DetectionTests {
     let paths = FileManager.default.enumerator(
       at: top.appendingPathComponent(directory), includingPropertiesForKeys: nil)
     return (paths?.allObjects ?? []).compactMap { $0 as? URL }
-      .filter { !$0.path.contains("/expected") }
       .compactMap { url in
         (try? Data(contentsOf: url)).map {
           SourceFile(id: FileID(0), path: url.path, bytes: Array($0))
