@@ -1,4 +1,7 @@
 /// The named rules that decide what happens to a file. The raw values appear in the output.
+///
+/// Files are first grouped by directory, and `LinkRules` then joins the groups. A group that fits several
+/// clusters equally well joins none. A file that is passed by name never becomes a fragment.
 package enum AssemblyRule: String, CaseIterable, Sendable {
   // Rules that put a file into a cluster.
   case primary, declared, merge, sources, reference, directory
@@ -25,8 +28,10 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case kustomizeBase = "kustomize-base"
   case unitOverride = "unit-override"
   case sameMachines = "same-machines"
+  /// A plain list of hosts, if a file nearby describes nodes with the same addresses or, failing that, names.
   case sameHosts = "same-hosts"
   case olderVersion = "older-version"
+  /// Terraform's count is still used if no other file has one.
   case terraformCount = "terraform-count"
   case marker
   case scriptCopy = "script-copy"
@@ -34,9 +39,12 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case helperScript = "helper-script"
   case alternativeScript = "alternative-script"
   case repeatedPage = "repeated-page"
-  case inactive, leftover
+  case inactive
+  /// Applies only if the list's installer writes such configs, or the address is in another network.
+  case leftover
 
-  // Rules that keep a file out of every cluster.
+  // Rules that keep a file out of every cluster. A backup, or a spec among examples, is still used if it
+  // describes another cluster.
   case backup, example, documentation, template, encrypted, kubelet
   case testData = "test-data"
   case unrelatedEtcd = "unrelated-etcd"
@@ -112,7 +120,9 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   /// The rules that link one candidate to another.
   package static var linkRules: [AssemblyRule] { LinkRules.all.map { $0.name } }
 
-  /// Whether the rule links files without any evidence in their content.
+  /// Whether the rule links files without any evidence in their content. Each use is reported. A guess never
+  /// joins a load balancer whose private addresses are all outside the cluster's /16 networks, and never
+  /// makes the cluster count as down.
   package var isGuess: Bool { [.similarPath, .onlyCluster, .onlyLoadBalancer].contains(self) }
 
   /// Whether the file's content is still checked through another file, so that no notice is needed.
