@@ -9,7 +9,8 @@ struct MachineRebuild {
 
   /// The name of a stage in a repair procedure.
   enum Part: Sendable {
-    case kubeadm, etcd, controlPlaneUnits, balancer, kubeVIP, rancher(ManagingTool)
+    case kubeadm, etcd, controlPlaneUnits, stackedControlPlane, balancer, kubeVIP, rancher(
+      ManagingTool)
   }
 
   /// Returns a stage, or `nil` if this machine does not need it.
@@ -18,7 +19,8 @@ struct MachineRebuild {
     switch part {
     case .kubeadm: return kubeadm(version: version.flatMap { KubernetesVersion.parse($0) })
     case .etcd: return etcdPreparation
-    case .controlPlaneUnits: return .controlPlaneUnits
+    case .controlPlaneUnits: return controlPlaneUnits
+    case .stackedControlPlane: return stackedControlPlane
     case .balancer: return balancer
     case .kubeVIP:
       guard cluster?.balancers.contains(where: { $0.kind == .kubeVIP }) != false else { return nil }
@@ -30,6 +32,13 @@ struct MachineRebuild {
     case .rancher(let tool):
       var stage = MachineStage.rancher(tool, version: version ?? "vX.Y.Z")
       if version == nil { stage.start[0] += "  # replace: your version" }
+      let directory = "/etc/rancher/\(tool.option)"
+      let tokenFile = "$(sed -n 's/^token-file://p' \(directory)/config.yaml | xargs)"
+      stage.checks = [
+        RepairProcedure.check(
+          "grep -rqs ^token: \(directory) || [ -s \"\(tokenFile)\" ]",
+          else: "the config has no token or token file")
+      ]
       return stage
     }
   }
@@ -38,6 +47,47 @@ struct MachineRebuild {
     KubeadmNode(
       name: machine.machine, address: address, domains: machine.domains, version: version
     ).joining
+  }
+
+  /// The command lines of the Kubernetes servers on this machine.
+  private var servers: [Invocation] {
+    cluster?.invocations.filter {
+      $0.component != .etcd && [nil, machine.machine].contains($0.machine)
+    } ?? []
+  }
+
+  /// The three units, which wait for the credentials that their flags name.
+  private var controlPlaneUnits: MachineStage {
+    let flags = [
+      "tls-cert-file", "service-account-signing-key-file", "etcd-certfile", "kubeconfig",
+    ]
+    let paths = servers.flatMap { server in flags.compactMap { server.flag($0)?.flag.text } }
+    var stage = MachineStage.controlPlaneUnits
+    stage.prerequisites +=
+      " Give the machine its own certificates and kubeconfigs, and the cluster's CAs and service account keys."
+      + " The README from `haplan plan` has the commands that create them."
+    stage.checks = paths.filter { $0.hasPrefix("/") }.uniqued.map { Visible.text($0) }.map {
+      RepairProcedure.check(
+        "[ -s \(ShellWord.quoted($0)) ]", else: "restore the certificates and kubeconfigs")
+    }
+    return stage
+  }
+
+  /// The Kubernetes servers that share a machine with a manually managed etcd member.
+  private var stackedControlPlane: MachineStage? {
+    guard let cluster, machine.isStacked,
+      cluster.apiServers.contains(where: {
+        $0.node.map { cluster.nodes[$0].name } == machine.machine
+      })
+    else { return nil }
+    let layers = cluster.invocations(of: .apiServer).flatMap(\.layers)
+    if layers.contains(where: { cluster.flagSets[$0].format == .systemdUnit }) {
+      return controlPlaneUnits
+    }
+    return MachineStage(
+      prerequisites:
+        "If the machine is new, install and start kube-apiserver, kube-controller-manager and kube-scheduler in "
+        + "the same way as on the other nodes, with its own certificates and kubeconfigs.")
   }
 
   /// The machine's address, which only the load balancers' backends may have.

@@ -141,7 +141,7 @@ extension MachineStage {
   /// (docs/operations/nodes.md). Its join_etcd_member.yml names the existing members by their position.
   static func kubespray(joining hosts: String) -> (change: String, commands: [String]) {
     (
-      "list \(hosts) in the inventory, last in each group, because the playbook relies on the first host. "
+      "list \(hosts) in the inventory with all host variables, such as ip and node_labels. Put new hosts last in each group, because the playbook relies on the first host. "
         + "Also remove etcd_member_name from all hosts, because it can give two members one name",
       [
         "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",

@@ -28,7 +28,8 @@ extension RepairProcedure {
       .init(
         "Join a clean machine in place of {node}", on: .node,
         note:
-          "Its config needs the same token and settings, but with \(server) and without cluster-init.",
+          "Its config needs the same settings, but with \(server) and without cluster-init. Unless it has the `token`, "
+          + "copy {data}/server/token from {survivor} to /etc/rancher/\(program)/token, and set `token-file` to that path.",
         building: .rancher(isRKE2 ? .rke2 : .k3s)), restoreBalancer,
     ]
     let reset: [Step] = [

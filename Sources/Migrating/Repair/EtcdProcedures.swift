@@ -2,7 +2,9 @@
 extension RepairProcedure {
   static let etcd: [State: RepairProcedure] = [
     .lostQuorum: .init(
-      steps: recovery(then: rejoin.repeated(for: .rejoining)), link: recoveryPage, isTested: true),
+      steps: recovery(
+        then: rejoin.repeated(for: .rejoining) + [restoreControlPlane].repeated(for: .dead)),
+      link: recoveryPage, isTested: true),
     .deadNode: manualNode,
     .noSpace: freeSpace,
     .expiredCertificates: .init(
@@ -125,6 +127,9 @@ extension RepairProcedure {
       building: .kubeadm, isIrreversible: true),
     restoreBalancer, .init("Restore kube-vip on {node}", on: .node, building: .kubeVIP),
   ]
+
+  private static let restoreControlPlane = Step(
+    "Restore the control plane on {node}", on: .node, building: .stackedControlPlane)
 
   static let restoreBalancer = Step(
     "Restore the load balancer on {node}", on: .node, building: .balancer)

@@ -15,8 +15,6 @@ extension RepairProcedure {
         deletion,
         .init(
           "Start the control plane on a new {node}", on: .node,
-          note:
-            "Give the machine the old address, its own certificates and kubeconfigs, and the cluster's CAs and service account keys.",
           building: .controlPlaneUnits), restoreBalancer,
       ].repeated(for: .dead), on: .workstation, by: [isSameCluster]),
     link: "https://kubernetes.io/docs/setup/best-practices/certificates/")

@@ -149,7 +149,12 @@ struct RepairSubjects {
     if let stage, !stage.restoreCommands.isEmpty {
       commands = [Shell.stop] + stage.checks + commands + stage.fileChecks + stage.start
     }
-    let notes = [Self.filled(step.note, prose), stage?.restoreNote ?? ""].filter { !$0.isEmpty }
+    let needsID = node.id == nil && step.commands.contains { $0.hasSubstring("{id}") }
+    let idNote =
+      needsID ? "Look up the member's ID in the member list, and use it in place of MEMBER_ID." : ""
+    let notes = [Self.filled(step.note, prose), idNote, stage?.restoreNote ?? ""].filter {
+      !$0.isEmpty
+    }
     return RepairScript.Step(
       title: Self.filled(step.title, prose), note: notes.joined(separator: " "),
       machines: machines, commands: Shell.chained(commands),

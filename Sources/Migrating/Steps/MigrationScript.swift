@@ -36,7 +36,7 @@ extension MigrationContext {
       case .promote(let index):
         var promotion = promote(index, before, after)
         if number == lastPromotion { promotion.run += newEndpoints(after) }
-        steps.append(promotion)
+        steps += [promotion] + restoreServer(beside: index, after)
       case .removeMember(let index): steps += removeMember(index, before, after)
       case .setServers(let index): steps += setServers(index, before, after)
       case .addServer(let index): steps += addServer(index, before, after)

@@ -71,6 +71,25 @@ extension MigrationContext {
 
   // MARK: Machines
 
+  /// Returns the step that rebuilds the rest of a control-plane node once its dead member has been replaced.
+  func restoreServer(beside index: Int, _ state: MigrationState) -> [Step] {
+    let member = member(index)
+    let rebuild = MachineRebuild(machine: member, cluster: from)
+    guard sides.problem.members[index].before == .voter, !isAlive(index),
+      let controlPlane = rebuild.stage(.stackedControlPlane)
+    else { return [] }
+    var step = step(.addAPIServer, member.machine, state, state)
+    step.duringNote = "skip this step if only etcd has failed on \(member.machine)"
+    let stages = [controlPlane, rebuild.stage(.balancer), rebuild.stage(.kubeVIP)]
+    step.run = stages.compactMap(\.self).flatMap { build($0, on: member) }
+    step.waitUntil = "the API server on \(member.machine) is ready"
+    step.timeout = "10m"
+    step.verify = [readyz(member)]
+    step.ifItFails = "etcd is not affected, so fix the cause and repeat the step"
+    step.typicalDuration = "minutes"
+    return [step]
+  }
+
   func addServer(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let server = server(index)
     var step = step(.addAPIServer, server.name, before, after)

@@ -65,7 +65,10 @@ import Testing
 
   @Test(
     .slow,
-    arguments: ["kubeadm,nginx,keepalived", "kubeadm,kube-vip", "rke2,haproxy,keepalived", "talos"])
+    arguments: [
+      "kubeadm,nginx,keepalived", "kubeadm,kube-vip", "rke2,haproxy,keepalived", "talos",
+      "systemd,keepalived",
+    ])
   func `a repair restores every file of the machine`(tools: String) throws {
     let directory = try plan(tools)
     let files = try FileManager.default.subpathsOfDirectory(atPath: directory.file("out/n2").path)
@@ -74,8 +77,12 @@ import Testing
       #expect(text.contains("haplan status live:"))
       // An `&&` inside a comment would let the next command run after a failed check.
       #expect(!text.contains(/# replace: .*&&/))
+      #expect(text.contains("server/token from n1") == tools.hasPrefix("rke2"))
       for file in files where file != "kubeadm.yaml" {
-        #expect(text.contains("/\(file)"), "\(dead): \(file)")
+        let name =
+          file == "etcd.service"
+          ? "etcd unit" : "/" + file.replacing(/kube-.*\.service/, with: "kube-*.service")
+        #expect(text.contains(name), "\(dead): \(file)")
       }
       guard files.contains("kubeadm.yaml") else { continue }
       let config = try String(contentsOf: directory.file("out/n2/kubeadm.yaml"), encoding: .utf8)
