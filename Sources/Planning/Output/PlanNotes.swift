@@ -20,10 +20,13 @@ extension Plan {
   private var readingNotes: [String] {
     guard let servers = request.servers else { return [] }
     let excluded = servers.excluded.map { "\($0.name) (\($0.reason))" }
+    let hasRoles = request.zones.flatMap(\.machines).contains {
+      $0.role != nil && !servers.running.contains($0.name)
+    }
     let uncovered = servers.uncoveredLevels.map { level in
       "The plan does not survive the loss of any 1 \(Words.noun(forDomainType: level)), because "
         + (isProven
-          ? "no choice of these servers does."
+          ? "no choice of these servers does\(hasRoles ? " with the roles in the list" : "")."
           : "the search stopped before it found such a choice.")
     }
     let removed =

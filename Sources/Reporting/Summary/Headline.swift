@@ -161,14 +161,24 @@ struct Headline {
     let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
     let count = row?.figures?.guaranteed
     if count == 0, !assessment.acceptsSingleDomain(at: main) { return notSurvivedClause(main) }
-    let proven = row?.isUpperBound == false && count != 0 ? count : nil
+    // The other types nest inside the widest one, but power feeds can cross them all.
+    let crossing = cluster.levels.first { $0 != main && [$0, main].contains("power") }
+    let survived = [main, crossing].compactMap(\.self).map(survivedClause).joined()
     // Skip a level with only one domain, since losing it is obviously fatal.
     let fatal = cluster.levels.first { level in
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
-    return (proven.map { " or any \(Words.counted($0, Words.noun(forDomainType: main)))" } ?? "")
-      + (fatal.map(notSurvivedClause) ?? "")
+    return survived + (fatal.map(notSurvivedClause) ?? "")
+  }
+
+  /// Returns an empty string unless the loss of such a domain is proven to be survived.
+  private func survivedClause(_ level: String) -> String {
+    guard let row = assessment.tolerance(of: .controlPlane, against: .domain(level)),
+      !row.isUpperBound,
+      let count = row.figures?.guaranteed, count > 0
+    else { return "" }
+    return " or any \(Words.counted(count, Words.noun(forDomainType: level)))"
   }
 
   private func notSurvivedClause(_ level: String) -> String {

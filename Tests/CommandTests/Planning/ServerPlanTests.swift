@@ -98,7 +98,9 @@ import Testing
     #expect(result.stdout.contains(expected), "\(result.stdout.prefix(400))")
   }
 
-  @Test(arguments: [("zone: {name: d#}", "zone"), ("power: d#", "power feed")])
+  @Test(arguments: [
+    ("zone: {name: d#}", "zone"), ("power: d#, rack: r#", "power feed or any 1 rack"),
+  ])
   func `the headline names the failure domain`(field: String, noun: String) throws {
     let list = (1...3).map {
       "- {name: s#, ip: 10.4.0.#, \(field)}\n".replacing("#", with: "\($0)")
@@ -106,6 +108,23 @@ import Testing
     let result = try Haplan.run(
       ["plan", "-", "--vip", "10.4.0.9", "-o", "text"], text: list.joined())
     #expect(result.stdout.contains("any 1 machine or any 1 \(noun)\n"), "\(result)")
+  }
+
+  @Test func `a host in a maintenance group is skipped`() throws {
+    let hosts = "[servers]\n" + (1...4).map { "s\($0) ansible_host=10.4.0.\($0)\n" }.joined()
+    let text = try ManagingToolLawTests.run(
+      ["plan", "hosts.ini", "-o", "text"], ["hosts.ini": hosts + "[maintenance]\ns1\n"]
+    ).words
+    #expect(
+      text.contains("Skipped: s1 (maintenance)") && text.contains("s4 control plane"), "\(text)")
+  }
+
+  @Test func `check and plan read the same hosts from a spreadsheet`() throws {
+    let files = ["vms.csv": "Name,ESXi Host,Role\na,h1,master\nb,h1,master\nc,h2,master\nd,h3,\n"]
+    let check = try ManagingToolLawTests.run(["check", "vms.csv"], files).words
+    let plan = try ManagingToolLawTests.run(["plan", "vms.csv", "-o", "text"], files).words
+    for text in [check, plan] { #expect(text.contains("but not of host h1"), "\(text)") }
+    #expect(plan.contains("with the roles in the list"))
   }
 
   @Test func `a single node keeps the rack in its inventory`() throws {

@@ -37,12 +37,22 @@ package enum MachineListFormat: Format {
     let marks = "|;,".utf8.filter(file.bytes[line].contains)
     return (marks + [nil]).lazy.map { mark in
       let cells = TextTable.cells(of: line, in: file, by: mark).map(\.value)
-      return (cells.map { columns[$0.inLowercase] ?? "" }, cells.contains("NAME") ? 0 : mark)
+      return (cells.map(column), cells.contains("NAME") ? 0 : mark)
     }.first { names, mark in
       // In a sentence, most words are not column names.
       mark != 0 && (names.contains("NAME") || names.contains("COUNT")) && names.contains("ROLES")
         && (mark != nil || names.count(where: \.isEmpty) * 2 <= names.count)
     }
+  }
+
+  /// The failure-domain types that are read from the same columns as in a server list.
+  private static let domainTypes = ["rack", "chassis", "hypervisor", "host"]
+
+  /// Returns kubectl's name for a column, or its failure-domain type, or else an empty string.
+  private static func column(headed heading: String) -> String {
+    columns[heading.inLowercase] ?? ServerColumn(heading: heading)?.level.flatMap {
+      domainTypes.contains($0) ? $0 : nil
+    } ?? ""
   }
 
   /// Returns whether a line has a word that starts a role column, and one that starts a name or count
@@ -117,7 +127,13 @@ package enum MachineListFormat: Format {
     }
     return (counted ?? cell.pieces).compactMap { name in
       row["NAME"] = name.map { String($0.drop { $0 == " " }) }
-      return NodeTableFormat.node(row)
+      var node = NodeTableFormat.node(row)
+      // In a row for several machines, a cell does not say which of them is where.
+      if (counted ?? cell.pieces).count == 1 {
+        node?.domains += domainTypes.compactMap { type in row[type].map { FailureDomain(type, $0) }
+        }
+      }
+      return node
     }
   }
 }

@@ -23,7 +23,7 @@ enum ServerColumn: Equatable {
     ),
     (.domain("power"), "power powerfeed feed powerfeeds feeds powercircuit circuit pdu"),
     (.domain("site"), "site"), (.domain("rack"), "rack cabinet"),
-    (.domain("chassis"), "chassis enclosure"),
+    (.domain("hypervisor"), "hypervisor"), (.domain("chassis"), "chassis enclosure"),
     (.domain("region"), "region"), (.domain("building"), "building"),
   ]
 

@@ -5,6 +5,11 @@ enum ServerRows {
   /// The headings must be within this many lines, which leaves room for a title.
   private static let maxTitleLines = 10
 
+  /// The inventory groups whose hosts cannot be used.
+  private static let inactiveGroups = [
+    "maintenance", "offline", "reserved", "retired", "decommissioned", "disabled", "broken",
+  ]
+
   /// Returns the rows below the first line that has a heading for names or addresses.
   static func ofSpreadsheet(_ file: SourceFile) -> [DataTree.Row]? {
     let lines = records(of: file)
@@ -67,9 +72,11 @@ enum ServerRows {
           groups.last { $0.hasPrefix(level) && $0.dropFirst(level.count).first?.isLetter == false }
         )
       }
-      let fromGroups = (places + [("role", group)]).compactMap { key, name in
-        name.map { (key: Located(key, host.span), value: Located($0, host.span)) }
-      }
+      let fromGroups =
+        (places + [("role", group), ("status", groups.last(where: inactiveGroups.contains))])
+        .compactMap { key, name in
+          name.map { (key: Located(key, host.span), value: Located($0, host.span)) }
+        }
       let cells: [(key: Located<String>, value: Located<String>)] =
         [(host.map { _ in "name" }, host)]
         + names.compactMap { name in
