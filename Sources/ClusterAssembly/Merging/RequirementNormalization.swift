@@ -8,7 +8,9 @@ extension Requirements {
     let names = levels + FailureClass.names
     func bare(_ name: String) -> String {
       let name = name.inLowercase
-      return name.hasSuffix("s") ? String(name.dropLast()) : name
+      let singular = name.hasSuffix("s") ? String(name.dropLast()) : name
+      // A description's key `dc` is read as `datacenter`.
+      return singular == "dc" ? "datacenter" : singular
     }
     func called(_ failures: [Failures]) -> [Failures] {
       failures.map { failure in

@@ -17,6 +17,13 @@ import Testing
   private let stacked = "etcd: stacked"
   private let cloud = "loadBalancers: [{name: api, kind: cloud}]"
 
+  @Test func `a requirement can use the description's own key dc`() throws {
+    let text = "masters: [{name: a, dc: x}, {name: b, dc: x}, {name: c, dc: z}]\netcd: stacked\n"
+    let result = try Haplan.run(
+      ["check", "-", "-o", "concise"], text: text + "requirements: {survive: [1 dc]}\n")
+    #expect(result.stdout.contains("is not met: losing datacenter x"), "\(result)")
+  }
+
   @Test(arguments: [
     ("scheduler: {flags: {v: 2}}", "this belongs under `controlPlane`"),
     ("topology: stacked", "this belongs under `etcd`"),

@@ -1,7 +1,6 @@
 import ClusterModel
 
 struct FailureDomainAmbiguous: Rule {
-  /// The failure domain types with a conventional nesting order, widest first. Other types are
   static let about = RuleMetadata(
     name: "failure-domain-ambiguous", category: .failureDomain, grades: [.warning],
     summary: "Two failure domains of the same type have the same name.",
@@ -21,6 +20,9 @@ struct FailureDomainAmbiguous: Rule {
           "controlPlane:", "  nodes:", "    - {name: m1, domains: {hall: x, row: one}}",
           "    - {name: m2, domains: {hall: y, row: ⟦one⟧}}", "etcd: stacked",
           "failureDomains: [hall, row]")),
+      .bad(
+        ExampleCluster.nodes(
+          in: "datacenter: a, rack: r1", "datacenter: b, rack: ⟦r1⟧", "datacenter: c, rack: r2")),
       .good(
         ExampleCluster.nodes(in: "zone: a, rack: a1", "zone: b, rack: b1", "zone: c, rack: c1")),
       .good(
@@ -41,6 +43,10 @@ struct FailureDomainAmbiguous: Rule {
     guard cluster.levels.count > 1 else { return [] }
     let declared = cluster.stated.levels.filter(cluster.levels.contains)
     let order = declared.count > 1 ? declared : Cluster.nestedLevels.filter(cluster.levels.contains)
+    // A site or a data center may be wider or narrower than a zone, but it always holds its racks.
+    if order == ["rack"], let wide = ["datacenter", "site"].first(where: cluster.levels.contains) {
+      return [(wide, "rack")]
+    }
     return Array(zip(order, order.dropFirst()))
   }
 
