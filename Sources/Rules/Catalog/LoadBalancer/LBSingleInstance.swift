@@ -11,7 +11,7 @@ struct LBSingleInstance: Rule {
       """,
     remedy: "Add a second load balancer that shares a virtual IP, or use a managed load balancer.",
     sources: ["kubeadm docs/ha-considerations.md"],
-    tradeoff: .singleInstance,
+    outages: [.otherMachine], tradeoff: .singleInstance,
     examples: [
       .bad(
         ExampleCluster.spec(
