@@ -75,7 +75,8 @@ package struct DrainReport {
     guard let cluster = decision?.assessment.cluster, status != .unknown else { return [] }
     let maintenance = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
     let cutOff = decision.flatMap { ClientWords.note($0.assessment, draining: $0.query.machines) }
-    return maintenance + [cutOff, cluster.dumpAssumption?.text].compactMap(\.self)
+    return maintenance
+      + [cutOff, cluster.dumpAssumption.map { "assumed that \($0.text)" }].compactMap(\.self)
   }
 
   /// The lines that qualify the answer, each with its label.
