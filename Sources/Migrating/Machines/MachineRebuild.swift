@@ -80,10 +80,7 @@ struct MachineRebuild {
         $0.node.map { cluster.nodes[$0].name } == machine.machine
       })
     else { return nil }
-    let layers = cluster.invocations(of: .apiServer).flatMap(\.layers)
-    if layers.contains(where: { cluster.flagSets[$0].format == .systemdUnit }) {
-      return controlPlaneUnits
-    }
+    if cluster.hasUnit(of: .apiServer) { return controlPlaneUnits }
     return MachineStage(
       prerequisites:
         "If the machine is new, install and start kube-apiserver, kube-controller-manager and kube-scheduler in "
@@ -156,6 +153,11 @@ struct MachineRebuild {
 }
 
 extension Cluster {
+  /// Returns whether the input has a systemd unit for a component.
+  func hasUnit(of component: Component) -> Bool {
+    invocations(of: component).flatMap(\.layers).contains { flagSets[$0].format == .systemdUnit }
+  }
+
   /// The check that ends a repair. It reads the machines, because the API does not show a stopped standby.
   var toleranceCheck: MigrationReport.Check {
     let hosts =

@@ -174,10 +174,13 @@ extension MigrationContext {
     ]
   }
 
-  /// The dedicated etcd machine on which etcdctl runs, because the stated certificates are only there.
+  /// The etcd machine on which etcdctl runs, because the stated certificates are only there. A node that
+  /// runs etcd in a pod has no etcdctl.
   var etcdctlHost: String? {
-    guard certificateFiles.isStated, from.hasExternalMembers else { return nil }
-    return retained.map(member).first { !$0.isStacked && $0.peerURL.hasPrefix("https") }?.host
+    guard certificateFiles.isStated else { return nil }
+    let members = retained.map(member).filter { $0.peerURL.hasPrefix("https") }
+    let hasUnits = tool == .none && from.hasUnit(of: .etcd)
+    return (members.first { !$0.isStacked } ?? (hasUnits ? members.first : nil))?.host
   }
 
   /// How etcdctl reaches etcd.

@@ -49,6 +49,11 @@ import Testing
     #expect(text.contains("This assumes that keepalived holds the VIP"))
   }
 
+  @Test func `etcdctl runs on a stacked node, which has the certificates`() throws {
+    let text = try repair("n2", in: plan("systemd,keepalived")).stdout
+    #expect(text.contains("etcdctl() { ssh 10.3.0.1 "))
+  }
+
   @Test func `seeing the certificates of more nodes is not a regression`() throws {
     func spec(datedNodes: Int) -> String {
       let nodes = (1...3).map {
