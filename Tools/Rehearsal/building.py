@@ -76,18 +76,31 @@ def fill_in_credentials(output: str) -> None:
             file.write_text(text)
 
 
+def link_admin_kubeconfig(server: Server) -> None:
+    """The checks use admin.conf, but a control plane under systemd has only super-admin.conf."""
+    if (PLAN / server.name / "kube-apiserver.service").exists():
+        server.output("ln -s super-admin.conf /etc/kubernetes/admin.conf")
+
+
 def build(count: int, options: str) -> list[Server]:
     """Plans for a list of servers, and runs every command in the README."""
     servers = [Server(f"m{n}", f"198.18.0.{n}") for n in range(1, count + 1)]
     (WORK / "servers.json").write_text(json.dumps({
         "name": "lab", "vip": ENDPOINT, "servers": [{"name": s.name, "ip": s.address} for s in servers]}))
     workstation(f"haplan plan servers.json {options} --kubernetes-version $(kubeadm version -o short) --output-folder plan")
+    if "systemd" in options:
+        # kubeadm creates the CAs on the workstation, and needs a default route. No machine has this address.
+        workstation("ip route add default via 198.18.0.253")
     steps = re.findall(r"^On ([^\n]*):\n\n```sh\n(.*?)```", (PLAN / "README.md").read_text(), re.MULTILINE | re.DOTALL)
     for place, script in steps[:-1]:
         if place == "your workstation":
             workstation(script, PLAN)
         for server in (server for server in servers if server.name in re.findall(r"\w+", place)):
+            if "clusterrolebinding" in script:
+                wait_for(lambda: servers[0].call(f"curl -skf -m 3 https://{ENDPOINT}:6443/readyz").returncode == 0, 120)
             fill_in_credentials(server.output(f"set -e; cd {WORK}/home/{server.address}/{server.name}\n{script}"))
+    for server in servers:
+        link_admin_kubeconfig(server)
     KUBECONFIG.write_text(servers[0].output("cat /etc/kubernetes/admin.conf"))
     wait_until_ready(servers)
     # The kubelets report their pods every 10 s.

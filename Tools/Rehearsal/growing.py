@@ -64,6 +64,9 @@ def scenario(init_options: str) -> Callable[[], bool]:
             node.power_off()
             node.power_on()
             wait_until_ready(nodes)
+        # The kubelets report their pods every 10 s.
+        time.sleep(12)
+        workstation("haplan diff new.yaml live:")
         m1.power_off()
         check_data(m2, "without m1")
         join_worker(m2, new_worker)

@@ -166,6 +166,8 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "plan-external": building.scenario(7, "--emit kubeadm,nginx,keepalived --topology external --load-balancers 2"),
     "repair-stacked-node": repairing.scenario(repairing.STACKED, "kubeadm.yaml", 1),
     "repair-stacked-quorum": repairing.scenario(repairing.STACKED, "kubeadm.yaml", 2),
+    "repair-systemd-node": repairing.scenario(repairing.UNITS, "etcd.service", 1),
+    "repair-systemd-quorum": repairing.scenario(repairing.UNITS, "etcd.service", 2),
     "repair-external-member": repairing.scenario(repairing.EXTERNAL, "etcd.service", 1),
     "repair-external-quorum": repairing.scenario(repairing.EXTERNAL, "etcd.service", 2),
     "repair-external-node": repairing.scenario(repairing.EXTERNAL, "kubeadm.yaml", 1),

@@ -6,12 +6,13 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from building import PLAN, Server, build, wait_until_ready, workstation
+from building import PLAN, Server, build, link_admin_kubeconfig, wait_until_ready, workstation
 from growing import EXEC
 from recovering import KUBECTL, Shell, check_data
 from sandbox import WORK, run
 
 STACKED = (3, "--emit kubeadm,nginx,keepalived")
+UNITS = (3, "--emit systemd,keepalived")
 EXTERNAL = (5, "--emit kubeadm,haproxy,keepalived --topology external")
 
 
@@ -29,23 +30,43 @@ def restore_files(instructions: str, server: Server) -> None:
     """Does the manual part of a step: it installs the files that the step names, and no others."""
     own = PLAN / server.name
     for names in re.findall(r"Restore this machine's own (.*?) from your", instructions):
-        for directory, name in re.findall(r"(/etc\S*)/([\w.]+)", names):
+        for directory, name in re.findall(r"(/etc\S*)/([\w.*-]+)", names):
             server.output(f"install -D -m 644 -t {directory} {own}/{name}")
         if "etcd unit" in names:
             server.output(f"install -D -m 644 -t /etc/systemd/system {own}/etcd.service")
         if "certificates" in names:
             server.output(f"mkdir -p /etc/kubernetes && cp -r {own}/pki /etc/kubernetes/")
+    if "The README from `haplan plan` has the commands" in instructions:
+        pattern = rf"On {server.name}:\n\n```sh\n(kubeadm init phase certs apiserver .*?)^install"
+        server.output("set -e\n" + re.findall(pattern, (PLAN / "README.md").read_text(), re.MULTILINE | re.DOTALL)[0])
+        link_admin_kubeconfig(server)
+
+
+def edit_backends(script: str, servers: dict[str, Server]) -> None:
+    """Does the manual part of a backend step, on the machines that it names and that are up."""
+    for verb, backend, sites in re.findall(r"# (add|remove) backend (\S+) \w+ the config of (.*)", script):
+        edit = "s/^#//" if verb == "add" else "s/^/#/"
+        for kind, name in re.findall(r"(nginx|haproxy) on (\w+)", sites):
+            if f"# {name} is down" not in script:
+                config = "/etc/nginx/nginx.conf" if kind == "nginx" else "/etc/haproxy/haproxy.cfg"
+                servers[name].output(f"grep -q {backend} {config} && sed -i '/{backend}/{edit}' {config}")
+                print(f"    edited {config} on {name}", flush=True)
 
 
 def follow_runbook(runbook: dict[str, Any], servers: dict[str, Server]) -> None:
-    """The replacements keep their addresses, so the steps that edit a list of backends need no work."""
+    """Runs the commands and the verification of each step."""
     setup = "\n".join([EXEC, *runbook["environment"], "confirm() { :; }"])
     for step in runbook["steps"]:
         print(f"  {step['title']}", flush=True)
         script = "\n".join(step["run"])
         for name, instructions in re.findall(r"# Prepare (\w+)\. (.*)", script):
             restore_files(instructions, servers[name])
+        edit_backends(script, servers)
         workstation(f"{setup}\n{script}")
+        for check in step["verify"]:
+            # A check that expects a member to be down exits with a failure.
+            if check.get("run") and " except " not in check["expect"]:
+                workstation(f"{setup}\ncheck() {{\n{check['run']}\n}}\nagain check")
 
 
 def follow_procedure(steps: list[dict[str, Any]], servers: dict[str, Server]) -> None:
