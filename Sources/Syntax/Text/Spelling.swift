@@ -1,5 +1,7 @@
 /// Spelling suggestions based on edit distance.
 public enum Spelling {
+  private typealias Letters = (count: Int, kinds: UInt32)
+
   /// Returns the first candidate with the smallest edit distance. The distance may be up to a third
   /// of the word's length (at least 1), but no more than `most`.
   public static func nearest(
@@ -9,7 +11,8 @@ public enum Spelling {
     guard word.unicodeScalars.count <= 64 else { return nil }
     var best: (word: String, distance: Int)?
     let lowercased = word.inLowercase
-    for candidate in candidates where passesPrefilter(within: limit, word, candidate) {
+    let own = letters(of: word)
+    for candidate in candidates where passesPrefilter(within: limit, own, letters(of: candidate)) {
       let distance = distance(lowercased, candidate.inLowercase)
       if distance <= limit, distance < best?.distance ?? .max { best = (candidate, distance) }
     }
@@ -18,19 +21,20 @@ public enum Spelling {
 
   /// Returns whether the edit distance between two words is at most `limit`.
   public static func isWithin(_ limit: Int, _ left: String, _ right: String) -> Bool {
-    passesPrefilter(within: limit, left, right) && distance(left, right) <= limit
+    passesPrefilter(within: limit, letters(of: left), letters(of: right))
+      && distance(left, right) <= limit
   }
 
   /// A fast prefilter on length and letters. A letter that occurs in only one word costs an edit,
   /// and one substitution accounts for at most two such letters.
-  private static func passesPrefilter(within limit: Int, _ left: String, _ right: String) -> Bool {
-    let (left, right) = (letters(of: left), letters(of: right))
-    return abs(left.count - right.count) <= limit
+  private static func passesPrefilter(within limit: Int, _ left: Letters, _ right: Letters) -> Bool
+  {
+    abs(left.count - right.count) <= limit
       && (left.kinds ^ right.kinds).nonzeroBitCount <= 2 * limit
   }
 
   /// Returns a word's length and a case-insensitive bit set of its ASCII characters.
-  private static func letters(of word: String) -> (count: Int, kinds: UInt32) {
+  private static func letters(of word: String) -> Letters {
     var (word, count, kinds) = (word, 0, UInt32(0))
     word.withUTF8 { bytes in
       for byte in bytes where byte & 0xC0 != 0x80 {

@@ -165,12 +165,15 @@ struct DescriptionReader {
   /// Reads the keys that have only one meaning, whatever their section is called. They never
   /// override a statement elsewhere.
   private mutating func readUnambiguousKeys(below section: Entry, _ outer: Scope) {
+    // A section with a number in its key is a machine.
+    guard section.value.kind == .mapping,
+      !section.key.text.contains(where: \.isNumber) || KeyTerms(section.key.text) != nil
+    else { return }
     var scope = outer.entering(KeyTerms(section.key.text) ?? KeyTerms(), at: section.key)
-    // A section with nodes of its own is another cluster, and one with a number is a machine.
+    // A section with nodes of its own is another cluster.
     // A misspelled component is reported instead, because its settings do not apply to the others.
     guard !scope.isIn(.foreign), !HarmlessKeys.contains(section), scope.role != .balancers,
       KeyTerms.corrected(section.key.text).flatMap({ KeyTerms($0) })?.subject == nil,
-      !section.key.text.contains(where: \.isNumber) || KeyTerms(section.key.text) != nil,
       !section.value.entries.contains(where: {
         KeyTerms($0.key.text)?.subject == .controlPlane && $0.value.number != nil
       })
