@@ -28,6 +28,8 @@ package enum PatchAdvice {
     var report = report
     var patches: [String: TopologyPatch?] = [:]
     for index in candidates.prefix(CheckReport.maxFixes) {
+      // `improve` would repeat the same search, unless `--survive` narrows its goal.
+      if report.clusters[index].isSearchExhausted, options.survive.isEmpty { continue }
       let cluster = report.clusters[index].cluster
       guard let path = reading.file(cluster.anchor.file)?.path,
         !options.paths.contains("-"), case .local = reading.sources[path],

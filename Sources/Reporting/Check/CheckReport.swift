@@ -146,6 +146,8 @@ package struct ClusterReport: Sendable {
   @CopyOnWrite package var summary: Summary
   package let conditions: [Condition]
   package let cluster: Cluster
+  /// Whether `addFix` has searched for a change of topology, and found none.
+  package private(set) var isSearchExhausted = false
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 
@@ -164,6 +166,9 @@ package struct ClusterReport: Sendable {
   /// Searches for the smallest fix, and adds it to the summary.
   package mutating func addFix(from assessment: Assessment) {
     summary.fixSteps = assessment.smallestFix
+    isSearchExhausted =
+      summary.fixSteps.isEmpty && cluster.nodes.count <= Assessment.maxMachinesForFix
+      && cluster.stated.outages == nil && assessment.improvement.map { $0.best == nil } == true
   }
 
   /// The name that stored tables and baselines may have for the cluster, if it differs.
