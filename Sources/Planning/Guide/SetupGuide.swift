@@ -19,7 +19,9 @@ struct SetupGuide {
   let files: [Artifact]
 
   /// The tools whose steps `bin/rehearse` follows.
-  private static let rehearsed: Set<ArtifactTool> = [.kubeadm, .haproxy, .nginx, .keepalived]
+  private static let rehearsed: Set<ArtifactTool> = [
+    .kubeadm, .systemd, .haproxy, .nginx, .keepalived,
+  ]
 
   var file: Artifact {
     var blocks = [["# Set up \(Markdown.prose(cluster.request.name))"]]
