@@ -61,7 +61,7 @@ struct MigrationContext {
       : "ssh \(ShellWord.quoted(host)) -- \(command)"
   }
 
-  /// Returns the instructions of a stage, and the command that runs it on a host with these variables.
+  /// Returns the instructions of a stage, and the command that runs it on a machine.
   func build(_ stage: MachineStage, on machine: MigrationElement) -> [String] {
     let note = "Prepare \(machine.machine). \(stage.restoreNote)"
     guard !stage.restoreCommands.isEmpty else {
