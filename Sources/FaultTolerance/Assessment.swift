@@ -214,11 +214,16 @@ package final class Assessment {
     guard !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused),
       status(of: .controlPlane) == .down
     else { return nil }
-    let onceStarted = Assessment(
-      cluster.with(
-        apiServers: cluster.apiServers.map(cluster.afterEtcdStarts),
-        balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: []),
-      rules: rules)
+    let onceStarted = Assessment(cluster.withoutStartupFailures, rules: rules)
     return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
+  }
+}
+
+extension Cluster {
+  /// The cluster once the settings that keep components from starting are fixed.
+  package var withoutStartupFailures: Cluster {
+    with(
+      apiServers: apiServers.map(afterEtcdStarts),
+      balancers: balancers.map { $0.withoutStartupFaults() }, refused: [])
   }
 }

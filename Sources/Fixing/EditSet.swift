@@ -1,4 +1,3 @@
-internal import ClusterFormats
 internal import Syntax
 
 /// A set of non-overlapping edits to several files. It also maps ranges to their edited positions.
@@ -11,7 +10,7 @@ struct EditSet {
   mutating func add(_ edits: [TextEdit], path: (FileID) -> String) -> Bool {
     let isFree = edits.allSatisfy { edit in
       let others = byPath[path(edit.span.file)] ?? []
-      let index = others.insertionIndex(of: edit)
+      let index = others.partitioningIndex { edit.span < $0.span }
       // The edits are sorted and disjoint, so only the two neighbors can overlap.
       return others[max(0, index - 1)..<min(others.count, index + 1)].allSatisfy {
         !$0.span.overlaps(edit.span) && $0.span.start != edit.span.start
@@ -20,7 +19,7 @@ struct EditSet {
     guard isFree else { return false }
     for edit in edits {
       let path = path(edit.span.file)
-      let index = byPath[path, default: []].insertionIndex(of: edit)
+      let index = byPath[path, default: []].partitioningIndex { edit.span < $0.span }
       byPath[path, default: []].insert(edit, at: index)
     }
     return true
@@ -40,38 +39,53 @@ struct EditSet {
     return result + bytes[offset...]
   }
 
-  /// Returns the position of a range after the edits. Text inserted at either end becomes part of
-  /// it.
-  func rangeAfterEdits(_ range: Range<Int>, path: String) -> Range<Int> {
-    var shift = 0
-    var growth = 0
-    var (start, end) = (range.lowerBound, range.upperBound)
-    for edit in byPath[path] ?? [] {
-      let replaced = edit.span.range
-      let grown = edit.replacement.utf8.count - replaced.count
-      if replaced.upperBound < start
-        || (replaced.upperBound == start && !replaced.isEmpty)
-      {
-        shift += grown
-      } else if replaced.lowerBound < end
-        || (replaced.lowerBound == end && replaced.isEmpty)
-      {
-        start = min(start, replaced.lowerBound)
-        end = max(end, replaced.upperBound)
-        growth += grown
+  /// Returns the mapping of a file's ranges to their positions after the edits.
+  func positions(in path: String) -> Positions { Positions(byPath[path] ?? []) }
+
+  struct Positions {
+    private let edits: [TextEdit]
+    /// The total growth of the edits before each index.
+    private var shifts = [0]
+
+    fileprivate init(_ edits: [TextEdit]) {
+      self.edits = edits
+      for edit in edits {
+        shifts.append(
+          shifts[shifts.count - 1] + edit.replacement.utf8.count - edit.span.range.count)
       }
     }
-    return (start + shift)..<max(start + shift, end + shift + growth)
+
+    /// Returns the edits that overlap a range, or that insert text at either of its ends.
+    func edits(at range: Range<Int>) -> ArraySlice<TextEdit> {
+      let first = edits.partitioningIndex { edit in
+        edit.span.end > range.lowerBound
+          || edit.span.range.isEmpty && edit.span.end == range.lowerBound
+      }
+      return edits[first...].prefix { edit in
+        edit.span.start < range.upperBound
+          || edit.span.range.isEmpty && edit.span.end == range.upperBound
+      }
+    }
+
+    /// Returns the position of a range after the edits, including the text that they write at it.
+    func range(after range: Range<Int>) -> Range<Int> {
+      let own = edits(at: range)
+      let start =
+        min(range.lowerBound, own.first?.span.range.lowerBound ?? .max) + shifts[own.startIndex]
+      let end = max(range.upperBound, own.last?.span.range.upperBound ?? 0) + shifts[own.endIndex]
+      return start..<max(start, end)
+    }
   }
 }
 
 extension [TextEdit] {
-  /// Returns the insertion index for an edit in this sorted array, after any equal edits.
-  fileprivate func insertionIndex(of edit: TextEdit) -> Int {
-    var (low, high) = (0, count)
+  /// Returns the index of the first edit that meets a condition, which all later edits must meet too.
+  fileprivate func partitioningIndex(where isPast: (TextEdit) -> Bool) -> Int {
+    var low = 0
+    var high = count
     while low < high {
       let middle = (low + high) / 2
-      if edit.span < self[middle].span { high = middle } else { low = middle + 1 }
+      if isPast(self[middle]) { high = middle } else { low = middle + 1 }
     }
     return low
   }

@@ -30,6 +30,8 @@ struct FixConflict {
   /// The file in which the effect appears.
   let path: String
   let reason: String
+  /// The proposal that causes the effect, if that is clear without trying them one at a time.
+  var culprit: Proposal.Identity?
 
   /// The message and byte range by which a finding is recognized after an edit.
   private struct Place {
@@ -52,36 +54,72 @@ struct FixConflict {
     var message = ""
   }
 
-  /// Returns the conflicts that `edits` cause. `fixed` lists the findings in `before` that the
-  /// edits are meant to resolve.
-  static func all(
-    before: CheckReport, after: CheckReport, edits: EditSet, fixed: [Finding]
-  ) -> [FixConflict] {
+  /// Returns the conflicts that a batch causes. `edits` has all of its edits.
+  static func all(before: FixState, after: FixState, edits: EditSet, batch: [Proposal])
+    -> [FixConflict]
+  {
     let known = Set(
-      before.problems.problems.map { Key(path: $0.path, message: $0.problem.message) })
-    var conflicts = after.problems.problems.filter {
+      before.report.problems.problems.map { Key(path: $0.path, message: $0.problem.message) })
+    let broken = after.report.problems.problems.filter {
       !known.contains(Key(path: $0.path, message: $0.problem.message))
     }.map {
       FixConflict(path: $0.path, reason: "the fix would break the file: \($0.problem.message)")
     }
+    // The clusters of a broken file are missing, whichever proposal is at fault.
+    let missed = broken.isEmpty ? missedGoals(after: after, batch) : []
+    return broken + missed + findingConflicts(before.report, after.report, edits, batch)
+  }
+
+  private static func missedGoals(after: FixState, _ batch: [Proposal]) -> [FixConflict] {
+    let clusters = Dictionary(grouping: after.reading.clusters, by: \.name)
+    return batch.compactMap { proposal in
+      guard let edit = proposal.topology,
+        clusters[edit.change.cluster]?.contains(where: edit.isAchieved) != true
+      else { return nil }
+      return FixConflict(
+        path: proposal.identity.path, reason: TopologyPlan.unsupportedNotation,
+        culprit: proposal.identity)
+    }
+  }
+
+  private static func findingConflicts(
+    _ before: CheckReport, _ after: CheckReport, _ edits: EditSet, _ batch: [Proposal]
+  ) -> [FixConflict] {
+    var conflicts: [FixConflict] = []
     let old = places(before)
     let new = places(after)
-    for finding in fixed {
+    let positions = Dictionary(
+      uniqueKeysWithValues: edits.byPath.keys.map { ($0, edits.positions(in: $0)) })
+    func moved(_ place: Place, in path: String) -> Range<Int> {
+      positions[path]?.range(after: place.range) ?? place.range
+    }
+    for finding in batch.flatMap(\.findings) {
       let (key, place) = place(finding, before)
-      let range = edits.rangeAfterEdits(place.range, path: key.path)
+      let range = moved(place, in: key.path)
       if new[key]?.contains(where: { place.matches($0, movedTo: range) }) == true {
         conflicts.append(.init(path: key.path, reason: "the fix would not resolve the finding"))
       }
     }
+    // A change of topology moves and rewords a cluster's errors, so only their rules are compared.
+    let reshaped = Dictionary(
+      grouping: batch.filter { $0.topology != nil }, by: \.topology?.change.cluster)
+    let oldErrors = Set(
+      before.findings.filter { $0.severity == .error }.map { [$0.cluster, $0.rule] })
     for finding in after.findings where finding.severity == .error {
       let (key, place) = place(finding, after)
-      let isOld = old[key]?.contains { other in
-        other.message == place.message
-          || other.matches(place, movedTo: edits.rangeAfterEdits(other.range, path: key.path))
-      }
+      let culprit = reshaped[finding.cluster]?.first?.identity
+      let isOld =
+        culprit != nil
+        ? oldErrors.contains([finding.cluster, finding.rule])
+        : old[key]?.contains { other in
+          other.message == place.message
+            || other.matches(place, movedTo: moved(other, in: key.path))
+        }
       if isOld != true {
         conflicts.append(
-          .init(path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)"))
+          .init(
+            path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
+            culprit: culprit))
       }
     }
     return conflicts

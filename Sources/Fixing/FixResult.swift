@@ -1,56 +1,109 @@
 package import HaplanKit
 package import Reporting
-package import Rules
+package import Syntax
 
-/// The outcome of the fixes in one run.
+/// The outcome of the edits in one run.
 package struct FixResult {
+  /// The reason why an edit was not made.
+  package enum Obstacle: Hashable, Sendable {
+    /// The fix needs `--unsafe-fixes`, because of this risk.
+    case unsafe(String?)
+    case suggestion
+    /// The edit would do harm, or the file's notation cannot express it.
+    case canceled(String)
+    /// The file must not be written, or could not be.
+    case refused(String)
+
+    package var text: String {
+      switch self {
+      case .unsafe(let risk):
+        "unsafe fix\(risk.map { ", because \($0)" } ?? ""); pass --unsafe-fixes to apply it"
+      case .suggestion: "only a suggestion; apply it manually"
+      case .canceled(let reason), .refused(let reason): reason
+      }
+    }
+
+    package var isRefusal: Bool { if case .refused = self { true } else { false } }
+    package var isCancellation: Bool { if case .canceled = self { true } else { false } }
+  }
+
   /// One fix, applied or not.
   package struct Entry: Hashable, Sendable {
     /// The location as `path:line:column`, before the round that considered the fix.
     package let place: String
-    package let path: String
     package let rule: String
     package let title: String
-    package let safety: Fix.Safety
+    /// Whether the fix needs `--unsafe-fixes`.
+    package let isUnsafe: Bool
     /// The reason why the fix was skipped, or `nil` if it was applied.
-    package internal(set) var reason: String?
-    /// Whether the fix was skipped because its file cannot be written.
-    package var isRefused = false
+    package internal(set) var obstacle: Obstacle?
     /// The paths of the files that the fix changes.
-    package var changed: Set<String> = []
+    let changed: Set<String>
   }
 
-  /// The contents of a file before and after the fixes.
+  /// Some changes to one cluster's topology.
+  package struct TopologyChange: Sendable {
+    package let cluster: String
+    package let path: String
+    /// The changes, as imperatives.
+    package let steps: [String]
+    /// The names that the file now has for new machines.
+    package internal(set) var newNames: [String] = []
+    /// The placeholders that the user must replace.
+    package internal(set) var madeUp: [MadeUpValue] = []
+  }
+
+  /// The topology changes that are left to the user.
+  package struct Unwritten: Sendable {
+    package let change: TopologyChange
+    package let obstacle: Obstacle
+    /// The lines to paste; `nil` if haplan edits no topology in the cluster's format.
+    package let lines: [String]?
+  }
+
+  /// The contents of a file before and after the edits.
   package struct Change: Hashable, Sendable {
     package let path: String
     package let before: [UInt8]
     package let after: [UInt8]
   }
 
+  /// The inputs as read after the edits.
+  package let reading: Reading
+  /// The findings that remain after the edits, without summaries.
+  package let report: CheckReport
   /// The fixes that were applied, in order.
   package internal(set) var applied: [Entry] = []
   /// The fixes that were skipped, in file order.
   package internal(set) var skipped: [Entry] = []
+  package internal(set) var topologyChanges: [TopologyChange] = []
+  package internal(set) var unwritten: [Unwritten] = []
+  /// For `improve`, its answer for each cluster after the edits.
+  package internal(set) var answers: [ImproveReport.Entry] = []
   /// The changed files, sorted by path.
   package internal(set) var changes: [Change] = []
-  /// The inputs as read after the fixes.
-  package internal(set) var reading: Reading
-  /// The findings that remain after the fixes.
-  package internal(set) var report: CheckReport
 
-  /// Returns the result after some files could not be written. Their fixes count as skipped.
+  /// The new contents of the changed files, by path.
+  package var texts: [String: [UInt8]] {
+    Dictionary(uniqueKeysWithValues: changes.map { ($0.path, $0.after) })
+  }
+
+  /// The reasons why the fixes and changes that remain were not made.
+  package var obstacles: [Obstacle] { skipped.compactMap(\.obstacle) + unwritten.map(\.obstacle) }
+
+  /// Returns the result after some files could not be written. Their edits count as skipped.
   package func withoutFiles(_ failures: [(path: String, reason: String)]) -> FixResult {
     var result = self
     let reasons = Dictionary(failures.map { ($0.path, $0.reason) }) { first, _ in first }
     result.changes.removeAll { reasons[$0.path] != nil }
+    result.topologyChanges.removeAll { reasons[$0.path] != nil }
     result.applied = []
     for var entry in applied {
       guard let path = entry.changed.sorted().first(where: { reasons[$0] != nil }) else {
         result.applied.append(entry)
         continue
       }
-      entry.reason = "\(path) \(reasons[path] ?? "")"
-      entry.isRefused = true
+      entry.obstacle = .refused("\(path) \(reasons[path] ?? "")")
       result.skipped.append(entry)
     }
     return result

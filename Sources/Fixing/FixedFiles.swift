@@ -23,6 +23,18 @@ package enum FixedFiles {
     return System.reasonNotToWrite(real).map { "the file \($0)" } ?? encodingRefusal(of: real)
   }
 
+  /// Returns the refusal for a command that writes its edits. Standard input goes to standard output.
+  package static func refusal(for list: InputList, standardInput: String?) -> (String) -> String? {
+    let sources = list.sources
+    var known: [String: String?] = [:]
+    return { path in
+      if path == standardInput { return nil }
+      let reason = known[path] ?? refusal(of: path, from: sources[path])
+      known[path] = .some(reason)
+      return reason
+    }
+  }
+
   /// Returns a reason if an input came from a command or a host, so that not even a patch applies.
   package static func collectionRefusal(of source: InputList.Source) -> String? {
     switch source {
@@ -71,8 +83,7 @@ package enum FixedFiles {
     _ list: InputList, options: Options, after result: FixResult,
     failures: [(path: String, reason: String)]
   ) -> Reading {
-    var texts: [String: [UInt8]] = [:]
-    for change in result.changes { texts[change.path] = change.after }
+    var texts = result.texts
     for failure in failures {
       texts[failure.path] = try? System.read(failure.path, limit: SyntaxLimits.fileBytes)
     }

@@ -7,7 +7,7 @@ enum IgnoreComments {
   /// Returns one comment for each line on which a finding starts, indented like that line. For a
   /// command with continuation lines, the comment goes above its first line. Findings about
   /// suppressions are skipped, and so are JSON files, which cannot have comments.
-  static func proposals(for report: CheckReport, reason: String) -> [Fixer.Proposal] {
+  static func proposals(for report: CheckReport, reason: String) -> [Proposal] {
     let findings = report.findings.filter { $0.category != .suppression }
     let byPlace = Dictionary(grouping: findings) { finding -> Span? in
       guard let file = report.files.file(finding.span.file), !file.looksLikeJSON else { return nil }
@@ -20,7 +20,7 @@ enum IgnoreComments {
       return Span(file.id, max(range.lowerBound, file.byteOrderMarkLength), range.upperBound)
     }
     let lines = byPlace.keys.compactMap(\.self).sorted()
-    return lines.compactMap { line -> Fixer.Proposal? in
+    return lines.compactMap { line -> Proposal? in
       guard let file = report.files.file(line.file), let findings = byPlace[line] else {
         return nil
       }
@@ -31,7 +31,7 @@ enum IgnoreComments {
       let why = reason.isEmpty ? "" : " \(reason)"
       let text = "\(indent)# haplan: ignore[\(names)]\(why)\(isPair ? "\r\n" : "\n")"
       let place = Span(file.id, line.range.lowerBound, line.range.lowerBound)
-      return .init(findings: findings, fix: fix([TextEdit(place, text)]))
+      return Proposal(resolving: findings, by: fix([TextEdit(place, text)]), in: file.path)
     }
   }
 

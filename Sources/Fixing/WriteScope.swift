@@ -11,23 +11,11 @@ struct WriteScope {
   private let namedPaths: Set<String>
 
   init(_ list: InputList) {
-    self.init(
-      scanning: list.inputs.compactMap(\.origin.root).uniqued,
-      naming: list.inputs.filter { $0.origin == .named }.map(\.file.path))
-  }
-
-  /// Creates the scope of the paths on a command line.
-  init(paths: [String]) {
-    self.init(
-      scanning: paths.isEmpty ? ["."] : paths.filter { System.kind(of: $0) == .directory },
-      naming: paths)
-  }
-
-  private init(scanning roots: [String], naming files: [String]) {
+    let roots = list.inputs.compactMap(\.origin.root).uniqued
     directories = roots.compactMap { System.realPath($0.isEmpty ? "." : $0) }.map {
       $0 == "/" ? $0 : $0 + "/"
     }
-    namedPaths = Set(files)
+    namedPaths = Set(list.inputs.filter { $0.origin == .named }.map(\.file.path))
   }
 
   /// Returns the reason why a file must not be changed, or `nil` if it may be.

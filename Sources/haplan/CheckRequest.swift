@@ -1,3 +1,4 @@
+import Discovery
 import Fixing
 import HaplanKit
 import Reporting
@@ -51,34 +52,51 @@ struct CheckRequest {
 
   private func check() throws(ExitStatus) -> Never {
     if isWatching { try watch() }
-    guard let fix else {
-      let reading = try input.read()
-      try finish(reading, Checking.report(of: reading, options: input.options), isWhole: true)
+    let list = Reading.gather(input.options)
+    let reading = Reading.read(list, options: input.options)
+    try input.requireInputs(reading)
+    guard let fix else { try finish(list, reading, isWhole: true) }
+    let (result, failures) = try fix.run(on: list, reading: reading, input)
+    guard !fix.isDiff else {
+      Output.printDiagnostics(result.report.problems)
+      let hasProblems = !result.report.problems.isEmpty
+      Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
     }
-    if fix.isDiff { try fix.printDiff(input) }
-    let left = try fix.write(input)
-    try finish(left.reading, left.report, isWhole: left.isWhole)
+    let left =
+      failures.isEmpty
+      ? result.reading
+      : FixedFiles.reading(list, options: input.options, after: result, failures: failures)
+    try finish(
+      list.with(result.withoutFiles(failures).texts), left,
+      isWhole: failures.isEmpty && !result.obstacles.contains(where: \.isRefusal))
   }
 
   /// The lowest severity that causes exit status 1, or `nil` for `never`.
   private var failingSeverity: Severity? { (failOn ?? .error).severity }
 
-  private func finish(
-    _ reading: Reading, _ report: CheckReport, isWhole: Bool
-  ) throws(ExitStatus) -> Never {
-    let status = try printDiagnostics(report, of: reading, isWhole: isWhole)
-    withExtendedLifetime((reading, report)) { Output.exit(status) }
+  private func finish(_ list: InputList, _ reading: Reading, isWhole: Bool) throws(ExitStatus)
+    -> Never
+  {
+    let report = Checking.report(of: reading, options: input.options)
+    let status = try printDiagnostics(report, of: reading, list, isWhole: isWhole)
+    withExtendedLifetime((list, reading, report)) { Output.exit(status) }
   }
 
   /// Prints the report and returns the exit status.
-  private func printDiagnostics(_ report: CheckReport, of reading: Reading, isWhole: Bool)
-    throws(ExitStatus)
-    -> ExitStatus
+  private func printDiagnostics(
+    _ report: CheckReport, of reading: Reading, _ list: InputList, isWhole: Bool
+  )
+    throws(ExitStatus) -> ExitStatus
   {
     var report = report
     for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
-    report = PatchAdvice.adding(to: report, of: reading, options: input.options)
+    let hasResultLine =
+      ([output] + reports.map(\.format)).contains(.text) && !input.isQuiet && !showsStatistics
+    report = FixAdvice(
+      list, reading: reading, options: input.options, standardInput: input.standardInputPath
+    )
+    .added(to: report, withCounts: hasResultLine)
     let failingSeverity = failingSeverity
     let isFailing = failingSeverity.map { threshold in
       report.findings.contains { $0.severity >= threshold }
@@ -101,14 +119,15 @@ struct CheckRequest {
   private func watch() throws(ExitStatus) -> Never {
     var last: [String: [UInt8]]?
     while true {
-      let reading = Reading.read(input.options)
+      let list = Reading.gather(input.options)
+      let reading = Reading.read(list, options: input.options)
       let texts = reading.textsByPath
       if texts != last {
         last = texts
         if System.isTerminal(1) { try Output.print("\u{1B}[2J\u{1B}[H") }
         if (try? input.requireInputs(reading)) != nil {
           _ = try printDiagnostics(
-            Checking.report(of: reading, options: input.options), of: reading, isWhole: true)
+            Checking.report(of: reading, options: input.options), of: reading, list, isWhole: true)
         }
         Output.notice("watching for changes; press Ctrl-C to stop")
       }

@@ -4,78 +4,98 @@ import HaplanKit
 import Reporting
 import Syntax
 
-/// The edits that `--fix`, `--diff` and `--add-ignore` request before findings are reported.
+/// The edits that `check --fix`, `--diff` and `--add-ignore` request, or `improve --write` and `--diff`.
 struct FixRequest {
   var way: Fixer.Action
   /// Whether to print a diff instead of writing files.
   var isDiff = false
 
-  /// Prints the diff, lists the fixes on standard error, and exits.
-  func printDiff(_ input: InputRequest) throws(ExitStatus) -> Never {
-    let result = try fix(input, Reading.gather(input.options)) { _ in nil }
-    try Output.deliverPatch(
-      of: result.changes, to: input.outputFile, alternative: "use --fix instead")
-    printDiagnostics(result, input)
-    Output.printDiagnostics(result.report.problems)
-    let hasProblems = !result.report.problems.isEmpty
-    Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
-  }
-
-  /// Writes the fixes. Returns the resulting inputs and findings, and whether every write
-  /// succeeded.
-  func write(
-    _ input: InputRequest
-  ) throws(ExitStatus) -> (reading: Reading, report: CheckReport, isWhole: Bool) {
+  /// Prints the patch or writes the files, and lists the edits on standard error. Returns the result,
+  /// and the files that could not be written.
+  func run(on list: InputList, reading: Reading, _ input: InputRequest) throws(ExitStatus)
+    -> (result: FixResult, failures: [(path: String, reason: String)])
+  {
     let standardInput = input.standardInputPath
-    let list = Reading.gather(input.options)
-    if let standardInput, list.isFiltered(standardInput) {
+    if !isDiff, let standardInput, list.isFiltered(standardInput) {
       Output.notice("\(standardInput) is too large to edit")
       throw .impossible
     }
-    let result = try fix(input, list) { path in
-      path == standardInput ? nil : FixedFiles.refusal(of: path, from: list.sources[path])
+    let sources = list.sources
+    let refusal =
+      isDiff
+      ? { FixedFiles.collectionRefusal(of: sources[$0]) }
+      : FixedFiles.refusal(for: list, standardInput: standardInput)
+    let result = Fixer.fix(
+      list, reading: reading, options: input.options, way: way, refusal: refusal)
+    guard !isDiff else {
+      try Output.deliverPatch(
+        of: result.changes, to: input.outputFile, alternative: "use \(writeFlag) instead")
+      printDiagnostics(result, input)
+      return (result, [])
     }
     let failures = FixedFiles.write(result.changes, of: list, except: standardInput)
     for failure in failures { Output.notice("\(failure.path) \(failure.reason)") }
     printDiagnostics(result.withoutFiles(failures), input)
     if let standardInput {
-      let change = result.changes.first { $0.path == standardInput }
-      let text = change?.after ?? result.reading.text(ofInput: standardInput) ?? []
-      try Output.printVerbatim(text)
+      try Output.printVerbatim(
+        result.texts[standardInput] ?? reading.text(ofInput: standardInput) ?? [])
     }
-    guard failures.isEmpty else {
-      let reading = FixedFiles.reading(
-        list, options: input.options, after: result, failures: failures)
-      return (reading, Checking.report(of: reading, options: input.options), false)
-    }
-    return (result.reading, result.report, !result.skipped.contains(where: \.isRefused))
+    return (result, failures)
   }
 
-  private func fix(
-    _ input: InputRequest, _ list: InputList, refusal: @escaping (String) -> String?
-  ) throws(ExitStatus) -> FixResult {
-    let result = Fixer.fix(list, options: input.options, way: way) { path in
-      FixedFiles.collectionRefusal(of: list.sources[path]) ?? refusal(path)
-    }
-    try input.requireInputs(result.reading)
-    return result
-  }
+  private var changesTopology: Bool { if case .improve = way { true } else { false } }
 
-  /// Lists the applied and skipped fixes on standard error.
+  private var writeFlag: String { changesTopology ? "--write" : "--fix" }
+
+  /// Lists the edits that were made, and those that are left to the user.
   private func printDiagnostics(_ result: FixResult, _ input: InputRequest) {
-    guard !input.isQuiet else { return }
-    var (done, one, many) = (isDiff ? "would fix" : "fixed", "fix", "fixes")
-    if case .accept = way { (done, one, many) = ("suppressed", "finding", "findings") }
-    for entry in result.applied {
+    if !input.isQuiet { printEdits(result, input) }
+    for change in result.topologyChanges where !change.madeUp.isEmpty {
+      Output.notice("in \(change.path), replace \(Words.listed(change.madeUp.map(\.note)))")
+    }
+    for unwritten in result.unwritten {
+      let change = unwritten.change
+      let help =
+        unwritten.lines.map {
+          $0.isEmpty
+            ? "edit \(change.path) by hand" : "edit \(change.path) by hand, with these lines:"
+        }
+        ?? "edit it by hand, or use -o yaml to print a spec with the changes"
+      Output.notice(
+        "cannot edit \(change.cluster) to \(Words.listed(change.steps)): \(unwritten.obstacle.text); \(help)"
+      )
+      Output.printToStandardError(
+        (unwritten.lines ?? []).map { "  \(Visible.text($0))\n" }.joined())
+    }
+  }
+
+  private func printEdits(_ result: FixResult, _ input: InputRequest) {
+    // The patch of `improve` speaks for itself.
+    let listsEdits = !(changesTopology && isDiff)
+    for change in result.topologyChanges where listsEdits {
+      let names =
+        change.newNames.isEmpty ? "" : " (new: \(change.newNames.joined(separator: ", ")))"
+      Output.notice("applied to \(change.cluster): \(change.steps.joined(separator: "; "))\(names)")
+    }
+    let isSuppression = if case .accept = way { true } else { false }
+    let done = isSuppression ? "suppressed" : isDiff ? "would fix" : "fixed"
+    for entry in result.applied where listsEdits {
       Output.notice("\(done) \(entry.place): \(entry.title) [\(entry.rule)]")
     }
     for entry in result.skipped {
       Output.notice(
-        "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(entry.reason ?? "")")
+        "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(entry.obstacle?.text ?? "")")
     }
-    let files = result.changes.count
+    guard !changesTopology else {
+      for change in result.changes where listsEdits && change.path != input.standardInputPath {
+        Output.notice("wrote \(change.path)")
+      }
+      return
+    }
+    let count = result.applied.count
+    let edits =
+      isSuppression ? Words.counted(count, "finding") : "\(count) \(count == 1 ? "fix" : "fixes")"
     Output.notice(
-      "\(result.applied.count) \(result.applied.count == 1 ? one : many) in "
-        + "\(Words.counted(files, "file")), \(result.skipped.count) skipped")
+      "\(edits) in \(Words.counted(result.changes.count, "file")), \(result.skipped.count) skipped")
   }
 }

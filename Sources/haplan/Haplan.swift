@@ -45,12 +45,19 @@ struct Haplan: ParsableCommand {
     configuration.subcommands.compactMap { $0.configuration.commandName }
   }
 
-  /// The command closest to the first argument, if that is not a command itself.
-  private static var nearestCommand: String? {
-    guard let word = CommandLine.arguments.dropFirst().first, !word.hasPrefix("-"),
-      !commandNames.contains(word)
-    else { return nil }
-    return Spelling.nearest(to: word, among: commandNames)
+  /// The commands that do what other tools offer under these names.
+  private static let equivalents = [
+    "fix": ["improve --write", "check --fix"], "validate": ["check"], "lint": ["check"],
+    "compare": ["diff", "table --compare"],
+  ]
+
+  /// The commands that the user probably meant, if the first argument is not one.
+  private static var meantCommands: [String] {
+    let words = CommandLine.arguments.dropFirst()
+    guard let word = words.first, !word.hasPrefix("-") else { return [] }
+    if word == "improve", words.contains("--fix") { return ["improve --write"] }
+    if commandNames.contains(word) { return [] }
+    return equivalents[word] ?? [Spelling.nearest(to: word, among: commandNames)].compactMap(\.self)
   }
 
   /// The value of `-o`, if it looks like a file name. No format has a dot or a slash.
@@ -83,9 +90,12 @@ struct Haplan: ParsableCommand {
   /// Prints the parser's message: the requested help or version, or a usage error.
   private static func printParserMessage(_ text: String, isAsked: Bool) -> ExitStatus {
     guard isAsked else {
-      Output.printToStandardError(text + "\n")
-      if let name = nearestCommand {
-        Output.printToStandardError("Did you mean 'haplan \(name)'?\n")
+      let meant = meantCommands.map { "'haplan \($0)'" }
+      // The parser suggests the flag with the closest spelling, which is not the one that was meant.
+      let message = meant.isEmpty ? text : text.replacing(" Did you mean '--diff'?", with: "")
+      Output.printToStandardError(message + "\n")
+      if !meant.isEmpty {
+        Output.printToStandardError("Did you mean \(Words.listed(meant, "or"))?\n")
       }
       if let file = fileGivenAsFormat, SharedOptions.isAccepted("output-file") {
         Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")

@@ -69,7 +69,7 @@ final class FixSandbox {
     let way = Fixer.Action.fix(unsafe: safety == .unsafe)
     let result = Fixer.fix(list, options: options, way: way) { _ in nil }
     let text = result.changes.first.map { String(decoding: $0.after, as: UTF8.self) }
-    return (isFound, text, result.skipped.compactMap(\.reason))
+    return (isFound, text, result.skipped.compactMap(\.obstacle?.text))
   }
 
   private func suggestion(_ report: CheckReport) -> String? {

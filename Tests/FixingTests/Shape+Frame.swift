@@ -58,15 +58,14 @@ extension Shape {
       case .specAnchor: (" &flags", [])
       default: ("", [String]())
       }
-    let again = self == .specAnchor ? ["  x-again: *flags"] : []
     if component == .etcd {
       return Frame(
         top + ["  etcd:", "    topology: stacked", "    flags:\(open)"], 6,
-        close.map { "      \($0)" } + again + ["  workers: {count: 2}"])
+        close.map { "      \($0)" } + ["  workers: {count: 2}"])
     }
     return Frame(
       top + ["    \(key(component)):", "      flags:\(open)"], 8,
-      close.map { "        \($0)" } + etcd + again)
+      close.map { "        \($0)" } + etcd)
   }
 
   private func jsonSpecFrame(_ component: Component, _ needs: FlagFault.Needs) -> Frame {

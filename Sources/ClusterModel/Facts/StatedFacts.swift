@@ -79,8 +79,9 @@ public struct StatedFacts: Sendable {
   public var serving: [Located<String>] = []
   /// Whether the input shows node labels, so that a missing label has to be supplied elsewhere.
   public var showsLabels = false
-  /// The failure domains available for new machines, because they contain workers or subnets.
-  public var additionalDomains: [FailureDomain] = []
+  /// The failure domains that are available for new machines, because the input lists them or has
+  /// workers or subnets in them. Each entry has the domains of one place, such as a rack and its site.
+  public var additionalDomains: [[FailureDomain]] = []
   /// The machines whose API servers have an identity lease.
   public var leaseHolders: [Located<String>] = []
   /// The running versions that do not come from a command line.

@@ -7,6 +7,8 @@ public struct TextMark: Sendable, Hashable {
   public enum Kind: Sendable, Hashable {
     /// A placeholder, such as `$(X)`, `<x>`, `{{ x }}` or an address reserved for documentation.
     case placeholder
+    /// A value that a fix invented, and that the user has not replaced.
+    case madeUp(MadeUpValue)
     /// A line ending in a unit at which systemd cuts the component's command short.
     case commandBreak(Component, UnitFile.Break.Cause)
     /// An argument that prevents the component from starting.
@@ -75,6 +77,9 @@ public struct TextMark: Sendable, Hashable {
   public let group: Int
   /// Whether the text is in a unit or manifest, which a machine runs verbatim.
   public let isInUnitOrManifest: Bool
+
+  /// The value, if `improve` made it up.
+  public var madeUpValue: MadeUpValue? { if case .madeUp(let value) = kind { value } else { nil } }
 
   public init(kind: Kind, span: Span, text: String, group: Int = 0, isInUnitOrManifest: Bool) {
     self.kind = kind

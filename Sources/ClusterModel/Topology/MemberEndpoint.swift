@@ -4,7 +4,7 @@ import Syntax
 public struct MemberEndpoint: Sendable {
   public let url: String
   /// Whether the input leaves room for another host, scheme or port. It does not if a spec gives the
-  /// member's address, and every listed endpoint has one scheme and etcd's standard port.
+  /// member's address or host name, and every listed endpoint has one scheme and etcd's standard port.
   public let isInferred: Bool
 
   /// Returns `nil` unless the URL follows from the input. A member that is known only by name
@@ -34,8 +34,8 @@ public struct MemberEndpoint: Sendable {
     else { return nil }
     let port = client.flatMap { EndpointURL.isBareHost($0.text) ? nil : $0.url.port } ?? model.port
     url = "\(model.scheme ?? "https")://\(HostPort(host: host, port: port).text)"
-    let isAddressStated =
-      cluster.formats == [.haplan] && [client?.url.host, node?.address?.value].contains(host)
+    let stated = [client?.url.host, node?.address?.value, name == nil ? nil : member.name]
+    let isAddressStated = cluster.formats == [.haplan] && stated.contains(host)
     let areUniform = listed.map { EndpointURL.parse($0.value) }.allSatisfy {
       $0?.scheme == model.scheme && $0?.port == StandardPort.etcd && $0?.isLoopback == false
     }

@@ -58,7 +58,7 @@ struct ChangeList {
   private func target(_ place: Int) -> TopologyChange.Target? {
     guard layout.level != nil else { return nil }
     guard place < layout.places.count else { return newDomains[place - layout.places.count] }
-    return .init(name: layout.places[place][0], isNew: false, isNamed: true)
+    return .init(name: layout.places[place][0], isNew: false)
   }
 
   private func machine(_ number: Int) -> TopologyChange.Machine {
@@ -67,7 +67,8 @@ struct ChangeList {
   }
 
   private mutating func newMachine(_ type: MachineType, like model: Int) -> TopologyChange.Machine {
-    let taken = layout.cluster.stated.workerNames.union(names.values.joined())
+    let own = Set(names.values.joined())
+    let isTaken = { [layout] (name: String) in own.contains(name) || layout.isUsed(name: name) }
     let made =
       switch type.kind {
       case .controlPlaneNode: "master"
@@ -77,8 +78,8 @@ struct ChangeList {
     let alike = layout.machines.filter { $0.type.kind == type.kind }.map(\.name)
     let row = names[type] ?? alike
     var number = row.count + 1
-    var name = NameGenerator.next(after: row, besides: taken) ?? "\(made)-\(number)"
-    while taken.contains(name) {
+    var name = NameGenerator.next(after: row, isTaken: isTaken) ?? "\(made)-\(number)"
+    while isTaken(name) {
       number += 1
       name = "\(made)-\(number)"
     }

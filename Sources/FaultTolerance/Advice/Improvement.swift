@@ -1,4 +1,5 @@
 package import ClusterModel
+package import Syntax
 
 /// The smallest set of changes that makes a cluster meet its goals. Each option has passed the
 /// `ChangeVerifier`.
@@ -42,18 +43,33 @@ package struct Improvement: Sendable {
   init(_ cluster: Cluster, _ goals: ImprovementGoals, verifier: ChangeVerifier) {
     self.goals = goals
     level = goals.level(in: cluster)
-    let layout = MachineLayout(cluster, level: level)
+    let layout = MachineLayout(cluster, level: level, usedNames: verifier.rules?.usedNames)
     domains = layout.places.count { $0 != [""] }
     var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
-    best = search.first(besides: nil)
+    var best = search.first(besides: nil)
+    if let count = best?.count, let stricter = goals.requiringPreferred {
+      var other = ImprovementSearch(layout, stricter, verifier)
+      if let option = other.first(besides: nil), option.count == count, !option.addsDomains {
+        best = option
+        search = other
+      }
+    }
+    self.best = best
     isProvenMinimal = search.isComplete
     blockingRules = search.blockingRules
     self.search = search
   }
 
+  /// Returns an option with only some of the changes, which need not meet the goals.
+  package func option(limitedTo changes: [TopologyChange]) -> Option? {
+    TopologyEditor.result(of: changes, search.layout).map {
+      Option(changes: changes, cluster: $0, voters: [])
+    }
+  }
+
   /// The cluster before any change.
-  var original: Cluster { search.layout.cluster }
+  package var original: Cluster { search.layout.cluster }
 
   /// The best alternative to `best`: one without new failure domains if `best` needs them, or else
   /// one of another kind and similar size. For an even number of etcd members, it is the best way to
@@ -68,6 +84,26 @@ package struct Improvement: Sendable {
     }
     var search = search
     return search.first(besides: best)
+  }
+
+  /// Returns the values of an option that no input gives: new failure domains, the domains of machines
+  /// that had none, and a new VIP.
+  package func madeUpValues(of option: Option) -> [MadeUpValue] {
+    func domains(of cluster: Cluster) -> [FailureDomain] {
+      cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
+        + cluster.balancers.flatMap(\.domains) + cluster.stated.additionalDomains.joined()
+    }
+    let known = Set(domains(of: original).map { [$0.level] + $0.names })
+    var values = domains(of: option.cluster).filter { !known.contains([$0.level] + $0.names) }.map {
+      MadeUpValue($0.names[0], replaceWith: "a real \($0.level)")
+    }
+    for case .place(let machine, let target) in option.changes where !target.isNew {
+      values.append(
+        MadeUpValue(target.name, replaceWith: "the real \(level ?? "") of the \(machine.kind.noun)")
+      )
+    }
+    if option.cluster.sharedEndpoint?.isPlaceholder == true { values.append(.vip) }
+    return values.uniqued(by: \.text)
   }
 
   /// Returns the changed cluster in which moved machines are replacements without the old

@@ -6,13 +6,26 @@ package struct ImprovementGoals: Sendable {
   /// The goals that are not met.
   package let unmet: [Requirements.Survive]
   /// The conditions that must still hold afterward: the other goals, and the current tolerance.
-  let kept: [Requirements.Survive]
+  var kept: [Requirements.Survive]
   /// The required maximum unavailability of `api-write`, if it is exceeded.
   package let unavailability: Double?
   /// Whether the goals come from the cluster's own requirements.
   package let isRequirement: Bool
   /// The range in which the number of voting members must be odd; `nil` if any number will do.
   package var oddMemberCounts: ClosedRange<Int>?
+  /// A failure that the cluster may survive now, depending on machines whose failure domain is
+  /// unknown. Changes that place those machines keep it, unless that takes more changes.
+  var preferred: Requirements.Survive?
+
+  /// These goals, with the preferred one as a condition.
+  var requiringPreferred: ImprovementGoals? {
+    guard let preferred, !all.contains(where: { $0.failures == preferred.failures }) else {
+      return nil
+    }
+    var goals = self
+    goals.kept.append(preferred)
+    return goals
+  }
 
   /// Whether the cluster already survives every failure, and only its member count is at fault.
   package var isOnlyMemberCount: Bool { unmet.isEmpty && unavailability == nil }
@@ -50,7 +63,8 @@ extension Assessment {
     var goals =
       toleranceGoals
       ?? ImprovementGoals(
-        unmet: [], kept: currentTolerance, unavailability: nil, isRequirement: false)
+        unmet: [], kept: currentTolerance, unavailability: nil, isRequirement: false,
+        preferred: possibleTolerance)
     goals.oddMemberCounts = 1...Int.max
     return goals
   }
@@ -108,6 +122,11 @@ extension Assessment {
     return unavailability(of: .apiWrite).map { $0 <= limit } ?? false
   }
 
+  /// Returns whether the cluster still meets the goals that it met before a change.
+  package func losesNothing(of goals: ImprovementGoals) -> Bool {
+    keeps(ImprovementGoals(unmet: [], kept: goals.kept, unavailability: nil, isRequirement: false))
+  }
+
   /// The machine class and the main failure domain level.
   private var mainClasses: [FailureClass] {
     [.machine] + (cluster.mainLevel.map { [.domain($0)] } ?? [])
@@ -134,7 +153,16 @@ extension Assessment {
     guard !unmet.isEmpty || unavailability != nil else { return nil }
     return ImprovementGoals(
       unmet: unmet, kept: asked.filter { !unmet.contains($0) } + currentTolerance,
-      unavailability: unavailability, isRequirement: isRequirement)
+      unavailability: unavailability, isRequirement: isRequirement, preferred: possibleTolerance)
+  }
+
+  /// The loss of one domain of the main type, if only machines without a domain leave it in doubt.
+  private var possibleTolerance: Requirements.Survive? {
+    guard let level = cluster.mainLevel,
+      let row = tolerance(of: .controlPlane, against: .domain(level)), row.isUpperBound,
+      let count = row.figures?.guaranteed, count > 0
+    else { return nil }
+    return Self.singleFailureGoal(.domain(level), 1)
   }
 
   /// The failures that the cluster survives now, which a change must not take away.

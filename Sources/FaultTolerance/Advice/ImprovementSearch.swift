@@ -106,10 +106,7 @@ struct ImprovementSearch: Sendable {
           isComplete = false
           return nil
         }
-        if let endpointType, keepsEndpoint(draft, onMachineOfType: endpointType) {
-          assessed += 1
-          continue
-        }
+        if let endpointType, keepsEndpoint(draft, onMachineOfType: endpointType) { continue }
         let isRemoval = { (change: TopologyChange) in
           if case .forget = change { true } else { false }
         }

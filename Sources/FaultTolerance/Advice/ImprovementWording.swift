@@ -101,7 +101,7 @@ package struct ImprovementWording {
       let count = counted.count { $0 == origin }
       let noun =
         count == 1
-        ? Self.withIndefiniteArticle(origin.kind) : Words.counted(count, Self.noun(origin.kind))
+        ? Self.withIndefiniteArticle(origin.kind) : Words.counted(count, origin.kind.noun)
       return noun + (origin.domain.map { " from \(level) \($0)" } ?? "")
     }
     return Words.listed(
@@ -137,24 +137,16 @@ package struct ImprovementWording {
     Words.listed(
       kinds.uniqued.map { kind in
         let count = kinds.count { $0 == kind }
-        guard count == 1 else { return Words.counted(count, Self.noun(kind)) }
+        guard count == 1 else { return Words.counted(count, kind.noun) }
         guard !isPlaced else { return Self.withIndefiniteArticle(kind) }
         let ordinal =
           kind == .controlPlaneNode ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
-        return "\(ordinal.map { "a \($0)" } ?? "another") \(Self.noun(kind))"
+        return "\(ordinal.map { "a \($0)" } ?? "another") \(kind.noun)"
       })
   }
 
-  private static func noun(_ kind: TopologyChange.Kind) -> String {
-    switch kind {
-    case .controlPlaneNode: "control-plane node"
-    case .etcdMember: "etcd member"
-    case .balancer: "load balancer"
-    }
-  }
-
   private static func withIndefiniteArticle(_ kind: TopologyChange.Kind) -> String {
-    "\(kind == .etcdMember ? "an" : "a") \(noun(kind))"
+    "\(kind == .etcdMember ? "an" : "a") \(kind.noun)"
   }
 
   private static func ordinal(_ number: Int) -> String? {
@@ -190,7 +182,7 @@ package struct ImprovementWording {
       let spread = counts.values.sorted(by: >).map { String($0) }.joined(separator: "-")
       let some = kinds.compactMap { kind in
         totals[kind].map {
-          $0 == 1 ? "the \(Self.noun(kind))" : "the \(Words.counted($0, Self.noun(kind)))"
+          $0 == 1 ? "the \(kind.noun)" : "the \(Words.counted($0, kind.noun))"
         }
       }
       if counts.count == 1 {

@@ -32,12 +32,14 @@ struct MachineLayout {
   /// The client-facing load balancers; empty if any of them cannot fail.
   private let clientBalancers: [Int]
   private let backends: [[Int]]
+  private let usedNames: UsedNames?
 
   /// Whether clients depend on a load balancer that can fail. A lone VIP holder does not count,
   /// because a config change extends it to every control-plane node.
   var needsBalancer: Bool { !clientBalancers.isEmpty && cluster.soleVIPHolder == nil }
 
-  init(_ cluster: Cluster, level: String?) {
+  init(_ cluster: Cluster, level: String?, usedNames: UsedNames? = nil) {
+    self.usedNames = usedNames
     self.cluster = cluster
     self.level = level
     clientBalancers = Self.clientBalancers(of: cluster)
@@ -111,12 +113,17 @@ struct MachineLayout {
       } ?? machines.firstIndex { type.runsLoadBalancer && $0.type.runsLoadBalancer }
   }
 
+  /// Returns whether the input uses a name, for a machine or for anything else.
+  func isUsed(name: String) -> Bool {
+    cluster.stated.workerNames.contains(name) || usedNames?.contains(name, in: cluster) == true
+  }
+
   // MARK: Gathering
 
   private static func places(of cluster: Cluster, at level: String) -> [[String]] {
     let all =
       cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
-      + cluster.balancers.flatMap(\.domains) + cluster.stated.additionalDomains
+      + cluster.balancers.flatMap(\.domains) + cluster.stated.additionalDomains.joined()
     let named = all.filter { $0.level == level }.map { $0.names.sorted(by: Element.precedes) }
     return Set(named.joined()).sorted(by: Element.precedes).map { [$0] }
       + named.filter { $0.count > 1 }.uniqued

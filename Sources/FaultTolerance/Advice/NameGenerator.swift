@@ -4,18 +4,19 @@ internal import Syntax
 enum NameGenerator {
   /// Returns `master-4` after `master-3`, or `node4.prod` after `node3.prod`. The result is `nil`
   /// if the last name has no number.
-  static func next(after names: [String], besides others: Set<String> = []) -> String? {
+  static func next(after names: [String], isTaken: (String) -> Bool = { _ in false }) -> String? {
     guard let last = names.last, IPAddress.parse(last) == nil else { return nil }
     let label = last.prefix { $0 != "." }
     let domain = last.dropFirst(label.count)
     let digits = String(label.reversed().prefix { $0.isASCII && $0.isNumber }.reversed())
     guard let number = Int(digits), number < 1_000_000 else { return nil }
-    let taken = others.union(names)
-    return (number + 1...number + taken.count + 1).lazy.map { next in
+    for next in (number + 1)... {
       let text = String(next)
       let zeros = String(repeating: "0", count: max(0, digits.count - text.count))
-      return "\(label.dropLast(digits.count))\(zeros)\(text)\(domain)"
-    }.first { !taken.contains($0) }
+      let name = "\(label.dropLast(digits.count))\(zeros)\(text)\(domain)"
+      if !names.contains(name), !isTaken(name) { return name }
+    }
+    return nil
   }
 
   /// Returns `count` new failure domains.
@@ -24,10 +25,14 @@ enum NameGenerator {
   ) -> [TopologyChange.Target] {
     var names = names
     return (0..<count).map { _ in
-      let isLettered = names.allSatisfy { $0.utf8.count == 1 && letter($0) != nil }
-      let name = letterAfter(names) ?? next(after: names) ?? unusedName(level, besides: names)
-      names.append(name)
-      return TopologyChange.Target(name: name, isNew: true, isNamed: isLettered)
+      // A name with other characters could not be quoted in its `# replace:` comment.
+      let name = (letterAfter(names) ?? next(after: names)).flatMap { name in
+        name.utf8.allSatisfy { $0.isNamePart || "-.".utf8.contains($0) } ? name : nil
+      }
+      let target = TopologyChange.Target(
+        name: name ?? unusedName(level, besides: names), isNew: true)
+      names.append(target.name)
+      return target
     }
   }
 
@@ -36,6 +41,8 @@ enum NameGenerator {
     guard let last = names.last else { return "a" }
     let stem = last.dropLast()
     guard names.allSatisfy({ letter($0) != nil && $0.dropLast() == stem }),
+      // `north` is a word, not the letter h of a series.
+      names.count > 1 || stem.last?.isLetter != true,
       let most = names.compactMap(letter).max(), most < UInt8(ascii: "z")
     else { return nil }
     return "\(stem)\(Character(UnicodeScalar(most + 1)))"

@@ -131,17 +131,21 @@ extension Assessment {
 
   /// Returns the default timings, or else the longest ones in the same ratio of 15:10:2 whose worst
   /// case is within the limit. A Lease stores whole seconds.
-  static func timings(within limit: Int64) -> LeaseTimings? {
+  package static func timings(within limit: Int64) -> LeaseTimings? {
     let candidates = (1...15).reversed().lazy.map { (lease: Int64) in
       let renewDeadline = lease * 2 / 3 * LeaseTimings.second
       return LeaseTimings(
         lease: lease * LeaseTimings.second, renewDeadline: renewDeadline,
         retryPeriod: renewDeadline / 5)
     }
-    return candidates.first { timings in
-      LeaseTiming(timings).map {
-        $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9
-      } ?? false
-    }
+    return candidates.first { $0.takeOver(within: limit) }
+  }
+}
+
+extension LeaseTimings {
+  /// Returns whether a standby takes over within a limit in nanoseconds, even in the worst case.
+  package func takeOver(within limit: Int64) -> Bool {
+    LeaseTiming(self).map { $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9 }
+      ?? false
   }
 }

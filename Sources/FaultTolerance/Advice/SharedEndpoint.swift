@@ -4,7 +4,7 @@ package import Syntax
 /// The address to which a proposed change moves the endpoint from a single machine.
 package struct SharedEndpoint: Sendable {
   /// An address from the range that is reserved for documentation.
-  package static let exampleHost = "192.0.2.10"
+  package static let exampleHost = MadeUpValue.vip.text
 
   package let address: HostPort
   /// Whether the input has no shared address, so that the user has to choose one.

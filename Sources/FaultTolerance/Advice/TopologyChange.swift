@@ -10,6 +10,14 @@ package enum TopologyChange: Sendable, Hashable {
     case etcdMember = "etcd-member"
     /// A dedicated load balancer machine.
     case balancer = "load-balancer"
+
+    var noun: String {
+      switch self {
+      case .controlPlaneNode: "control-plane node"
+      case .etcdMember: "etcd member"
+      case .balancer: "load balancer"
+      }
+    }
   }
 
   /// A machine that is placed, moved, added or removed.
@@ -25,10 +33,8 @@ package enum TopologyChange: Sendable, Hashable {
   /// A destination failure domain.
   package struct Target: Sendable, Hashable {
     package let name: String
-    /// Whether the failure domain does not exist yet.
+    /// Whether the failure domain does not exist yet, so that its name is made up.
     package let isNew: Bool
-    /// Whether the name is real or continues an existing series, rather than being made up.
-    package let isNamed: Bool
   }
 
   /// Fixes the flags that keep components from starting. The string names the components.

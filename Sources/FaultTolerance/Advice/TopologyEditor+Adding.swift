@@ -21,7 +21,7 @@ extension TopologyEditor {
   ) {
     let like = balancers[index]
     let places =
-      node == nil ? places(target, like: like.domains, named: name, like.span) : []
+      node == nil ? places(target, like: like.domains, at: like.span) : []
     // A new load balancer does not inherit the backends that its model lacks.
     let listed = Set(like.listedBackends.compactMap(\.apiServer))
     let missing = listed.isEmpty ? [] : apiServers.indices.filter { !listed.contains($0) }
@@ -49,7 +49,7 @@ extension TopologyEditor {
       Member(
         name: name, isNameStated: model.members.first.map { members[$0].isNameStated } ?? false,
         clientURLs: [], peerURLs: [], node: node, isLearner: false,
-        domains: controlPlaneNode == nil ? places(target, like: old, named: name, span) : [],
+        domains: controlPlaneNode == nil ? places(target, like: old, at: span) : [],
         span: span))
     // Servers that list all voting members get the new one, and so does its own node's if that
     // listed none.
@@ -103,7 +103,7 @@ extension TopologyEditor {
     nodes.append(
       Node(
         name: name, address: nil,
-        domains: places(target, like: nodes[old].domains, named: name, span),
+        domains: places(target, like: nodes[old].domains, at: span),
         isControlPlane: true, span: span))
     let index = nodes.count - 1
     if !own.isEmpty { addMember(named: memberName(besides: name), like: model, on: index, nil) }
@@ -142,6 +142,7 @@ extension TopologyEditor {
     }
     return isLikeNodes
       ? node
-      : NameGenerator.next(after: members.map(\.name), besides: cluster.stated.workerNames) ?? node
+      : NameGenerator.next(after: members.map(\.name), isTaken: cluster.stated.workerNames.contains)
+        ?? node
   }
 }

@@ -95,25 +95,25 @@ struct TopologyEditor {
     if let node = machine.node {
       let old = nodes[node].domains + machine.members.flatMap { members[$0].domains }
       nodes[node] = nodes[node].standing(
-        in: places(target, like: old, named: machine.name, machine.span), keepsAddresses: keeps)
+        in: places(target, like: old, at: machine.span), keepsAddresses: keeps)
     }
     for index in machine.members {
-      let own = places(target, like: members[index].domains, named: machine.name, machine.span)
+      let own = places(target, like: members[index].domains, at: machine.span)
       members[index] = members[index].standing(
         on: members[index].node, in: machine.node == nil ? own : [], keepsAddresses: keeps)
     }
     guard machine.node == nil else { return }
     for index in machine.balancers {
       balancers[index] = balancers[index].standing(
-        in: places(target, like: balancers[index].domains, named: machine.name, machine.span))
+        in: places(target, like: balancers[index].domains, at: machine.span))
     }
   }
 
   /// Returns the failure domains of a machine in `target`. It shares the wider domains of its
-  /// neighbors there, and gets narrower domains of its own.
-  func places(
-    _ target: TopologyChange.Target?, like old: [FailureDomain], named name: String, _ span: Span
-  ) -> [FailureDomain] {
+  /// neighbors there. Its narrower domains are its own: unused ones from the input, or else new ones.
+  func places(_ target: TopologyChange.Target?, like old: [FailureDomain], at span: Span)
+    -> [FailureDomain]
+  {
     guard let target, let level = layout.level else { return [] }
     let own = FailureDomain(level: level, names: [target.name], span: span)
     let order = cluster.levelsWidestFirst
@@ -121,14 +121,23 @@ struct TopologyEditor {
     let others = cluster.levels.filter { other in
       other != level && old.contains { $0.level == other }
     }
-    let neighbour = (nodes.map(\.domains) + members.map(\.domains) + balancers.map(\.domains))
-      .first { $0.contains { $0.level == level && $0.names == [target.name] } }
+    if others.isEmpty { return [own] }
+    let used = nodes.map(\.domains) + members.map(\.domains) + balancers.map(\.domains)
+    let all = used + cluster.stated.additionalDomains
+    let neighbors = all.filter { $0.contains { $0.level == level && $0.names == [target.name] } }
     return [own]
       + others.compactMap { other in
-        let isWider = (order.firstIndex(of: other) ?? 0) < position
+        func domains(in places: [[FailureDomain]]) -> [FailureDomain] {
+          places.joined().filter { $0.level == other }
+        }
         // A new rack is in the zone that the machine is already in.
-        if isWider { return (neighbour ?? old).first { $0.level == other } }
-        return FailureDomain(level: other, names: ["\(other) of \(name)"], span: span)
+        if (order.firstIndex(of: other) ?? 0) < position {
+          return domains(in: neighbors + [old]).first
+        }
+        let taken = Set(domains(in: used).flatMap(\.names))
+        let names = domains(in: all).flatMap(\.names).uniqued
+        return domains(in: neighbors).first { taken.isDisjoint(with: $0.names) }
+          ?? FailureDomain(level: other, names: names.nextDomainNames(1, level: other), span: span)
       }
   }
 

@@ -7,7 +7,10 @@ package struct RuleCheck: Sendable {
   /// Returns the rule of each error that `check` would report for a cluster.
   let run: @Sendable (Assessment) -> [String]
 
-  package init(run: @escaping @Sendable (Assessment) -> [String]) {
+  package let usedNames: UsedNames?
+
+  package init(usedNames: UsedNames? = nil, run: @escaping @Sendable (Assessment) -> [String]) {
+    self.usedNames = usedNames
     self.run = run
   }
 }
@@ -23,7 +26,7 @@ package struct ChangeVerifier: Sendable {
     case causesErrors([String])
   }
 
-  private let rules: RuleCheck?
+  let rules: RuleCheck?
   private let cluster: Cluster
 
   init(_ assessment: Assessment) { (rules, cluster) = (assessment.rules, assessment.cluster) }

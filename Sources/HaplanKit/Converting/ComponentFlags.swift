@@ -61,8 +61,10 @@ package struct ComponentFlags: Sendable {
 
   /// Returns whether a flag has the address of its own machine, which no other machine may inherit.
   package static func isOwnAddress(_ flag: List.Element) -> Bool {
-    ["advertise-address", "bind-address"].contains(flag.key)
-      && IPAddress.parse(flag.value).map { !$0.isLoopback && !$0.isUnspecified } == true
+    // `--master` is the server in a controller's kubeconfig, which kubeadm sets to the node's own address.
+    let host = flag.key == "master" ? EndpointURL.parse(flag.value)?.host : flag.value
+    return ["advertise-address", "bind-address", "master"].contains(flag.key)
+      && host.flatMap(IPAddress.parse).map { !$0.isLoopback && !$0.isUnspecified } == true
   }
 
   /// Returns the text to write for a value. A mask would read back as the value itself.

@@ -111,11 +111,7 @@ struct ConversionLosses {
 extension Reading {
   /// Reads a spec that haplan wrote as `cluster.yaml`, without any config file.
   package static func read(spec bytes: [UInt8], like other: Options) -> Reading {
-    var (list, options) = (InputList(), Options())
-    options.configuration = .none
-    (options.jobs, options.asOf) = (other.jobs, other.asOf)
-    let file = SourceFile(id: FileID(0), path: "cluster.yaml", bytes: bytes)
-    list.inputs = [.init(file: file, origin: .named)]
-    return Reading.read(list, options: options, isClosed: true)
+    let spec = SpecInput(bytes, like: other)
+    return Reading.read(spec.list, options: spec.options, isClosed: true)
   }
 }

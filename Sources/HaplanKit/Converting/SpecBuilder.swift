@@ -9,7 +9,7 @@ package struct SpecBuilder {
   package var isCompact = false
   /// The files to list under `sources`.
   package var sources: [(path: String, node: String?)] = []
-  /// The meaning of each placeholder address, for the `replace:` comment on its lines.
+  /// The meaning of each placeholder, for the `replace:` comment on its lines.
   package var placeholders: [String: String] = [:]
 
   let cluster: Cluster
@@ -19,6 +19,9 @@ package struct SpecBuilder {
 
   package init(_ cluster: Cluster) {
     self.cluster = cluster
+    for value in cluster.stated.marks.compactMap(\.madeUpValue) {
+      placeholders[value.text] = value.note
+    }
     flags = ComponentFlags(cluster)
     policies = cluster.apiServers.map { server in
       if case .policy(let policy) = server.servers.source { return policy }

@@ -68,13 +68,12 @@ struct SpecYAML {
   private func line(_ value: JSONValue) -> String {
     let notes =
       placeholders.isEmpty ? [] : Self.hosts(in: value).compactMap { placeholders[$0] }.uniqued
-    let comment = notes.isEmpty ? "" : "  # replace: " + notes.joined(separator: ", ")
-    return Self.inline(value, inFlow: false) + comment + "\n"
+    return Self.inline(value, inFlow: false) + MarkedPlaceholder.comment(describing: notes) + "\n"
   }
 
   private static func hosts(in value: JSONValue) -> [String] {
     switch value {
-    case .text(let text): [EndpointURL.parse(text)?.host ?? text]
+    case .text(let text): [text, EndpointURL.parse(text)?.host ?? text]
     case .object(let entries): entries.flatMap { hosts(in: $0.value) }
     default: []
     }

@@ -1,16 +1,47 @@
 package import ClusterModel
 package import FaultTolerance
 package import Reporting
+internal import Rules
 internal import Syntax
 
 /// Finds the fewest changes that make each cluster survive the requested failures.
 package enum Improving {
   /// Returns the report for `improve`. If `asked` is empty, the goals are each cluster's
-  /// requirements, or else any one machine and any one failure domain. Throws if `asked` names a
-  /// failure-domain type that no cluster has.
+  /// requirements, or else any one machine and any one failure domain.
   package static func report(
     of reading: Reading, surviving asked: [Requirements.Survive]
   ) throws(Refusal) -> ImproveReport {
+    try validate(asked, for: reading)
+    let findings = Checking.report(
+      of: reading, options: reading.options.withConfiguredBaseline, detail: .findings
+    )
+    .findings.filter { $0.severity > .note }
+    let byCluster = Dictionary(grouping: findings, by: \.cluster)
+    let entries = answers(for: reading, surviving: asked, isDetailed: true).map { entry in
+      var entry = entry
+      entry.findings = byCluster[entry.name] ?? []
+      return entry
+    }
+    return ImproveReport(clusters: entries, files: reading.files)
+  }
+
+  /// Returns the answer for each cluster. Without `isDetailed`, they have no alternatives and no trade-offs.
+  package static func answers(
+    for reading: Reading, surviving asked: [Requirements.Survive], isDetailed: Bool = false
+  ) -> [ImproveReport.Entry] {
+    reading.evaluate(reading.clusters).map { assessment in
+      let entry = entry(assessment, asked, isDetailed: isDetailed)
+      if case .change(_, let best, _) = entry.answer {
+        assessment.rules?.usedNames?.reserve(namesOf: best)
+      }
+      return entry
+    }
+  }
+
+  /// Throws if `asked` names a failure-domain type that no cluster has.
+  package static func validate(_ asked: [Requirements.Survive], for reading: Reading)
+    throws(Refusal)
+  {
     let levels = Set(reading.clusters.flatMap(\.levels))
     for failure in asked.flatMap(\.failures) {
       guard case .domain(let level) = failure.failureClass, !levels.contains(level),
@@ -21,21 +52,19 @@ package enum Improving {
         "--survive: unknown component type or failure domain `\(level)`; expected one of "
           + known.joined(separator: ", "))
     }
-    return ImproveReport(
-      clusters: reading.evaluate(reading.clusters).map { entry($0, asked) }, files: reading.files)
   }
 
   /// Returns the recommendation for one cluster.
   package static func answer(
     for assessment: Assessment, surviving asked: [Requirements.Survive]
   ) -> ImproveReport.Answer {
-    entry(assessment, asked).answer
+    entry(assessment, asked, isDetailed: true).answer
   }
 
   private static func entry(
-    _ described: Assessment, _ asked: [Requirements.Survive]
+    _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool
   ) -> ImproveReport.Entry {
-    // Startup failures are for `check --fix` to resolve, so they are assumed to be fixed.
+    // Startup failures are for the rules' fixes to resolve, so they are assumed to be fixed.
     let supposed =
       described.cluster.isControlPlaneComplete ? described.assumingTypicalTopology : nil
     let assessment = described.onceStarted ?? supposed?.assessment ?? described
@@ -49,7 +78,7 @@ package enum Improving {
       let limit = goals?.unavailability == nil ? [] : ["the required availability"]
       var entry = ImproveReport.Entry(
         assessment: described, asked: spoken(goals?.unmet ?? asked) + limit, answer: answer)
-      if case .change(_, let best, _) = answer {
+      if isDetailed, case .change(_, let best, _) = answer {
         entry.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
       }
       return entry
@@ -78,9 +107,10 @@ package enum Improving {
       }
       if asked.isEmpty, let settings = settingsAnswer(assessment) { return entry(settings, nil) }
       if goals != nil, let improvement = assessment.improvement, let best = improvement.best {
-        return entry(.change(improvement, best, next: improvement.next), goals)
+        return entry(.change(improvement, best, next: isDetailed ? improvement.next : nil), goals)
       }
-      return entry(.kept(open: asked.isEmpty ? domainImprovement(assessment) : nil), nil)
+      return entry(
+        .kept(open: asked.isEmpty && isDetailed ? domainImprovement(assessment) : nil), nil)
     }
     if let open = unknown(goals.unmet.filter { !assessment.canBePlaced($0) }, assessment) {
       return entry(open, goals)
@@ -90,7 +120,7 @@ package enum Improving {
     guard let improvement, let best = improvement.best else {
       return entry(reason(assessment, goals, improvement), goals)
     }
-    return entry(.change(improvement, best, next: improvement.next), goals)
+    return entry(.change(improvement, best, next: isDetailed ? improvement.next : nil), goals)
   }
 
   /// Returns the answer for unmet requirements that no change of topology affects, if there are any.

@@ -138,7 +138,7 @@ package enum InputReporter {
   private static func notUnderstood(_ mark: TextMark) -> InputsReport.MissingFact? {
     let what: String
     switch mark.kind {
-    case .placeholder: what = "`\(mark.text.prefix(60))` looks like a placeholder"
+    case .placeholder, .madeUp: what = "`\(mark.text.prefix(60))` looks like a placeholder"
     case .commandBreak(let component, let cause):
       what =
         "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "

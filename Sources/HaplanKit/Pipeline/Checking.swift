@@ -95,11 +95,6 @@ package enum Checking {
     report.unprovenCount = judged.reduce(hidden.findings.count) { $0 + $1.unprovenCount }
     report.notices += hidden.notices
     report.unchecked = reading.unchecked + unplaced.map { ($0.path, $0.reason) }
-    report.editableFiles = Set(report.findings.flatMap(\.fixes).flatMap(\.edits).map(\.span.file))
-      .filter { id in
-        guard case .local = reading.sources[reading.file(id)?.path ?? ""] else { return false }
-        return reading.reasonNotToEdit(id) == nil
-      }
     if isComplete, let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
       report.notices.append(notice)
     }

@@ -1,3 +1,4 @@
+internal import ClusterFormats
 package import ClusterModel
 package import FaultTolerance
 internal import Reporting
@@ -14,11 +15,7 @@ extension Reading {
 
   /// Returns the link to the rules for each cluster, with the errors that `check` reports for it.
   func ruleChecks(for clusters: [Cluster]) -> [RuleCheck] {
-    var options = options
-    // An invalid baseline is for `check` to report.
-    options.baseline =
-      options.baseline
-      ?? Configuration.ofRun(options)?.baseline.flatMap { Baseline.read($0).baseline }
+    let options = options.withConfiguredBaseline
     let errors = Checking.report(of: self, options: options, detail: .errors).findings
       .filter { $0.severity == .error }
     let byCluster = Dictionary(grouping: errors, by: \.cluster)
@@ -34,7 +31,8 @@ extension Reading {
 
   /// Returns a link to the rules that evaluates changed clusters under the run's settings.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
-    RuleCheck { [files, namedFiles] assessment in
+    let usedNames = UsedNames { [files] id in files[id].map(Self.words) ?? [] }
+    return RuleCheck(usedNames: usedNames) { [files, namedFiles] assessment in
       let view = ClusterView(
         cluster: assessment.cluster, assessment: assessment,
         profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
@@ -45,5 +43,22 @@ extension Reading {
         edits: { _ in [] }
       ).filter { $0.severity == .error }.map(\.rule)
     }
+  }
+
+  /// Returns every word of a file that could be a host name, including those in an inventory's ranges.
+  private static func words(in file: SourceFile) -> [String] {
+    let words = file.bytes.split { !$0.isNamePart && !"-.".utf8.contains($0) }
+    return words.map { String(decoding: $0, as: UTF8.self) }
+      + (InventoryEditing(file)?.hostNames ?? [])
+  }
+}
+
+extension Options {
+  /// The options with the baseline that `check` would use. An invalid one is for `check` to report.
+  package var withConfiguredBaseline: Options {
+    var options = self
+    options.baseline =
+      baseline ?? Configuration.ofRun(self)?.baseline.flatMap { Baseline.read($0).baseline }
+    return options
   }
 }

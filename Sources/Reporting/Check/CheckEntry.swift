@@ -30,7 +30,8 @@ extension CheckEntry {
   init(_ finding: Finding, _ files: FileTexts) {
     self.init(
       severity: finding.severity, rule: finding.rule, message: finding.message,
-      notes: finding.notes, help: finding.help, helpSteps: finding.helpSteps, fixes: finding.fixes,
+      notes: finding.allNotes, help: finding.help, helpSteps: finding.helpSteps,
+      fixes: finding.fixes,
       path: files.file(finding.span.file)?.path ?? "", span: finding.span,
       place: files.place(finding.span), marks: finding.marks, causes: finding.causes)
   }

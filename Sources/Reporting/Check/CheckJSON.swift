@@ -53,7 +53,7 @@ package enum CheckJSON {
       $0.key("severity", .word, "The severity.") { $0.severity }
       $0.key("message", .text, "A description of the fault.") { $0.message }
       $0.key("help", .text, "How to fix the fault.") { $0.help }
-      $0.key("notes", .texts, "Additional context.") { $0.notes }
+      $0.key("notes", .texts, "Additional context.") { $0.allNotes }
       $0.key("cluster", .text, "The cluster name, or null for a finding about a file.") {
         $0.cluster
       }

@@ -30,8 +30,8 @@ package struct CheckReport {
   var allSkipped: [Skipped] {
     (skipped + uncheckedPaths.map { (path: $0, reason: "unrecognized") }).uniqued(by: \.path)
   }
-  /// The files with fixes that `--fix` can apply.
-  package var editableFiles: Set<FileID> = []
+  /// The number of findings that each command corrects, found by running it in memory.
+  package var fixCounts = FixCounts()
 
   /// Notices for standard error.
   package var notices: [String] = []
@@ -39,6 +39,14 @@ package struct CheckReport {
   /// A finding suppressed by a comment or annotation (`isInSource`) or by a baseline, with the
   /// author's reason, which may be empty.
   package typealias Suppressed = (finding: Finding, isInSource: Bool, reason: String)
+
+  package struct FixCounts {
+    /// The counts for `--fix`, without and with `--unsafe-fixes`.
+    package var safe = 0
+    package var unsafe = 0
+    /// The count for the `improve --write` command that a summary recommends.
+    package var improved = 0
+  }
 
   /// A file that the directory scan skipped.
   package typealias Skipped = (path: String, reason: String)
@@ -80,16 +88,6 @@ package struct CheckReport {
 
   /// The files that source ranges refer to.
   package var files: FileTexts { problems.files }
-
-  /// Returns the number of findings that have an applicable fix of one of these kinds.
-  func fixableCount(_ safeties: Fix.Safety...) -> Int {
-    findings.count { finding in
-      finding.fixes.contains { fix in
-        safeties.contains(fix.safety) && !fix.edits.isEmpty
-          && editableFiles.isSuperset(of: fix.edits.map(\.span.file))
-      }
-    }
-  }
 
   /// Returns the number of findings with this severity.
   package func count(_ severity: Severity) -> Int {

@@ -84,12 +84,17 @@ package enum CheckText {
       "passed", .help, counts + accepted + (isClose ? " (--fail-on warning would fail)" : ""))
   }
 
-  /// `; --fix corrects 2, --unsafe-fixes 1 more`, or nothing.
+  /// Names the command that corrects the most: `; --fix corrects 2, --unsafe-fixes 1 more`, or nothing.
   private static func fixable(_ report: CheckReport) -> String {
-    let safe = report.fixableCount(.safe)
-    let others = report.fixableCount(.safe, .unsafe) - safe
-    guard safe > 0 else { return others > 0 ? "; --fix --unsafe-fixes corrects \(others)" : "" }
-    return "; --fix corrects \(safe)" + (others > 0 ? ", --unsafe-fixes \(others) more" : "")
+    let counts = report.fixCounts
+    let others = counts.unsafe - counts.safe
+    if counts.improved > 0, counts.improved >= max(counts.safe, counts.unsafe) {
+      return "; improve --write corrects \(counts.improved)"
+    }
+    guard counts.safe > 0 else {
+      return others > 0 ? "; --fix --unsafe-fixes corrects \(others)" : ""
+    }
+    return "; --fix corrects \(counts.safe)" + (others > 0 ? ", --unsafe-fixes \(others) more" : "")
   }
 
   /// Returns only the problems, for commands that report no findings.

@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+package import Rules
 package import Syntax
 
 /// The result of `haplan improve`.
@@ -25,6 +26,9 @@ package struct ImproveReport {
     /// The figures that the changes make worse, including the number of spare components.
     package var losses: [DiffReport.Fact] = []
 
+    /// The warnings and errors that `check` reports for the cluster.
+    package var findings: [Finding] = []
+
     package init(assessment: Assessment, asked: [String], answer: Answer) {
       self.assessment = assessment
       self.asked = asked
@@ -38,6 +42,11 @@ package struct ImproveReport {
 
     /// The cluster's name.
     package var name: String { assessment.cluster.name }
+
+    /// Whether the cluster is up, and needs no change.
+    package var isResolved: Bool {
+      if case .kept = answer { assessment.status(of: .controlPlane) != .down } else { false }
+    }
 
     /// Whether the requirements are met or can be met.
     package var isFeasible: Bool {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// Renders the result of `improve` for a terminal.
@@ -42,7 +43,7 @@ package enum ImproveText {
   private static func startupNote(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
     guard entry.assessment.onceStarted != nil else { return [] }
     return terminal.paragraph(
-      "First fix the settings that keep components from starting; `haplan check` shows them.")
+      "The settings that keep components from starting need a fix too; `haplan check` shows them.")
   }
 
   private static func body(
@@ -52,7 +53,7 @@ package enum ImproveText {
     case .kept where entry.assessment.damage != nil:
       return terminal.paragraph("Repair the cluster first, then run `haplan improve` again.")
     case .kept(let improvement):
-      return terminal.paragraph(unchanged(entry))
+      return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
@@ -62,16 +63,34 @@ package enum ImproveText {
     }
   }
 
-  /// Says that no machine has to change, and claims no more than the requirements' results show.
+  /// Says that no machine has to change, and claims no more than `check` shows.
   private static func unchanged(_ entry: ImproveReport.Entry) -> String {
     let assessment = entry.assessment.onceStarted ?? entry.assessment
-    let changes = entry.assessment.onceStarted == nil ? "No changes" : "No other changes"
     guard entry.asked.isEmpty else {
-      return "\(changes) needed to survive \(ImprovementWording.loss(of: entry.asked))."
-        + (assessment.standing == .fatal ? " \(remainingRisk)" : "")
+      let loss = ImprovementWording.loss(of: entry.asked)
+      if assessment.standing == .fatal {
+        return "The topology already survives \(loss). \(remainingRisk)"
+      }
+      return entry.findings.isEmpty
+        ? "No changes needed to survive \(loss)." : "The topology already survives \(loss)."
     }
-    return assessment.requirements.allSatisfy { $0.status == .met }
-      ? "\(changes) needed: all requirements are met." : "\(changes) to the topology are needed."
+    guard entry.findings.isEmpty else { return "The machines can stay as they are." }
+    let results = assessment.requirements.map(\.status)
+    return !results.isEmpty && results.allSatisfy { $0 == .met }
+      ? "No changes needed: all requirements are met." : "No changes needed to the topology."
+  }
+
+  /// Lists the faults that `check` reports and that no change of machines removes.
+  private static func remainingFindings(
+    _ entry: ImproveReport.Entry, _ files: FileTexts, _ terminal: Terminal
+  ) -> [String] {
+    guard !entry.findings.isEmpty else { return [] }
+    return terminal.paragraph("These findings remain:")
+      + entry.findings.flatMap { finding in
+        let help = finding.help.map { "; \($0)" } ?? ""
+        return terminal.paragraph(
+          "\(finding.message)\(help) (\(files.place(finding.span)))", first: "  - ", rest: "    ")
+      }
   }
 
   /// Returns a paragraph for each requirement that the changes of topology leave open.

@@ -32,12 +32,12 @@ struct FixDiff {
       return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
     let diff = FixDiff(files: files, theme: theme, availableWidth: width - indent.count - 2)
-    var lines: [String] = []
+    var lines: [[String]] = []
     for region in diff.regions(files.narrowed(edits), in: file) {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
       lines += changed
     }
-    return lines.count <= maxLines ? lines.map { indent + $0 } : []
+    return lines.count <= maxLines ? lines.joined().map { indent + $0 } : []
   }
 
   /// A run of whole lines and the edits within it.
@@ -62,8 +62,8 @@ struct FixDiff {
     return regions
   }
 
-  /// Returns the changed lines of a region, or `nil` if it is too large.
-  private func lines(of region: Region, in file: SourceFile) -> [String]? {
+  /// Returns the changed lines of a region, each as its rows on the screen, or `nil` if it is too large.
+  private func lines(of region: Region, in file: SourceFile) -> [[String]]? {
     guard region.bytes.count <= Self.maxBytes else { return nil }
     let secrets = files.secrets(file.id)
     var after: [UInt8] = []
@@ -106,12 +106,21 @@ struct FixDiff {
 
   private func painted(
     _ lines: [[UInt8]], against others: [[UInt8]], sign: String, _ role: Theme.Role
-  ) -> [String] {
+  ) -> [[String]] {
     lines.enumerated().map { index, line in
       let other = index < others.count ? others[index] : []
       let focus = zip(line, other).prefix { $0 == $1 }.count
-      let text = DisplayLine(line, line: 0..<line.count, focus: focus, width: availableWidth).text
-      return theme.paint("\(sign) \(text)".trimmedEnd, role)
+      let common = zip(line[focus...].reversed(), other[focus...].reversed()).prefix { $0 == $1 }
+        .count
+      var part = DisplayLine(line, line: 0..<line.count, focus: focus, width: availableWidth)
+      var texts = ["\(sign) \(part.text)"]
+      // The line wraps until all of its changed part is shown.
+      while part.shown.upperBound < line.count - common, !part.shown.isEmpty {
+        let start = part.shown.upperBound
+        part = DisplayLine(line, line: start..<line.count, focus: start, width: availableWidth - 1)
+        texts.append("  …\(part.text)")
+      }
+      return texts.map { theme.paint($0.trimmedEnd, role) }
     }
   }
 

@@ -18,6 +18,8 @@ package struct Finding: Sendable {
   package let span: Span
   package var related: [Violation.Related]
   package var fixes: [FixEdits]
+  /// The reason why its unsafe fixes need a review, as a clause.
+  package var fixRisk: String?
   /// The lines that cause the finding; empty if that is only `span`.
   package let causes: [Span]
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
@@ -33,6 +35,12 @@ package struct Finding: Sendable {
   /// Every location that has the fault.
   package var occurrences: [Span] {
     ([span] + (groupMessage == nil ? [] : related.map(\.span)) + mergedSpans).uniqued
+  }
+
+  /// The notes, followed by the reason why a fix is unsafe, if one is.
+  package var allNotes: [String] {
+    guard let fixRisk, fixes.contains(where: { $0.safety == .unsafe }) else { return notes }
+    return notes + ["the fix is unsafe because \(fixRisk)"]
   }
 
   /// Turns the fixes that edit one of these files into suggestions, which `--fix` does not apply.

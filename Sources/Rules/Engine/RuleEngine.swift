@@ -150,6 +150,10 @@ package enum RuleEngine {
       label: violation.label, notes: violation.notes,
       help: violation.help, cluster: entry.about.category.isAboutFiles ? nil : cluster,
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
+    finding.fixRisk = violation.fixRisk ?? entry.about.fixRisk
+    assert(
+      finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },
+      "\(entry.about.name) lacks a fixRisk")
     finding.concernsTopology = violation.concernsTopology
     finding.helpSteps = violation.helpSteps
     finding.groupMessage = violation.groupMessage

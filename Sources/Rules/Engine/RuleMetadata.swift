@@ -70,6 +70,8 @@ package struct RuleMetadata: Sendable {
   package let outages: [OutageCause]
   /// The choice that leads to the rule's findings, which are then suppressed in a planned spec.
   package let tradeoff: Tradeoff?
+  /// The reason why the rule's unsafe fixes need a review, as a clause. Every rule with such a fix has one.
+  package let fixRisk: String?
   /// Builds the examples on demand, because `check` does not need them.
   private let makeExamples: @Sendable () -> [Example]
 
@@ -77,6 +79,7 @@ package struct RuleMetadata: Sendable {
     name: String, category: Category, grades: [Grade], summary: String, rationale: String,
     remedy: String, sources: [String], supersedes: [String] = [], usesReleaseTables: Bool = false,
     stopsComponent: Bool = false, outages: [OutageCause] = [], tradeoff: Tradeoff? = nil,
+    fixRisk: String? = nil,
     examples: @autoclosure @escaping @Sendable () -> [Example]
   ) {
     self.name = name
@@ -91,6 +94,7 @@ package struct RuleMetadata: Sendable {
     self.stopsComponent = stopsComponent
     self.outages = outages
     self.tradeoff = tradeoff
+    self.fixRisk = fixRisk
     makeExamples = examples
   }
 

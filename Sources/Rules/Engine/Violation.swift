@@ -47,6 +47,8 @@ package struct Violation: Sendable {
   /// Whether the remedy is a change of topology. The verified advice then replaces `help`.
   var concernsTopology = false
   package var fixes: [Fix] = []
+  /// The reason why its fix is unsafe, if that is not the rule's `fixRisk`.
+  var fixRisk: String?
   /// The grade of this violation, or `nil` for the rule's default grade.
   package var grade: Grade?
   /// Whether the value is a default that the user did not write, which limits it to a note.

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 /// A controller manager or scheduler that has leader election enabled.
@@ -13,6 +14,9 @@ final class ElectingComponent {
   }
 
   var invocation: Invocation { election.invocation }
+
+  /// The required takeover time in nanoseconds, if there is one.
+  var takeoverLimit: Int64? { view.cluster.stated.requirements?.controllerTakeover?.value }
 
   /// The subject that the leader election rules share, so that one can supersede another.
   var subject: String { Self.subject(of: invocation) }
@@ -34,16 +38,44 @@ final class ElectingComponent {
     return violation
   }
 
-  /// Adds a fix that sets a duration, if there is a flag set to write it to.
+  /// Adds a fix that sets a duration, if there is a flag set to write it to. If the result would miss
+  /// the required takeover time, the fix sets all durations to values that meet it.
   func setFix(
     _ violation: inout Violation, _ timing: LeaderElection.Timing, to nanoseconds: Int64?,
     safety: Fix.Safety
   ) {
-    guard let nanoseconds, let change = change(timing, to: nanoseconds) else { return }
-    let setting = settingName(of: timing)
+    guard let nanoseconds else { return }
+    setFix(&violation, to: [timing: nanoseconds], safety: safety)
+  }
+
+  /// Adds the same kind of fix for several durations.
+  func setFix(
+    _ violation: inout Violation, to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety
+  ) {
+    let values = meetingTakeoverLimit(wanted)
+    let changed = LeaderElection.Timing.allCases.compactMap { timing in
+      values[timing].flatMap { $0 == election.duration(timing).value ? nil : (timing, $0) }
+    }
+    let changes = changed.map { self.changes($0, to: $1) }
+    guard let (first, value) = changed.first, !changes.contains([]) else { return }
+    let raises = changed.count == 1 && first == .lease && value > election.lease.value ?? 0
+    let words = changed.map { "\(settingName(of: $0)) to \(GoDuration.format($1))" }
     violation.setFix(
-      "\(timing == .lease ? "raise" : "set") \(setting) to \(GoDuration.format(nanoseconds))",
-      safety: safety, [change])
+      "\(raises ? "raise" : "set") \(Words.listed(words))", safety: safety, Array(changes.joined()))
+  }
+
+  private func meetingTakeoverLimit(_ wanted: [LeaderElection.Timing: Int64])
+    -> [LeaderElection.Timing: Int64]
+  {
+    guard let limit = takeoverLimit, let now = election.timings else { return wanted }
+    let result = LeaseTimings(
+      lease: wanted[.lease] ?? now.lease,
+      renewDeadline: wanted[.renewDeadline] ?? now.renewDeadline,
+      retryPeriod: wanted[.retryPeriod] ?? now.retryPeriod)
+    guard !result.takeOver(within: limit), let fast = Assessment.timings(within: limit) else {
+      return wanted
+    }
+    return fast.byTiming
   }
 
   /// Returns the flag for a duration, or its field if the value comes from a scheduler config file.
@@ -99,7 +131,7 @@ final class ElectingComponent {
 
   /// Returns changes that set a duration, including in a kubeadm config that has the same value as
   /// the manifest, because kubeadm regenerates the manifest from it.
-  func changes(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> [Change] {
+  private func changes(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> [Change] {
     guard let change = change(timing, to: nanoseconds),
       case .setFlag(let top, _, let value) = change
     else { return [] }

@@ -52,3 +52,9 @@ enum LeaseRepair {
     return repaired.isRefused ? nil : repaired
   }
 }
+
+extension LeaseTimings {
+  var byTiming: [LeaderElection.Timing: Int64] {
+    [.lease: lease, .renewDeadline: renewDeadline, .retryPeriod: retryPeriod]
+  }
+}

@@ -85,10 +85,12 @@ package struct SuppressionReview {
         if !entry.isExpired, let typo = SuppressionTypo.find(in: suppression, of: reviewed.file) {
           // The author meant to suppress something, so the comment is corrected, not removed.
           let fix = Finding.FixEdits(title: typo.help, safety: .unsafe, edits: typo.edits)
-          return Finding(
+          var finding = Finding(
             rule: about.name, category: about.category, severity: severity, message: typo.message,
             label: nil, notes: [], help: typo.help, cluster: nil, span: suppression.span,
             related: [], fixes: typo.edits.isEmpty ? [] : [fix])
+          finding.fixRisk = "the corrected comment hides a finding"
+          return finding
         }
         let edits = suppression.removal(of: unused, in: reviewed.file, reviewed.lines)
         let title = "remove the \(entry.isExpired ? "expired" : "unused") suppression"

@@ -36,6 +36,7 @@ extension Violation {
     violation.failingInvocations = []
     violation.notes.append(
       "\(release.name) may accept this, because haplan covers only \(release.covered)")
+    violation.fixRisk = "\(release.name) may accept the setting as it is"
     violation.fixes = fixes.map {
       $0.safety == .safe ? Fix($0.title, safety: .unsafe, $0.changes) : $0
     }

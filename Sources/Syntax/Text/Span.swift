@@ -23,3 +23,10 @@ public struct Span: Hashable, Comparable, Sendable {
     (left.file, left.start, left.end) < (right.file, right.start, right.end)
   }
 }
+
+extension Span {
+  /// Returns whether two spans share bytes, or one is inside the other.
+  public func overlaps(_ other: Span) -> Bool {
+    file == other.file && start < other.end && other.start < end
+  }
+}

@@ -37,6 +37,9 @@ public struct DataNode: Sendable {
   /// Whether the node is a `*name` alias.
   public var isAlias: Bool { site.flags.contains(.alias) }
 
+  /// The node that an alias refers to, or else this node.
+  public var resolved: DataNode { DataNode(tree: tree, index: targetIndex) }
+
   /// The node's span, including its anchor, tag, quotes or brackets but not trailing blank lines. A
   /// block collection runs from its first key or dash through its last child. A missing value has
   /// an empty span after the colon or dash.

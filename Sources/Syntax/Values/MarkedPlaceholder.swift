@@ -15,6 +15,11 @@ public enum MarkedPlaceholder {
 
   private static let marker = "# replace: "
 
+  /// Returns the comment, with the spaces before it, for a line that has these placeholders.
+  public static func comment(describing descriptions: [String]) -> String {
+    descriptions.isEmpty ? "" : "  " + marker + descriptions.joined(separator: ", ")
+  }
+
   /// Returns the descriptions in the comments of a text, such as `address of m1`.
   public static func descriptions(in text: String) -> [String] {
     text.split(separator: "\n").flatMap { line in

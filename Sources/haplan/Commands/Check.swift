@@ -25,6 +25,8 @@ struct Check: ParsableCommand {
     commandName: "check",
     abstract: "Find high-availability problems and show how to fix them.",
     discussion: """
+      Use check --fix to fix flags and settings only; improve --write also changes the machines.
+
       EXAMPLES
         haplan check cluster.yaml
         haplan check /etc/systemd/system/kube-apiserver.service

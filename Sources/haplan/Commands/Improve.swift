@@ -5,6 +5,7 @@ import Fixing
 import HaplanKit
 import Planning
 import Reporting
+import Rules
 import Syntax
 
 /// The formats of `improve`.
@@ -17,6 +18,8 @@ struct Improve: ParsableCommand {
     commandName: "improve",
     abstract: "Find the fewest changes that make a cluster meet its requirements.",
     discussion: """
+      Use improve --write to change the machines and fix the flags of an existing cluster's file.
+
       EXAMPLES
         haplan improve cluster.yaml --survive '1 zone'
         haplan improve .                       use each cluster's requirements
@@ -31,7 +34,7 @@ struct Improve: ParsableCommand {
 
       EXIT STATUS
         0  changes were printed or none are needed; with --write, the goal is met
-        1  the goal cannot be met; with --diff, changes are needed
+        1  the goal cannot be met, or a change is left to you; with --diff, changes are needed
         2  information is missing, or an input is invalid or cannot be edited
       """)
 
@@ -43,11 +46,14 @@ struct Improve: ParsableCommand {
   @Option(name: .output, help: "Output format; yaml prints the improved cluster spec.")
   var output = ImproveFormat.text
 
-  @ArgumentParser.Flag(help: "Print the changes as a patch, without writing files.")
+  @ArgumentParser.Flag(help: "Print the patch that --write applies, without writing files.")
   var diff = false
 
-  @ArgumentParser.Flag(help: "Apply the patch that --diff prints.")
+  @ArgumentParser.Flag(help: "Change the topology, then apply the fixes of check --fix.")
   var write = false
+
+  @ArgumentParser.Flag(help: "With --write or --diff, include fixes that change behavior.")
+  var unsafeFixes = false
 
   @OptionGroup var input: InputOptions
   @OptionGroup var live: LiveFlags
@@ -56,44 +62,43 @@ struct Improve: ParsableCommand {
     if write, diff || output != .text || input.request(live).outputFile != nil {
       throw ValidationError("--write cannot be combined with --diff, --output or --output-file")
     }
+    if unsafeFixes, !write, !diff {
+      throw ValidationError("--unsafe-fixes requires --write or --diff")
+    }
   }
 
   func run() throws {
-    let request = input.request(live)
+    var request = input.request(live)
+    request.options = request.options.withConfiguredBaseline
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)
     try request.requireInputs(reading)
-    let report: ImproveReport
     do {
-      report = try Improving.report(of: reading, surviving: survive)
+      try Improving.validate(survive, for: reading)
     } catch {
       Output.printProblems(of: reading)
       throw error
     }
-    let spec = ImprovedSpec(report, of: reading, list, request.options)
-    if diff { return try show(spec, request, reading) }
-    if write {
-      try Output.exitOnProblems(of: reading)
-      return try apply(spec.edited, of: report, to: list, request)
-    }
+    if write || diff { return try edit(list, reading, request) }
+    let report = try Improving.report(of: reading, surviving: survive)
     let paths = request.options.paths
-    lazy var yaml = spec.yaml
+    lazy var spec = ImprovedSpec(report, of: reading, options: request.options)
     let bytes =
       switch output {
       case .text:
         ImproveText.render(
           report, input: paths.count > 1 ? "INPUT" : paths.first ?? ".", on: request.terminal)
       case .json: ImproveJSON.form(report.files).render(report)
-      case .yaml: yaml.bytes
+      case .yaml: spec.bytes
       }
     try Output.deliver(bytes, to: request.outputFile)
-    if output == .yaml { for notice in yaml.notices { Output.notice(notice) } }
+    if output == .yaml { for notice in spec.notices { Output.notice(notice) } }
     try Output.exitOnProblems(of: reading)
-    try end(report)
+    try end(report.clusters)
   }
 
-  private func end(_ report: ImproveReport) throws(ExitStatus) {
-    for entry in report.clusters {
+  private func end(_ entries: [ImproveReport.Entry]) throws(ExitStatus) {
+    for entry in entries {
       if case .unknown(let reason) = entry.answer {
         if output == .yaml || write {
           Output.notice("\(entry.name): not enough information: \(reason)")
@@ -106,54 +111,39 @@ struct Improve: ParsableCommand {
     }
   }
 
-  /// Writes the patch, unless a safeguard refuses one of its files. Standard input goes to standard output.
-  private func apply(
-    _ patch: TopologyPatch, of report: ImproveReport, to list: InputList, _ request: InputRequest
-  ) throws(ExitStatus) {
-    let standardInput = request.standardInputPath
-    var failures = patch.writeRefusals(in: list, except: standardInput)
-    if let standardInput, list.isFiltered(standardInput) {
-      failures.append("\(standardInput) is too large to edit")
-    }
-    if failures.isEmpty {
-      failures = FixedFiles.write(patch.files, of: list, except: standardInput).map {
-        "\($0.path) \($0.reason)"
-      }
-    }
-    guard failures.isEmpty else {
-      for failure in failures { Output.notice(failure) }
+  /// Prints or writes the patch, and exits with the status of what is left to do.
+  private func edit(_ list: InputList, _ reading: Reading, _ request: InputRequest)
+    throws(ExitStatus)
+  {
+    if write { try Output.exitOnProblems(of: reading) }
+    let fix = FixRequest(way: .improve(surviving: survive, unsafe: unsafeFixes), isDiff: diff)
+    let (result, failures) = try fix.run(on: list, reading: reading, request)
+    try Output.exitOnProblems(of: reading)
+    let isUneditable = result.changes.isEmpty && result.unwritten.contains { $0.lines == nil }
+    if isUneditable || !failures.isEmpty || result.obstacles.contains(where: \.isRefusal) {
       throw .impossible
     }
-    if let original = list.files.first(where: { $0.path == standardInput }) {
-      try Output.printVerbatim(
-        patch.files.first { $0.path == standardInput }?.after ?? original.bytes)
+    let isLeft = result.obstacles.contains(where: \.isCancellation)
+    guard write else {
+      if isLeft || !result.changes.isEmpty { throw .found }
+      return
     }
-    let applied =
-      patch.changes.map { "applied to \($0.cluster): \($0.steps.joined(separator: "; "))" }
-      + patch.files.filter { $0.path != standardInput }.map { "wrote \($0.path)" }
-    for notice in (request.isQuiet ? [] : applied) + patch.notices + patch.refusals {
-      Output.notice(notice)
+    try end(result.answers)
+    let unresolved = result.answers.filter { entry in
+      !entry.isResolved && !result.unwritten.contains { $0.change.cluster == entry.name }
     }
-    if !patch.refusals.isEmpty { throw .impossible }
-    try end(report)
-    for name in patch.unresolved {
+    for entry in unresolved {
       Output.notice(
-        "\(name) does not meet the goal yet; run `haplan check` for the remaining fixes")
+        "\(entry.name) does not meet the goal yet; run `haplan check` for the remaining fixes")
     }
-    if !patch.unresolved.isEmpty { throw .found }
-    if applied.isEmpty, !request.isQuiet { Output.notice("no changes are needed") }
-  }
-
-  private func show(
-    _ spec: ImprovedSpec, _ request: InputRequest, _ reading: Reading
-  ) throws {
-    let patch = spec.edited
-    try Output.deliverPatch(
-      of: patch.files, to: request.outputFile,
-      alternative: "make the changes that `haplan improve` lists by hand")
-    for notice in patch.notices + patch.refusals { Output.notice(notice) }
-    try Output.exitOnProblems(of: reading)
-    if !patch.refusals.isEmpty { throw ExitStatus.impossible }
-    if !patch.files.isEmpty { throw ExitStatus.found }
+    if isLeft || !unresolved.isEmpty { throw .found }
+    guard !request.isQuiet else { return }
+    let remaining = result.report.findings.filter { $0.severity > .note && $0.cluster != nil }.map(
+      \.rule)
+    if !remaining.isEmpty {
+      Output.notice("`haplan check` still reports \(Words.few(remaining.uniqued))")
+    } else if result.changes.isEmpty {
+      Output.notice("no changes are needed")
+    }
   }
 }

@@ -20,6 +20,8 @@ struct Migrate: ParsableCommand {
     commandName: "migrate",
     abstract: "List the steps to change a cluster's topology safely, or to repair it.",
     discussion: """
+      Use migrate for the steps on the running cluster; improve --write changes only its file.
+
       EXAMPLES
         haplan migrate one.yaml three.yaml
         haplan migrate inventory/ new-inventory/ -o markdown > runbook.md

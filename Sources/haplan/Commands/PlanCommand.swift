@@ -24,6 +24,8 @@ struct PlanCommand: ParsableCommand {
     commandName: "plan",
     abstract: "Find the cheapest topology that meets the requirements.",
     discussion: """
+      Use plan to design a new control plane; improve makes the fewest changes to an existing one.
+
       EXAMPLES
         haplan plan servers.yaml               choose a role for each server
         haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml

@@ -64,8 +64,63 @@ import Testing
     }
   }
 
-  @Test func `it exits 1 if the cluster is still down`() throws {
+  @Test func `it applies the fixes of check, and exits 1 if the cluster is still down`() throws {
     try directory.write("c.yaml", "masters: 3\netcd: stacked\nscheduler: {lease: 5s}\n")
+    #expect(try run("improve", "--write", "c.yaml").status == 0)
+    #expect(try directory.read("c.yaml").contains("lease: 15s"))
+    try directory.write(
+      "c.yaml", "masters: 3\netcd: stacked\nscheduler: {flags: [--zzz=1]}\nversion: v1.33.0\n")
     #expect(try run("improve", "--write", "c.yaml").status == 1)
+  }
+
+  @Test func `it writes what it can, prints the lines for the rest, and exits 1`() throws {
+    let text = "zones: [a, b]\nmasters_per_zone: 2\netcd: stacked\nscheduler: {leader_elect: no}\n"
+    try directory.write("c.yaml", text)
+    let result = try run("improve", "--write", "c.yaml")
+    #expect(
+      result.status == 1 && result.stderr.contains("zone: c}  # replace: c with"), "\(result)")
+    #expect(try directory.read("c.yaml") == text.replacing(": no", with: ": yes"))
+  }
+
+  @Test func `check recommends one command for all files`() throws {
+    try directory.write("a.yaml", Self.twoNodes)
+    try directory.write("b.yaml", "masters: 3\netcd: stacked\nscheduler: {lease: 5s}\n")
+    let text = try run("check", ".").stdout
+    #expect(text.contains("`haplan improve --write .`") && !text.contains("--fix"), "\(text)")
+    #expect(text.hasSuffix("improve --write corrects 2\n"), "\(text)")
+  }
+
+  @Test func `an unsafe fix gives its reason, and waits for --unsafe-fixes`() throws {
+    try directory.write("c.yaml", Self.twoNodes + "scheduler: {lease: 11s}\n")
+    let text = try run("check", "c.yaml").stdout
+    #expect(
+      text.contains("the fix is unsafe because") && text.contains("--write --unsafe-fixes"),
+      "\(text)")
+    #expect(try run("improve", "--write", "c.yaml").stderr.contains("unsafe fix, because"))
+    #expect(try directory.read("c.yaml").contains("11s"))
+    #expect(try run("improve", "--write", "--unsafe-fixes", "c.yaml").status == 0)
+    #expect(try directory.read("c.yaml").contains("15s"))
+  }
+
+  @Test func `a long fix shows all of its new text`() throws {
+    let members = (1...5).map { "etcd-\($0).control-plane.example.net" }
+    try directory.write(
+      "c.yaml",
+      "masters: 3\netcd: [\(members.joined(separator: ", "))]\nflags: --etcd-servers=https://\(members[0]):2379\n"
+    )
+    let preview = try run("check", "c.yaml").stdout.split(separator: "\nfix: ").last ?? ""
+    #expect(
+      members.dropFirst().allSatisfy(preview.replacing(/…\n +…/, with: "").contains), "\(preview)")
+  }
+
+  @Test(arguments: [
+    (["fix"], "improve --write"), (["validate"], "check"), (["lint"], "check"),
+    (["compare"], "diff"),
+    (["improve", "--fix"], "improve --write"),
+  ])
+  func `another tool's word leads to the right command`(words: [String], meant: String) throws {
+    let result = try Haplan.run(words, cwd: directory.url)
+    #expect(
+      result.status == 2 && result.stderr.contains("Did you mean 'haplan \(meant)'"), "\(result)")
   }
 }

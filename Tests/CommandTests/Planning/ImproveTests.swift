@@ -60,12 +60,30 @@ import Testing
     let again = try Haplan.run(["improve", "-", "--survive", asked], text: yaml.stdout)
     #expect(again.stdout.contains("No changes needed"), "\(yaml.stdout)\n\(again.stdout)")
     let diff = try Haplan.run(words + ["--diff"], cwd: directory.url)
-    #expect(diff.status == 1 && diff.stderr.isEmpty, "\(diff.stderr)")
+    #expect(diff.status == 1 && !diff.stderr.contains("cannot"), "\(diff.stderr)")
     try directory.write("change.diff", diff.stdout)
     let patch = try Haplan.shell("patch -p1 < change.diff", ["sh"], cwd: directory.url)
     #expect(patch.status == 0, "\(diff.stdout)\n\(patch.stdout)")
     let edited = try Haplan.run(words, cwd: directory.url)
     #expect(edited.stdout.contains("No changes needed"), "\(diff.stdout)\n\(edited.stdout)")
+  }
+
+  @Test func `new nodes do not inherit the first one's address as their API server`() throws {
+    let spec = Specs.spec(
+      named: "n", "controlPlane:", "  nodes: [{name: m1, address: 10.0.0.1}]",
+      "  scheduler: {flags: {master: \"https://10.0.0.1:6443\"}}", "etcd: stacked")
+    let grown = try Haplan.run(["improve", "-", "-o", "yaml"], text: spec).stdout
+    #expect(
+      try Haplan.run(["check", "--fail-on", "warning", "-"], text: grown).status == 0, "\(grown)")
+  }
+
+  @Test func `a fault that no machine can fix is named`() throws {
+    let text = try Haplan.run(
+      ["improve", "-"], text: "masters: 3\netcd: stacked\nscheduler: {leader_elect: no}\n"
+    ).stdout
+    #expect(
+      !text.contains("No changes needed") && text.contains("- kube-scheduler: leader election"),
+      "\(text)")
   }
 
   @Test func `the table, the finding and improve agree`() throws {
@@ -169,7 +187,7 @@ import Testing
     }
   }
 
-  /// A new machine joins every group that all of its peers are in, regardless of host variables.
+  /// A new machine joins `all` and the groups of its roles, regardless of host variables.
   @Test(arguments: [
     (
       "hosts.ini",

@@ -1,3 +1,4 @@
+import Rules
 import Testing
 
 /// `--fix` and `improve --diff` keep the notation of a description.
@@ -15,7 +16,7 @@ import Testing
 
   @Test(arguments: [
     ("masters: {zones: {a: 2, b: 1, c: 1}}", "masters: {zones: {a: 1, b: 1, c: 1}}"),
-    ("masters: 3\nzones: [a, b]", "masters: 3\nzones: [a, b, c]"),
+    ("masters: 3\nzones: [a, b]", "masters: 3\nzones: [a, b, c]" + Self.mark("c")),
     ("masters: m1,m2,m3,m4", "masters: m1,m2,m3"),
     (
       "masters:\n  m1: 10.0.0.1\n  m2: 10.0.0.2",
@@ -24,23 +25,84 @@ import Testing
     ("pools: [{role: master, count: 4}]", "pools: [{role: master, count: 3}]"),
     (
       "masters: [{host: m1, az: a}, {host: m2, az: b}]",
-      "masters: [{host: m1, az: a}, {host: m2, az: b}, {host: m3, az: c}]"
+      "masters: [{host: m1, az: a}, {host: m2, az: b}, {host: m3, az: c}]" + Self.mark("c")
     ),
     (
       "masters: [{name: m1, az: a}, {name: m2, az: a}, {name: m3, az: b}]",
-      "masters: [{name: m1, az: a}, {name: m2, az: c}, {name: m3, az: b}]"
+      "masters: [{name: m1, az: a}, {name: m2, az: c}, {name: m3, az: b}]" + Self.mark("c")
+    ),
+    (
+      "masters: {count: 3, zone: a}",
+      "masters: {count: 3, zones: [a, b, c]}  # replace: b with a real zone, c with a real zone"
+    ),
+    (
+      "zones:\n  a: {masters: 2}\n  b: {masters: 1}",
+      "zones:\n  a: {masters: 1}\n  b: {masters: 1}\n  c: {masters: 1}" + Self.mark("c")
+    ),
+    (
+      "zones:\n  a: {masters: [m1, m2]}\n  b: {masters: [m3]}\n  c: {workers: 2}",
+      "zones:\n  a: {masters: [m1]}\n  b: {masters: [m3]}\n  c: {workers: 2, masters: [m2]}"
+    ),
+    (
+      "pools:\n  - {role: master, count: 2, zone: a}\n  - {role: master, count: 1, zone: b}",
+      "pools:\n  - {role: master, count: 1, zone: a}\n  - {role: master, count: 1, zone: b}\n  - {zone: c, role: master, count: 1}"
+        + Self.mark("c")
     ),
   ])
-  func `a machine changes wherever it is listed`(before: String, after: String) throws {
+  func `a machine changes wherever it is listed`(before: String, after: String) {
     #expect(
-      try TypedFile(before + "\netcd: stacked\n").improved.text == after + "\netcd: stacked\n")
+      TypedFile(before + "\netcd: stacked\n").improved.text == after + "\netcd: stacked\n")
   }
 
-  @Test func `no endpoint is removed on a guess`() throws {
+  @Test func `no endpoint is removed on a guess`() {
     let urls = (1...4).map { "https://10.0.0.\($0):2379" }.joined(separator: ",")
     let text = "masters: [a1, a2, a3, a4]\netcd: stacked\nflags: --etcd-servers=\(urls)\n"
     let expected = text.replacing("a4]", with: "a4, a5]").replacing(
-      urls, with: urls + ",https://a5:2379")
-    #expect(try TypedFile(text).improved.text == expected)
+      urls, with: urls + ",https://a5:2379  # replace: https://a5:2379 with the URL of a5")
+    #expect(TypedFile(text).improved.text == expected)
   }
+
+  @Test(arguments: [("no", "yes"), ("off", "on"), ("False", "True"), ("false", "true")])
+  func `leader election is turned on in the file's own spelling`(off: String, on: String) {
+    let head = "masters: 3\netcd: stacked\nscheduler:\n  leader_elect: "
+    #expect(TypedFile("\(head)\(off)\n").fixed.text == "\(head)\(on)\n")
+  }
+
+  @Test func `a lease fix meets the required takeover time`() {
+    let text =
+      "masters: 3\netcd: stacked\nlease: 5s\nrenew_deadline: 30s\nrequirements: {controllerTakeover: 30s}\n"
+    #expect(
+      TypedFile(text).fixed.text
+        == text.replacing("5s", with: "15s").replacing("line: 30s", with: "line: 10s"))
+  }
+
+  @Test(arguments: [
+    ("loadBalancers: 1", "loadBalancers: {count: 2, racks: [r1, r2]}"),
+    ("lb:\n  type: haproxy\n  count: 1", "lb:\n  type: haproxy\n  count: 2\n  racks: [r1, r2]"),
+  ])
+  func `a count of load balancers gets its racks`(before: String, after: String) {
+    let head =
+      "masters: [{name: a, rack: r1}, {name: b, rack: r2}, {name: c, rack: r3}]\netcd: stacked\n"
+    let mark = "  # replace: r1 with the real rack of the load balancer\n"
+    #expect(TypedFile(head + before + "\n").improved.text == head + after + mark)
+  }
+
+  @Test func `a single load balancer gets a peer and a marked VIP`() {
+    let file = TypedFile("masters: 3\netcd: stacked\nlb:\n  type: haproxy\n  host: 10.0.0.5\n")
+      .improved
+    #expect(
+      file.text.hasSuffix(
+        "  hosts: [10.0.0.5, lb-2]\n  vip: 192.0.2.10  # replace: 192.0.2.10 with your VIP\n"))
+    #expect(file.findings.map { "\($0.severity) \($0.rule)" } == ["warning placeholder-left"])
+  }
+
+  @Test func `a machine that moves to another zone gets a rack there`() {
+    let masters = ["m1, zone: a, rack: a1", "m2, zone: a, rack: a2", "m3, zone: b, rack: b1"]
+    let text =
+      "masters:\n" + masters.map { "  - {name: \($0)}\n" }.joined()
+      + "workers: [{name: w1, zone: d, rack: d7}]\netcd: stacked\n"
+    #expect(TypedFile(text).improved.text == text.replacing("a, rack: a2", with: "d, rack: d7"))
+  }
+
+  private static func mark(_ zone: String) -> String { "  # replace: \(zone) with a real zone" }
 }

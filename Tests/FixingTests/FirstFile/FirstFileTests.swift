@@ -43,8 +43,12 @@ import Testing
         if truth.areEndpointsMatched { named += 1 } else { counted += 1 }
       }
       guard truth.areEndpointsMatched || truth.missing.isEmpty else { continue }
-      let after = try file.fixed.improved
+      let after = file.fixed.improved
+      // The endpoint of a new member is marked, because its address is unknown.
+      let isMarked = ["with the URL of", "https://replace-this-"].contains(
+        where: after.text.contains)
       let left = after.findings.filter { $0.severity > .note }.map(\.rule)
+        .filter { $0 != "placeholder-left" || !isMarked }
       #expect(
         left + after.reading.problems.map(\.problem.message) == [],
         "\(comment)\nbecame\n\(after.text)")
@@ -76,15 +80,15 @@ struct TypedFile {
     applying(Fixer.fix(list, options: options, way: .fix(unsafe: true)) { _ in nil }.changes)
   }
 
-  /// The file after the patch of `improve --diff`.
-  var improved: TypedFile {
-    get throws {
-      let report = try Improving.report(of: reading, surviving: [])
-      return applying(ImprovedSpec(report, of: reading, list, options).edited.files)
-    }
+  /// The file after `improve --write`.
+  var improved: TypedFile { applying(improvement.changes) }
+
+  var improvement: FixResult {
+    Fixer.fix(list, options: options, way: .improve(surviving: [], unsafe: false)) { _ in nil }
   }
 
   private func applying(_ changes: [FixResult.Change]) -> TypedFile {
-    changes.first.map { TypedFile(String(decoding: $0.after, as: UTF8.self)) } ?? self
+    changes.first.map { TypedFile(String(decoding: $0.after, as: UTF8.self), path: $0.path) }
+      ?? self
   }
 }

@@ -52,8 +52,8 @@ import Testing
       cluster.isControlPlaneComplete,
       cluster.etcd.isComplete, report.clusters[0].assessment.damage == nil
     else { return [] }
-    let spec = ImprovedSpec(report, of: old, list, options)
-    let new = try LawCase(name, spec: String(decoding: spec.yaml.bytes, as: UTF8.self))
+    let spec = ImprovedSpec(report, of: old, options: options)
+    let new = try LawCase(name, spec: String(decoding: spec.bytes, as: UTF8.self))
     let comment: Comment =
       "\(name)\n\(files.map(\.text).joined().prefix(1500))\nbecame \(new.comment)"
     let target = try #require(new.cluster, comment)
@@ -77,9 +77,11 @@ import Testing
     #expect(!diff.isWorse || kinds.contains("loss"), "diff: \(text)\(comment)")
     if diff.entries.contains(where: { !$0.revealed.isEmpty }) { kinds.append("revealed") }
     guard cluster.formats == [.haplan] else { return kinds }
-    let patch = spec.edited
-    #expect(patch.refusals == [] || cluster.stated.isDescription, "patch: \(comment)")
-    if let after = patch.files.first?.after {
+    let patch = Fixer.fix(list, options: options, way: .improve(surviving: [], unsafe: false)) {
+      _ in nil
+    }
+    #expect(patch.unwritten.isEmpty || cluster.stated.isDescription, "patch: \(comment)")
+    if patch.unwritten.isEmpty, let after = patch.changes.first?.after {
       let patched = try #require(
         try LawCase(name, spec: String(decoding: after, as: UTF8.self)).cluster, comment)
       #expect(Assessment(patched).keeps(improvement.goals), "patch: \(comment)")

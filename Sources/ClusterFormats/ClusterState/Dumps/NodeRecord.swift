@@ -193,7 +193,8 @@ extension ClusterFragment {
     part.addEtcd(records, isComplete: isList)
     let isOfOpenShift = controlPlaneNodes.count > 2 && controlPlaneNodes.allSatisfy(\.isOfOpenShift)
     part.inferDatastore(of: controlPlaneNodes, isList: isList, isOfOpenShift: isOfOpenShift)
-    part.stated.additionalDomains = records.filter { !$0.isControlPlane }.flatMap(\.domains)
+    part.stated.additionalDomains = records.filter { !$0.isControlPlane && !$0.domains.isEmpty }
+      .map(\.domains)
     part.addOutagesAndSightings(of: records)
     if isOfOpenShift { part.stated.presence.learnerPromoter = .openShift }
     for record in records where !record.isControlPlane {

@@ -66,6 +66,13 @@ extension DescribedCluster {
   }
 
   mutating func settleTopology(witnesses: [Description.Machine]) {
+    // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes.
+    if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
+      topology?.value != .external
+    {
+      lists[.members] = nil
+      topology = topology ?? Located(.stacked, list.span)
+    }
     let (nodes, members) = (lists[.nodes]?.machines ?? [], lists[.members]?.machines ?? [])
     let shared = members.count { nodes.firstIndex(ofSame: $0) != nil }
     if let topology {

@@ -74,6 +74,7 @@ extension DescribedCluster {
     }
     // A new machine must not get the name of a retired one.
     part.stated.workerNames = Set(uncounted.compactMap(\.name?.value))
+    part.stated.additionalDomains = namedDomains
     if !description.goals.isEmpty || description.unavailability != nil {
       part.stated.requirements =
         part.stated.requirements

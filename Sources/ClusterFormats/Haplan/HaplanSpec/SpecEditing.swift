@@ -36,7 +36,7 @@ struct SpecEditing {
   // MARK: Counts
 
   private func totalEdits(_ count: DataNode, _ changes: [MachineEdit]) -> [TextEdit]? {
-    let growth = changes.reduce(0) { $0 + $1.growth }
+    let growth = changes.growth
     return count.int().map { growth == 0 ? [] : [TextEdit(count.bodySpan, String($0 + growth))] }
   }
 
@@ -44,15 +44,9 @@ struct SpecEditing {
   private func countEdits(_ key: DataNode, _ value: DataNode, _ changes: [MachineEdit])
     -> [TextEdit]?
   {
-    let places = changes.compactMap { change -> String? in
-      switch change {
-      case .stand(_, _, let to): to
-      case .add(_, let to, _): to
-      case .remove: nil
-      }
-    }
+    let places = changes.compactMap(\.destination)
     if places.isEmpty { return totalEdits(value, changes) }
-    let total = value.int().map { changes.reduce($0) { $0 + $1.growth } }
+    let total = value.int().map { $0 + changes.growth }
     guard level == "zone", places.count == total else { return nil }
     let zones = text.mapping(
       places.uniqued.map { zone in (zone, String(places.count { $0 == zone })) })
@@ -74,15 +68,16 @@ struct SpecEditing {
       }?.element
     }
     for change in changes {
-      switch change {
-      case .stand(let name, _, let domain):
-        guard let item = item(name), let edit = stand(item, domain) else { return nil }
-        edits.append(edit)
-      case .remove(let name, _):
-        guard let item = item(name) else { return nil }
+      guard change.action != .add else {
+        added.append(entry(for: change, like: list.item(0)))
+        continue
+      }
+      guard let item = item(change.name) else { return nil }
+      if change.action == .remove {
         removed.append(item.span.range)
-      case .add(let name, let domain, let node):
-        added.append(entry(name, node == nil ? domain : nil, node, like: list.item(0)))
+      } else {
+        guard let own = place(item, in: change.domains) else { return nil }
+        edits += own
       }
     }
     guard let last = list.item(list.count - 1) else { return nil }
@@ -91,48 +86,35 @@ struct SpecEditing {
   }
 
   /// Returns a new entry, with `kind` and `vip` copied from an existing one.
-  private func entry(
-    _ name: String, _ domain: String?, _ node: String?, like other: DataNode?
-  ) -> String {
-    var parts = [(key: "name", value: text.scalar(name))]
-    if let node { parts.append(("node", text.scalar(node))) }
+  private func entry(for change: MachineEdit, like other: DataNode?) -> String {
+    var parts = [(key: "name", value: text.scalar(change.name))]
+    if let node = change.node { parts.append(("node", text.scalar(node))) }
     for shared in ["kind", "vip"] {
       if let value = other?[shared], value.isNonEmptyScalar {
         parts.append((shared, text.scalar(value.text)))
       }
     }
-    if let domain { parts.append(("domains", domains(domain))) }
+    if change.node == nil, !change.domains.isEmpty {
+      parts.append(("domains", text.mapping(text.entries(change.domains))))
+    }
     return text.mapping(parts)
   }
 
-  private func domains(_ domain: String) -> String { text.mapping([(level, text.scalar(domain))]) }
-
-  private func stand(_ item: DataNode, _ domain: String) -> TextEdit? {
+  private func place(_ item: DataNode, in domains: [MachineEdit.Domain]) -> [TextEdit]? {
+    let entry = (key: "domains", value: text.mapping(text.entries(domains)))
     guard item.kind == .mapping else {
       // As a `name`, an address or a URL would lose its meaning.
       guard item.located.flatMap({ HostReference($0).host }) == nil else { return nil }
-      return TextEdit(
-        item.bodySpan,
-        text.mapping([("name", text.scalar(item.text)), ("domains", domains(domain))]))
+      return [TextEdit(item.bodySpan, text.mapping([("name", text.scalar(item.text)), entry]))]
     }
-    guard let old = item["domains"], old.kind == .mapping, old.count > 0 else {
-      return item["domains"] == nil ? add("domains", domains(domain), to: item) : nil
+    guard let old = item["domains"], item.span.contains(old.span) else {
+      return text.addition(of: [entry], to: item)
     }
-    if let place = old[level] { return TextEdit(place.bodySpan, text.scalar(domain)) }
-    return add(level, text.scalar(domain), to: old)
-  }
-
-  private func add(_ key: String, _ value: String, to mapping: DataNode) -> TextEdit? {
-    guard let last = Array(mapping.writtenEntries).last,
-      let first = Array(mapping.writtenEntries).first
-    else {
-      return nil
+    guard !old.isAlias else { return nil }
+    let replaced = domains.compactMap { domain in
+      old[domain.level].map { TextEdit($0.bodySpan, text.scalar(domain.name)) }
     }
-    let entry = "\(text.scalar(key)): \(value)"
-    if mapping.style == .flow { return text.insertion(at: Int(last.value.span.end), ", \(entry)") }
-    let indent = text.prefix(of: Int(first.key.span.start)).map {
-      $0 == "\t" ? "\t" : " " as Character
-    }
-    return text.insertionOfLines([String(indent) + entry], below: Int(last.value.span.end))
+    return text.addition(of: text.entries(domains.filter { old[$0.level] == nil }), to: old)
+      .map { replaced + $0 }
   }
 }

@@ -49,7 +49,7 @@ struct KopsClusterReader {
         let zone = facts.fact(subnet["zone"], "subnets[\(index)].zone")
       else { continue }
       part.domainsByName[name.value] = .zone(zone)
-      part.stated.additionalDomains.append(.zone(zone))
+      part.stated.additionalDomains.append([.zone(zone)])
     }
   }
 

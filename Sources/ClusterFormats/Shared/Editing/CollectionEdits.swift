@@ -13,6 +13,14 @@ extension EditedText {
     "{" + entries.map { "\(scalar($0.key)): \($0.value)" }.joined(separator: ", ") + "}"
   }
 
+  /// Returns the entries of a mapping from failure-domain types to names.
+  func entries(_ domains: [MachineEdit.Domain]) -> [(key: String, value: String)] {
+    domains.map { ($0.level, scalar($0.name)) }
+  }
+
+  /// Returns a flow list. The items must already be formatted.
+  func list(_ items: [String]) -> String { "[\(items.joined(separator: ", "))]" }
+
   /// Returns whether the item at a range follows a dash.
   func isBlockItem(_ range: Range<Int>) -> Bool {
     prefix(of: range.lowerBound).filter { !$0.isWhitespace } == "-"
@@ -31,6 +39,41 @@ extension EditedText {
     guard !lines.isEmpty else { return [] }
     let indent = prefix(of: last.lowerBound).prefix { $0 == " " || $0 == "\t" }
     return [insertionOfLines(lines.map { indent + $0 }, below: last.upperBound)]
+  }
+
+  /// Returns edits that add entries, or items if they have no key, after an existing one.
+  func addition(of entries: [(key: String?, value: String)], after child: WrittenChild)
+    -> [TextEdit]
+  {
+    let texts = entries.map { key, value in key.map { "\(scalar($0)): \(value)" } ?? value }
+    guard child.key != nil, child.parent.style == .block, !texts.isEmpty else {
+      return addition(ofItems: texts, after: child.span.range)
+    }
+    // The first key of a list item follows a dash.
+    let indent = String(repeating: " ", count: prefix(of: Int(child.span.start)).count)
+    return [insertionOfLines(texts.map { indent + $0 }, below: Int(child.span.end))]
+  }
+
+  /// Returns edits that add entries to a mapping, which may be empty or missing.
+  func addition(of entries: [(key: String, value: String)], to node: DataNode) -> [TextEdit]? {
+    if entries.isEmpty { return [] }
+    if let last = node.writtenChildren.last, last.key != nil {
+      return addition(of: entries.map { ($0, $1) }, after: last)
+    }
+    guard !node.isAlias, node.isNull || node.kind == .mapping else { return nil }
+    return [TextEdit(node.bodySpan, (node.bodySpan.range.isEmpty ? " " : "") + mapping(entries))]
+  }
+
+  /// Returns edits that remove entries or items from one collection.
+  func removal(of children: [WrittenChild]) -> [TextEdit] {
+    let ranges = children.map(\.span.range)
+    return children.first?.parent.style == .block
+      ? ranges.map(removalOfLines) : removal(ofItems: ranges)
+  }
+
+  /// Returns an edit that replaces a scalar's text, keeping any quotes.
+  func replacement(ofScalar span: Span, by value: String) -> TextEdit {
+    TextEdit(span, quote(around: span.range) == nil ? scalar(value) : value)
   }
 
   /// Returns edits that remove items from one list.

@@ -178,10 +178,3 @@ extension [TextEdit] {
     return result
   }
 }
-
-extension Span {
-  /// Returns whether two spans share bytes, or one is inside the other.
-  package func overlaps(_ other: Span) -> Bool {
-    file == other.file && start < other.end && other.start < end
-  }
-}

@@ -1,21 +1,15 @@
-package import Syntax
+internal import Syntax
 
 /// Edits a spec so that it has the changes between two converted versions of it. Whatever is the same
 /// in both keeps its text.
-package struct SpecPatch {
-  private let text: EditedText
+struct SpecPatch {
+  let text: EditedText
   /// The keys that stand for a list of machines, and have to go once the list is written out.
   private static let shorthands = ["count", "zones"]
 
-  /// Returns the edits for the spec at `anchor`, or `nil` if the file has no such spec.
-  package static func edits(
-    from old: JSONValue, to new: JSONValue, in file: SourceFile, at anchor: Span
-  ) -> [TextEdit]? {
-    let roots = FormatInput(file).documents.documents.map(\.root)
-    guard let spec = roots.compactMap({ $0["spec"] }).first(where: { $0.span == anchor }),
-      case .object(let old) = old, case .object(let new) = new
-    else { return nil }
-    return SpecPatch(text: EditedText(file)).edits(ofMapping: spec, old, new)?.withoutOverlap
+  func edits(ofSpec spec: DataNode, from old: JSONValue, to new: JSONValue) -> [TextEdit]? {
+    guard case .object(let old) = old, case .object(let new) = new else { return nil }
+    return edits(ofMapping: spec, old, new)?.withoutOverlap
   }
 
   private typealias Entries = [(key: String, value: JSONValue)]

@@ -6,12 +6,22 @@ struct SpecValueEdits {
   let flag: Flag
   let text: EditedText
 
-  /// Returns the edits for a list or a respelled duration, or `nil` for any other value.
+  /// YAML's other words for `false`, each with the word for `true` in the same style.
+  private static let opposites = [
+    "no": "yes", "No": "Yes", "NO": "YES", "n": "y", "N": "Y", "off": "on", "Off": "On",
+    "OFF": "ON",
+    "False": "True", "FALSE": "TRUE",
+  ]
+
+  /// Returns the edits for a list, or for a respelled Boolean or duration, or `nil` for any other value.
   func set(to value: String) -> [TextEdit]? {
     if !flag.parts.isEmpty, flag.parts.allSatisfy({ $0.nameSpan == flag.nameSpan }) {
       return setItems(to: value.split(separator: ",").map(String.init))
     }
     let written = text.file.text(flag.valueSpan)
+    if flag.name == LeaderElection.electFlag, value == "true", let on = Self.opposites[written] {
+      return [TextEdit(flag.valueSpan, on)]
+    }
     guard LeaderElection.Timing(rawValue: flag.name) != nil, written.utf8.first?.isDigit == true,
       let old = flag.text, written != old
     else { return nil }

@@ -111,9 +111,27 @@ package struct ReadResult: Sendable {
 }
 
 extension ReadResult {
-  /// Marks the placeholders from `plan --emit` that the file's format has not marked.
+  /// Marks the values that `improve` made up, and the placeholders from `plan --emit` that the file's
+  /// format has not marked.
   package mutating func markGeneratedPlaceholders(in file: SourceFile) {
-    let ranges = parts.isEmpty ? [] : MarkedPlaceholder.ranges(in: file.bytes)
+    guard let format = parts.first?.format else { return }
+    if format == .haplan || format == .ansibleInventory {
+      // JSON has no comments, and an address can have no prefix.
+      let vip = MadeUpValue.vip
+      let spans = parts.flatMap(\.balancers).compactMap(\.vip).filter { $0.value == vip.text }.map(
+        \.span)
+      let vips =
+        spans.isEmpty || !file.looksLikeJSON
+        ? [] : spans.uniqued.map { (value: vip, range: $0.range) }
+      for (value, range) in MadeUpValue.all(in: file.bytes) + vips {
+        let owner = parts.lastIndex { $0.anchor.start <= range.lowerBound } ?? 0
+        parts[owner].stated.marks.append(
+          TextMark(
+            kind: .madeUp(value), span: file.span(range), text: value.text,
+            isInUnitOrManifest: false))
+      }
+    }
+    let ranges = MarkedPlaceholder.ranges(in: file.bytes)
     guard !ranges.isEmpty else { return }
     let known = Set(
       parts.flatMap(\.stated.marks).filter { $0.kind == .placeholder && $0.span.file == file.id }

@@ -49,7 +49,7 @@ package enum CheckHTML {
   private static func section(_ finding: Finding, _ files: FileTexts, besides advice: String?)
     -> String
   {
-    let notes = finding.notes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
+    let notes = finding.allNotes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
     let help =
       finding.help.flatMap {
         advice?.hasSubstring($0) == true

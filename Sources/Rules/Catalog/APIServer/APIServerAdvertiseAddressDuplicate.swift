@@ -16,6 +16,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
     remedy: "Set --advertise-address to each node's own address, or remove the flag.",
     sources: ["pkg/controlplane/reconcilers/lease.go"],
     supersedes: ["advertise-address-is-vip", "node-address-in-shared-config"],
+    fixRisk: "the serving certificates must include the new addresses",
     examples: [
       .bad(
         nodes(

@@ -17,6 +17,7 @@ struct APIServerCountDeprecated: Rule {
     sources: [
       "cmd/kube-apiserver/app/options/options.go MarkDeprecated", "kubernetes/kubernetes#108062",
     ],
+    fixRisk: "it can change how the API servers publish their addresses",
     examples: [
       .bad(
         ExampleText.apiServer(

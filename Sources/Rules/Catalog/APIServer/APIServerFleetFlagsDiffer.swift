@@ -13,6 +13,7 @@ struct APIServerFleetFlagsDiffer: Rule {
     remedy:
       "Use the same flags on all API servers, except for per-node addresses and certificates.",
     sources: ["kube-apiserver: every replica serves the same API from the same etcd"],
+    fixRisk: "it assumes that the most common value is the intended one",
     examples: [
       .bad(
         ExampleText.nodes(

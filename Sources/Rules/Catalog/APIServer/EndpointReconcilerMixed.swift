@@ -12,6 +12,7 @@ struct EndpointReconcilerMixed: Rule {
     remedy: "Set the same --endpoint-reconciler-type on all API servers (default: lease).",
     sources: ["pkg/controlplane/reconcilers/lease.go, mastercount.go ReconcileEndpoints"],
     supersedes: ["apiserver-count-deprecated"],
+    fixRisk: "it changes how the API servers publish their addresses",
     examples: [
       .bad(
         ExampleText.nodes(

@@ -28,6 +28,7 @@ struct EtcdServersIncomplete: Rule {
       "kubernetes/kubeadm#3028, scality/metalk8s#2080",
     ],
     supersedes: ["etcd-servers-unknown-endpoint", "etcd-servers-differ"],
+    fixRisk: "the host, scheme or port of a missing member is inferred from the other endpoints",
     examples: [
       .bad(
         ExampleCluster.external("etcd-servers: ⟦https://10.0.0.21:2379⟧"),
@@ -112,20 +113,31 @@ struct EtcdServersIncomplete: Rule {
           + "fail over to the rest", of: view.title(of: server), at: span)
       violation.label = "missing \(Words.counted(voters - count, "member"))"
       violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
-      violation.help = help(server, view, canFix: false)
+      setPlaceholderFix(&violation, server, adding: count + 1...voters, view)
+      violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
       violation.grade = Self.partialListGrade
       return violation
     }
   }
 
-  /// Returns the help. For a spec, it names the key from which `--fix` could complete the list.
-  private func help(_ server: APIServer, _ view: ClusterView, canFix: Bool) -> String {
-    let help = "list every voting member in \(view.endpointsSetting(of: server))"
-    guard !canFix, view.cluster.formats.contains(.haplan) else { return help }
-    let key =
-      view.cluster.etcd.topology?.value == .stacked
-      ? "`address` for each of `controlPlane.nodes`" : "`clientURL` for each of `etcd.members`"
-    return "\(help), or set \(key) and run `haplan check --fix --unsafe-fixes`"
+  /// Sets a fix that lists a placeholder for each missing member. Only a spec or a description gets
+  /// one, because no API server runs from it.
+  private func setPlaceholderFix(
+    _ violation: inout Violation, _ server: APIServer, adding numbers: ClosedRange<Int>,
+    _ view: ClusterView
+  ) {
+    let listed = server.servers.endpoints.map(\.text.value).uniqued
+    guard case .flag(let set) = server.servers.source, view.cluster.formats == [.haplan],
+      let model = listed.first.flatMap({ EndpointURL.parse($0) })
+    else { return }
+    let added = numbers.map {
+      "\(model.scheme ?? "https")://\(MadeUpValue.prefix)etcd-\($0):\(model.port)"
+    }
+    violation.fix = Fix(
+      "add a placeholder for each missing member", safety: .unsafe,
+      [.setFlag(flagSet: set, name: "etcd-servers", value: (listed + added).joined(separator: ","))]
+    )
+    violation.fixRisk = "the input has no address for a missing member"
   }
 
   /// Returns the voting members that an API server lists, including any listed with the peer port.
@@ -179,7 +191,10 @@ struct EtcdServersIncomplete: Rule {
     }
     violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
     violation.fix = fix(server, missing.map { etcd.members[$0] }, view)
-    violation.help = help(server, view, canFix: violation.fix != nil)
+    if violation.fix == nil, !missing.isEmpty {
+      setPlaceholderFix(&violation, server, adding: listed.count + 1...voters, view)
+    }
+    violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
     return violation
   }
 

@@ -14,6 +14,7 @@ struct EtcdServersUnknownEndpoint: Rule {
       """,
     remedy: "Remove the endpoint, or replace it with the client URL of the new member.",
     sources: ["etcd documentation, op-guide/runtime-configuration: replace a failed machine"],
+    fixRisk: "the endpoint may be a member that the input does not show",
     examples: [
       .bad(
         ExampleCluster.external(

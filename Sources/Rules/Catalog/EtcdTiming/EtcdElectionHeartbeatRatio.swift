@@ -18,6 +18,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
       "etcd server/embed/config.go Validate", "etcd.io docs, Tuning: Time parameters",
     ],
     stopsComponent: true,
+    fixRisk: "the timeouts may have been tuned for your network and disks",
     examples: [
       .bad(
         ExampleText.etcd("heartbeat-interval: 250", "election-timeout: ⟦1000⟧"), becomes: "2500"),

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdElectionVsLeaderLease: Rule {
@@ -26,6 +27,7 @@ struct EtcdElectionVsLeaderLease: Rule {
       "client-go tools/leaderelection/leaderelection.go renew",
       "kube-vip/kube-vip#282, #1377",
     ],
+    fixRisk: "it changes how long a failover takes",
     examples: [
       .bad(
         ExampleText.etcd("heartbeat-interval: 250", "election-timeout: ⟦5000⟧"), becomes: "2500"),
@@ -90,11 +92,13 @@ struct EtcdElectionVsLeaderLease: Rule {
     -> Fix?
   {
     let second = LeaseTimings.second
-    guard elections.longest.saturatingMultiply(2) < 40 * second else { return nil }
-    let changes = [
-      elector.change(.lease, to: 60 * second), elector.change(.renewDeadline, to: 40 * second),
-      elector.change(.retryPeriod, to: 5 * second),
-    ].compactMap { $0 }
+    let long = LeaseTimings(lease: 60 * second, renewDeadline: 40 * second, retryPeriod: 5 * second)
+    guard elections.longest.saturatingMultiply(2) < long.renewDeadline,
+      elector.takeoverLimit.map(long.takeOver) != false
+    else { return nil }
+    let changes = LeaderElection.Timing.allCases.compactMap { timing in
+      long.byTiming[timing].flatMap { elector.change(timing, to: $0) }
+    }
     guard changes.count == 3 else { return nil }
     return Fix(
       "raise the lease duration to 60s, the renew deadline to 40s and the retry period to 5s",

@@ -12,6 +12,7 @@ struct EtcdTimingMismatch: Rule {
       """,
     remedy: "Set the same heartbeat interval and election timeout on all members.",
     sources: ["etcd.io docs tuning: the values should be the same for all members"],
+    fixRisk: "the timeouts may have been tuned for your network and disks",
     examples: [
       .bad(
         ExampleText.etcdPods(

@@ -19,6 +19,8 @@ struct FlagUnknown: Rule {
     ],
     usesReleaseTables: true,
     stopsComponent: true,
+    fixRisk:
+      "it can activate a setting that had no effect, or change a flag that your release accepts",
     examples: [
       .bad(
         ExampleText.controllerManager("⟦leader-elect-lease-duraton⟧: 30s"),

@@ -16,6 +16,7 @@ struct KubeadmKeyIgnored: Rule {
     sources: [
       "kubernetes cmd/kubeadm/app/util/config/strict", "kubeadm config API, v1beta1 to v1beta4",
     ],
+    fixRisk: "it activates a setting that has had no effect so far",
     examples: [
       .bad(
         kubeadm("⟦controllermanager⟧: {extraArgs: [{name: v, value: \"2\"}]}"),

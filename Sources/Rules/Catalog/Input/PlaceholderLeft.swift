@@ -4,16 +4,18 @@ import Syntax
 struct PlaceholderLeft: Rule {
   private static let runnableFileGrade = Grade.warning.only(
     "in a unit or manifest named on the command line")
+  private static let madeUpGrade = Grade.alwaysWarning.only("if a fix made up the value")
 
   static let about = RuleMetadata(
     name: "placeholder-left", category: .input,
-    grades: [Grade(lab: .note, standard: .note, prod: .warning), runnableFileGrade],
+    grades: [Grade(lab: .note, standard: .note, prod: .warning), runnableFileGrade, madeUpGrade],
     summary: "A placeholder has not been replaced with a real value.",
     rationale: """
       A value such as $(ADDRESS), <address> or an IP address reserved for documentation does not \
       describe a real cluster. Checks that need the missing value are skipped, and a unit or \
       manifest fails if it is deployed with the placeholder. Values that no check needs, such as a \
-      cluster's name or an OIDC client ID, are not reported.
+      cluster's name or an OIDC client ID, are not reported. A zone or an address that `improve` made \
+      up is a placeholder for as long as its `# replace:` comment names it.
       """,
     remedy: "Replace the placeholder, or render the template and check the result.",
     sources: ["RFC 5737 and RFC 3849: addresses for documentation"],
@@ -26,6 +28,10 @@ struct PlaceholderLeft: Rule {
           "controlPlane:", "  nodes:", "    - {name: m1, address: ⟦192.0.2.1⟧}",
           "    - {name: m2, address: 192.0.2.2}", "    - {name: m3, address: 192.0.2.3}",
           "etcd: stacked")),
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane:", "  zones:", "    east: 1", "    west: 1",
+          "    ⟦zone-3⟧: 1  # replace: zone-3 with a real zone", "etcd: stacked")),
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", "state ⟦<--STATE-->⟧"),
         file: "keepalived.conf"),
@@ -41,7 +47,34 @@ struct PlaceholderLeft: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    var marks = view.marks.filter { $0.kind == .placeholder && !isExpectedVariable($0, in: view) }
+    let madeUp = view.marks.filter { $0.madeUpValue != nil }
+    let others = view.marks.filter { mark in
+      mark.kind == .placeholder && !isExpectedVariable(mark, in: view)
+        && !madeUp.contains { $0.span.overlaps(mark.span) }
+    }
+    return [violation(ofMadeUp: madeUp)].compactMap(\.self) + violations(of: others, in: view)
+  }
+
+  private func violation(ofMadeUp marks: [TextMark]) -> Violation? {
+    guard let first = marks.first else { return nil }
+    let values = marks.compactMap(\.madeUpValue).uniqued
+    let names = values.map(\.text).uniqued
+    var violation = Violation(
+      "\(Words.few(names)) \(names.count == 1 ? "is a placeholder" : "are placeholders") from a fix, so the "
+        + "verdict may not hold for the real cluster",
+      at: first.span)
+    violation.label = "placeholder"
+    violation.related = marks.dropFirst().map { .init("another placeholder", at: $0.span) }
+    violation.help =
+      "replace \(Words.few(values.map(\.note)))"
+      + (names.allSatisfy { $0.hasPrefix(MadeUpValue.prefix) }
+        ? "" : "; if a value is already right, delete its `# replace:` comment")
+    violation.grade = Self.madeUpGrade
+    return violation
+  }
+
+  private func violations(of placeholders: [TextMark], in view: ClusterView) -> [Violation] {
+    var marks = placeholders
     if marks.isEmpty { return [] }
     let unneeded = Dictionary(grouping: unneededValues(in: view.cluster), by: \.file)
     marks.removeAll { mark in

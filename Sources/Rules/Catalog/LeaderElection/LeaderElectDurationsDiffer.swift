@@ -12,6 +12,7 @@ struct LeaderElectDurationsDiffer: Rule {
       """,
     remedy: "Set the same lease duration, renew deadline and retry period on all replicas.",
     sources: ["client-go tools/leaderelection/leaderelection.go v0.26.0 and v0.27.0"],
+    fixRisk: "it changes how long a failover takes",
     examples: [
       .bad(
         ExampleCluster.spec(

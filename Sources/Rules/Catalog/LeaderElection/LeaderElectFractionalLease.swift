@@ -18,6 +18,7 @@ struct LeaderElectFractionalLease: Rule {
       "pkg/apis/coordination/validation/validation.go ValidateLeaseSpec",
     ],
     stopsComponent: true,
+    fixRisk: "it changes how long a failover takes",
     examples: [
       .bad(ExampleText.scheduler("leader-elect-lease-duration: ⟦15900ms⟧"), becomes: "16s"),
       .bad(

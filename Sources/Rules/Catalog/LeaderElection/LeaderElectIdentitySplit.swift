@@ -17,6 +17,7 @@ struct LeaderElectIdentitySplit: Rule {
       "client-go tools/leaderelection/resourcelock/interface.go",
       "k8s.io/component-base config/v1alpha1 RecommendedDefaultLeaderElectionConfiguration",
     ],
+    fixRisk: "it assumes that the most common value is the intended one",
     examples: [
       .bad(
         ExampleText.nodes(

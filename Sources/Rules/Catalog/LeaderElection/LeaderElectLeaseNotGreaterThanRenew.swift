@@ -75,14 +75,9 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     }
     let longer = LeaseRepair.lease(
       renewDeadline: renewDeadline, retryPeriod: elector.election.retryPeriod.value ?? 0)
-    let changes = longer.map { elector.changes(.lease, to: $0) } ?? []
-    if let longer, !changes.isEmpty {
-      violation.setFix(
-        "raise \(elector.settingName(of: .lease)) to \(GoDuration.format(longer))", safety: .safe,
-        changes)
-    } else {
-      violation.help = "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
-    }
+    elector.setFix(&violation, .lease, to: longer, safety: .safe)
+    violation.help =
+      violation.help ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
   }

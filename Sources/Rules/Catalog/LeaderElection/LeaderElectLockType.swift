@@ -23,6 +23,7 @@ struct LeaderElectLockType: Rule {
       "kubernetes/kubernetes#106852, #114055",
     ],
     stopsComponent: true,
+    fixRisk: "replicas with different lock types can lead at the same time during the rollout",
     examples: [
       .bad(
         ExampleText.controllerManager("leader-elect-resource-lock: ⟦endpoints⟧"), becomes: "leases"),

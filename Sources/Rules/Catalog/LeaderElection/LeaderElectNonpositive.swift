@@ -46,23 +46,10 @@ struct LeaderElectNonpositive: Rule {
     else { return nil }
     violation.label = "must be greater than 0"
     violation.help = "set a positive duration, or remove the flag to use the default"
-    violation.fix = fix(elector)
+    if let repaired = elector.election.timings.flatMap(LeaseRepair.positive) {
+      elector.setFix(&violation, to: repaired.byTiming, safety: .safe)
+    }
     violation.failingInvocations = [elector.invocation]
     return violation
-  }
-
-  private func fix(_ elector: ElectingComponent) -> Fix? {
-    guard let timings = elector.election.timings, let repaired = LeaseRepair.positive(timings)
-    else { return nil }
-    let values: [(LeaderElection.Timing, Int64, Int64)] = [
-      (.lease, timings.lease, repaired.lease),
-      (.renewDeadline, timings.renewDeadline, repaired.renewDeadline),
-      (.retryPeriod, timings.retryPeriod, repaired.retryPeriod),
-    ]
-    let changed = values.filter { $0.1 != $0.2 }
-    let words = changed.map { "the \($0.0.title) to \(GoDuration.format($0.2))" }
-    return Fix(
-      "set " + Words.listed(words), safety: .safe,
-      changed.compactMap { elector.change($0.0, to: $0.2) })
   }
 }

@@ -23,6 +23,7 @@ struct LeaderElectOverlapPossible: Rule {
       "client-go tools/leaderelection/leaderelection.go renew, tryAcquireOrRenew",
       "client-go tools/leaderelection package comment: no fencing",
     ],
+    fixRisk: "it changes how long a failover takes",
     examples: [
       .bad(
         ExampleText.controllerManager(

@@ -19,6 +19,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
       "client-go tools/leaderelection/leaderelection.go renew",
       "openshift/hypershift#6529: leases lost with 12s and 3s",
     ],
+    fixRisk: "it makes every replica send lease requests more often",
     examples: [
       .bad(ExampleText.controllerManager("leader-elect-retry-period: ⟦4s⟧"), becomes: "2s"),
       .good(

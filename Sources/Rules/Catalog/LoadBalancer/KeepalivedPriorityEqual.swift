@@ -15,6 +15,7 @@ struct KeepalivedPriorityEqual: Rule {
       """,
     remedy: "Give each machine a different priority, and set `state MASTER` on at most one.",
     sources: ["keepalived.conf(5), priority: all systems should have different priorities"],
+    fixRisk: "it chooses which machine holds the VIP first",
     examples: [
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", "priority ⟦100⟧"),

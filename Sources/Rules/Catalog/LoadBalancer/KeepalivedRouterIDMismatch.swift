@@ -18,6 +18,7 @@ struct KeepalivedRouterIDMismatch: Rule {
       "RFC 5798, 5.2.3: virtual router identifier", "keepalived.conf(5), virtual_router_id",
       "acassen/keepalived#2649",
     ],
+    fixRisk: "another cluster on the same network may use that ID",
     examples: [
       .bad(
         ExampleKeepalived.instance("virtual_router_id ⟦52⟧", "priority 100"),

@@ -21,6 +21,7 @@ struct KeepalivedWeightIneffective: Rule {
       "keepalived -t: ignoring tracked script with weights due to address_owner",
       "keepalived vrrp/vrrp.c vrrp_state_backup: nopreempt stays below a lower priority",
     ],
+    fixRisk: "a failing script then moves the VIP",
     examples: [
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", "priority 150", script: "weight ⟦-20⟧"),

@@ -28,7 +28,8 @@ struct KubeVIPLeaseRatio: Rule {
     ],
     examples: [
       .bad(examplePod("⟦2⟧", "3", "1"), file: "kube-vip.yaml", becomes: "5"),
-      .bad(examplePod("10", "⟦4⟧", "4"), file: "kube-vip.yaml"),
+      .bad(examplePod("10", "⟦4⟧", "4"), file: "kube-vip.yaml", fixed: examplePod("15", "10", "2")),
+      .bad(examplePod("⟦1⟧", "1", "1"), file: "kube-vip.yaml", fixed: examplePod("15", "10", "2")),
       .bad(
         examplePod("5", "⟦3⟧", "1"), file: "m1/manifests/kube-vip.yaml",
         beside: [
@@ -68,16 +69,21 @@ struct KubeVIPLeaseRatio: Rule {
     let lease: Int64
     let renewDeadline: Int64
     let retryPeriod: Int64
+
+    var isRenewDeadlineTooShort: Bool { renewDeadline * 5 <= retryPeriod * 6 }
+
+    var instruction: String {
+      "set vip_leaseduration=\(lease), vip_renewdeadline=\(renewDeadline) and vip_retryperiod=\(retryPeriod)"
+    }
   }
 
   private static let manifestDefaults = Timings(lease: 5, renewDeadline: 3, retryPeriod: 1)
 
-  /// Returns the help for timings that are valid, and that outlast an etcd election with this timeout.
-  private static func help(election: Int64?) -> String {
+  /// Returns timings that are valid, and that outlast an etcd election with this timeout.
+  private static func recommended(election: Int64?) -> Timings {
     // The renew deadline is the first multiple of 5 seconds above twice the election timeout.
     let renewDeadline = max(10, (min(election ?? 0, 50_000) * 2 / 5000 + 1) * 5)
-    return
-      "set vip_leaseduration=\(renewDeadline + 5), vip_renewdeadline=\(renewDeadline) and vip_retryperiod=2"
+    return Timings(lease: renewDeadline + 5, renewDeadline: renewDeadline, retryPeriod: 2)
   }
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -95,7 +101,7 @@ struct KubeVIPLeaseRatio: Rule {
     return groups.filter { $0.key.count == 3 }.compactMap { values, facts in
       let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
       var violation = violation(timings, facts, election: election)
-      violation?.help = Self.help(election: election)
+      violation?.help = Self.recommended(election: election).instruction
       // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
       if timings == Self.manifestDefaults, !isChosen { violation?.concernsDefaultValue = true }
       return violation
@@ -109,12 +115,13 @@ struct KubeVIPLeaseRatio: Rule {
     if timings.lease <= timings.renewDeadline {
       return refused(
         "lease duration (\(timings.lease)s) must exceed the renew deadline (\(timings.renewDeadline)s)",
-        [\.lease, \.renewDeadline], facts, fix: fix(timings, facts))
+        [\.lease, \.renewDeadline], facts, fix: fix(timings, facts, election: election))
     }
-    if timings.renewDeadline * 5 <= timings.retryPeriod * 6 {
+    if timings.isRenewDeadlineTooShort {
       return refused(
         "renew deadline (\(timings.renewDeadline)s) must exceed 1.2 times the retry period "
-          + "(\(timings.retryPeriod)s)", [\.renewDeadline, \.retryPeriod], facts, fix: nil)
+          + "(\(timings.retryPeriod)s)", [\.renewDeadline, \.retryPeriod], facts,
+        fix: fix(timings, facts, election: election))
     }
     guard let election, first.renewDeadline.isStated || first.lease.isStated,
       timings.renewDeadline * 1000 <= 2 * election
@@ -144,16 +151,35 @@ struct KubeVIPLeaseRatio: Rule {
     return violation
   }
 
-  private func fix(_ timings: Timings, _ facts: [KubeVIPFact]) -> Fix? {
+  /// Returns a fix after which kube-vip starts: a longer lease if that is enough, or else the
+  /// recommended timings. It changes only variables that the manifests have.
+  private func fix(_ timings: Timings, _ facts: [KubeVIPFact], election: Int64?) -> Fix? {
+    func fix(_ title: String, to new: Timings) -> Fix? {
+      let changes = facts.flatMap { fact -> [Change?] in
+        let pairs = [
+          (fact.lease, new.lease), (fact.renewDeadline, new.renewDeadline),
+          (fact.retryPeriod, new.retryPeriod),
+        ]
+        return pairs.filter { $0.value != $1 }.map { old, value in
+          old.span.map { Change.replaceText($0, String(value)) }
+        }
+      }
+      return changes.contains(nil) ? nil : Fix(title, safety: .safe, changes.compactMap(\.self))
+    }
     let second = LeaseTimings.second
-    let places = facts.compactMap(\.lease.span)
-    guard places.count == facts.count,
-      let lease = LeaseRepair.lease(
-        renewDeadline: timings.renewDeadline.saturatingMultiply(second),
-        retryPeriod: timings.retryPeriod.saturatingMultiply(second))
-    else { return nil }
-    return Fix(
-      "raise the lease duration to \(lease / second)s", safety: .safe,
-      places.map { .replaceText($0, String(lease / second)) })
+    let lease = LeaseRepair.lease(
+      renewDeadline: timings.renewDeadline.saturatingMultiply(second),
+      retryPeriod: timings.retryPeriod.saturatingMultiply(second))
+    if let lease, !timings.isRenewDeadlineTooShort,
+      let longer = fix(
+        "raise the lease duration to \(lease / second)s",
+        to: Timings(
+          lease: lease / second, renewDeadline: timings.renewDeadline,
+          retryPeriod: timings.retryPeriod))
+    {
+      return longer
+    }
+    let recommended = Self.recommended(election: election)
+    return fix(recommended.instruction, to: recommended)
   }
 }

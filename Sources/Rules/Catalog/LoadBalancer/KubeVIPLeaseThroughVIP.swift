@@ -17,6 +17,7 @@ struct KubeVIPLeaseThroughVIP: Rule {
       """,
     sources: ["kube-vip pkg/manager/manager.go New", "kube-vip/kube-vip#1658"],
     outages: [.otherMachine],
+    fixRisk: "it assumes that an API server listens on the loopback address of every node",
     examples: [
       .bad(
         ExampleAddresses.kubeVIP(alias: "⟦10.0.0.9⟧"), file: "kube-vip.yaml", becomes: "127.0.0.1"),

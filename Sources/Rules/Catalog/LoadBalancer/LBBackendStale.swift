@@ -11,6 +11,7 @@ struct LBBackendStale: Rule {
       """,
     remedy: "Remove the backend.",
     sources: ["k3s-io/k3s#2907", "rancher/rke2#2101", "harvester/harvester#1521"],
+    fixRisk: "the backend may be an API server that the input does not show",
     examples: [
       .bad(
         balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\", \"⟦10.0.0.9:6443⟧\"]"),

@@ -24,6 +24,7 @@ struct LBConnectionsNotClosed: Rule {
       "haproxy configuration manual 5.2, on-marked-down",
       "k8s.io/apimachinery pkg/util/net/http.go: a ping after 30 s, with a timeout of 15 s",
     ],
+    fixRisk: "a brief health check failure then closes open connections",
     examples: [
       .bad(
         servers("⟦server m1 10.0.0.1:6443 check⟧", ""), file: "haproxy.cfg",

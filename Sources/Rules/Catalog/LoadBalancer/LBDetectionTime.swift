@@ -31,6 +31,7 @@ struct LBDetectionTime: Rule {
         + "40s before 1.32",
       "client-go tools/leaderelection: renew deadline 10s",
     ],
+    fixRisk: "it changes how quickly a slow API server is marked down",
     examples: [
       .bad(
         ExampleLoadBalancer.haproxy(

@@ -19,6 +19,7 @@ struct LBHealthCheckTCPOnly: Rule {
       "openshift/installer#4012",
       "kubernetes.io: Kubernetes API health endpoints",
     ],
+    fixRisk: "every probe fails if the API servers reject anonymous requests",
     examples: [
       .bad(
         ExampleLoadBalancer.haproxy(

@@ -14,6 +14,7 @@ struct LBIdleTimeoutShort: Rule {
       "apimachinery pkg/util/net/http.go: readIdleTimeout 30s, pingTimeout 15s",
       "kubeadm docs/ha-considerations.md: 35s", "kubespray docs/operations/ha-mode.md",
     ],
+    fixRisk: "idle connections then stay open longer",
     examples: [
       .bad(
         ExampleLoadBalancer.haproxy("timeout server ⟦30s⟧", "server m1 10.0.0.1:6443 check"),

@@ -22,6 +22,7 @@ struct LBOutOfReach: Rule {
       """,
     remedy: "Bind the load balancer to the endpoint's port on all addresses.",
     sources: ["haproxy configuration manual, bind", "nginx ngx_stream_core_module, listen"],
+    fixRisk: "the backend may really listen on the other port",
     examples: [
       .bad(exampleConfig(to: "⟦*:8443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
       .bad(

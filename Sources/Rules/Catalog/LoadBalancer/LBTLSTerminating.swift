@@ -21,6 +21,7 @@ struct LBTLSTerminating: Rule {
       "kubernetes.io: creating highly available clusters with kubeadm, TCP forwarding",
       "haproxy configuration manual 5.2: `ssl` is for all traffic to a server, `check-ssl` for checks",
     ],
+    fixRisk: "HTTP rules in this section stop working",
     examples: [
       .bad(
         ExampleLoadBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),

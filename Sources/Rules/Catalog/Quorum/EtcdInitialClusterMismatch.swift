@@ -26,6 +26,7 @@ struct EtcdInitialClusterMismatch: Rule {
     supersedes: [
       "conflicting-facts", "etcd-duplicate-peer-url", "etcd-two-members", "flag-value-invalid",
     ],
+    fixRisk: "it assumes that the most common value is the intended one",
     examples: [
       .bad(
         ExampleText.unit(

@@ -17,6 +17,7 @@ struct EtcdStrictReconfigDisabled: Rule {
       "etcd server/embed/config.go DefaultStrictReconfigCheck",
       "etcd server/etcdserver/server.go mayAddMember, mayRemoveMember",
     ],
+    fixRisk: "a membership change that is in progress may need the flag",
     examples: [
       .bad(
         ExampleText.etcd("strict-reconfig-check: ⟦false⟧", "heartbeat-interval: 100"),

@@ -23,6 +23,7 @@ struct ServersJoinNobody: Rule {
       "docs.k3s.io, High availability embedded etcd", "docs.rke2.io, High availability",
     ],
     outages: [.etcdMachine],
+    fixRisk: "it assumes which server the others should join",
     examples: [
       .bad(
         "⟦cluster-init⟧: true\n", file: "m1/config.yaml",

@@ -18,6 +18,7 @@ struct EtcdUnsafeFlags: Rule {
       "etcd server/etcdmain/help.go, section unsafe", "etcd.io docs op-guide/recovery",
       "etcd.io blog 2025, zombie members on upgrade",
     ],
+    fixRisk: "a recovery that is in progress may still need the flag",
     examples: [
       .bad(
         ExampleText.unit(

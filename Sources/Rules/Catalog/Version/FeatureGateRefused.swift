@@ -20,6 +20,7 @@ struct FeatureGateRefused: Rule {
     ],
     usesReleaseTables: true,
     stopsComponent: true,
+    fixRisk: "a flag that the input does not show may unlock the gate",
     examples: [
       .bad(
         ExampleText.apiServer(

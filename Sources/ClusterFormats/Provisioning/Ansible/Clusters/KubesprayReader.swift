@@ -65,6 +65,7 @@ struct KubesprayReader {
     }
     if [.k3s, .other].contains(groups.tool) { readPlaybooks() }
     readDomainVariables()
+    readWorkerDomains()
     part.stated.distribution = distribution
     if let tool { part.stated.management = Management(tool, evidence: .config) }
     if let directory = ["etcd_data_dir", "k3s_server_location", "rke2_data_path"].firstResult({
@@ -162,6 +163,20 @@ struct KubesprayReader {
       part.stated.guesses.append(
         Located("the Ansible variable `\(level)` is each host's \(level)", places[0]))
     }
+  }
+
+  /// Records the workers' failure domains, of the types that the control plane has.
+  private mutating func readWorkerDomains() {
+    let levels = (part.nodes + part.etcdHosts).flatMap(\.domains).map(\.level).uniqued
+    if levels.isEmpty { return }
+    let places = known(groups.workers).map { host in
+      let labeled = node(host).domains
+      return levels.compactMap { level in
+        labeled.first { $0.level == level }
+          ?? known(level, of: host.value).map { FailureDomain(level, $0) }
+      }
+    }
+    part.stated.additionalDomains = places.filter { !$0.isEmpty }.uniqued { $0.map(\.names) }
   }
 
   /// Returns the hosts of the given groups, skipping placeholders.

@@ -1,72 +1,160 @@
+package import ClusterModel
 package import Syntax
 
-/// Adds and removes hosts in an Ansible inventory, preserving its formatting.
+/// Gives and takes roles in an Ansible inventory, preserving its formatting. A role is given as the
+/// span of the host's entry in that role's group. Each edit is `nil` if the file cannot express it.
 package struct InventoryEditing {
   private let inventory: Inventory
   private let text: EditedText
-  private let isYAML: Bool
+  /// The document; `nil` for an INI file.
+  private let root: DataNode?
 
   /// Returns `nil` if the file is not an inventory.
   package init?(_ file: SourceFile) {
     let input = FormatInput(file)
     guard input.mayBe(AnsibleInventoryFormat.self) else { return nil }
     text = EditedText(file)
-    isYAML = !AnsibleInventoryFormat.isINI(file)
-    if !isYAML {
+    if AnsibleInventoryFormat.isINI(file) {
+      root = nil
       inventory = INIInventoryReader.read(file).inventory
-    } else if let root = input.documents.documents.first?.root, root.kind == .mapping {
-      inventory = YAMLInventoryReader.read(root).inventory
+    } else if let first = input.documents.documents.first?.root, first.kind == .mapping {
+      root = first
+      inventory = YAMLInventoryReader.read(first).inventory
     } else {
       return nil
     }
   }
 
-  /// Returns edits that add hosts to each group that lists all of `others` and none of `names`, or
-  /// `nil` if there is no such group.
-  package func add(_ names: [String], like others: [String]) -> [TextEdit]? {
-    guard !names.isEmpty, let last = others.last else { return nil }
-    let edits = inventory.groups.compactMap { group -> TextEdit? in
-      let listed = Set(group.hosts.map(\.value))
-      guard others.allSatisfy(listed.contains), listed.isDisjoint(with: names),
-        let place = group.hosts.last(where: { $0.value == last })?.span.range
-      else { return nil }
-      let indent = text.prefix(of: place.lowerBound)
-      guard indent.allSatisfy(\.isWhitespace) else { return nil }
-      let lines = names.map { "\(indent)\($0)\(isYAML ? ":" : "")" }
-      return text.insertionOfLines(lines, below: entry(at: place).upperBound)
+  /// The names of all hosts, with ranges expanded.
+  package var hostNames: [String] { inventory.groups.flatMap(\.hosts).map(\.value) }
+
+  /// The hosts of each group and all variables, in the order of the text.
+  var values: [DataValue] {
+    func value(_ variable: InventoryVariable, of owner: String) -> DataValue {
+      let keys = [Located(owner, variable.nameSpan), Located(variable.name, variable.nameSpan)]
+      return DataValue(text.file.text(variable.entrySpan), keys: keys, at: variable.entrySpan)
     }
-    return edits.isEmpty ? nil : edits
+    let groups = inventory.groups.flatMap { group in
+      (group.hosts + group.children).map {
+        DataValue($0.value, keys: [Located(group.name, group.span)], at: $0.span)
+      } + group.variables.values.map { value($0, of: group.name) }
+    }
+    let hosts = inventory.hostVariables.flatMap { host, variables in
+      variables.values.map { value($0, of: host) }
+    }
+    return (groups + hosts).sorted { ($0.span, $0.keyPath) < ($1.span, $1.keyPath) }
   }
 
-  /// Returns edits that remove a host from every group, or `nil` if a line also defines other
-  /// hosts.
-  package func remove(_ name: String) -> [TextEdit]? {
-    let places = inventory.groups.flatMap(\.hosts).filter { $0.value == name }.map(\.span.range)
-    guard !places.isEmpty,
-      places.allSatisfy({ text.file.text($0) == name && text.prefix(of: $0.lowerBound).isBlank })
-    else { return nil }
-    return places.map { text.removalOfLines(of: entry(at: $0)) }
-  }
-
-  /// Returns the range of a host's entry, which in YAML includes the indented lines below it.
-  private func entry(at place: Range<Int>) -> Range<Int> {
-    var end = text.line(at: place.lowerBound).upperBound
-    guard isYAML else { return place.lowerBound..<end }
-    let indent = text.prefix(of: place.lowerBound).count
-    var next = text.endOfLine(at: end)
-    while next < text.bytes.count {
-      let line = text.line(at: next)
-      let content = text.bytes[line].firstIndex { !$0.isBlank } ?? line.upperBound
-      if content < line.upperBound {
-        guard content - line.lowerBound > indent else { break }
-        end = line.upperBound
+  /// Returns edits that add a host with the roles of `model`. If `all` defines that host, it gets the
+  /// new one too. Each of the `domains` is written like the failure domain that it is paired with.
+  package func add(
+    _ name: String, like model: String, roles: [Span],
+    domains: [(name: String, like: FailureDomain)] = []
+  ) -> [TextEdit]? {
+    let isNew = !hostNames.contains(name)
+    let definitions = inventory.groups.filter { isNew && ["all", "ungrouped"].contains($0.name) }
+      .flatMap(\.hosts).filter { $0.value == model }.map(\.span)
+    guard let variables = variables(for: domains) else { return nil }
+    return (definitions + roles).uniqued.enumerated().map { index, span -> [TextEdit]? in
+      let own = index == 0 ? variables : []
+      guard let entry = entry(at: span) else {
+        let indent = text.prefix(of: Int(span.start))
+        let line = ([name] + own.map { "\($0.key)=\($0.value)" }).joined(separator: " ")
+        guard root == nil, indent.allSatisfy(\.isWhitespace) else { return nil }
+        return [text.insertionOfLines([indent + line], below: Int(span.end))]
       }
-      next = text.endOfLine(at: next)
-    }
-    return place.lowerBound..<end
+      guard entry.parent.style == .block, own.isEmpty else {
+        return text.addition(of: [(name, text.mapping(own))], after: entry)
+      }
+      return text.addition(ofLines: ["\(text.scalar(name)):"], after: entry.span.range)
+    }.allJoined
   }
-}
 
-extension String {
-  fileprivate var isBlank: Bool { allSatisfy(\.isWhitespace) }
+  /// Returns edits that give one host other failure domains, without changing a value that it shares.
+  package func move(_ name: String, role: Span, domains: [(name: String, like: FailureDomain)])
+    -> [TextEdit]?
+  {
+    let own = ownEntries(of: name).map(extent)
+    func isOwn(_ domain: FailureDomain) -> Bool { own.contains { $0.contains(domain.span) } }
+    let replaced = domains.filter { isOwn($0.like) }.map { TextEdit($0.like.span, word($0.name)) }
+    guard let added = variables(for: domains.filter { !isOwn($0.like) }) else { return nil }
+    if added.isEmpty { return replaced }
+    return ownEntries(of: name).contains(role)
+      ? addition(of: added, to: role).map { replaced + $0 } : nil
+  }
+
+  /// Returns edits that take roles from a host. If it stays in another group, the variables of the
+  /// removed entries move there.
+  package func remove(_ name: String, roles: [Span]) -> [TextEdit]? {
+    let own = ownEntries(of: name)
+    guard roles.allSatisfy(own.contains) else { return nil }
+    let removals = roles.uniqued.flatMap { span in
+      entry(at: span).map { text.removal(of: [$0]) } ?? [text.removalOfLines(of: span.range)]
+    }
+    let lost = (inventory.hostVariables[name] ?? [:]).values.filter { variable in
+      roles.contains { span in
+        extent(of: span).contains(variable.nameSpan)
+          || entry(at: span)?.value.entry(variable.name)?.key.valueSpan == variable.nameSpan
+      }
+    }
+    let stays = inventory.groups.flatMap(\.hosts).contains {
+      $0.value == name && !roles.contains($0.span)
+    }
+    guard stays, !lost.isEmpty else { return removals }
+    guard let home = own.filter({ !roles.contains($0) }).max() else { return nil }
+    let moved = lost.sorted { $0.nameSpan < $1.nameSpan }.map { variable -> (String, String) in
+      switch variable.value {
+      case .node(let node) where root != nil: (variable.name, node.flowText)
+      case .node(let node): (variable.name, ShellWord.quoted(text.file.text(node.span)))
+      case .text(let value): (variable.name, ShellWord.quoted(value.value))
+      }
+    }
+    return addition(of: moved, to: home).map { removals + $0 }
+  }
+
+  /// Returns the entries that name this host alone, unlike a range such as `m[1:3]`.
+  private func ownEntries(of name: String) -> [Span] {
+    inventory.groups.flatMap(\.hosts).filter { $0.value == name && text.file.text($0.span) == name }
+      .map(\.span)
+  }
+
+  /// Returns a host's entry in a YAML mapping.
+  private func entry(at span: Span) -> WrittenChild? {
+    root?.path(to: span).last.flatMap { $0.key?.valueSpan == span ? $0 : nil }
+  }
+
+  /// Returns the span of a host's entry with its variables.
+  private func extent(of span: Span) -> Span {
+    entry(at: span)?.span ?? text.span(text.line(at: Int(span.start)))
+  }
+
+  private func word(_ value: String) -> String {
+    root == nil ? ShellWord.quoted(value) : text.scalar(value)
+  }
+
+  /// Returns the variables that set failure domains, or `nil` if no plain variable sets one of them.
+  private func variables(for domains: [(name: String, like: FailureDomain)])
+    -> [(key: String, value: String)]?
+  {
+    let all =
+      inventory.hostVariables.values.flatMap(\.values)
+      + inventory.groups.flatMap(\.variables.values)
+    let found = domains.compactMap { domain in
+      all.first { $0.text?.span == domain.like.span }.map {
+        (key: $0.name, value: word(domain.name))
+      }
+    }
+    return found.count == domains.count ? found : nil
+  }
+
+  private func addition(of variables: [(key: String, value: String)], to host: Span) -> [TextEdit]?
+  {
+    guard root == nil else {
+      return entry(at: host).flatMap { text.addition(of: variables, to: $0.value) }
+    }
+    let line = text.line(at: Int(host.start))
+    let code = text.bytes[line].firstRange(of: " #".utf8)?.lowerBound ?? line.upperBound
+    let end = text.bytes[line.lowerBound..<code].lastIndex { !$0.isBlank }.map { $0 + 1 } ?? code
+    return [text.insertion(at: end, variables.map { " \($0.key)=\($0.value)" }.joined())]
+  }
 }

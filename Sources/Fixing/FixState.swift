@@ -1,0 +1,39 @@
+internal import Discovery
+internal import HaplanKit
+internal import Reporting
+internal import Syntax
+
+/// The inputs with the edits so far, and their findings.
+struct FixState {
+  /// The edited contents, by path.
+  let texts: [String: [UInt8]]
+  let reading: Reading
+  let report: CheckReport
+  /// The files that an edit can apply to, by path.
+  let files: [String: SourceFile]
+  private let list: InputList
+  private let options: Options
+
+  /// Reads the inputs, unless the caller has their `reading` already.
+  init(_ list: InputList, options: Options, texts: [String: [UInt8]] = [:], reading: Reading? = nil)
+  {
+    self.list = list
+    self.options = options
+    self.texts = texts
+    self.reading = reading ?? Reading.read(list.with(texts), options: options, texts: texts)
+    // An old baseline is matched by the former names in the summaries.
+    let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
+    report = Checking.report(of: self.reading, options: options, detail: detail)
+    files = Dictionary(self.reading.files.filter { $0.origin == nil }.map { ($0.path, $0) }) { $1 }
+  }
+
+  func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
+
+  func applying(_ edits: EditSet) -> FixState {
+    var texts = texts
+    for path in edits.byPath.keys {
+      texts[path] = edits.apply(to: texts[path] ?? files[path]?.bytes ?? [], path: path)
+    }
+    return FixState(list, options: options, texts: texts)
+  }
+}

@@ -1,0 +1,45 @@
+internal import Rules
+internal import Syntax
+
+/// Edits that are applied together or not at all.
+struct Proposal {
+  enum Purpose {
+    /// A fix or a suppression comment for these findings.
+    case findings([Finding], Finding.FixEdits)
+    case topology(TopologyEdit)
+  }
+
+  /// Identifies a proposal across rounds. It has no location, because edits move locations.
+  struct Identity: Hashable {
+    let path: String
+    let words: [String]
+  }
+
+  let purpose: Purpose
+  let identity: Identity
+
+  init(resolving findings: [Finding], by fix: Finding.FixEdits, in path: String) {
+    purpose = .findings(findings, fix)
+    let first = findings[0]
+    identity = Identity(
+      path: path, words: [first.rule, first.cluster ?? "", first.message, fix.title])
+  }
+
+  init(_ edit: TopologyEdit, in path: String) {
+    purpose = .topology(edit)
+    identity = Identity(
+      path: path,
+      words: [edit.change.cluster, "\(edit.test) \(edit.isRewritten)"] + edit.change.steps)
+  }
+
+  var edits: [TextEdit] {
+    switch purpose {
+    case .findings(_, let fix): fix.edits
+    case .topology(let edit): edit.edits
+    }
+  }
+
+  var findings: [Finding] { if case .findings(let findings, _) = purpose { findings } else { [] } }
+
+  var topology: TopologyEdit? { if case .topology(let edit) = purpose { edit } else { nil } }
+}

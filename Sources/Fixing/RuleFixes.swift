@@ -1,0 +1,103 @@
+internal import HaplanKit
+internal import Reporting
+internal import Rules
+internal import Syntax
+
+/// Chooses the fix, or the suppression comment, for each finding.
+struct RuleFixes {
+  private let way: Fixer.Action
+  /// The fixes that `check` labels unsafe for the original files. Another fix may make one of them
+  /// safe, but it is not applied then either, so that the label holds.
+  private let labeledUnsafe: Set<[String]>
+
+  init(_ way: Fixer.Action, original: FixState) {
+    func labels(_ safety: Fix.Safety) -> [[String]] {
+      original.report.findings.flatMap { finding in
+        finding.fixes.filter { $0.safety == safety }.map { Self.label(finding, $0, original) }
+      }
+    }
+    self.way = way
+    // The same fix may be safe in another place in the file.
+    labeledUnsafe = Set(labels(.unsafe)).subtracting(labels(.safe))
+  }
+
+  /// Returns the proposals, sorted by severity and then by safety.
+  func proposals(in state: FixState) -> [Proposal] {
+    if case .accept(let reason) = way {
+      return IgnoreComments.proposals(for: state.report, reason: reason)
+    }
+    let found = state.report.findings.compactMap { finding in
+      fix(of: finding, state).map { (finding: finding, fix: $0) }
+    }
+    return Severity.allCases.reversed().flatMap { severity in
+      let own = found.filter { $0.finding.severity == severity }
+      return own.filter { $0.fix.safety == .safe } + own.filter { $0.fix.safety != .safe }
+    }.map { Proposal(resolving: [$0], by: $1, in: state.path($0.span.file)) }
+  }
+
+  /// Returns an entry for each finding that these proposals resolve, in file order.
+  func entries(applying proposals: [Proposal], in state: FixState) -> [FixResult.Entry] {
+    proposals.flatMap { proposal -> [(Finding, Finding.FixEdits)] in
+      guard case .findings(let findings, let fix) = proposal.purpose else { return [] }
+      return findings.map { ($0, fix) }
+    }.sorted { $0.0.span < $1.0.span }.map { entry($0, $1, obstacle: nil, state) }
+  }
+
+  /// Returns an entry for each remaining finding that has a fix.
+  func skipped(
+    in state: FixState, refusal: (String) -> String?, obstacle: (Proposal) -> FixResult.Obstacle
+  ) -> [FixResult.Entry] {
+    state.report.findings.compactMap { finding in
+      let path = state.path(finding.span.file)
+      if case .accept = way {
+        guard finding.category != .suppression else { return nil }
+        // Only part of a filtered dump is in memory, so it cannot be written back.
+        let isFiltered = state.reading.file(finding.span.file)?.sourceMap != nil
+        let reason = refusal(path) ?? (isFiltered ? "the file is too large to edit" : nil)
+        return entry(
+          finding, IgnoreComments.fix([]),
+          obstacle: reason.map { .refused($0) } ?? .canceled("a comment cannot be added here"),
+          state)
+      }
+      if let fix = fix(of: finding, state) {
+        let proposal = Proposal(resolving: [finding], by: fix, in: path)
+        return entry(finding, fix, obstacle: obstacle(proposal), state)
+      }
+      return finding.fixes.first.map { fix in
+        let isUnsafe = isUnsafe(finding, fix, state)
+        return entry(
+          finding, fix, obstacle: isUnsafe ? .unsafe(finding.fixRisk) : .suggestion, state)
+      }
+    }
+  }
+
+  /// Returns the first fix of a finding that may be applied.
+  private func fix(of finding: Finding, _ state: FixState) -> Finding.FixEdits? {
+    switch way {
+    case .accept: nil
+    case .fix(let unsafe), .improve(_, let unsafe):
+      finding.fixes.first {
+        !$0.edits.isEmpty && $0.safety != .suggestion && (unsafe || !isUnsafe(finding, $0, state))
+      }
+    }
+  }
+
+  private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState) -> Bool {
+    fix.safety == .unsafe || labeledUnsafe.contains(Self.label(finding, fix, state))
+  }
+
+  private static func label(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState)
+    -> [String]
+  {
+    [finding.rule, state.path(finding.span.file), fix.title]
+  }
+
+  private func entry(
+    _ finding: Finding, _ fix: Finding.FixEdits, obstacle: FixResult.Obstacle?, _ state: FixState
+  ) -> FixResult.Entry {
+    FixResult.Entry(
+      place: state.report.files.place(finding.span), rule: finding.rule, title: fix.title,
+      isUnsafe: isUnsafe(finding, fix, state), obstacle: obstacle,
+      changed: Set(fix.edits.map { state.path($0.span.file) }))
+  }
+}

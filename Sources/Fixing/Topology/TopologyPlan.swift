@@ -1,0 +1,85 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+internal import HaplanKit
+internal import Reporting
+internal import Syntax
+
+/// The answer of `improve` for one cluster, and the ways to write it, from the best to the least complete.
+struct TopologyPlan {
+  let entry: ImproveReport.Entry
+  private let file: SourceFile
+  private let editor: ClusterEditor
+
+  static let unsupportedNotation = "haplan cannot write this change in the file's notation"
+
+  static func all(in reading: Reading, surviving goals: [Requirements.Survive]) -> [TopologyPlan] {
+    var editors: [FileID: ClusterEditor] = [:]
+    return Improving.answers(for: reading, surviving: goals).compactMap { entry in
+      guard let file = reading.file(entry.assessment.cluster.anchor.file) else { return nil }
+      let editor = editors[file.id] ?? ClusterEditor(file)
+      editors[file.id] = editor
+      return TopologyPlan(entry: entry, file: file, editor: editor)
+    }
+  }
+
+  private var cluster: Cluster { entry.assessment.cluster }
+
+  /// A key that was not read, and that leaves the machines in doubt.
+  private var doubtfulKey: String? {
+    cluster.stated.unreadKeys.first { $0.concern?.isAboutMachines == true }?.name.value
+  }
+
+  /// Returns the first way to write the changes that is available: all of them, the other way out of an
+  /// even member count, or else one part of them.
+  func firstProposal(where isAvailable: (Proposal) -> Bool) -> Proposal? {
+    guard case .change(let improvement, let best, _) = entry.answer, cluster.hasEditableFormat,
+      doubtfulKey == nil
+    else { return nil }
+    func first(_ option: Improvement.Option?, isWhole: Bool) -> Proposal? {
+      option.flatMap {
+        writer(improvement, $0).candidates(isWhole: isWhole).map { Proposal($0, in: file.path) }
+          .first(where: isAvailable)
+      }
+    }
+    return first(best, isWhole: true)
+      ?? first(improvement.goals.oddMemberCounts == nil ? nil : improvement.next, isWhole: true)
+      ?? Self.parts(of: best).firstResult {
+        first(improvement.option(limitedTo: $0), isWhole: false)
+      }
+  }
+
+  /// Returns the changes that the cluster still needs, if there are any besides fixes to its flags.
+  func unwritten(obstacle: (Proposal) -> FixResult.Obstacle) -> FixResult.Unwritten? {
+    guard case .change(let improvement, let best, _) = entry.answer, !Self.parts(of: best).isEmpty
+    else { return nil }
+    let writer = writer(improvement, best)
+    let reason =
+      !cluster.hasEditableFormat
+      ? "haplan changes the topology only in a spec, a description or an inventory"
+      : doubtfulKey.map { "`\($0)` was not read; run `haplan check`, and fix that warning first" }
+    return FixResult.Unwritten(
+      change: writer.change,
+      obstacle: firstProposal { _ in true }.map(obstacle)
+        ?? .canceled(reason ?? Self.unsupportedNotation),
+      lines: cluster.hasEditableFormat ? writer.linesToPaste : nil)
+  }
+
+  private func writer(_ improvement: Improvement, _ option: Improvement.Option) -> TopologyWriter {
+    TopologyWriter(
+      cluster: cluster, improvement: improvement, option: option, file: file, editor: editor)
+  }
+
+  /// Splits an option into the parts that make sense alone. The additions or removals of one kind stay
+  /// together, because half of them would leave an even number of members.
+  private static func parts(of option: Improvement.Option) -> [[TopologyChange]] {
+    func key(_ change: TopologyChange) -> [String?] {
+      if case .move(let machine, _, _) = change { return [machine.name] }
+      // A machine's first failure domain is written together with those of its peers.
+      if case .remove = change { return [change.action, change.machine?.kind.rawValue] }
+      return [change.machine?.kind.rawValue ?? change.action]
+    }
+    let changes = option.changes.filter { if case .start = $0 { false } else { true } }
+    return changes.map(key).uniqued.map { part in changes.filter { key($0) == part } }
+  }
+}

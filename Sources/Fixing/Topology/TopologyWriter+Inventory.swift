@@ -1,0 +1,64 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension TopologyWriter {
+  /// The edits that add, remove or move machines in an Ansible inventory.
+  var inventoryEdits: [TextEdit]? {
+    guard let inventory = InventoryEditing(file) else { return nil }
+    return option.changes.map { change -> [TextEdit]? in
+      switch change {
+      case .start: return []
+      case .add(let machine, let to):
+        guard let model = names(of: machine.kind).last else { return nil }
+        return pairs(newDomains(of: machine, target: to), like: model).flatMap {
+          inventory.add(machine.name, like: model, roles: roles(of: model), domains: $0)
+        }
+      case .addStackedMembers(let names):
+        guard let model = cluster.etcd.members.last else { return nil }
+        return names.map { inventory.add($0, like: model.name, roles: [model.span]) }.allJoined
+      case .remove(let machine, _):
+        return inventory.remove(machine.name, roles: roles(of: machine.name))
+      case .move(let machine, _, let to), .place(let machine, let to):
+        guard let role = roles(of: machine.name).first else { return nil }
+        return pairs(newDomains(of: machine, target: to), like: machine.name).flatMap {
+          inventory.move(machine.name, role: role, domains: $0)
+        }
+      default: return nil
+      }
+    }.allJoined
+  }
+
+  /// Returns the entries that make a host a control-plane node, an etcd member or a load balancer.
+  private func roles(of host: String) -> [Span] {
+    let node = cluster.nodes.firstIndex { $0.name == host }
+    let balancers = cluster.balancers.filter { $0.kind == .other && $0.name == host }
+    return cluster.controlPlaneNodes.filter { $0.name == host }.map(\.span)
+      + cluster.etcd.members.filter { node != nil && $0.node == node }.map(\.span)
+      + balancers.map(\.span)
+  }
+
+  /// Pairs each new failure domain with one that shows how to write it: a host's own, or else another's.
+  private func pairs(_ new: [MachineEdit.Domain], like host: String) -> [(
+    name: String, like: FailureDomain
+  )]? {
+    let known = domains(of: host, in: cluster) + cluster.nodes.flatMap(\.domains)
+    let pairs = new.compactMap { domain in
+      known.first { $0.level == domain.level }.map { (domain.name, $0) }
+    }
+    return pairs.count == new.count ? pairs : nil
+  }
+
+  /// Returns the names of the existing machines of one kind, those with the most roles last.
+  private func names(of kind: TopologyChange.Kind) -> [String] {
+    switch kind {
+    case .controlPlaneNode:
+      cluster.controlPlaneNodes.map(\.name).sorted { roles(of: $0).count < roles(of: $1).count }
+    case .etcdMember:
+      cluster.etcd.members.compactMap { member in member.node.map { cluster.nodes[$0] } }
+        .filter { !$0.isControlPlane }.map(\.name)
+    case .balancer: cluster.balancers.filter { $0.node == nil }.map(\.name)
+    }
+  }
+}

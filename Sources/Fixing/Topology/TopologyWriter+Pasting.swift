@@ -1,0 +1,48 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension TopologyWriter {
+  /// The lines that the user can paste if the option cannot be written: each new or moved machine, the
+  /// endpoint, and the etcd endpoints.
+  var linesToPaste: [String] {
+    var lines = option.changes.compactMap { change -> String? in
+      if case .remove = change { return nil }
+      return change.machine.map {
+        line(for: $0.name, in: newDomains(of: $0, target: change.target))
+      }
+    }
+    if let endpoint = option.cluster.sharedEndpoint { lines.append(endpointLine(endpoint)) }
+    let old = cluster.apiServers.map { $0.servers.endpoints.map(\.text.value) }
+    let lists = option.cluster.apiServers.filter(\.servers.isStated).map(urls).filter {
+      !$0.contains(nil)
+    }
+    lines += lists.map { $0.compactMap(\.self) }.uniqued.filter { !old.contains($0) }.map {
+      "--etcd-servers=" + $0.map(\.withoutCredentials).joined(separator: ",")
+    }
+    let madeUp = improvement.madeUpValues(of: option)
+    return lines.map { line in
+      let own = madeUp.filter { !$0.ranges(in: ArraySlice(line.utf8)).isEmpty }
+      return line + MarkedPlaceholder.comment(describing: own.map(\.note))
+    }
+  }
+
+  private func line(for name: String, in domains: [MachineEdit.Domain]) -> String {
+    guard cluster.formats == [.haplan] else {
+      return ([name] + domains.map { "\($0.level)=\(ShellWord.quoted($0.name))" }).joined(
+        separator: " ")
+    }
+    var fields = domains.map { "\($0.level): \(YAMLText.scalar($0.name))" }
+    if !fields.isEmpty, !editor.isDescription(at: cluster.anchor) {
+      fields = ["domains: {\(fields.joined(separator: ", "))}"]
+    }
+    return "- {\((["name: \(YAMLText.scalar(name))"] + fields).joined(separator: ", "))}"
+  }
+
+  private func endpointLine(_ endpoint: SharedEndpoint) -> String {
+    cluster.managingTool == .kubespray
+      ? "loadbalancer_apiserver: {address: \(YAMLText.scalar(endpoint.address.host)), port: \(endpoint.address.port ?? StandardPort.apiServer)}"
+      : "endpoint: \(YAMLText.scalar(endpoint.text))"
+  }
+}

@@ -1,0 +1,235 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+internal import HaplanKit
+internal import Syntax
+
+/// Turns one option of `improve` into edits to the cluster's file.
+struct TopologyWriter {
+  let cluster: Cluster
+  let improvement: Improvement
+  let option: Improvement.Option
+  let file: SourceFile
+  let editor: ClusterEditor
+
+  var change: FixResult.TopologyChange {
+    FixResult.TopologyChange(
+      cluster: cluster.name, path: file.path, steps: ImprovementWording(improvement, option).clauses
+    )
+  }
+
+  /// Returns the ways to write the option, the smallest edit first. With `isWhole`, it must meet the goals.
+  func candidates(isWhole: Bool) -> [TopologyEdit] {
+    let least: TopologyEdit.Test = isWhole ? .goals : .progress
+    guard cluster.formats == [.haplan] else {
+      return [edit(inventoryEdits, least)].compactMap(\.self)
+    }
+    let short = listEdits
+    let rewritten =
+      editor.isDescription(at: cluster.anchor)
+      ? nil
+      : editor.edits(
+        from: SpecBuilder(cluster).spec, to: SpecBuilder(option.cluster).spec, at: cluster.anchor)
+    let exact = isWhole && rewritten != nil ? edit(short, .outline) : nil
+    return [exact, edit(rewritten, least, isRewritten: true), edit(short, least)].compactMap(\.self)
+  }
+
+  /// Returns the edits with their made-up values marked.
+  private func edit(_ edits: [TextEdit]?, _ test: TopologyEdit.Test, isRewritten: Bool = false)
+    -> TopologyEdit?
+  {
+    guard var edits = edits?.uniqued.withoutOverlap, !edits.isEmpty else { return nil }
+    func isWritten(_ value: MadeUpValue) -> Bool {
+      edits.contains { !value.ranges(in: ArraySlice($0.replacement.utf8)).isEmpty }
+    }
+    let marking = MadeUpMarking(file)
+    let guessed = guessedEndpoints.filter { isWritten($0.url) }
+    var change = change
+    change.madeUp = improvement.madeUpValues(of: option).filter(isWritten)
+    change.newNames = addedMachines.map(\.name).filter {
+      isWritten(MadeUpValue($0, replaceWith: ""))
+    }
+    if marking.canComment(edits) {
+      change.madeUp += guessed.map(\.url)
+      edits = marking.commenting(edits, on: change.madeUp)
+    } else {
+      // An address that is reserved for documentation is a placeholder as it is.
+      let names = (change.madeUp + guessed.map(\.host)).filter { IPAddress.parse($0.text) == nil }
+      edits = marking.prefixing(edits, names: names)
+      change.madeUp =
+        change.madeUp.filter { !names.contains($0) }
+        + names.map { MadeUpValue(MadeUpValue.prefix + $0.text, replaceWith: $0.wanted) }
+      change.newNames.removeAll(where: names.map(\.text).contains)
+    }
+    return TopologyEdit(
+      change: change, edits: edits, test: test, isRewritten: isRewritten, improvement: improvement,
+      option: option)
+  }
+
+  var addedMachines: [TopologyChange.Machine] {
+    option.changes.compactMap { if case .add(let machine, _) = $0 { machine } else { nil } }
+  }
+
+  /// Returns the failure domains that a change gives a machine, starting with its target.
+  func newDomains(of machine: TopologyChange.Machine, target: TopologyChange.Target?)
+    -> [MachineEdit.Domain]
+  {
+    guard let target, let level = improvement.level else { return [] }
+    let old = domains(of: machine.name, in: cluster).map { [$0.level] + $0.names }
+    let others = domains(of: machine.name, in: option.cluster).filter {
+      $0.level != level && $0.names.count == 1 && !old.contains([$0.level] + $0.names)
+    }
+    return [(level, target.name)] + others.uniqued(by: \.level).map { ($0.level, $0.names[0]) }
+  }
+
+  func domains(of machine: String, in cluster: Cluster) -> [FailureDomain] {
+    let node = cluster.nodes.firstIndex { $0.name == machine }
+    let members = cluster.etcd.members.filter {
+      $0.node == nil ? $0.name == machine : $0.node == node
+    }
+    return cluster.places(members.flatMap(\.domains), on: node)
+      + cluster.balancers.filter { $0.node == nil && $0.name == machine }.flatMap(\.domains)
+  }
+
+  /// Returns the etcd member on a machine.
+  func member(on machine: String, in cluster: Cluster) -> Member? {
+    cluster.etcd.members.first { $0.node.map { cluster.nodes[$0].name } == machine }
+  }
+
+  // MARK: Specs and descriptions
+
+  /// The edits that keep the form in which the file lists its machines.
+  private var listEdits: [TextEdit]? {
+    var changes: [MachineEdit.List: [MachineEdit]] = [:]
+    var settings: [[TextEdit]?] = [endpointEdits, backendEdits]
+    for change in option.changes {
+      switch change {
+      case .completeBackends, .listMembers, .start: break
+      case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .leaseLocally,
+        .promote, .assumeDedicatedMachines, .addStackedMembers:
+        return nil
+      case .shareEndpoint:
+        settings.append(
+          option.cluster.sharedEndpoint.flatMap {
+            editor.edits(
+              sharingEndpoint: $0.address.host, isNewVIP: $0.isPlaceholder,
+              needsBalancer: $0.needsBalancer,
+              at: cluster.anchor)
+          })
+      case .forget(let member): changes[.members, default: []].append(MachineEdit(.remove, member))
+      case .place(let machine, let to):
+        changes[machine.list, default: []].append(
+          MachineEdit(.place, machine.name, to: newDomains(of: machine, target: to)))
+      case .move(let machine, let from, let to):
+        changes[machine.list, default: []].append(
+          MachineEdit(.place, machine.name, from: from, to: newDomains(of: machine, target: to)))
+      case .add(let machine, let to):
+        let domains = newDomains(of: machine, target: to)
+        changes[machine.list, default: []].append(MachineEdit(.add, machine.name, to: domains))
+        if machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) {
+          changes[.members, default: []].append(
+            MachineEdit(.add, member.name, on: machine.name, to: domains))
+        }
+      case .remove(let machine, let from):
+        let member = member(on: machine.name, in: cluster)?.name
+        if machine.list != .members {
+          changes[machine.list, default: []].append(MachineEdit(.remove, machine.name, from: from))
+        }
+        if machine.list == .members || member != nil {
+          changes[.members, default: []].append(
+            MachineEdit(.remove, member ?? machine.name, from: from))
+        }
+      }
+    }
+    return ([editor.edits(changes, at: cluster.anchor, level: improvement.level)] + settings)
+      .allJoined
+  }
+
+  /// Returns the URLs that an API server lists after the changes; `nil` for one that is unknown.
+  func urls(of server: APIServer) -> [String?] {
+    let after = option.cluster
+    let listed = server.servers.with(server.servers.endpoints.filter { !$0.text.value.isEmpty })
+    return server.servers.endpoints.map { endpoint in
+      guard endpoint.text.value.isEmpty else { return endpoint.text.value }
+      return endpoint.member.map { after.etcd.members[$0] }.flatMap { member in
+        let isNew = !cluster.etcd.members.contains { $0.name == member.name }
+        return MemberEndpoint(of: member, in: after, like: listed, allowsPlaceholder: isNew)?.url
+      }
+    }
+  }
+
+  /// The endpoints that have a new machine's name where the others have addresses.
+  private var guessedEndpoints: [(url: MadeUpValue, host: MadeUpValue)] {
+    let names = addedMachines.map(\.name)
+    return option.cluster.apiServers.filter(\.listsNewMember).map(urls).uniqued.flatMap { urls in
+      let parsed = urls.compactMap { url in
+        url.flatMap { text in EndpointURL.parse(text).map { (text, $0) } }
+      }
+      return parsed.filter { names.contains($1.host) && parsed.contains { !$1.isNamed } }.map {
+        (
+          MadeUpValue($0, replaceWith: "the URL of \($1.host)"),
+          MadeUpValue($1.host, replaceWith: "its address")
+        )
+      }
+    }
+  }
+
+  /// The edits that make each --etcd-servers flag follow the changed members, or `nil` if the
+  /// input does not show which endpoint to add or remove.
+  private var endpointEdits: [TextEdit]? {
+    let after = option.cluster
+    let isRemovalGuessed = cluster.etcd.members.contains { member in
+      member.hasGuessedURL && !after.etcd.members.contains { $0.name == member.name }
+        && (member.isNameStated
+          || member.node.map { cluster.nodes[$0].isControlPlane && !cluster.nodes[$0].isUnnamed }
+            == true)
+    }
+    if isRemovalGuessed { return nil }
+    var done: Set<Int> = []
+    return after.apiServers.map { server -> [TextEdit]? in
+      guard let old = cluster.apiServers.first(where: { $0.name == server.name }),
+        case .flag(let set) = server.servers.source, done.insert(set).inserted,
+        case let urls = urls(of: server), urls != old.servers.endpoints.map(\.text.value)
+      else { return [] }
+      guard !urls.contains(nil) else { return nil }
+      return FlagEditing.set(
+        "etcd-servers", to: urls.compactMap(\.self).joined(separator: ","),
+        in: cluster.flagSets[set],
+        file: file)
+    }.allJoined
+  }
+
+  /// The edits that make explicit backend lists follow the API servers.
+  private var backendEdits: [TextEdit] {
+    let isCompleted = option.changes.contains(.completeBackends)
+    let new = addedMachines.filter { $0.kind == .controlPlaneNode }.map(\.name)
+    return cluster.balancers.flatMap { balancer -> [TextEdit] in
+      guard case .stated(let backends, _) = balancer.backends else { return [] }
+      let listed = Set(backends.compactMap(\.apiServer))
+      let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
+        .map { index in
+          let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
+          return node?.address?.value ?? cluster.apiServers[index].name
+        }
+      let hosts = (missing + new).map { BalancerChange.NewBackend(name: $0, host: $0) }
+      let removed = backends.indices.filter { index in
+        backends[index].apiServer.map { server in
+          !option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
+        } == true
+      }
+      return
+        ((hosts.isEmpty ? [] : [.addBackends(hosts)]) + removed.map(BalancerChange.removeBackend))
+        .flatMap { BalancerEditing.edits($0, of: balancer, file: file) ?? [] }
+    }
+  }
+}
+
+extension TopologyChange.Machine {
+  fileprivate var list: MachineEdit.List {
+    switch kind {
+    case .controlPlaneNode: .nodes
+    case .etcdMember: .members
+    case .balancer: .balancers
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import Discovery
+import Fixing
+import HaplanKit
+import Reporting
+import Rules
+import Syntax
+import Testing
+
+/// Runs `check` and the commands that it recommends on a repository, as their commands do.
+struct CommandRunner {
+  let repository: TestRepository
+
+  private func options(_ paths: [String]) -> Options {
+    var options = Options()
+    options.paths = paths
+    options.jobs = 1
+    return options
+  }
+
+  /// The report of `check`, with its recommendation.
+  var check: CheckReport {
+    let options = options([repository.path])
+    let list = Reading.gather(options)
+    let reading = Reading.read(list, options: options)
+    return FixAdvice(list, reading: reading, options: options)
+      .added(to: Checking.report(of: reading, options: options), withCounts: true)
+  }
+
+  /// Runs `check --fix`, and writes the files.
+  @discardableResult func fix(unsafe: Bool) -> FixResult {
+    write(.fix(unsafe: unsafe), to: [repository.path])
+  }
+
+  /// Runs `improve --write` with the arguments from a `Next` step, and writes the files.
+  @discardableResult func improve(_ arguments: [String]) -> FixResult {
+    write(
+      .improve(surviving: [], unsafe: arguments.contains("--unsafe-fixes")),
+      to: arguments.filter { !$0.hasPrefix("--") })
+  }
+
+  private func write(_ way: Fixer.Action, to paths: [String]) -> FixResult {
+    let list = Reading.gather(options(paths))
+    let result = Fixer.fix(
+      list, options: options(paths), way: way,
+      refusal: FixedFiles.refusal(for: list, standardInput: nil))
+    #expect(FixedFiles.write(result.changes, of: list, except: nil).isEmpty)
+    return result
+  }
+}
+
+extension CheckReport {
+  /// The arguments of the `improve --write` command that a summary recommends.
+  var recommendedArguments: [String]? {
+    clusters.flatMap(\.summary.next).compactMap { step in
+      if case .applyPatch(let arguments, _) = step { arguments } else { nil }
+    }.first
+  }
+
+  /// The last line of the text output.
+  var resultLine: String {
+    let text = CheckText.render(mergingDuplicates, on: Terminal(width: 400), ending: .init())
+    return String(String(decoding: text, as: UTF8.self).split(separator: "\n").last ?? "")
+  }
+
+  /// Returns the number of findings in the text output that a later report no longer has.
+  func findingsGone(in later: CheckReport) -> Int {
+    var left = later.mergingDuplicates.findings.map { [$0.rule, later.files.path($0.span.file)] }
+    return mergingDuplicates.findings.count { finding in
+      left.firstIndex(of: [finding.rule, files.path(finding.span.file)]).map { left.remove(at: $0) }
+        == nil
+    }
+  }
+}
