@@ -1,4 +1,4 @@
-# A description with ten faults, for which the search for a fix runs to its limit.
+# A description with ten faults, whose fix needs changes to the machines and to the flags.
 name: billing
 kubernetesVersion: v1.32.4
 control_plane:
