@@ -241,8 +241,8 @@ package struct Topics: Sendable {
         apiserver               api-server
         loadbalancer            load-balancer
 
-      Any other word is a failure-domain type, and must match the key under `domains`:
-      write zone, not AZ.
+      Any other word is a failure-domain type: a key under `domains`, or a usual word
+      for it, such as AZ. Without zones, zone refers to the sites or datacenters.
 
       By default, the whole control plane must stay up. To require only one service,
       use the mapping form with `of`:

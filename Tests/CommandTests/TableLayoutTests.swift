@@ -134,7 +134,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v9 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v10 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -25,7 +25,7 @@ struct ClusterBuilder {
   var conflicts: [Conflict]
   var missingFacts: [MissingFact]
   /// The guesses that merging adds to those of the documents.
-  var guesses: [Located<String>] = []
+  var guesses: [Located<String>]
 
   /// The servers that are not in the same cluster as the others.
   var separate: [SeparateServer] = []
@@ -35,7 +35,9 @@ struct ClusterBuilder {
   let file: (FileID) -> SourceFile?
 
   init(documents: [Document], isInferred: Bool, file: @escaping @Sendable (FileID) -> SourceFile?) {
-    let documents = documents.joinedByNode.withListedMembers
+    let (documents, guesses) = DomainNames.resolve(
+      in: documents.joinedByNode.withListedMembers.withServerTablesSettled)
+    self.guesses = guesses
     self.documents = documents
     self.isInferred = isInferred
     self.file = file
@@ -316,6 +318,8 @@ extension StatedFacts {
   fileprivate mutating func append(listsOf other: StatedFacts) {
     isPartialView = isPartialView || other.isPartialView
     isDescription = isDescription || other.isDescription
+    serverTable = serverTable ?? other.serverTable
+    assumesStackedEtcd = assumesStackedEtcd || other.assumesStackedEtcd
     showsLabels = showsLabels || other.showsLabels
     if let more = other.outages { outages = (outages.take() ?? []) + more }
     if !other.workerNames.isEmpty { workerNames.formUnion(other.workerNames) }

@@ -64,6 +64,21 @@ extension [Requirements.Failures] {
   public var described: String {
     map { Words.counted($0.count, $0.className) }.joined(separator: " + ")
   }
+
+  /// Returns the failures under the names that a cluster with these failure-domain types has for them.
+  public func named(like levels: [String]) -> Self {
+    map { failure in
+      let name = DomainType.meant(by: failure.className, among: levels + FailureClass.names)
+      return .init(className: name ?? failure.className, count: failure.count)
+    }
+  }
+}
+
+extension [Requirements.Survive] {
+  /// Returns the goals under the names that a cluster with these failure-domain types has for them.
+  public func named(like levels: [String]) -> Self {
+    map { .init(failures: $0.failures.named(like: levels), service: $0.service, span: $0.span) }
+  }
 }
 
 extension Requirements {

@@ -30,6 +30,10 @@ public struct StatedFacts: Sendable {
   public var isSupposed = false
   /// Whether the input is a description in the user's own words rather than a spec.
   public var isDescription = false
+  /// The file of a hand-maintained table of machines, if the input has one.
+  public var serverTable: FileID?
+  /// Whether that table gives no etcd role, so that etcd is assumed to be stacked.
+  public var assumesStackedEtcd = false
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
   /// The failures that the cluster is required to survive.

@@ -1,21 +1,37 @@
 internal import Syntax
 
 extension Cluster {
-  /// The well-known failure-domain types, widest first.
-  public static let nestedLevels = ["region", "zone", "rack", "hypervisor"]
-
-  /// The failure-domain types in the declared order. Without one, a type with fewer domains is wider.
+  /// The failure-domain types, widest first, and then those that cross them. A declared order outranks
+  /// `DomainType.rank`. Where neither decides, the type with fewer domains is wider.
   public var levelsWidestFirst: [String] {
-    if levels.count < 2 || stated.levels.count(where: levels.contains) > 1 { return levels }
-    func rank(_ level: String) -> (Int, Int) {
-      let count = Set(machineDomains.joined().filter { $0.level == level }.flatMap(\.names)).count
-      return (count, Self.nestedLevels.firstIndex(of: level) ?? 0)
+    let declared = stated.levels.filter(levels.contains)
+    if levels.count < 2 || declared.count == levels.count { return levels }
+    let byCount = levels.map { (type: DomainType($0), count: domainCount(of: $0)) }.sorted {
+      ($0.type.has(.crossing) ? 1 : 0, $0.count) < ($1.type.has(.crossing) ? 1 : 0, $1.count)
+    }.map(\.type)
+    let byRank = byCount.filter { $0.rank != nil }.sorted { $0.rank ?? 0 < $1.rank ?? 0 }
+    return [byRank.map(\.name), declared].reduce(byCount.map(\.name)) { order, fixed in
+      var rest = fixed[...]
+      return order.compactMap { fixed.contains($0) ? rest.popFirst() : $0 }
     }
-    var known = Self.nestedLevels.filter(levels.contains)[...]
-    // Racks are narrower than zones, even if only some machines name theirs.
-    return levels.sorted { rank($0) < rank($1) }.compactMap {
-      Self.nestedLevels.contains($0) ? known.popFirst() : $0
-    }
+  }
+
+  /// The failure-domain type that leads headlines, diagrams and advice: the widest with several domains.
+  /// It is never narrower than the zones or the first declared type, and a tie goes to the zones.
+  public var mainLevel: String? {
+    guard levels.count > 1 else { return levels.first }
+    let hasZones = levels.contains("zone")
+    let narrowest = hasZones ? "zone" : stated.levels.first(where: levels.contains)
+    let order = levelsWidestFirst
+    return order.first { level in
+      level == narrowest
+        || domainCount(of: level) > 1
+          && (!hasZones || domainCount(of: level) < domainCount(of: "zone"))
+    } ?? order.first
+  }
+
+  private func domainCount(of level: String) -> Int {
+    Set(machineDomains.joined().filter { $0.level == level }.flatMap(\.names)).count
   }
 
   private var machineDomains: [[FailureDomain]] {

@@ -57,7 +57,7 @@ public final class Cluster: Sendable {
   public let invocations: [Invocation]
   /// The groups that provision the machines, with their failure domains resolved.
   public let machineGroups: [MachineGroup]
-  /// The levels of failure domains that the input names, widest first.
+  /// The levels of failure domains that the input names: the declared ones, then the others by name.
   public let levels: [String]
   /// The facts that the input does not provide.
   public let missingFacts: [MissingFact]

@@ -5,13 +5,23 @@ public import Syntax
 public struct FailureDomain: Sendable, Hashable {
   public let level: String
   /// Never empty.
-  public let names: [String]
+  public var names: [String]
   public let span: Span
+  /// The name as the file has it, if `names` adds the site or the room that it is local to.
+  public private(set) var localName: String?
 
   public init(level: String, names: [String], span: Span) {
     self.level = level
     self.names = names
     self.span = span
+  }
+
+  /// Returns the domain under a name that starts with those of wider domains, as `oslo-r1` does.
+  public func within(_ outer: [String]) -> FailureDomain {
+    var domain = self
+    domain.names = names.map { (outer + [$0]).joined(separator: "-") }
+    domain.localName = names[0]
+    return domain
   }
 }
 
@@ -27,7 +37,7 @@ extension FailureDomain {
     }
     guard names.count == 1, isValid(level), isValid(names[0]) else { return nil }
     return (
-      (["zone", "region"].contains(level) ? "topology.kubernetes.io/" : Self.labelPrefix) + level,
+      (DomainType(level).has(.labeled) ? "topology.kubernetes.io/" : Self.labelPrefix) + level,
       names[0]
     )
   }

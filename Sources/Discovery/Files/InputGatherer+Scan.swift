@@ -42,7 +42,11 @@ extension InputGatherer {
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
       // A certificate is listed so that it can be named as unused.
-      if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt") { continue }
+      if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt"),
+        !Self.isServerList(prefix + name)
+      {
+        continue
+      }
       let path = prefix + name
       if !overridesExclude, let configuration,
         configuration.excludes(finder.absolute(path), isDirectory: entry.kind == .directory)
@@ -107,6 +111,14 @@ extension InputGatherer {
     // These hold Kubernetes' vendored Go sources and Vagrant's disks.
     ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(directory))/\(name)")
       || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
+  }
+
+  private static func isServerList(_ path: String) -> Bool {
+    guard [".csv", ".tsv"].contains(where: path.inLowercase.hasSuffix),
+      let bytes = try? System.read(path, limit: 1 << 22)
+    else { return false }
+    return ServerTableFormat.isSpreadsheet(
+      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.utf8(bytes) ?? bytes))
   }
 
   private mutating func visit(

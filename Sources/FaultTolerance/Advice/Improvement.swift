@@ -95,11 +95,13 @@ package struct Improvement: Sendable {
     }
     let known = Set(domains(of: original).map { [$0.level] + $0.names })
     var values = domains(of: option.cluster).filter { !known.contains([$0.level] + $0.names) }.map {
-      MadeUpValue($0.names[0], replaceWith: "a real \($0.level)")
+      MadeUpValue($0.names[0], replaceWith: "a real \(DomainType($0.level).noun)")
     }
     for case .place(let machine, let target) in option.changes where !target.isNew {
       values.append(
-        MadeUpValue(target.name, replaceWith: "the real \(level ?? "") of the \(machine.kind.noun)")
+        MadeUpValue(
+          target.name,
+          replaceWith: "the real \(DomainType(level ?? "").noun) of the \(machine.kind.noun)")
       )
     }
     if option.cluster.sharedEndpoint?.isPlaceholder == true { values.append(.vip) }

@@ -11,7 +11,7 @@ package struct ImprovementWording {
     self.option = option
   }
 
-  private var level: String { improvement.level ?? "" }
+  private var level: String { DomainType(improvement.level ?? "").noun }
 
   // MARK: In a sentence
 
@@ -46,7 +46,9 @@ package struct ImprovementWording {
 
   /// Formats simultaneous failures, as in `any 1 zone` or `1 zone + 1 node`.
   package static func spoken(_ failures: [Requirements.Failures]) -> String {
-    (failures.count == 1 && failures[0].count == 1 ? "any " : "") + failures.described
+    let counts = failures.map { Words.counted($0.count, DomainType($0.className).noun) }
+    return (failures.count == 1 && failures[0].count == 1 ? "any " : "")
+      + counts.joined(separator: " + ")
   }
 
   /// The resulting distribution, as in `etcd members per zone: 1-1-1`; `nil` if failure domains do
@@ -292,7 +294,7 @@ package struct ImprovementWording {
 
   /// Returns a sentence that says there are too few failure domains, if that is so.
   package static func limit(of improvement: Improvement) -> String? {
-    let level = improvement.level ?? ""
+    let level = DomainType(improvement.level ?? "").noun
     guard improvement.hasTooFewDomains else { return nil }
     let fallen =
       improvement.goals.unmet.flatMap(\.failures)

@@ -100,7 +100,7 @@ extension Assessment {
     guard model.elementClass(failureClass) == nil else { return nil }
     switch failureClass {
     case .loadBalancer: return cluster.balancers.isEmpty ? "no load balancer was found" : nil
-    case .domain(let level): return "no machine has its \(level) set"
+    case .domain(let level): return "no machine has its \(DomainType(level).noun) set"
     default: return nil
     }
   }
@@ -109,6 +109,6 @@ extension Assessment {
     let level = cluster.levels.first(where: levels.contains) ?? ""
     let names = (model.unplaced[level] ?? []).map(\.element.name)
     return
-      "\(names.first ?? "a machine")\(names.count > 1 ? " and others have" : " has") no \(level)"
+      "\(names.first ?? "a machine")\(names.count > 1 ? " and others have" : " has") no \(DomainType(level).noun)"
   }
 }

@@ -22,8 +22,7 @@ extension Assessment {
     let places = holders.flatMap { cluster.places($0.domains, on: $0.node) }
     return cluster.levelsWidestFirst.firstResult { level in
       let names = places.filter { $0.level == level }.flatMap(\.names).uniqued
-      let isRouted =
-        Cluster.distantLevels.contains(level) || ["zone", "room", "rack"].contains(level)
+      let isRouted = [.distant, .routed].contains(where: DomainType(level).has)
       guard isRouted, names.count > 1,
         (onceStarted ?? self).tolerance(of: .controlPlane, against: .domain(level))?.figures?
           .guaranteed ?? 0 > 0

@@ -107,7 +107,8 @@ extension Words {
     case .controllerManager: "controller manager"
     case .loadBalancer: "load balancer"
     case .dependency(let kind): kind.noun
-    case .node, .scheduler, .machine, .domain: failureClass.name
+    case .domain(let level): DomainType(level).noun
+    case .node, .scheduler, .machine: failureClass.name
     }
   }
 }

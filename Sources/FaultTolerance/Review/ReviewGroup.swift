@@ -36,19 +36,12 @@ package struct ReviewGroup: Sendable {
 }
 
 extension Cluster {
-  /// The primary failure domain level: `zone` if it exists, or else the widest.
-  package var mainLevel: String? { levels.contains("zone") ? "zone" : levels.first }
-
-  /// The failure-domain types that suggest a long distance.
-  package static let distantLevels: Set = [
-    "site", "region", "datacenter", "dc", "location", "city", "provider",
-  ]
-
-  /// Whether etcd's members are in several failure domains of such a type.
+  /// Whether etcd's members are in several failure domains that are far apart.
   package var spansSites: Bool {
     let domains = etcd.members.flatMap { $0.domains + ($0.node.map { nodes[$0].domains } ?? []) }
-    return Self.distantLevels.contains { level in
-      Set(domains.filter { $0.level == level }.flatMap(\.names)).count > 1
+    return levels.contains { level in
+      DomainType(level).has(.distant)
+        && Set(domains.filter { $0.level == level }.flatMap(\.names)).count > 1
     }
   }
 
@@ -83,13 +76,12 @@ package struct Isolation: Sendable {
 }
 
 extension Assessment {
-  /// The failure-domain types that are connected by links of their own.
-  private static let linkedLevels = ["region", "site", "datacenter", "dc", "zone"]
-
-  /// The isolation of each domain of the widest such type that has several, as `what-if --partition` evaluates it.
+  /// The isolation of each domain of the widest linked type that has several, as `what-if --partition` evaluates it.
   package var isolations: [Isolation] {
     let domains =
-      cluster.levelsWidestFirst.filter(Self.linkedLevels.contains).map { elements(of: .domain($0)) }
+      cluster.levelsWidestFirst.filter { DomainType($0).has(.linked) }.map {
+        elements(of: .domain($0))
+      }
       .first { $0.count > 1 } ?? []
     guard domains.count <= FailureMatrix.maxDomainRows, status(of: .controlPlane) == .works else {
       return []

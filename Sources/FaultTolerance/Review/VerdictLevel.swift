@@ -73,7 +73,7 @@ extension Assessment {
 
 extension Cluster {
   /// The failure-domain types that the requirements name.
-  fileprivate var requiredLevels: [String] {
+  package var requiredLevels: [String] {
     (stated.requirements?.allFailuresToSurvive ?? []).flatMap(\.failures).compactMap {
       if case .domain(let level) = $0.failureClass, $0.count > 0 { level } else { nil }
     }

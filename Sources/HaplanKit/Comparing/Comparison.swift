@@ -164,7 +164,8 @@ package struct Comparison {
       }
       guard counts.contains(1), counts[0] != counts[1] else { return nil }
       return .init(
-        .domains, subject: "\(Words.plural(level)) in use", failureClass: .domain(level),
+        .domains, subject: "\(Words.plural(DomainType(level).noun)) in use",
+        failureClass: .domain(level),
         before: .init("\(counts[0])"), after: .init("\(counts[1])"),
         direction: counts[1] == 1 ? .worse : .better)
     }

@@ -43,7 +43,7 @@ package enum Improving {
     throws(Refusal)
   {
     let levels = Set(reading.clusters.flatMap(\.levels))
-    for failure in asked.flatMap(\.failures) {
+    for failure in asked.named(like: levels.sorted()).flatMap(\.failures) {
       guard case .domain(let level) = failure.failureClass, !levels.contains(level),
         level != "zone" || !levels.isEmpty
       else { continue }
@@ -64,6 +64,7 @@ package enum Improving {
   private static func entry(
     _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool
   ) -> ImproveReport.Entry {
+    let asked = asked.named(like: described.cluster.levels)
     // Startup failures are for the rules' fixes to resolve, so they are assumed to be fixed.
     let supposed =
       described.cluster.isControlPlaneComplete ? described.assumingTypicalTopology : nil

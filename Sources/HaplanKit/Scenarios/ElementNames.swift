@@ -30,6 +30,11 @@ struct ElementNames {
         if let wanted, let className, className != wanted.name {
           throw Refusal("\(flag) expects a \(wanted.name), not `\(className)`")
         }
+        let namesakes = namesakes(className, name)
+        guard namesakes.isEmpty else {
+          elements += namesakes.filter { !elements.contains($0) }
+          continue
+        }
         let isBare = wanted == nil && Self.split(text) == nil
         let element: Element
         do {
@@ -48,13 +53,21 @@ struct ElementNames {
     return elements
   }
 
+  /// Returns the failure domains that have one name in different sites, such as every rack `r1`.
+  private func namesakes(_ className: String?, _ name: String) -> [Element] {
+    assessments.flatMap(\.cluster.places).filter {
+      $0.localName == name && className ?? $0.level == $0.level
+    }
+    .map { Element(.domain($0.level), $0.names[0]) }.uniqued
+  }
+
   /// Resolves a name: a zone, a node, an address, `TYPE=NAME`, or any other unique name.
   func place(_ name: String, _ flag: String = "--partition") throws(Refusal) -> Element {
     let places = [FailureClass.domain("zone"), .node]
     if let element = places.map({ Element($0, name) }).first(where: exists) { return element }
     if let machine = machines.exactMachine(name).flatMap(element(ofMachine:)) { return machine }
     if let (className, name) = Self.split(name), let className,
-      classes.contains(className)
+      DomainType.meant(by: className, among: classes) != nil
     {
       return try element(className, name, flag)
     }
@@ -94,7 +107,7 @@ struct ElementNames {
       throw Refusal(
         "\(flag): no machines were found; pass --control-planes N to set the number of nodes")
     }
-    guard classes.contains(className) else {
+    guard let className = DomainType.meant(by: className, among: classes) else {
       let known = classes.joined(separator: ", ")
       throw Refusal(
         "\(flag): unknown component type or failure domain `\(className)` (available: \(known))"

@@ -100,7 +100,7 @@ extension MigrationReport {
   /// Returns the failures tolerated, for a table cell: `1 member, 1 zone`.
   static func margin(_ tolerates: Int, _ survives: [Survived]) -> String {
     guard tolerates >= 0 else { return "no quorum" }
-    let levels = survives.map { Words.counted($0.count, Words.noun(forDomainType: $0.level)) }
+    let levels = survives.map { Words.counted($0.count, DomainType($0.level).noun) }
     return ([Words.counted(tolerates, "member")] + levels).joined(separator: ", ")
   }
 }

@@ -75,7 +75,8 @@ extension MigrationContext {
     let phrases = domains.map { place in
       // `improve` gives a new machine its own rack or host, under a name such as "rack of cp2".
       place.names.allSatisfy { $0.hasPrefix("\(place.level) of ") }
-        ? "a separate \(place.level)" : "\(place.level) \(place.names.joined(separator: "+"))"
+        ? "a separate \(DomainType(place.level).noun)"
+        : "\(DomainType(place.level).noun) \(place.names.joined(separator: "+"))"
     }
     return phrases.isEmpty ? nil : Visible.text(Words.listed(phrases))
   }

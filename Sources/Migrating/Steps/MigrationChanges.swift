@@ -60,9 +60,8 @@ extension MigrationMatching {
   }
 
   private static func place(_ domains: [FailureDomain], _ cluster: Cluster) -> String? {
-    let level = cluster.levels.contains("zone") ? "zone" : cluster.levels.first
-    return domains.first { $0.level == level }.map {
-      "\($0.level) \($0.names.joined(separator: "+"))"
+    domains.first { $0.level == cluster.mainLevel }.map {
+      "\(DomainType($0.level).noun) \($0.names.joined(separator: "+"))"
     }
   }
 }

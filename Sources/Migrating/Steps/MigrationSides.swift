@@ -267,7 +267,7 @@ struct MigrationSides {
     for level in levels {
       let without = problemMembers.filter { $0.places[level] == nil }.map(\.name)
       if !without.isEmpty {
-        unknowns.append("the \(level) of \(without.joined(separator: ", "))")
+        unknowns.append("the \(DomainType(level).noun) of \(without.joined(separator: ", "))")
       }
     }
     if levels.isEmpty { unknowns.append("the zones of the members") }

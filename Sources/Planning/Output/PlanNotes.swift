@@ -24,28 +24,41 @@ extension Plan {
       $0.role != nil && !servers.running.contains($0.name)
     }
     let uncovered = servers.uncoveredLevels.map { level in
-      "The plan does not survive the loss of any 1 \(Words.noun(forDomainType: level)), because "
+      let noun = DomainType(level).noun
+      let unplaced = request.zones.flatMap(\.machines).filter { $0.names(at: level).isEmpty }.map(
+        \.name)
+      return "The plan does not survive the loss of any 1 \(noun), because "
         + (isProven
           ? "no choice of these servers does\(hasRoles ? " with the roles in the list" : "")."
           : "the search stopped before it found such a choice.")
+        + (unplaced.isEmpty
+          ? "" : " The \(noun) of \(Words.few(unplaced)) is unknown, and may be any.")
     }
     let removed =
       cluster.map { planned in
         servers.running.filter { !planned.machineDomains.map(\.name).contains($0) }
       } ?? []
-    return uncovered
+    let undersized = (cluster?.controlPlaneNodes ?? []).compactMap { node in
+      servers.undersized[node.name].map {
+        "\(node.name) has only \($0), but kubeadm requires \(ServerList.minCPUs) CPUs and \(ServerList.minMegabytes) MB."
+      }
+    }
+    return uncovered + undersized
       + (removed.isEmpty
         ? [] : ["The plan removes \(Words.listed(removed)) from the control plane."])
       + (excluded.isEmpty ? [] : ["Skipped: \(Words.truncated(excluded, after: 12))."])
       + servers.guesses.map { "Assumed that \($0)." }
-      + (servers.unreadKeys.isEmpty ? [] : ["Not read: \(Words.few(servers.unreadKeys))."])
+      + (servers.unreadKeys.isEmpty
+        ? [] : ["Not read: \(Words.truncated(servers.unreadKeys, after: 12))."])
   }
 
   /// Without a list of machines, every name is evidently made up.
   private func newMachinesNote(_ planned: PlannedCluster) -> String? {
     let new = planned.machines.filter(\.isNew)
     guard !new.isEmpty, request.zones.contains(where: { !$0.machines.isEmpty }) else { return nil }
-    let places = new.map { $0.name + (request.hasDomains ? " in \(request.level) \($0.zone)" : "") }
+    let places = new.map {
+      $0.name + (request.hasDomains ? " in \(DomainType(request.level).noun) \($0.zone)" : "")
+    }
     return "The plan needs \(Words.counted(new.count, "new machine")): \(Words.listed(places))."
       + (planned.spares.isEmpty ? "" : " It does not use \(Words.few(planned.spares.map(\.name))).")
   }
@@ -74,7 +87,7 @@ extension Plan {
   private func latencyNote(_ placement: Placement) -> String? {
     let used = zip(request.zones, placement.zones).filter { $1.members > 0 }.map(\.0)
     guard used.count > 1,
-      Cluster.distantLevels.contains(request.level) || used.contains(where: \.isWitness)
+      DomainType(request.level).has(.distant) || used.contains(where: \.isWitness)
     else { return nil }
     let timings = request.timings(of: .etcd).map { "--\($0)=\($1)" }.joined(separator: " ")
     let hasOwnTimings = request.tools.contains(.k3s) || request.tools.contains(.rke2)

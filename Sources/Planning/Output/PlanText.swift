@@ -144,7 +144,7 @@ package enum PlanText {
     let cluster = PlannedCluster(best.placement, request)
     let columns = request.zones.map { zone in
       [
-        "\(request.level) \(zone.name == PlanRequest.unknownZone ? "unknown" : zone.name)\(zone.isWitness ? " (witness)" : "")"
+        "\(DomainType(request.level).noun) \(zone.name == PlanRequest.unknownZone ? "unknown" : zone.name)\(zone.isWitness ? " (witness)" : "")"
       ]
         + cluster.nodes.filter { $0.zone == zone.name }.map { node in
           node.member.map { "\(node.name) + \($0)" } ?? node.name

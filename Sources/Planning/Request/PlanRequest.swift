@@ -211,7 +211,9 @@ package struct PlanRequest: Sendable {
     let stated = cluster.stated.requirements
     existing = cluster
     settings = KeptSettings(cluster)
-    survive = goals.survive.isEmpty ? stated?.allFailuresToSurvive ?? [] : goals.survive
+    survive =
+      goals.survive.isEmpty
+      ? stated?.allFailuresToSurvive ?? [] : goals.survive.named(like: cluster.levels)
     unavailability = stated?.unavailability?.value
     assumptions = cluster.stated.assumptions
     kubernetesVersion = cluster.kubernetesVersion?.value

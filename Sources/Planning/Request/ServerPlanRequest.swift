@@ -13,6 +13,8 @@ package enum ServerPlanRequest {
     let workers: [String]
     let guesses: [String]
     let unreadKeys: [String]
+    /// The size of each server that is too small for kubeadm, by name.
+    let undersized: [String: String]
     var excluded: [(name: String, reason: String)]
     /// The machines of the existing cluster, which stay unless the goal needs them to move.
     var running: [String] = []
@@ -41,9 +43,10 @@ package enum ServerPlanRequest {
       Set($0.flatMap(\.names)).count
     }
     request.servers = Servers(
-      levels: counts.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(\.key),
+      levels: cluster.levelsWidestFirst,
       workers: list.workers,
-      guesses: list.part.stated.guesses.map(\.value), unreadKeys: list.unreadKeys,
+      guesses: cluster.stated.guesses.map(\.value), unreadKeys: list.unreadKeys,
+      undersized: list.undersized,
       excluded: list.excluded)
     request.maxNewMachines = 0
     copyLayout(of: list, cluster, roles: machines.compactMap(\.role), to: &request)
@@ -55,6 +58,13 @@ package enum ServerPlanRequest {
     machines.removeAll { spare.contains($0.name) }
     request.servers?.excluded += spare.map { ($0, "outside the VIP's network") }
     request.level = mainLevel(of: machines, counts: counts, request)
+    // A server whose place is unknown may share it with any other.
+    let unplaced = machines.filter { $0.role == nil && $0.names(at: request.level).isEmpty }
+    if machines.count - unplaced.count >= ServerValidation.minServers {
+      machines.removeAll(where: Set(unplaced).contains)
+      let reason = "\(DomainType(request.level).noun) unknown"
+      request.servers?.excluded += unplaced.map { ($0.name, reason) }
+    }
     problems += validation.problems + addZones(of: machines, in: cluster, to: &request)
     if request.survive.isEmpty, request.unavailability == nil, !goals.hasAvailability {
       request.assumed = [request.goal(losingOne: FailureClass.machine.name)]
@@ -71,17 +81,20 @@ package enum ServerPlanRequest {
     }
   }
 
-  /// Returns the failure-domain type by which the search counts machines: the widest that a goal names, or
-  /// else the widest that has three domains. Each machine must be in exactly one domain of it.
+  /// Returns the failure-domain type by which the search counts machines: the one that the goals lose most
+  /// of, or else the coarsest that has three domains. Each machine must be in exactly one domain of it.
   private static func mainLevel(
     of machines: [PlanRequest.Machine], counts: [String: Int], _ request: PlanRequest
   ) -> String {
-    let single = (request.servers?.levels ?? []).filter { level in
+    let single = counts.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(\.key).filter {
+      level in
       machines.allSatisfy { $0.names(at: level).count < 2 }
     }
     let complete = single.filter { level in machines.allSatisfy { !$0.names(at: level).isEmpty } }
-    let named = request.survive.flatMap(\.failures).map(\.className)
-    return complete.first(where: named.contains) ?? complete.first { counts[$0] ?? 0 >= 3 }
+    let named = complete.flatMap { level in
+      request.survive.flatMap(\.failures).filter { $0.className == level }
+    }
+    return named.max { $0.count < $1.count }?.className ?? complete.first { counts[$0] ?? 0 >= 3 }
       ?? complete.last ?? single.last ?? "zone"
   }
 
@@ -95,9 +108,10 @@ package enum ServerPlanRequest {
           ? machine.names(at: level).first : PlanRequest.placeholderZone
       else {
         let span = cluster.nodes.first { $0.name == machine.name }?.span
-        let step = span == nil ? "add it to the list with its \(level)" : "add one"
+        let step = span == nil ? "add it to the list with its \(DomainType(level).noun)" : "add one"
         return [
-          InputProblem("server \(machine.name) has no \(level), but others do; \(step)", span)
+          InputProblem(
+            "server \(machine.name) has no \(DomainType(level).noun), but others do; \(step)", span)
         ]
       }
       let index = request.zones.firstIndex { $0.name == zone } ?? request.zones.count

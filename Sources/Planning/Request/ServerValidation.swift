@@ -10,7 +10,7 @@ struct ServerValidation {
   let request: PlanRequest
 
   /// The fewest servers that can survive a failure.
-  private static let minServers = 3
+  static let minServers = 3
 
   var problems: [InputProblem] { [familyProblem ?? vipProblem].compactMap(\.self) + rangeProblems }
 

@@ -55,7 +55,7 @@ struct Infeasibility {
         !FailureClass.names.contains($0)
       }.uniqued
       return
-        "no choice of the listed servers meets the requirement \"\(goal.failures.described)\"; add servers that share no \(Words.listed(types, "or")) with the others"
+        "no choice of the listed servers meets the requirement \"\(goal.failures.described)\"; add servers that share no \(Words.listed(types.map { DomainType($0).noun }, "or")) with the others"
     }
     while found.newMachines > 1 {
       open.maxNewMachines = found.newMachines - 1
@@ -66,8 +66,10 @@ struct Infeasibility {
     let newZones = added.uniqued.filter { !request.zones.map(\.name).contains($0) }
     let additions = added.uniqued.map { zone in
       let place =
-        newZones.firstIndex(of: zone).map { "\($0 == 0 ? "a" : "another") new \(request.level)" }
-        ?? "\(request.level) \(zone)"
+        newZones.firstIndex(of: zone).map {
+          "\($0 == 0 ? "a" : "another") new \(DomainType(request.level).noun)"
+        }
+        ?? "\(DomainType(request.level).noun) \(zone)"
       return Words.counted(added.count { $0 == zone }, "server")
         + (request.hasDomains ? " in \(place)" : "")
     }
@@ -111,10 +113,12 @@ struct Infeasibility {
     let zones = request.zones.count
     let fallen = entry.failures.first { $0.className == request.level }?.count ?? 0
     if fallen > 0, zones == 1 {
-      return "a cluster in 1 \(request.level) cannot survive the loss of that \(request.level)"
+      return
+        "a cluster in 1 \(DomainType(request.level).noun) cannot survive the loss of that \(DomainType(request.level).noun)"
     }
     if fallen > 0, zones <= 2 * fallen {
-      return "a cluster in \(Words.counted(zones, request.level)) cannot survive the loss of "
+      return
+        "a cluster in \(Words.counted(zones, DomainType(request.level).noun)) cannot survive the loss of "
         + "\(fallen == 1 ? "either one" : "any \(fallen)"), because \(fallen == 1 ? "one of them holds" : "some \(fallen) hold") "
         + "at least half of the etcd members"
     }
@@ -160,14 +164,17 @@ struct Infeasibility {
     let (most, perZone) = (request.balancers.atMost, request.balancers.perZone)
     let denser = perZone.map { Array($0 + 1..<max($0, most) + 1) } ?? []
     return denser.map { count in
-      change("\(count) load balancers per \(request.level)") { $0.balancers.perZone = count }
+      change("\(count) load balancers per \(DomainType(request.level).noun)") {
+        $0.balancers.perZone = count
+      }
     }
       + (most + 1...most + 2).flatMap { count in
         [change("\(count) load balancers") { $0.balancers.atMost = count }]
           + (perZone == nil
             ? []
             : [
-              change("\(count) load balancers, and \(count) per \(request.level)") {
+              change("\(count) load balancers, and \(count) per \(DomainType(request.level).noun)")
+              {
                 $0.balancers.atMost = count
                 $0.balancers.perZone = count
               }
@@ -177,7 +184,8 @@ struct Infeasibility {
 
   private func zoneChanges() -> [Change] {
     let ordinal =
-      request.zones.count == 2 ? "a third \(request.level)" : "another \(request.level)"
+      request.zones.count == 2
+      ? "a third \(DomainType(request.level).noun)" : "another \(DomainType(request.level).noun)"
     return [
       change("\(ordinal) that runs one etcd member") { request in
         request.zones.append(Self.newZone(request, isWitness: true, capacity: 1))
@@ -205,13 +213,13 @@ struct Infeasibility {
   private func capacityChanges() -> [Change] {
     let full = request.zones.indices.filter { request.zones[$0].capacity != nil }
     var changes = full.map { index in
-      change("more capacity in \(request.level) \(request.zones[index].name)") {
+      change("more capacity in \(DomainType(request.level).noun) \(request.zones[index].name)") {
         $0.zones[index].capacity = nil
       }
     }
     if full.count > 1 {
       changes.append(
-        change("more capacity in the \(Words.plural(request.level))") { request in
+        change("more capacity in the \(Words.plural(DomainType(request.level).noun))") { request in
           for index in full { request.zones[index].capacity = nil }
         })
     }
@@ -229,7 +237,7 @@ struct Infeasibility {
     let needed = min(2 * (lost.max() ?? 0) + 1, PlanRequest.maxZones)
     let most = max(2, min(Self.maxAdditionalZones, needed - request.zones.count))
     return (2...most).map { count in
-      change("\(count) more \(Words.plural(request.level))") { request in
+      change("\(count) more \(Words.plural(DomainType(request.level).noun))") { request in
         for _ in 0..<count {
           request.zones.append(Self.newZone(request, isWitness: false, capacity: nil))
         }

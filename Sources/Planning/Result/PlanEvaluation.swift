@@ -103,7 +103,8 @@ struct PlanEvaluation {
       let service = goal.service == .controlPlane ? "the control plane" : goal.service.rawValue
       let effect = witness.isEmpty ? "\(service) is down" : "losing \(loss) takes \(service) down"
       return Shortfall(
-        reason: "\(unmet): \(effect). The search only counts machines per \(request.level); try "
+        reason:
+          "\(unmet): \(effect). The search only counts machines per \(DomainType(request.level).noun); try "
           + "`haplan improve`", isCertain: false)
     }
     let isOwnFailure = witness.allSatisfy { element in causes.contains { $0.element == element } }

@@ -14,6 +14,7 @@ struct PlacementSearch {
   let request: PlanRequest
   let groups: [Int]
   private let survivalTest: SurvivalTest
+  private let goals: [Requirements.Survive]
   private var table: UnavailabilityTable
   private let changes: ChangeCount?
   private let stock: MachineStock?
@@ -35,6 +36,7 @@ struct PlacementSearch {
     groups = ZoneGroups.groups(of: request)
     survivalTest = SurvivalTest(
       endpoints: request.endpoints, kept: request.kept, uncountedLevels: request.crossingLevels)
+    goals = request.countableGoals
     table = UnavailabilityTable(request, groups: groups)
     changes = counting ? ChangeCount(request) : nil
     stock = MachineStock(request, groups: groups)
@@ -222,7 +224,7 @@ struct PlacementSearch {
   // MARK: Bounds and symmetry
 
   private func survive(_ loads: [ZoneLoad], _ needs: Set<SurvivalTest.Need>) -> Bool {
-    request.survive.allSatisfy { survivalTest.survives($0, loads, needs: needs) }
+    goals.allSatisfy { survivalTest.survives($0, loads, needs: needs) }
   }
 
   /// Returns whether a placement costs more than the best so far, or the same with more machines, or needs

@@ -85,8 +85,8 @@ struct ServerChoice {
     return false
   }
 
-  /// The servers for the next slot. Those that share the least with the others come first, then those
-  /// whose names suggest the role.
+  /// The servers for the next slot. Those that are large enough come first, then those that share the
+  /// least with the others, then those whose names suggest the role.
   private var candidates: [Pick] {
     let (source, kind) = slots[picks.count]
     let isSameZone = !picks.isEmpty && slots[picks.count - 1].source == source
@@ -109,7 +109,8 @@ struct ServerChoice {
     }
     let ranks = all.map { _, machine, _ in
       (
-        machine.role == nil ? 1 : 0, peers.count { machine.names(at: $0.level) == $0.names },
+        machine.role == nil ? 1 : 0, request.servers?.undersized[machine.name] == nil ? 0 : 1,
+        peers.count { machine.names(at: $0.level) == $0.names },
         machine.suggestedRoles.map { $0.contains(kind.role) ? 0 : 2 } ?? 1
       )
     }
@@ -142,6 +143,22 @@ struct ServerChoice {
 extension PlanRequest {
   /// The failure-domain types of a server list besides the one that the search counts by.
   var crossingLevels: [String] { servers?.levels.filter { $0 != level } ?? [] }
+
+  /// The goals as counting can test them. Losing a domain of a crossing type loses at least one machine,
+  /// unless a server is in several.
+  var countableGoals: [Requirements.Survive] {
+    let machines = zones.flatMap(\.machines)
+    let single = crossingLevels.filter { level in
+      machines.allSatisfy { $0.names(at: level).count < 2 }
+    }
+    return survive.map { goal in
+      let failures = goal.failures.map {
+        single.contains($0.className)
+          ? .init(className: FailureClass.machine.name, count: $0.count) : $0
+      }
+      return .init(failures: failures, service: goal.service, span: goal.span)
+    }
+  }
 
   /// Returns whether a type has too few domains for a quorum to survive a goal, whichever servers are chosen.
   func lacksDomains(for goal: Requirements.Survive) -> Bool {

@@ -63,7 +63,10 @@ struct DiagramOutline {
     unboxedNodes += loadBalancers.map { index in
       let machine = model.machines[index]
       let place = machine.places.first { $0.level == model.level }?.names.joined(separator: " + ")
-      let words = [machine.name, model.kinds(of: machine), place.map { "\(model.level) \($0)" }]
+      let words = [
+        machine.name, model.kinds(of: machine),
+        place.map { "\(DomainType(model.level).noun) \($0)" },
+      ]
       return Node(
         name: "\(prefix)balancer\(index + 1)",
         text: [words.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")],
@@ -87,7 +90,8 @@ struct DiagramOutline {
       guard !machines.isEmpty || !own.isEmpty else { return nil }
       return Box(
         name: "\(prefix)domain\(number + 1)",
-        place: band.title(model.level) ?? "\(model.level) unknown", isFatal: band.isFatal,
+        place: band.title(model.level) ?? "\(DomainType(model.level).noun) unknown",
+        isFatal: band.isFatal,
         nodes: machines.map { Self.node($0, model, prefix) } + own)
     }
     connect(model, clients, prefix)

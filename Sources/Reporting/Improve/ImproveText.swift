@@ -113,8 +113,9 @@ package enum ImproveText {
   private static func placementAdvice(_ improvement: Improvement) -> String? {
     guard let best = improvement.best, let level = improvement.level else { return nil }
     let advice = ImprovementWording(improvement, best).advice
-    return "Some machines have no \(level), so it is unknown whether the cluster survives the loss "
-      + "of any 1 \(level). To make sure that it does, \(advice)."
+    return
+      "Some machines have no \(DomainType(level).noun), so it is unknown whether the cluster survives the loss "
+      + "of any 1 \(DomainType(level).noun). To make sure that it does, \(advice)."
   }
 
   /// Returns the purpose of the changes: `survive the loss of any 1 zone, as required`.
@@ -162,7 +163,7 @@ package enum ImproveText {
         : "The trade-off is a change in \(Words.listed(losses)).",
       ImprovementWording.limit(of: improvement),
       improvement.needsWitnessAlone(best)
-        ? "The new \(improvement.level ?? "zone") needs only an etcd member, on a small machine, "
+        ? "The new \(DomainType(improvement.level ?? "zone").noun) needs only an etcd member, on a small machine, "
           + "as a tiebreaker." : nil,
     ]
     return lines + [""] + terminal.paragraph(notes.compactMap(\.self).joined(separator: " "))
@@ -203,7 +204,7 @@ package enum ImproveText {
     let words = ImprovementWording(improvement, option)
     let kind =
       improvement.best?.addsDomains == true && !option.addsDomains
-      ? "Without a new \(improvement.level ?? "zone")" : "Alternative"
+      ? "Without a new \(DomainType(improvement.level ?? "zone").noun)" : "Alternative"
     let result = quorum(improvement.goals, option).map {
       " Result: \(Assessment(option.cluster).verdict). \($0)"
     }

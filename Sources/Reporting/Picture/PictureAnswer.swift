@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FaultTolerance
 
 /// Draws the effect of losing a failure domain: an icon, a title, one square per vote, and an
@@ -74,7 +75,7 @@ extension PictureModel.Band {
   /// Returns the domain's name in lines for a narrow picture.
   private func heading(_ frame: PictureFrame, _ level: String) -> [String] {
     let room = frame.right - frame.left - (name == nil ? 44 : 36 + resultWidth)
-    return TextMeasure.answer.wrapped(title(level) ?? "\(level) unknown", room)
+    return TextMeasure.answer.wrapped(title(level) ?? "\(DomainType(level).noun) unknown", room)
   }
 
   /// Returns the explanation or the missing fact, wrapped for a narrow diagram.
@@ -90,7 +91,7 @@ extension PictureModel.Band {
     let (left, right, height) = (frame.left, frame.right, bannerHeight(frame, level))
     let ink = isFatal ? "hp-onbad" : "hp-ink"
     var y = top
-    canvas.open(title(level) ?? "\(level) unknown", showing: element(level))
+    canvas.open(title(level) ?? "\(DomainType(level).noun) unknown", showing: element(level))
     defer { canvas.close() }
     if name != nil {
       canvas.box(left, y, right - left, height, isFatal ? "hp-bad" : "hp-tab", radius: 6)

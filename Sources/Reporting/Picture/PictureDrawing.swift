@@ -159,7 +159,7 @@ struct PictureDrawing {
       let title =
         isDown
         ? "As configured"
-        : isKnown ? "If the \(model.level) is lost" : "If any 1 machine is lost"
+        : isKnown ? "If the \(DomainType(model.level).noun) is lost" : "If any 1 machine is lost"
       // A narrow picture has the answers in banners, so their heading takes a line of its own.
       if !frame.isWide { y += 40 }
       let width = frame.isWide ? frame.answer - 6 : frame.right - frame.left

@@ -32,7 +32,10 @@ struct PictureModel {
 
     /// Returns a title such as `zone a`.
     func title(_ level: String) -> String? {
-      name.map { isSpread ? "several \(Words.plural(level))" : "\(level) \($0)" }
+      name.map {
+        isSpread
+          ? "several \(Words.plural(DomainType(level).noun))" : "\(DomainType(level).noun) \($0)"
+      }
     }
   }
 
@@ -106,7 +109,7 @@ struct PictureModel {
     tiers = Tier.allCases.filter { tier in machines.all.contains { $0.tiers.contains(tier) } }
     level = cluster.mainLevel ?? "zone"
     let inner = cluster.mainLevel.flatMap { main in
-      cluster.levels.first {
+      cluster.levelsWidestFirst.first {
         $0 != main && $0 != "region" && Self.isNested($0, in: main, machines.all)
       }
     }

@@ -19,7 +19,9 @@ struct PictureTab {
   }
 
   private static func words(of band: PictureModel.Band, _ level: String) -> (String, String) {
-    band.isSpread ? ("several", Words.plural(level)) : (level, band.name ?? "unknown")
+    band.isSpread
+      ? ("several", Words.plural(DomainType(level).noun))
+      : (DomainType(level).noun, band.name ?? "unknown")
   }
 
   /// Returns the width of the longest text in the labels of a picture.
@@ -36,7 +38,8 @@ struct PictureTab {
   /// Draws the label for a domain whose box starts at `y` and has the given height.
   func draw(_ canvas: inout PictureCanvas, _ y: Double, _ height: Double) {
     let x = frame.left
-    canvas.open(band.title(level) ?? "\(level) unknown", showing: band.element(level))
+    canvas.open(
+      band.title(level) ?? "\(DomainType(level).noun) unknown", showing: band.element(level))
     if band.name != nil {
       canvas.box(x, y, frame.tab, height, band.isFatal ? "hp-bad" : "hp-tab", radius: 6)
     }

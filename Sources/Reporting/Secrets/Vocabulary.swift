@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Rules
 internal import Syntax
 
@@ -55,7 +56,8 @@ enum Vocabulary {
   private static let flags = Dictionary(
     ComponentFlagNames.all.map { (normalized($0.utf8), $0) }, uniquingKeysWith: min)
 
-  private static let keys = Set(words(formatKeys).map { normalized($0.utf8)[...] })
+  private static let keys = Set(words(formatKeys).map { normalized($0.utf8)[...] }).union(
+    DomainType.known.flatMap { [$0.name] + ($0.rank == nil ? [] : $0.synonyms) }.map { $0[...] })
 
   private static let formatKeys = """
     apiVersion kind namespace image imagePullPolicy hostname host hosts ip ipAddress addresses \
@@ -64,7 +66,7 @@ enum Vocabulary {
     node-external-ip tls-san certSANs server servers masters endpoint endpoints clientURL peerURL \
     clientURLs peerURLs controlPlaneEndpoint apiServerEndpoint apiserver-advertise-address \
     bindPort containerPort hostPort hostNetwork scheme path mountPath vip backends backend \
-    zone zones region rack site hypervisor datacenter availability_zone location subnet subnets \
+    zones subnet subnets \
     target_node instanceGroup machineType instance_type server_type count replicas size minSize \
     maxSize maxSurge desired_capacity kubernetesVersion etcd topology profile survive dataLoss \
     availability members learner isLearner status state dbSize dbSizeInUse dbSizeQuota \

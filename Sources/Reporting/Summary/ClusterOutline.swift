@@ -72,10 +72,12 @@ extension Cluster {
   }
 
   private func spread(_ domains: [FailureDomain]) -> String {
-    guard let level = levels.first(where: { level in domains.contains { $0.level == level } })
+    let order = [mainLevel].compactMap(\.self) + levels
+    guard let level = order.first(where: { level in domains.contains { $0.level == level } })
     else { return "" }
     let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
     return names.count == 1
-      ? " in \(level) \(names[0])" : " in \(Words.counted(names.count, level))"
+      ? " in \(DomainType(level).noun) \(names[0])"
+      : " in \(Words.counted(names.count, DomainType(level).noun))"
   }
 }

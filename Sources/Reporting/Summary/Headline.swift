@@ -161,11 +161,14 @@ struct Headline {
     let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
     let count = row?.figures?.guaranteed
     if count == 0, !assessment.acceptsSingleDomain(at: main) { return notSurvivedClause(main) }
-    // The other types nest inside the widest one, but power feeds can cross them all.
-    let crossing = cluster.levels.first { $0 != main && [$0, main].contains("power") }
-    let survived = [main, crossing].compactMap(\.self).map(survivedClause).joined()
+    // A type that nests inside the main one goes without saying, but one that crosses it does not.
+    let others = cluster.levelsWidestFirst.filter { level in
+      cluster.requiredLevels.contains(level) && DomainType(level).has(.distant)
+        || [level, main].contains { DomainType($0).has(.crossing) }
+    }
+    let survived = ([main] + others).uniqued.map(survivedClause).joined()
     // Skip a level with only one domain, since losing it is obviously fatal.
-    let fatal = cluster.levels.first { level in
+    let fatal = cluster.levelsWidestFirst.first { level in
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
@@ -178,11 +181,11 @@ struct Headline {
       !row.isUpperBound,
       let count = row.figures?.guaranteed, count > 0
     else { return "" }
-    return " or any \(Words.counted(count, Words.noun(forDomainType: level)))"
+    return " or any \(Words.counted(count, DomainType(level).noun))"
   }
 
   private func notSurvivedClause(_ level: String) -> String {
-    ", but not of \(level) \(Words.listed(singlePoints(.domain(level), rest: "others"), "or"))"
+    ", but not of \(DomainType(level).noun) \(Words.listed(singlePoints(.domain(level), rest: "others"), "or"))"
   }
 
   /// Returns the names of the single points of failure of one type; of many, only the first two.

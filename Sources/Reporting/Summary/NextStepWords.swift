@@ -38,7 +38,7 @@ extension NextStep {
     case .placeMachines(let names, let level, let spec):
       let example = "{name: \(YAMLText.scalar(names.first ?? "m1")), domains: {\(level): a}}"
       return "in \(spec ?? "the spec that `haplan convert` writes"), list \(Words.few(names)) "
-        + "with a \(level), as in `\(example)`"
+        + "with a \(DomainType(level).noun), as in `\(example)`"
     case .placeDependencies(let names, let level, let spec):
       let place = level.map { "domains: {\($0): [a, b]}" } ?? "nodes: [host-1, host-2]"
       return

@@ -26,7 +26,7 @@ extension Assumption {
     case .domainStaysUp(let domain):
       "\(Words.nameWithType(domain)) stays up; it holds the whole control plane"
     case .layer2Network(let level, let names):
-      "\(Words.plural(level)) \(Words.listed(names)) share one layer 2 network, which the VIP needs unless it is announced by BGP"
+      "\(Words.plural(DomainType(level).noun)) \(Words.listed(names)) share one layer 2 network, which the VIP needs unless it is announced by BGP"
     case .dumpIsCurrent(let time):
       "nothing has changed since the moment of the dump" + (time.map { " (\($0))" } ?? "")
     }
@@ -53,8 +53,9 @@ extension Unknown {
     case .tolerance(let level, let names, let reason):
       let cause =
         names.isEmpty
-        ? reason : "\(Words.few(names)) \(names.count == 1 ? "has" : "have") no \(level)"
-      return "\(level) tolerance" + (cause.map { " (\($0))" } ?? "")
+        ? reason
+        : "\(Words.few(names)) \(names.count == 1 ? "has" : "have") no \(DomainType(level).noun)"
+      return "\(DomainType(level).noun) tolerance" + (cause.map { " (\($0))" } ?? "")
     case .placement(let names):
       return "where \(Words.few(names)) \(names.count == 1 ? "runs" : "run")"
     case .unconfirmed(let components, let reason):

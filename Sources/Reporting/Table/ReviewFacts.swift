@@ -61,7 +61,9 @@ enum ReviewFacts {
     }
     guard (machines?.guaranteed ?? 1) > 0, !bare.isEmpty else { return nil }
     let names = Words.listed(bare.map(\.name), "or")
-    let which = bare.count == domains.count ? "any \(level)" : "\(level) \(names)"
+    let which =
+      bare.count == domains.count
+      ? "any \(DomainType(level).noun)" : "\(DomainType(level).noun) \(names)"
     return "After the loss of \(which), one more machine failure can cause an outage."
   }
 
@@ -78,7 +80,12 @@ enum ReviewFacts {
       ]
     }
     guard cluster.levels == ["zone"] || cluster.levels == ["region", "zone"] else { return [] }
-    return [("machines in the same \(level) may share a rack or hypervisor", confirmation: nil)]
+    return [
+      (
+        "machines in the same \(DomainType(level).noun) may share a rack or hypervisor",
+        confirmation: nil
+      )
+    ]
   }
 
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {

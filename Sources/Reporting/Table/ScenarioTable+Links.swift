@@ -21,7 +21,7 @@ extension ScenarioTable {
         return Row(
           title: all.count == 2
             ? "link between \(Words.listed(all.map(\.domain.name)))"
-            : "\(level) \(Words.listed(names, "or")) isolated",
+            : "\(DomainType(level).noun) \(Words.listed(names, "or")) isolated",
           contents: "", remark: effect.remark,
           answers: effect.outcomes.map { Answer(outcome: $0, footnoteMarker: "") })
       }
@@ -65,7 +65,8 @@ extension ScenarioTable {
     let level = isolation.domain.failureClass.name
     let sides = [
       (
-        name: other == nil ? "the isolated \(level)" : Words.spoken(isolation.domain),
+        name: other == nil
+          ? "the isolated \(DomainType(level).noun)" : Words.spoken(isolation.domain),
         status: isolation.inside
       ),
       (name: other.map(Words.spoken) ?? "the rest", status: isolation.outside),
@@ -96,7 +97,7 @@ extension Dependency {
   var failureCondition: String {
     let places = replicas.map { replica in
       let domains = replica.domains.map {
-        "\(Words.noun($0.level, for: $0.names.count)) \(Words.listed($0.names))"
+        "\(Words.noun(DomainType($0.level).noun, for: $0.names.count)) \(Words.listed($0.names))"
       }
       return replica.machine ?? (domains.isEmpty ? nil : Words.listed(domains, "or"))
     }

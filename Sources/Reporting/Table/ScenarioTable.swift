@@ -245,7 +245,9 @@ struct ScenarioTable {
     case .any(let count, let group): return title(count, group)
     case .each(let elements, _):
       let names = Words.listed(elements.map(\.name), "or")
-      if case .domain(let level)? = elements.first?.failureClass { return "\(level) \(names)" }
+      if case .domain(let level)? = elements.first?.failureClass {
+        return "\(DomainType(level).noun) \(names)"
+      }
       if case .dependency(let kind)? = elements.first?.failureClass {
         return "\(kind.noun) \(names)"
       }

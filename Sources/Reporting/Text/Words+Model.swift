@@ -18,7 +18,7 @@ extension Words {
     case .learner: "learner"
     case .balancer: "load balancer"
     case .machine: "machine"
-    case .domain(let level): level
+    case .domain(let level): DomainType(level).noun
     }
   }
 

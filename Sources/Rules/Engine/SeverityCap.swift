@@ -11,6 +11,8 @@ enum SeverityCap: CaseIterable {
   case overridableVariable
   /// The number of control-plane nodes was guessed from a name.
   case guessedCount
+  /// A table of machines may omit a load balancer, or does not say where etcd runs.
+  case serverTable
   /// No cluster is known to run from the file, such as notes, an example or an unused template.
   case weakSource
   /// The list of nodes or members may be incomplete.
@@ -40,6 +42,11 @@ enum SeverityCap: CaseIterable {
       return rule.category == .quorum
         ? [source.span.file, view.cluster.anchor.file].contains(violation.span.file)
         : violation.dependsOnNodeCount || rule.category == .failureDomain
+    case .serverTable:
+      return rule.category == .loadBalancer
+        ? view.cluster.stated.serverTable == violation.span.file
+        : view.cluster.stated.assumesStackedEtcd
+          && [.quorum, .failureDomain].contains(rule.category)
     case .weakSource: return view.weakSources.contains(violation.span.file)
     case .incompleteInput: return violation.basis == .seen
     case .defaultValue: return violation.concernsDefaultValue

@@ -36,7 +36,7 @@ struct VoterDistribution {
   }
 
   /// Returns the domain type in the singular or plural, such as "zone" or "zones".
-  func title(_ count: Int) -> String { Words.noun(level, for: count) }
+  func title(_ count: Int) -> String { Words.noun(DomainType(level).noun, for: count) }
 }
 
 extension ClusterView {

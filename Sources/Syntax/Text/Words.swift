@@ -10,13 +10,16 @@ package enum Words {
     count == 1 ? noun : plural(noun)
   }
 
-  /// Returns the noun with which a sentence counts the failure domains of a type.
-  package static func noun(forDomainType type: String) -> String {
-    type == "power" ? "power feed" : type
+  /// Returns a key or a heading in lowercase, without spaces and punctuation.
+  package static func normalized(_ text: String) -> String {
+    String(
+      decoding: text.inLowercase.utf8.filter { $0.isLetter || $0.isDigit || $0 >= 0x80 },
+      as: UTF8.self)
   }
 
   /// Returns the plural of a noun, such as `nodes` or `facilities`.
   package static func plural(_ noun: String) -> String {
+    if noun.hasSuffix("sis") { return noun }
     guard noun.hasSuffix("y"), let before = noun.dropLast().last, !"aeiou".contains(before) else {
       return noun + "s"
     }

@@ -255,7 +255,7 @@ struct PlanCommand: ParsableCommand {
     goals.virtualAddress = virtualAddress
     var request = try inputs.request(file == nil ? [] : live.paths(input.paths), goals: goals)
     try resolveZones(of: &request)
-    if !survive.isEmpty { request.survive = survive }
+    if !survive.isEmpty { request.survive = survive.named(like: request.existing?.levels ?? []) }
     if zones != nil, file == nil, request.existing?.levels.isEmpty ?? true {
       request.inferDomainType()
     }

@@ -76,7 +76,8 @@ import Testing
       "machine: {unavailability: 0.004}"
     ),
     (servers + "colour: red\n", "--emit k3s", "Not read: colour."),
-    (servers + "  - {name: s6}\n", "--emit k3s", "server s6 has no zone"),
+    (servers + "  - {name: s6}\n", "--emit k3s", "Skipped: s6 (zone unknown)."),
+    (servers + "  - {name: s6, role: etcd}\n", "--emit k3s", "server s6 has no zone"),
     (
       servers + "  - {name: s6, ip: 10.4.0.1, zone: z1}\n", "--emit k3s",
       "s1 and s6 have the same address"
@@ -99,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("zone: {name: d#}", "zone"), ("power: d#, rack: r#", "power feed or any 1 rack"),
+    ("zone: {name: d#}", "zone"), ("power: d#, rack: r#", "rack or any 1 power feed"),
   ])
   func `the headline names the failure domain`(field: String, noun: String) throws {
     let list = (1...3).map {
@@ -125,6 +126,22 @@ import Testing
     let plan = try ManagingToolLawTests.run(["plan", "vms.csv", "-o", "text"], files).words
     for text in [check, plan] { #expect(text.contains("but not of host h1"), "\(text)") }
     #expect(plan.contains("with the roles in the list"))
+  }
+
+  @Test(arguments: [
+    ("check --survive zone=1", "requirement \"1 site\" is not met"),
+    ("what-if --fail zone=a", "without site a"),
+    ("improve --survive zone=1", "to a third site"),
+    ("improve --survive pdu=1", "to a third power feed"),
+    ("what-if --fail rack=r1", "rack b-r1"),
+  ])
+  func `a command may name a failure domain as the list does`(command: String, expected: String)
+    throws
+  {
+    let files = ["l.csv": "name,role,site,rack,pdu\nm1,cp,a,r1,x\nm2,cp,a,r2,y\nm3,cp,b,r1,y\n"]
+    let arguments = command.split(separator: " ").map(String.init) + ["l.csv"]
+    let text = try ManagingToolLawTests.run(arguments, files).words
+    #expect(text.contains(expected), "\(text)")
   }
 
   @Test func `a single node keeps the rack in its inventory`() throws {

@@ -103,7 +103,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("1 AZ", "error[requirement-level-unknown]", "did you mean \"zone\"?"),
+    ("1 zonne", "error[requirement-level-unknown]", "did you mean \"zone\"?"),
+    ("1 AZ", "warning[requirement-unproven]", "lb-1 and lb-2 have no zone"),
     ("1 mashine", "error[requirement-level-unknown]", "did you mean \"machine\"?"),
     ("1 rack", "warning[requirement-level-unknown]", "`rack`"),
     ("1 zone", "warning[requirement-unproven]", "lb-1 and lb-2 have no zone"),

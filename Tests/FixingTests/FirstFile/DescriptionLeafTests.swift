@@ -36,10 +36,10 @@ import Testing
   }
 
   @Test(arguments: [
-    ("backup: {etcd: daily}", "backup.etcd"), ("dns: {zone: corp.test}", "dns.zone"),
+    ("snapshot: {etcd: daily}", "snapshot.etcd"), ("dns: {zone: corp.test}", "dns.zone"),
     ("ntp: {servers: [10.0.0.2, 10.0.0.3]}", "ntp.servers"),
     ("scheduler: {replicas: 3}", "scheduler.replicas"),
-    ("masters: [{name: a, bmc: b1}, {name: b, bmc: b2}, {name: c}]", "masters.bmc"),
+    ("masters: [{name: a, slot: b1}, {name: b, slot: b2}, {name: c}]", "masters.slot"),
   ])
   func `a leaf that cannot change the verdict is named without a warning`(
     lines: String, name: String
@@ -53,8 +53,8 @@ import Testing
     ("slo: {max_failover_seconds: 30}", "requirements: {controllerTakeover: 30s}"),
     ("survive_2_nodes: true", "requirements: {survive: [2 machines]}"),
     (
-      "masters: [{name: a, esxi_host: x}, {name: b, esxi_host: x}, {name: c, esxi_host: y}]",
-      "{name: m1, hypervisor: h1}"
+      "masters: [{name: a, xen_host: x}, {name: b, xen_host: x}, {name: c, xen_host: x}]",
+      "{name: m1, hypervisor: a}"
     ),
   ])
   func `the warning suggests a form that fits the key and is read`(lines: String, form: String) {

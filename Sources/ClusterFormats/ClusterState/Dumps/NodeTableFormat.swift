@@ -47,7 +47,14 @@ package enum NodeTableFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var tables = TextTable.tables(
-      in: input.file, wanted: { !identifyingHeadings.isDisjoint(with: $0) },
+      in: input.file,
+      wanted: { headings in
+        let isList =
+          headings.contains("NAME") && !Set(["ROLE", "ROLES"]).isDisjoint(with: headings)
+        return isList
+          ? ServerTable.isPrinted(headings, in: input)
+          : !identifyingHeadings.isDisjoint(with: headings)
+      },
       implied: { input.isPage ? nil : headings(above: $0) })
     if input.contains(talosMembersResourceType) {
       let specs = input.documents.documents.compactMap { $0.root["spec"] }

@@ -169,22 +169,7 @@ struct TextTable {
     of line: Range<Int>, in file: SourceFile, by mark: UInt8?
   ) -> [Located<String>] {
     guard let mark else { return cells(of: line, in: file).map { file.located($0.range) } }
-    let bytes = file.bytes[line]
-    var isQuoted = false
-    func isEnd(_ place: Int) -> Bool {
-      if bytes[place] == UInt8(ascii: "\"") { isQuoted.toggle() }
-      return bytes[place] == mark && !isQuoted
-    }
-    func isAround(_ place: Int) -> Bool {
-      bytes[place].isWhitespace || bytes[place].isQuote || "`*".utf8.contains(bytes[place])
-    }
-    let isBar = mark == UInt8(ascii: "|")
-    return bytes.indices.split(omittingEmptySubsequences: isBar, whereSeparator: isEnd).map {
-      cell in
-      let text = cell.drop(while: isAround)
-      let start = text.first ?? line.upperBound
-      return file.located(start..<(text.last { !isAround($0) }.map { $0 + 1 } ?? start))
-    }
+    return DelimitedRecord(at: line, in: file, separator: mark).cells
   }
 
   /// Returns the byte length of the separator at an offset: whitespace, a no-break space, a

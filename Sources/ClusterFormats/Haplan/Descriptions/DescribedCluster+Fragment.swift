@@ -17,6 +17,10 @@ extension DescribedCluster {
         if role == .balancers { spans += machine.balancer.kinds.map(\.span) }
       }
     }
+    // A failure domain may have no machine of the control plane, if others of its type have.
+    let levels = Set(lists.values.flatMap(\.machines).flatMap(\.domains).map(\.level))
+    spans += description.places.filter { levels.contains($0.domain.level) }
+      .flatMap { [$0.domain] + $0.outer }.filter { levels.contains($0.level) }.map(\.span)
     let shared = description.balancer
     if !part.balancers.isEmpty { spans += shared.kinds.map(\.span) }
     if let port = shared.port, part.endpoint?.value.hasSuffix(":\(port.value)") == true {
@@ -67,6 +71,7 @@ extension DescribedCluster {
         $0.address.flatMap { IPNetwork($0.value) }
       }
     part.stated.guesses = guesses.uniqued(by: \.value)
+    part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
     part.stated.marks += description.marks
     part.stated.distribution = description.distribution
     if let tool = description.tool {

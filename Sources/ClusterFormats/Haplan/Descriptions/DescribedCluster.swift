@@ -39,7 +39,10 @@ struct DescribedCluster {
     let witnesses = inService(description.witnesses) + takeEtcdOnlyMachines()
     settleTopology(witnesses: witnesses)
     moveDomainsToNodes()
-    for role in MachineEdit.List.allCases { applySpreads(to: role) }
+    for role in MachineEdit.List.allCases {
+      applyPlaces(to: role)
+      applySpreads(to: role)
+    }
     settleMembers(witnesses: witnesses)
     checkSettings()
     noteRepeatedNodes()
@@ -119,14 +122,8 @@ struct DescribedCluster {
 
   /// Returns the machines that count, and records the others.
   private mutating func inService(_ machines: [Description.Machine]) -> [Description.Machine] {
-    for machine in machines {
-      guard let key = machine.outOfService else { continue }
-      uncounted.append(machine)
-      guesses.append(
-        Located(
-          "\(machine.label?.value ?? "an unnamed machine") is not in the cluster, because of its `\(key.value)`",
-          key.span))
-    }
+    uncounted += machines.filter { $0.outOfService != nil }
+    guesses += machines.compactMap(\.absence)
     return machines.filter { $0.outOfService == nil }
   }
 
@@ -233,6 +230,26 @@ struct DescribedCluster {
     }
   }
 
+  /// Adds the failure domains that the file puts around a machine's own, such as the datacenter of its rack.
+  private mutating func applyPlaces(to role: MachineEdit.List) {
+    let places = Dictionary(grouping: description.places) { [$0.domain.level] + $0.domain.names }
+    let nodes = Set((lists[.nodes]?.machines ?? []).compactMap(\.label?.value))
+    for (index, var machine) in (lists[role]?.machines ?? []).enumerated()
+    where !machine.domains.isEmpty {
+      // The `host` of a member or a load balancer may be the node that it runs on.
+      machine.domains.removeAll { $0.level == "host" && nodes.contains($0.names[0]) }
+      var next = 0
+      while next < machine.domains.count {
+        let own = machine.domains[next]
+        next += 1
+        let outer = (places[[own.level] + own.names] ?? []).map(\.outer).filter { !$0.isEmpty }
+        // Several sites may have a rack of this name.
+        if Set(outer.map { $0.map(\.names) }).count == 1 { machine.absorb(outer[0]) }
+      }
+      lists[role]?.machines[index] = machine
+    }
+  }
+
   /// Returns the spreads that apply to a role, the most specific first.
   private func spreads(for role: MachineEdit.List) -> [Description.Spread] {
     let all = description.spreads.filter { !$0.isCounted } + description.spreads.filter(\.isCounted)
@@ -314,6 +331,7 @@ extension Description.Machine {
     isLearner = isLearner ?? other.isLearner
     lacksEtcd = lacksEtcd ?? other.lacksEtcd
     outOfService = outOfService ?? other.outOfService
+    status = status ?? other.status
     balancer = balancer.completed(by: other.balancer)
     origins += other.origins
     if absorb(other.domains) { evidence += other.evidence }

@@ -34,7 +34,15 @@ struct Description {
   var rows: [(machine: Machine, isUsable: Bool)] = []
   var unassigned: [Machine] = []
   var excluded: [(name: String, reason: String)] = []
+  /// The first cell of each column that says nothing about the control plane.
+  var unusedColumns: [DescriptionReader.Entry] = []
+  /// The problem of a server list that is too long to be read.
+  var excess: InputProblem?
+  /// Whether a list gives its machines the roles of Kubernetes.
+  var hasRoleColumn = false
   var namedWorkers: [Machine] = []
+  /// The failure domains that the file describes, each with those that it is in.
+  var places: [(domain: FailureDomain, outer: [FailureDomain])] = []
   var balancer = Balancer()
   var settings: [Setting] = []
   var goals: [Requirements.Survive] = []
@@ -104,6 +112,14 @@ struct Description {
     var lacksEtcd: Span?
     /// The key that says that the machine is disabled, retired or only planned.
     var outOfService: Located<String>?
+    /// The status, unless the machine is in service.
+    var status: (state: MachineState, text: Located<String>)?
+    /// Whether the machine is listed as its own hypervisor, and so is not a VM.
+    var isOwnHost = false
+    var cpus: Int?
+    var megabytes: Int?
+    /// In an inventory or Terraform, the keys that may give a failure domain or a status, but were not read.
+    var unreadKeys: [Located<String>] = []
     /// The index of the control-plane node that a member or a load balancer runs on.
     var node: Int?
     /// The settings of one load balancer.

@@ -20,6 +20,12 @@ struct DescriptionFinder {
     var plain: [Description] = []
     var strays: [Entry] = []
     for root in documents where !HaplanFormat.isSpec(root) {
+      if input.serverListUse == nil, let list = root.bareList, Self.hasRoles(list),
+        let servers = Description(list: list, in: input, for: .check), servers.hasRoleColumn
+      {
+        plain.append(servers)
+        continue
+      }
       let found =
         root.kind == .mapping ? clusters(in: root) : read(Self.children(of: root), inheriting: nil)
       if root["apiVersion"] != nil || root["kind"] != nil {
@@ -35,6 +41,13 @@ struct DescriptionFinder {
     // A document without a cluster of its own is reported as unread.
     if !plain.isEmpty { plain[0].entries += strays }
     groups.append(plain)
+  }
+
+  private static func hasRoles(_ list: DataNode) -> Bool {
+    list.children.contains { row in
+      row["tasks"] == nil && row["hosts"] == nil
+        && row.entries.contains { ServerColumn(heading: $0.key.text) == .role }
+    }
   }
 
   // MARK: Several clusters
@@ -226,7 +239,9 @@ struct DescriptionFinder {
         case "datastore":
           !value.text.hasSubstring("etcd") && !["embedded", "stacked"].contains(value.text)
         case "failureDomains":
-          value.texts.allSatisfy { KeyTerms($0.value)?.level != nil || $0.value == "region" }
+          value.texts.allSatisfy {
+            KeyTerms($0.value)?.level != nil || !DomainType.stated(by: $0.value).isEmpty
+          }
         default: !ClusterSpecReader.topologyKeys.contains(key)
         }
       })

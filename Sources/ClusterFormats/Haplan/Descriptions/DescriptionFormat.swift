@@ -107,10 +107,13 @@ package enum DescriptionFormat: Format {
   /// Returns the reason why a named file that resembles a description is not one.
   package static func nearMiss(in input: FormatInput) -> InputProblem? {
     let start = Span(input.file.id, 0, 0)
-    if let list = ServerList(input.file), list.problems.isEmpty, !list.addresses.isEmpty {
-      return InputProblem(
-        "this is a list of servers without roles; to choose their roles, run `haplan plan \(ShellWord.quoted(input.file.path))`",
-        start)
+    if let list = ServerList(input.file),
+      list.problems.isEmpty && !list.addresses.isEmpty || input.isSpreadsheet
+    {
+      return list.problems.first
+        ?? InputProblem(
+          "this is a list of servers without roles; to choose their roles, run `haplan plan \(ShellWord.quoted(input.file.path))`",
+          start)
     }
     let documents = input.documents.documents.map(\.root).filter { DocumentOwner(of: $0) == nil }
     guard detect(input) != .none, input.documents.problems.isEmpty,

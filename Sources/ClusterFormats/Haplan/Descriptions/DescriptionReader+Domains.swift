@@ -9,26 +9,29 @@ extension DescriptionReader {
     guard scope.machine == nil, scope.role != nil || scope.terms.subject == nil else {
       return false
     }
-    /// Returns the scope in a domain. In a server list, its `body` can name others, as a hypervisor names its rack.
+    /// Returns the scope in a domain. Its `body` can name others, as a hypervisor names its rack.
     func inner(_ name: Located<String>, body: DataNode? = nil) -> Scope {
-      var inner = scope
-      let fields: [Entry] = body?.entries.map { $0 } ?? []
-      for (key, other) in fields where facts.input.isServerList {
-        guard let wider = ServerColumn(heading: key.text)?.level ?? KeyTerms(key.text)?.level,
-          wider != level,
-          let text = other.located, !key.text.hasSuffix("s")
-        else { continue }
-        inner.domains.append(FailureDomain(wider, text))
+      var place = Description.Machine(domains: [FailureDomain(level, name)], span: name.span)
+      for field in body.map({ Array($0.entries) }) ?? [] where !field.key.text.hasSuffix("s") {
+        guard let key = field.key.located, ServerColumn(heading: key.value) == .domain else {
+          continue
+        }
+        _ = place.read(field.value.oneOrMore, key: key)
       }
-      inner.domains.append(FailureDomain(level, name))
+      result.places.append((place.domains[0], scope.domains + place.domains.dropFirst()))
+      var inner = scope
+      inner.domains = (scope.domains + place.domains.reversed()).uniqued(by: \.level)
       return inner
     }
     if value.kind == .scalar || value.texts.count == value.count && value.kind == .sequence {
       let names = value.text.hasSubstring(",") ? value.listedWords : value.oneOrMore
-      // `three` in `zones: three` is not a zone name, and the racks of one site do not apply to the others.
+      // `three` in `zones: three` is not a zone name.
       let isPlural = entry.key.text.inLowercase.hasSuffix("s")
-      guard value.kind == .sequence || isPlural == (names.count > 1), scope.domains.isEmpty else {
-        return false
+      guard value.kind == .sequence || isPlural == (names.count > 1) else { return false }
+      // The racks of one site do not apply to the others.
+      guard scope.domains.isEmpty else {
+        result.places += names.map { (FailureDomain(level, $0), scope.domains) }
+        return true
       }
       result.spreads.append(.init(role: scope.role, level: level, names: names, node: value))
       return true
@@ -44,9 +47,8 @@ extension DescriptionReader {
         if item.entries.contains(where: { KeyTerms($0.key.text)?.subject != nil }) {
           result.inert.append(name.span)
         }
-        for field in item.entries where field.value.valueSpan != name.span {
-          visit(field, inner(name, body: item))
-        }
+        let inner = inner(name, body: item)
+        for field in item.entries where field.value.valueSpan != name.span { visit(field, inner) }
       }
       return true
     }
@@ -58,13 +60,15 @@ extension DescriptionReader {
         continue
       }
       if field.value.kind == .mapping {
-        descend(field.value, inner(name, body: field.value))
+        let inner = inner(name, body: field.value)
+        descend(field.value, inner)
       } else if let number = field.value.number {
-        let machines = counted(
-          number, field.value, origin: .domainCounts(value), inner(name).domains)
+        let domains = inner(name).domains
+        let machines = counted(number, field.value, origin: .domainCounts(value), domains)
         add(machines, as: scope.role ?? .nodes, entry, isPart: true, isGuess: scope.role == nil)
       } else if field.value.kind == .sequence || field.value.text.contains(where: \.isNumber) {
-        _ = readMachines(field, inner(name))
+        let inner = inner(name)
+        _ = readMachines(field, inner)
       }
     }
     return true

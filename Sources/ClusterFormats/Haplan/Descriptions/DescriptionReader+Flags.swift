@@ -23,6 +23,11 @@ extension DescriptionReader {
       LeaderElection.electFlag
     ]).sorted()
 
+  /// Returns whether a machine's key is its `--etcd-servers`, however much its value resembles an address.
+  static func isEndpointsFlag(_ key: String) -> Bool {
+    ["etcdservers", "etcdendpoints"].contains(where: Words.normalized(key).hasSuffix)
+  }
+
   /// Returns the unit that ends a key, as in `heartbeat_interval_ms`.
   private static func unit(ending key: String) -> Int64? {
     KeyTerms.words(of: key).last.flatMap { KeyTerms($0)?.unit }
@@ -40,6 +45,9 @@ extension DescriptionReader {
     if [nil, .controlPlane].contains(all.subject) || component?.electsLeader == true {
       if let own, let name = Self.electionFlag(key, own, all) { return (name, component) }
       if name.hasPrefix("leader-elect-") { return (name, component) }
+    }
+    if scope.machine != nil, scope.role != .members, Self.isEndpointsFlag(key) {
+      return ("etcd-servers", .apiServer)
     }
     // The key may start with its component, as in `apiserver_etcd_servers`.
     let words = KeyTerms.words(of: key).map(\.inLowercase)

@@ -105,7 +105,10 @@ extension DescriptionReader {
 
   static func failureClass(named noun: String) -> FailureClass? {
     if FailureClass.names.contains(noun) { return FailureClass(noun) }
-    guard let terms = KeyTerms(noun) else { return nil }
+    let types = DomainType.known.filter { !$0.synonyms.isEmpty && $0.name != "host" }.map(\.name)
+    guard let terms = KeyTerms(noun) else {
+      return DomainType.meant(by: noun, among: types).map { .domain($0) }
+    }
     if let level = terms.level {
       return terms.subject == nil && terms.hasOnly(.domain(level)) ? .domain(level) : nil
     }

@@ -15,8 +15,8 @@ extension DescriptionReader {
       guard let text = value.located else {
         return value.isNull || key.text.contains(where: \.isNumber)
           || value.entries.contains { field in
-            KeyTerms(field.key.text).map { $0.has(.address) || $0.has(.role) || $0.level != nil }
-              == true
+            KeyTerms(field.key.text).map { $0.has(.address) || $0.has(.role) } == true
+              || ServerColumn(heading: field.key.text) == .domain
           }
       }
       return HostReference(text).host != nil || MachineItem.roles(in: text.value) != nil
@@ -26,13 +26,15 @@ extension DescriptionReader {
 
   /// Reads a list, a mapping of hosts, or a string with commas or spaces between them.
   mutating func readMachines(_ entry: Entry, _ scope: Scope) -> Bool {
-    let areServers = facts.input.isServerList && scope.terms.subject == nil
+    let isServerList = facts.input.serverListUse != nil
+    let areServers = isServerList && scope.terms.subject == nil
     var items = MachineItem.items(
-      of: entry.value, areServers: facts.input.isServerList && scope.role != .members)
+      of: entry.value, areServers: isServerList && scope.role != .members)
     guard !items.isEmpty else { return false }
-    if facts.input.isServerList {
-      items = takingServers(from: items, canBeUnassigned: areServers, scope)
+    if scope.terms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
+      result.hasRoleColumn = true
     }
+    if isServerList { items = takingServers(from: items, canBeUnassigned: areServers, scope) }
     if scope.terms.subject == .worker {
       let count = items.reduce(0) { $0 + min(max(0, $1.count?.number ?? 1), 1_000_000) }
       result.workers = Located(count, entry.key.span)
@@ -76,41 +78,66 @@ extension DescriptionReader {
   private mutating func takingServers(
     from items: [MachineItem], canBeUnassigned: Bool, _ scope: Scope
   ) -> [MachineItem] {
-    // An asset register calls everything a server, which is a role only beside an agent or another role.
     func isGeneric(_ item: MachineItem) -> Bool {
-      item.roleText.map {
-        KeyTerms($0)?.hasOnly(.machines) == true && KeyTerms($0)?.subject == nil
-          || $0.inLowercase.hasPrefix("compute")
-      } == true
+      item.roles.count < 2 && item.roleText.map(RoleWords.isGeneric) == true
     }
-    let usable = items.filter { $0.exclusion == nil }
-    let hasRoles = usable.contains {
-      !isGeneric($0) && !$0.hasUnknownRole && (!$0.lists.isEmpty || $0.roleText == "agent")
+    // `check` keeps a machine with a status, to say that it is down or left out.
+    let isPlan = facts.input.serverListUse == .plan
+    func exclusion(_ item: MachineItem) -> String? {
+      item.equipment ?? (isPlan ? item.machine.status?.text.value : nil)
     }
+    let usable = items.filter { exclusion($0) == nil }
+    let specific = usable.filter { !isGeneric($0) && !$0.hasUnknownRole }
+    let hasRoles = specific.contains { !$0.lists.isEmpty || $0.roleText?.inLowercase == "agent" }
+    // A server is a control-plane node only beside other roles, and if no row has a better word for that.
+    let hasNodes = specific.contains { $0.lists.contains(.nodes) }
     let hasFreeServers = usable.contains { !$0.statesRole || isGeneric($0) }
-    if canBeUnassigned {
-      result.rows += items.filter { $0.count == nil }.map {
-        ($0.machine, $0.exclusion == nil && $0.machine.outOfService == nil)
-      }
+    let counted = usable.filter {
+      isPlan ? !$0.isWorker || isGeneric($0) && !hasRoles : !$0.lists.isEmpty
     }
-    return items.filter { item in
+    if scope.terms.subject != .worker, counted.count > MachineLimit.most {
+      result.excess = MachineLimit.problem(at: counted[MachineLimit.most].machine.span)
+    } else if items.count > HostList.maxHosts {
+      result.excess = InputProblem(
+        "the number of servers exceeds the limit of \(HostList.maxHosts)",
+        items[HostList.maxHosts].machine.span)
+    }
+    guard result.excess == nil else {
+      result.problems += [result.excess].compactMap(\.self)
+      return []
+    }
+    result.unusedColumns = (result.unusedColumns + items.flatMap(\.unused)).uniqued(by: \.key.text)
+    if canBeUnassigned {
+      result.rows += items.filter { $0.count == nil }.map { ($0.machine, exclusion($0) == nil) }
+    }
+    var ignored: [Located<String>] = []
+    let kept = items.filter { item in
       let hasOtherRole = item.hasUnknownRole && item.problems.isEmpty && item.lists.isEmpty
       let isFree =
-        !item.statesRole
-        || !hasRoles
-          && (isGeneric(item) || !hasFreeServers && item.hasUnknownRole && item.problems.isEmpty)
-      if let reason = item.exclusion ?? item.machine.outOfService?.value
+        !item.statesRole || isGeneric(item) && (!hasRoles || hasNodes && !item.isWorker)
+        || !hasRoles && !hasFreeServers && hasOtherRole
+      if let reason = exclusion(item)
         ?? (hasOtherRole && !isFree && canBeUnassigned ? item.roleText : nil)
       {
         result.excluded.append((item.machine.label?.value ?? "an unnamed row", reason))
-        result.inert += [item.span] + item.machine.domains.map(\.span)
-        return false
+      } else if canBeUnassigned, isFree, !item.isWitness, item.count == nil {
+        result.problems += item.problems
+        if item.machine.label != nil { result.unassigned += machines(of: item, scope) }
+        if isPlan { return false }
+      } else {
+        return true
       }
-      guard canBeUnassigned, isFree, !item.isWitness, item.count == nil else { return true }
-      result.problems += item.problems
-      if item.machine.label != nil { result.unassigned += machines(of: item, scope) }
+      result.inert += [item.span] + item.machine.domains.map(\.span)
+      if item.equipment == nil, let name = item.machine.label { ignored.append(name) }
       return false
     }
+    if !isPlan, let first = ignored.first {
+      let verb = ignored.count == 1 ? "has" : "have"
+      result.guesses.append(
+        first.map { _ in "\(Words.few(ignored.map(\.value))) \(verb) no role in the control plane" }
+      )
+    }
+    return kept
   }
 
   /// Returns the load balancers without those that serve applications instead of the API.
@@ -172,6 +199,10 @@ extension DescriptionReader {
   private mutating func machines(of item: MachineItem, _ scope: Scope) -> [Machine] {
     var machine = item.machine
     machine.domains = scope.domains + machine.domains
+    // Unlike a member, a load balancer that is down is as good as gone.
+    if item.lists == [.balancers], let (state, text) = machine.status, state == .down {
+      machine.outOfService = text.map { _ in "status" }
+    }
     if machine.outOfService != nil { machine.evidence.append(item.span) }
     guard let count = item.count, let number = count.number else { return [machine] }
     if number == 0 { result.inert.append(item.span) }

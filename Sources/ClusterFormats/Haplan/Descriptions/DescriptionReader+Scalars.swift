@@ -5,9 +5,16 @@ internal import Syntax
 extension DescriptionReader {
   mutating func readScalar(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
     guard scope.machine == nil else { return false }
-    if let isOn = entry.value.boolean {
-      if isOn, own.terms == [.balancer(.cloud)], scope.role == .balancers {
-        readBalancerKinds(own, at: entry.key.span, scope)
+    // YAML reads a zone `y` as a Boolean.
+    if let isOn = entry.value.boolean, own.level == nil || entry.value.text.count > 2 {
+      if own.terms.count == 1, let kind = own.balancerKinds.first, scope.role == .balancers,
+        isOn || kind != .cloud
+      {
+        if isOn {
+          readBalancerKinds(own, at: entry.key.span, scope)
+        } else {
+          result.inert.append(entry.value.span)
+        }
         return true
       }
       guard own.terms == [.enabled] else {
@@ -186,11 +193,17 @@ extension DescriptionReader {
     result.balancer.kinds += own.balancerKinds.map { Located($0, span) }
   }
 
+  /// Returns whether a value or a key names a hardware load balancer.
+  static func isAppliance(_ text: String) -> Bool {
+    ["f5", "bigip", "netscaler", "citrix", "kemp", "avi", "hardware", "appliance"].contains(
+      where: Words.normalized(text).hasPrefix) && !text.hasSubstring(".")
+  }
+
   /// Returns the kinds that a value names, as `haproxy + keepalived` does.
   static func balancerKinds(in text: Located<String>) -> [Located<LoadBalancer.Kind>] {
     let kinds =
       LoadBalancer.Kind(rawValue: text.value).map { [$0] }
-      ?? KeyTerms(phrase: text.value)?.balancerKinds
+      ?? (isAppliance(text.value) ? [.other] : nil) ?? KeyTerms(phrase: text.value)?.balancerKinds
       // The rest is a model or a tier, as in `azure-standard`. A host name has a digit or a dot.
       ?? (text.value.contains { $0.isNumber || $0 == "." }
         ? [] : KeyTerms.words(of: text.value).flatMap { KeyTerms($0)?.balancerKinds ?? [] })

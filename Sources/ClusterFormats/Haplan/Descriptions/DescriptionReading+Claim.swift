@@ -34,8 +34,16 @@ extension DescriptionReading {
       return Claim(.strong, "\(subject), and \(term)")
     }
     return Claim(
-      hasLease && !countsUnknownParts || controlPlaneTerm != nil ? .plausible : .weak,
+      hasLease && !countsUnknownParts || controlPlaneTerm != nil || isServerList
+        ? .plausible : .weak,
       "\(subject), but nothing specific to Kubernetes")
+  }
+
+  /// Whether the file is a list of servers with roles. Beside unknown settings, `nodes` may be any system's.
+  private var isServerList: Bool {
+    description.hasRoleColumn
+      && (description.lists.contains { ["servers", "vms"].contains($0.key) }
+        || !unread.contains(where: \.context.path.isEmpty))
   }
 
   /// A statement that nothing but a Kubernetes control plane makes.

@@ -48,26 +48,30 @@ struct DescriptionReading {
     let groups = Dictionary(grouping: leaves.filter { !$0.isEmpty }, by: \.name).sorted {
       ($0.value[0].span, $0.key) < ($1.value[0].span, $1.key)
     }
+    let unused = cluster.description.unusedColumns.filter {
+      !HarmlessKeys.contains($0) && ServerColumn(heading: $0.key.text) == nil
+        && KeyTerms($0.key.text) == nil
+    }
     // One warning covers the leaves of a section that need the same form.
     var reported: [[String]: [TextMark.Hint?]] = [:]
     return groups.enumerated().map { index, group in
       var leaf = group.value[0]
+      let values = group.value.map { $0.value.tree.file.text($0.value.valueSpan) }
       // The first key that is not examined stands for the rest, any of which could matter.
       var concern =
         index == Self.maxExamined ? TextMark.Concern(hint: nil, isAboutMachines: true) : nil
       for other in group.value.prefix(Self.maxExaminedValues)
       where index < Self.maxExamined && concern == nil {
-        concern = other.concern(given: known)
+        concern = other.concern(given: known, isShared: Set(values).count < values.count)
         if concern != nil { leaf = other }
       }
       if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil {
         if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
         reported[leaf.context.path, default: []].append(hint)
       }
-      concern?.value = group.value.map { $0.value.tree.file.text($0.value.valueSpan) }.joined(
-        separator: ", ")
+      concern?.value = values.joined(separator: ", ")
       return TextMark(
         kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)
-    }
+    } + unused.compactMap(\.key.located).map(TextMark.init(unread:))
   }
 }

@@ -10,6 +10,13 @@ enum HarmlessKeys {
     os ssh
     """.split(separator: " ").map(String.init))
 
+  /// Words that do the same, unless the key ends in a part of the cluster, as `backup_masters` does.
+  private static let topics = Set(
+    """
+    ticket jira vlan backup serial model vendor manufacturer asset warranty mac bmc ipmi idrac ilo \
+    user username password remark
+    """.split(separator: " ").map(String.init))
+
   /// Whole keys that are harmless if they have a single value.
   private static let values: Set = [
     "env", "environment", "instancetype", "machinetype", "flavor", "cores", "podsubnet",
@@ -26,9 +33,13 @@ enum HarmlessKeys {
     guard !key.hasPrefix("-"), !words.contains(where: DescriptionReader.isGoalWord) else {
       return false
     }
-    return words.contains {
-      sections.contains($0) || $0.hasSuffix("s") && sections.contains(String($0.dropLast()))
+    func has(_ list: Set<String>) -> Bool {
+      words.contains {
+        list.contains($0) || $0.hasSuffix("s") && list.contains(String($0.dropLast()))
+      }
     }
+    return has(sections)
+      || has(topics) && KeyTerms.ending(key) == nil && UnreadPart.suggestedType(ofKey: key) == nil
       || entry.value.kind == .scalar && values.contains(words.suffix(2).joined())
   }
 }

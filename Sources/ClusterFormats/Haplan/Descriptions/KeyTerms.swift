@@ -171,7 +171,11 @@ struct KeyTerms {
   /// The words by their first byte, longest first.
   private static let vocabulary: [[(letters: [UInt8], term: Term)]] = {
     var all = [[(letters: [UInt8], term: Term)]](repeating: [], count: 256)
-    for (term, words) in table {
+    let domains = DomainType.known.filter { $0.has(.section) }.map { type in
+      let own = type.synonyms.filter { DomainType.stated(by: $0).first?.name == type.name }
+      return (Term.domain(type.name), own.joined(separator: " "))
+    }
+    for (term, words) in table + domains {
       for word in words.utf8.split(separator: 0x20).map(Array.init) {
         all[Int(word[0])].append((word, term))
       }
@@ -207,9 +211,6 @@ struct KeyTerms {
     ),
     (.topology(.stacked), "stacked colocated collocated colocate embedded local integrated"),
     (.topology(.external), "external dedicated separate standalone unstacked"),
-    (.domain("zone"), "zone az availabilityzone failuredomain"), (.domain("rack"), "rack"),
-    (.domain("site"), "site location"), (.domain("datacenter"), "datacenter datacentre dc"),
-    (.domain("room"), "room"), (.domain("hypervisor"), "hypervisor"),
     (.balancer(.haproxy), "haproxy"), (.balancer(.keepalived), "keepalived"),
     (.balancer(.kubeVIP), "kubevip"), (.balancer(.nginx), "nginx"), (.balancer(.envoy), "envoy"),
     (.balancer(.cloud), "cloud managed nlb elb alb aws azure gcp octavia"),

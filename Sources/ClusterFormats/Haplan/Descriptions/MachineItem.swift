@@ -17,11 +17,13 @@ struct MachineItem {
   /// The fields that are not about the machine itself, such as its flags.
   private(set) var others: [Entry] = []
   private(set) var problems: [InputProblem] = []
-  private(set) var hasUnknownRole = false
-  /// In a server list, the role as it is written.
-  var roleText: String?
-  /// In a server list, the status or the role that rules the machine out.
-  var exclusion: String?
+  var hasUnknownRole = false
+  /// The role as it is written.
+  private(set) var roleText: String?
+  /// In a server list, the kind of device if it is not a server.
+  var equipment: String?
+  /// In a server list, the cells that say nothing about the control plane.
+  var unused: [Entry] = []
 
   var lists: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
 
@@ -69,7 +71,7 @@ struct MachineItem {
     span = name?.span.union(node.span) ?? node.span
     if let name { identify(by: name, isName: true) }
     if node.kind == .mapping {
-      read(isServer ? readColumns(of: node) : Array(node.entries))
+      read(isServer ? readColumns(of: node) : Array(node.entries), isServer: isServer)
       machine.span = machine.label?.span ?? node.span
     } else if name != nil,
       node.oneOrMore.contains(where: {
@@ -119,18 +121,36 @@ struct MachineItem {
   // MARK: Fields
 
   /// Reads the name first and a private address next, so that the order of keys makes no difference.
-  private mutating func read(_ entries: [Entry]) {
+  private mutating func read(_ entries: [Entry], isServer: Bool = false) {
     func rank(_ field: Entry) -> (Int, String) {
       let key = field.key.text.inLowercase
       let address = field.value.located.flatMap { HostReference($0).host }
       let isPrivate = key.hasPrefix("private") || key.hasPrefix("internal")
       return (
-        key == "name" ? 0 : address != nil ? (isPrivate ? 1 : 2) : key.hasSuffix("name") ? 3 : 4,
+        key == "name"
+          ? 0
+          : address != nil
+            ? (isPrivate ? 1 : 2)
+            : key.hasSuffix("name") ? 3 : 4 + Description.Machine.order(ofKey: key),
         key
       )
     }
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
-    for (field, _) in fields where !readState(field) && !read(field) { others.append(field) }
+    for (field, _) in fields where !readCell(field, isServer: isServer) && !read(field) {
+      others.append(field)
+    }
+  }
+
+  /// Reads a status or a failure domain.
+  private mutating func readCell(_ field: Entry, isServer: Bool) -> Bool {
+    guard let key = field.key.located else { return false }
+    // In a description, `host` is the machine's address, unless it has another.
+    if !isServer, Description.Machine.hostKeys.contains(key.value.inLowercase),
+      machine.address == nil || field.value.located.flatMap({ HostReference($0).host }) != nil
+    {
+      return false
+    }
+    return machine.read(field.value.oneOrMore, key: key)
   }
 
   /// Reads one field, and returns whether it is about the machine itself.
@@ -146,12 +166,14 @@ struct MachineItem {
     } else if let isOn = value.boolean {
       return read(Located(isOn, value.span), key: field.key.text, own)
     } else if let level = own.level {
-      let names = value.oneOrMore
-      if names.count > 1 {
-        spread = (level, names)
-      } else if !machine.domains.contains(where: { $0.level == level }) {
-        machine.domains += names.map { FailureDomain(level, $0) }
+      guard value.oneOrMore.count > 1 else {
+        return !own.has(.address)
+          && field.key.located.map { machine.read(value.oneOrMore, key: $0, as: DomainType(level)) }
+            == true
       }
+      spread = (level, value.oneOrMore)
+    } else if DescriptionReader.isEndpointsFlag(field.key.text) {
+      return false
     } else if own.has(.vip), let text = value.located,
       let url = EndpointURL.parse(text.value.withoutCredentials)
     {
@@ -206,36 +228,11 @@ struct MachineItem {
     return true
   }
 
-  /// Whether a machine in each state belongs to the cluster. One that is merely down is neither.
-  static let states: [String: Bool] = [
-    "active": true, "enabled": true, "ready": true, "running": true, "up": true, "online": true,
-    "healthy": true, "live": true, "present": true, "inservice": true, "disabled": false,
-    "retired": false, "decommissioned": false, "removed": false, "absent": false, "planned": false,
-    "spare": false,
-  ]
-
-  /// Reads `status: retired`, `retired: true` or `enabled: false`.
-  private mutating func readState(_ field: Entry) -> Bool {
-    func state(_ text: String) -> Bool? { Self.states[text.inLowercase.filter(\.isLetter)] }
-    var isInService: Bool?
-    if let isOn = field.value.boolean {
-      // `ready: false` and `active: false` may describe an outage or a standby.
-      let isDecisive =
-        isOn || field.key.text.inLowercase == "enabled" || state(field.key.text) == false
-      isInService = isDecisive ? state(field.key.text).map { $0 == isOn } : nil
-    } else if KeyTerms(field.key.text)?.terms == [.state] {
-      isInService = state(field.value.text)
-    }
-    guard let isInService else { return false }
-    machine.evidence.append(field.value.span)
-    if !isInService { machine.outOfService = field.key.located }
-    return true
-  }
-
   // MARK: Roles
 
   mutating func readRoles(_ node: DataNode) {
     statesRole = true
+    roleText = roleText ?? node.oneOrMore.map(\.value).joined(separator: ", ")
     for text in node.oneOrMore {
       let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)
       let terms = words.compactMap { KeyTerms($0) }.reduce(KeyTerms(), +)

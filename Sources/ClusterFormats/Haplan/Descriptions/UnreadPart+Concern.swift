@@ -18,8 +18,9 @@ extension UnreadPart {
 
   private static let stateForm = "{name: m3, status: retired}"
 
-  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict.
-  func concern(given known: KnownFacts) -> TextMark.Concern? {
+  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict. `isShared` is
+  /// set if the same key has the same value elsewhere.
+  func concern(given known: KnownFacts, isShared: Bool) -> TextMark.Concern? {
     let sections = (context.path + [key.text]).map { Section(key: $0) }
     let own = KeyTerms(key.text) ?? KeyTerms.ending(key.text)
     // `backup_masters` are masters, although `backup` is another topic.
@@ -45,7 +46,8 @@ extension UnreadPart {
       }
     let hint =
       spellingHint ?? Self.knownFlag(in: value.oneOrMore.map(\.value)).flatMap(Self.hint)
-      ?? (form(for: own, given: known) ?? machineForm(namesMachine: namesMachine)).map(
+      ?? (form(for: own, given: known)
+      ?? machineForm(namesMachine: namesMachine, isShared: isShared)).map(
         TextMark.Hint.form)
       ?? Self.knownFlag(in: [key.text]).flatMap(Self.hint)
     let mayListMachines =
@@ -274,53 +276,47 @@ extension UnreadPart {
 
   // MARK: States and places
 
+  /// The words for a machine's trouble, besides the states that are read.
   private static let faultWords: Set = [
-    "down", "dead", "broken", "failed", "offline", "maintenance", "drained", "cordoned", "stopped",
-    "excluded", "exclude", "standby", "inactive", "decommissioning", "unreachable",
-  ]
-  private static let hostWords: Set = [
-    "host", "hosts", "esx", "esxi", "pve", "proxmox", "kvm", "hv", "node",
-  ]
-  private static let placeWords: Set = [
-    "chassis", "enclosure", "cabinet", "row", "hall", "building", "floor", "pdu", "power", "feed",
-    "ups",
-    "switch", "region", "city", "facility", "domain",
+    "drained", "cordoned", "excluded", "exclude", "standby", "inactive", "decommissioning",
   ]
 
-  /// Returns the form for a state or a place that sets some machines apart. A serial number or a
-  /// model does neither.
-  private func machineForm(namesMachine: Bool) -> String? {
-    let values = valuesOfPeers
-    let distinct = Set(values).count
-    guard namesMachine || distinct > 1 else { return nil }
-    let keys =
-      (namesMachine ? context.path.flatMap(KeyTerms.words).map(\.inLowercase) : []) + keyWords
-    if (keys + valueWords).contains(where: {
-      Self.faultWords.contains($0) || MachineItem.states[$0] == false
-    })
-      || value.boolean != nil && keys.contains(where: { MachineItem.states[$0] != nil })
+  /// Returns the failure-domain type that a key such as `tor_switch` or `esx_id` suggests.
+  static func suggestedType(ofKey key: String) -> DomainType? {
+    Description.Machine.types(of: key).first
+      ?? KeyTerms.words(of: key).map(\.inLowercase).last {
+        !["id", "name", "no", "number"].contains($0)
+      }
+      .flatMap {
+        DomainType.suggested(by: $0)
+          ?? DomainType.suggested(by: String($0.dropLast($0.hasSuffix("s") ? 1 : 0)))
+      }
+  }
+
+  /// Returns the form for a state, or for a place that several machines share.
+  private func machineForm(namesMachine: Bool, isShared: Bool) -> String? {
+    let keys = (namesMachine ? context.path : []) + [key.text]
+    let words = keys.flatMap(KeyTerms.words).map(\.inLowercase)
+    let hasFault = (words + valueWords).contains {
+      Self.faultWords.contains($0)
+        || $0 != "off" && [.down, .removed].contains(MachineState(word: $0))
+    }
+    if namesMachine || context.list != nil,
+      hasFault || MachineState(key: key.text, value: value.text) != nil
     {
       return Self.stateForm
     }
+    // A key beside a count of machines applies to them all.
+    let isOfAll =
+      context.list == nil && MachineEdit.List(context.terms.subject) == .nodes
+      && Description.Machine.types(of: key.text).contains { !$0.has(.linked) }
     guard
       namesMachine
-        ? value.count > 1 || value.isString && !context.path.isEmpty : distinct < values.count
+        ? value.count > 1 || value.isString && !context.path.isEmpty
+        : context.list != nil && isShared || isOfAll
     else { return nil }
-    if keys.contains(where: Self.hostWords.contains) { return "{name: m1, hypervisor: h1}" }
-    return keys.contains(where: Self.placeWords.contains) ? "{name: m1, zone: a}" : nil
-  }
-
-  /// The leaf's value on each machine of its list that has the same roles.
-  private var valuesOfPeers: [String?] {
-    guard let list = context.list, value.kind == .scalar else { return [] }
-    let machines = MachineItem.items(of: list).filter {
-      !$0.isWorker && $0.machine.outOfService == nil
-    }
-    let own = machines.first { $0.span.overlaps(key.span) }?.lists
-    return machines.filter { own == nil || $0.lists == own }.map { machine in
-      machine.machine.origins.firstResult { origin in
-        if case .item(_, _, let item) = origin { item[key.text]?.text } else { nil }
-      }
+    return keys.reversed().firstResult(Self.suggestedType).map {
+      "{name: m1, \($0.synonyms.isEmpty ? "site" : $0.name): a}"
     }
   }
 }

@@ -20,10 +20,14 @@ struct UnreadPart {
 
   /// The path of the key, which includes no value.
   var name: String {
-    let keys = flag.map { [$0.value] } ?? context.path.suffix(2) + [key.text]
+    let keys =
+      flag.map { [$0.value] } ?? context.path.suffix(2).dropFirst(isColumn ? 1 : 0) + [key.text]
     return keys.map { String($0.withoutCredentials.prefix { $0 != "=" }.prefix(60)) }.joined(
       separator: ".")
   }
+
+  /// Whether the key is a column of a server list, which needs no path.
+  private var isColumn: Bool { context.list != nil && context.path == ["servers"] }
 
   /// The place to report: the value if the key is known, and otherwise the key.
   var span: Span {

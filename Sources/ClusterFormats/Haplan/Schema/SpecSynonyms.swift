@@ -4,9 +4,7 @@ internal import Syntax
 /// Maps the words that other tools use to the keys and values of haplan's documents.
 enum SpecSynonyms {
   /// The usual failure-domain types, which belong under `domains`.
-  static let domainTypes: Set<String> = [
-    "zone", "region", "rack", "site", "datacenter", "hypervisor",
-  ]
+  static let domainTypes = Set(DomainType.known.flatMap(\.synonyms))
 
   private static let groups: [(word: String, synonyms: Set<String>)] = [
     ("count", ["replicas", "size", "instances"]),
@@ -14,7 +12,7 @@ enum SpecSynonyms {
     ("topology", ["type", "mode"]),
     ("zones", ["azs", "availabilityzones", "failuredomains"]),
     ("address", ["ip", "host"]),
-    ("domains", domainTypes.union(["az", "labels"])),
+    ("domains", domainTypes.union(["labels"])),
     ("runs", ["role", "roles", "components"]),
     ("nodes", ["hosts", "machines", "masters"]),
     ("controlPlane", ["masters", "nodes"]),

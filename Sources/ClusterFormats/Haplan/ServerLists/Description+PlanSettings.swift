@@ -3,11 +3,6 @@ internal import Syntax
 
 /// The statements of a server list that only generated config needs.
 extension Description {
-  private static let appliances = [
-    "f5", "bigip", "netscaler", "citrix", "kemp", "avi", "hardware", "appliance", "existing",
-    "external",
-  ]
-
   /// Reads the pod and service networks, and whether the load balancer exists already.
   mutating func readPlanSettings(hasBalancerMachines: Bool) {
     let firstRow = entries.flatMap(\.value.children).prefix(1).flatMap(\.entries)
@@ -21,7 +16,7 @@ extension Description {
       let isForServices = RoleWords.mentions(["service", "svc"], in: entry.key.text)
       guard
         isForServices || RoleWords.mentions(["pod"], in: entry.key.text)
-          || ServerColumn.normalized(entry.key.text) == "clustercidr"
+          || Words.normalized(entry.key.text) == "clustercidr"
       else { continue }
       let flag = Flag(
         isForServices ? "service-cluster-ip-range" : "cluster-cidr",
@@ -34,9 +29,10 @@ extension Description {
     let appliance = entries.filter { KeyTerms($0.key.text)?.subject == .loadBalancer }.flatMap {
       [$0] + $0.value.entries
     }.first { key, value in
-      Self.appliances.contains(
-        where: ServerColumn.normalized(value.boolean == true ? key.text : value.text).hasPrefix)
-        && !value.text.hasSubstring(".")
+      let text = value.boolean == true ? key.text : value.text
+      return DescriptionReader.isAppliance(text)
+        || ["existing", "external"].contains(where: text.inLowercase.hasPrefix)
+          && !text.hasSubstring(".")
     }
     let isOnlyAnAddress = balancer.kinds.isEmpty && balancer.vips.isEmpty && !hasBalancerMachines
     guard let place = appliance?.value.span ?? (isOnlyAnAddress ? balancer.address?.span : nil)

@@ -2,29 +2,32 @@ internal import ClusterModel
 internal import Syntax
 
 /// The fact that a column, a key or a host variable of a server list holds.
-enum ServerColumn: Equatable {
-  case name, address, status, role
-  case domain(String)
+enum ServerColumn: Hashable {
+  case name, address, role, count, cpus, memory, status, domain
 
-  /// The headings of each fact without case or punctuation, the most trusted first.
+  /// The headings of each fact as `Words.normalized` writes them, the most trusted first.
   private static let table: [(column: ServerColumn, headings: String)] = [
     (
       .name,
-      "name hostname servername devicename vmname nodename vm server machine device node host fqdn"
+      "name hostname servername devicename vmname nodename assetname vm server machine device node host fqdn "
+        + "domain knoten rechner nodo nœud serveur servidor 主机名 主机 节点"
     ),
     (
       .address,
-      "privateip internalip ip ipaddress ipaddr ipv4 ipv4address primaryip primaryip4 primaryipv4 primaryipaddress lanip address addr ansiblehost ipv6 ipv6address primaryip6 primaryipv6"
+      "privateip internalip ip ipaddress ipaddr ipv4 ipv4address primaryip primaryip4 primaryipv4 primaryipaddress "
+        + "lanip address addr ansiblehost ipv6 ipv6address primaryip6 primaryipv6 ipadresse adresse ip地址 地址"
     ),
-    (.status, "status state lifecycle powerstate"), (.role, "role devicerole purpose"),
     (
-      .domain("host"),
-      "esxi esxihost esxhost pve pvehost pvenode proxmoxhost proxmoxnode targetnode kvmhost vmhost physicalhost"
+      .role,
+      "role roles devicerole noderole rolle rollen rol rôle 角色 purpose function funktion 用途 components 组件 type"
     ),
-    (.domain("power"), "power powerfeed feed powerfeeds feeds powercircuit circuit pdu"),
-    (.domain("site"), "site"), (.domain("rack"), "rack cabinet"),
-    (.domain("hypervisor"), "hypervisor"), (.domain("chassis"), "chassis enclosure"),
-    (.domain("region"), "region"), (.domain("building"), "building"),
+    (.count, "count quantity qty amount replicas names hosts nodes machines servers vms anzahl 数量"),
+    (.cpus, "cpu cpus vcpu vcpus cores cpucores"),
+    (
+      .memory,
+      ["ram", "memory", "mem"].map { "\($0) \($0)gb \($0)gib \($0)mb \($0)mib" }.joined(
+        separator: " ")
+    ),
   ]
 
   private static let byHeading = Dictionary(
@@ -33,142 +36,159 @@ enum ServerColumn: Equatable {
     }
     .enumerated().map { ($1.0, (column: $1.1, rank: $0)) })
 
-  static func normalized(_ text: String) -> String {
-    String(decoding: text.inLowercase.utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
-  }
+  /// The words that may precede `IP` in the heading of an address on which a node could serve.
+  private static let networks = [
+    "prod", "production", "node", "host", "server", "data", "os", "k8s", "static", "private",
+    "internal", "lan",
+  ]
 
   init?(heading: String) {
+    let text = Words.normalized(heading)
+    let isAddress = ["ip", "ipaddress", "address"].contains {
+      text.hasSuffix($0) && Self.networks.contains(String(text.dropLast($0.count)))
+    }
     guard
-      let column = Self.byHeading[Self.normalized(heading)]?.column
-        ?? (Self.namesHostAddress(heading) ? .address : nil)
+      let column = Self.byHeading[text]?.column
+        ?? (isAddress ? .address : MachineState.isKey(text) ? .status : nil)
+        ?? (Description.Machine.types(of: heading).isEmpty ? nil : .domain)
     else { return nil }
     self = column
   }
 
-  var level: String? { if case .domain(let level) = self { level } else { nil } }
+  /// Returns the position of a heading in the order in which a row's cells are read.
+  static func rank(ofHeading heading: String) -> Int {
+    byHeading[Words.normalized(heading)]?.rank ?? .max
+  }
 
-  /// Returns whether a heading such as `Prod IP` is for an address on which a node could serve.
-  private static func namesHostAddress(_ heading: String) -> Bool {
-    let networks = [
-      "prod", "production", "node", "host", "server", "data", "os", "k8s", "static", "private",
-      "internal", "lan",
-    ]
-    let text = normalized(heading)
-    return ["ip", "ipaddress", "address"].contains {
-      text.hasSuffix($0) && networks.contains(String(text.dropLast($0.count)))
+  private static let packedRoles = packedHeadings(of: [.role])
+  /// The headings for roles that are not ASCII.
+  private static let otherRoles = byHeading.filter { $1.column == .role }.keys.filter {
+    !$0.allSatisfy(\.isASCII)
+  }
+  .flatMap { [Array($0.utf8), Array(($0.prefix(1).uppercased() + $0.dropFirst()).utf8)] }.uniqued
+  private static let packedNames = packedHeadings(of: [.name, .address, .count])
+
+  /// Returns the last eight letters of each heading as one number.
+  private static func packedHeadings(of columns: [ServerColumn]) -> [UInt64] {
+    byHeading.filter { columns.contains($1.column) }.keys.map {
+      $0.utf8.reduce(0) { $0 << 8 | UInt64($1) }
     }
   }
 
-  /// Returns the position of a heading in the order in which a row's cells are read.
-  static func rank(ofHeading heading: String) -> Int {
-    byHeading[normalized(heading)]?.rank ?? .max
-  }
-
-  /// Returns whether a role or a type is that of a device that cannot run Kubernetes.
-  static func namesEquipment(_ text: String) -> Bool {
-    RoleWords.mentions(
-      [
-        "switch", "switche", "router", "firewall", "pdu", "panel", "console", "leaf", "spine",
-        "tor", "vip",
-      ], in: text)
-      || ["ups", "nas"].contains(text.inLowercase)
+  /// Returns whether a line may have headings for roles and for machines. A scan asks this of most lines,
+  /// so it does not split them.
+  static func mayNameRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
+    func has(_ words: [UInt64]) -> Bool {
+      var word: UInt64 = 0
+      for byte in line {
+        if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
+          word = word << 8 | UInt64(byte | 0x20)
+        } else if word != 0 {
+          if words.contains(word) { return true }
+          word = 0
+        }
+      }
+      return word != 0 && words.contains(word)
+    }
+    guard line.contains(where: { $0 >= 0x80 || $0 == 0x1B }) else {
+      return has(packedRoles) && has(packedNames)
+    }
+    return has(packedRoles) || line.contains(0x1B)
+      || otherRoles.contains { line.firstRange(of: $0) != nil }
   }
 }
 
 /// Reads one row of a server list.
 extension MachineItem {
-  /// The states of a server that is ready for use, besides those of one in service.
-  private static let availableStates = [
-    "available", "free", "idle", "unused", "new", "ok", "on", "poweredon", "production", "deployed",
-  ]
-
-  /// The value with which each Boolean column rules a server out.
-  private static let stateFlags = [
-    "maintenance": true, "inmaintenance": true, "offline": true, "reserved": true, "active": false,
-    "online": false, "available": false,
-  ]
-
-  /// Reads the cells of the known columns, and returns the others.
+  /// Reads the name, the address, the roles and the size, and returns the cells that may say more.
   mutating func readColumns(of row: DataNode) -> [Entry] {
     let fields = row.entries.map { (field: $0, rank: ServerColumn.rank(ofHeading: $0.key.text)) }
       .sorted { $0.rank < $1.rank }
     var rest: [Entry] = []
-    var otherNames: [Entry] = []
     for ((key, cell), _) in fields {
       let column = ServerColumn(heading: key.text)
-      let isKnown = column != nil || key.text.inLowercase == "zone"
       // NetBox's API has an object in place of each value.
       let value =
-        cell.kind == .mapping && isKnown
+        cell.kind == .mapping && column != nil
         ? ["address", "value", "name"].firstResult { cell[$0] } ?? cell : cell
       if value != cell { machine.evidence.append(cell.span) }
-      if column == .name, machine.name != nil || IPAddress.parse(value.text) != nil {
-        otherNames.append((key, value))
-      } else if let isOn = value.boolean,
-        let rulesOut = Self.stateFlags[ServerColumn.normalized(key.text)]
-      {
-        if isOn == rulesOut { exclusion = "\(key.text): \(isOn)" }
-        machine.evidence.append(value.span)
-      } else if !read(value, as: column, heading: key), value["name"] == nil {
-        // A nested object with a name is another thing, such as the VM's cluster or tenant.
+      // A nested object with a name is another thing, such as the VM's cluster or tenant.
+      guard !read(value, as: column, heading: key.text), value["name"] == nil else { continue }
+      if column.map({ ![.role, .cpus, .memory].contains($0) }) ?? Self.mayMatter((key, value)) {
         rest.append((key, value))
+      } else {
+        unused.append((key, value))
+        machine.evidence.append(value.span)
       }
-    }
-    for field in otherNames {
-      // Beside the machine's own name, `host` is the hypervisor, unless it is the only address.
-      guard ["host", "node", "device", "server"].contains(field.key.text.inLowercase),
-        let text = field.value.located,
-        machine.name != nil, !machine.isSame(as: .init(address: text, span: text.span)),
-        machine.address != nil || !text.value.hasSubstring(".")
-      else {
-        rest.append(field)
-        continue
-      }
-      _ = read(field.value, as: .domain("host"), heading: field.key)
     }
     return rest
   }
 
-  private mutating func read(_ value: DataNode, as column: ServerColumn?, heading: DataNode) -> Bool
-  {
-    guard let text = value.oneOrMore.first else { return false }
-    if column == .role || heading.text.inLowercase == "type",
-      ServerColumn.namesEquipment(text.value)
-    {
-      exclusion = text.value
-      return true
-    }
+  /// Returns whether an unknown column may affect a verdict. A row's number is not a count of machines.
+  private static func mayMatter(_ cell: Entry) -> Bool {
+    let key = cell.key.text
+    return KeyTerms(key).map { !$0.hasOnly(.count, .version) || $0.subject != nil } == true
+      || MachineState(key: key, value: cell.value.text) != nil
+      || [.down, .removed].contains(MachineState(word: cell.value.text))
+      || UnreadPart.suggestedType(ofKey: key) != nil
+      || DescriptionReader.knownFlags[Words.normalized(key)] != nil
+  }
+
+  private mutating func read(_ value: DataNode, as column: ServerColumn?, heading: String) -> Bool {
+    guard let column, let text = value.oneOrMore.first else { return false }
+    let digits = text.value.prefix { $0.isNumber || $0 == "." }
+    let unit = Words.normalized(heading + text.value.dropFirst(digits.count))
     switch column {
-    case .name: machine.name = text
-    case .address where machine.address == nil: machine.address = text.withoutCredentials
-    case .status:
-      let state = ServerColumn.normalized(text.value)
-      if Self.states[state] != true, !Self.availableStates.contains(state) {
-        exclusion = exclusion ?? text.value
-      }
-      machine.evidence.append(value.span)
-    case .role where roleText != nil: return false
-    case .role where (Self.availableStates + ["spare"]).contains(text.value.inLowercase):
-      machine.evidence.append(value.span)
-    case .role:
-      roleText = text.value
-      readRoles(value)
-      machine.evidence.append(value.span)
-    case .domain(let level):
-      let isWattage =
-        level == "power" && text.value.first?.isNumber == true
-        && text.value.inLowercase.hasSuffix("w")
-      guard !isWattage, !["on", "off", "true", "false"].contains(text.value.inLowercase),
-        !machine.domains.contains(where: { $0.level == level })
+    case .count, .status, .domain: return false
+    case _ where Description.Machine.isUnknown(text.value): break
+    case .name, .address: return identify(text, as: column)
+    case .role: return readRoleCell(value, heading: heading)
+    case .cpus:
+      guard let count = Int(text.value) else { return false }
+      machine.cpus = max(machine.cpus ?? 0, count)
+    case .memory:
+      guard let amount = Double(digits), amount < 1e15,
+        digits.count == text.value.count
+          || ["g", "gb", "gi", "gib", "m", "mb", "mi", "mib"].contains(where: unit.hasSuffix)
       else { return false }
-      // A server on `A+B` has two feeds, and needs only one of them.
-      let names = value.oneOrMore.flatMap {
-        $0.value.split { level == "power" && "+&,/".contains($0) }.map { String($0.trimmed) }
-      }
-      guard !names.isEmpty else { return false }
-      machine.domains.append(FailureDomain(level: level, names: names, span: value.span))
-    case .address, nil: return false
+      // Without a unit, nobody lists a server with 1,000 GB.
+      let isInMegabytes =
+        ["mb", "mi", "mib"].contains(where: unit.hasSuffix) || text.value.inLowercase.hasSuffix("m")
+        || amount >= 1000
+      machine.megabytes = Int(isInMegabytes ? amount : amount * 1024)
     }
+    machine.evidence.append(value.span)
+    return true
+  }
+
+  private mutating func identify(_ text: Located<String>, as column: ServerColumn) -> Bool {
+    if column == .address, machine.address == nil {
+      machine.address = text.withoutCredentials
+    } else if column == .name, machine.name == nil, IPAddress.parse(text.value) == nil {
+      machine.name = text
+    } else {
+      return false
+    }
+    return true
+  }
+
+  /// Reads a role in the user's own words. A further column, or `type`, can only add a known role.
+  private mutating func readRoleCell(_ value: DataNode, heading: String) -> Bool {
+    let text = value.oneOrMore.map(\.value).joined(separator: ", ")
+    let isFirst = roleText == nil && heading.inLowercase != "type"
+    let found = RoleWords.roles(inCell: text, skipsOtherWords: roleText == nil)
+    if found.isEmpty, RoleWords.namesEquipment(text), roleText == nil {
+      equipment = text
+    } else if !isFirst, found.isEmpty || RoleWords.isGeneric(text) {
+      return false
+    } else if MachineState(word: text) != .inService, text.inLowercase != "spare" {
+      let earlier = roles
+      readRoles(value)
+      roles = (earlier + found).uniqued
+      hasUnknownRole = roles.isEmpty
+      machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
+    }
+    machine.evidence.append(value.span)
     return true
   }
 }

@@ -15,8 +15,15 @@ package struct ServerList {
   /// The address of every listed machine, whether or not it can be used.
   package private(set) var addresses: [(name: String, address: Located<String>)] = []
   package private(set) var topology: EtcdCluster.Topology?
+  /// The size of each server that is below kubeadm's minimum for a control-plane node, by name.
+  package private(set) var undersized: [String: String] = [:]
   package private(set) var unreadKeys: [String] = []
   package private(set) var problems: [InputProblem] = []
+
+  /// The CPUs that kubeadm's preflight checks require of a control-plane node.
+  package static let minCPUs = 2
+  /// The memory that they require.
+  package static let minMegabytes = 1700
 
   /// Returns the role that a name such as `cp1` suggests: an empty list for a worker, and `nil` for none.
   package static func roles(suggestedBy name: String) -> [MachineEdit.List]? {
@@ -35,10 +42,12 @@ package struct ServerList {
     guard problems.isEmpty else { return }
     var (servers, statedRoles) = Self.assigned(in: description)
     let assigned = servers
+    let rows = Set(description.rows.map(\.machine.span))
+    let otherWorkers = description.namedWorkers.filter { !rows.contains($0.span) }
     for machine in description.unassigned {
       if let index = assigned.firstIndex(ofSame: machine) {
         servers[index].absorb(machine)
-      } else if description.namedWorkers.firstIndex(ofSame: machine) == nil {
+      } else if otherWorkers.firstIndex(ofSame: machine) == nil {
         servers.append(machine)
         statedRoles.append([])
       }
@@ -49,12 +58,15 @@ package struct ServerList {
         description.rows.first?.machine.span ?? part.anchor)
       return
     }
-    // A machine among VMs that has no host is its own.
-    let hosts = servers.map { $0.domains.first { ["host", "hypervisor"].contains($0.level) } }
-    for index in servers.indices where hosts[index] == nil {
-      guard let level = hosts.firstResult(\.?.level) else { break }
-      servers[index].domains += [servers[index].label.map { FailureDomain(level, $0) }].compactMap(
-        \.self)
+    let hasHosts = servers.contains { $0.domains.contains { $0.level == "host" } }
+    for (index, server) in servers.enumerated() {
+      guard let name = server.label else { continue }
+      if hasHosts, server.isOwnHost { servers[index].domains.append(FailureDomain("host", name)) }
+      let lacks = [
+        server.cpus.flatMap { $0 < Self.minCPUs ? Words.counted($0, "CPU") : nil },
+        server.megabytes.flatMap { $0 < Self.minMegabytes ? "\($0) MB" : nil },
+      ].compactMap(\.self)
+      if !lacks.isEmpty { undersized[name.value] = Words.listed(lacks) }
     }
     addresses = (description.rows.map(\.machine) + description.namedWorkers + assigned).compactMap {
       machine in
@@ -81,7 +93,7 @@ package struct ServerList {
     ]
     let reading = DescriptionReading(description, in: input)
     part = reading.part
-    unreadKeys = reading.marks.map(\.text)
+    unreadKeys = (reading.marks.map(\.text) + description.unusedColumns.map(\.key.text)).uniqued
     problems = reading.doubts + reading.otherProblems
   }
 
@@ -90,26 +102,26 @@ package struct ServerList {
     func read(_ rows: [DataTree.Row], list: DataNode? = nil, problems: [InputProblem] = [])
       -> Description?
     {
-      let table = DataTree.document(
-        key: "servers", rows: Array(rows.prefix(MachineLimit.most + 1)), in: input.file)
-      guard let root = table.documents.first?.root, let entry = root.entry("servers") else {
-        return nil
-      }
-      input.isServerList = true
-      var description = DescriptionReader.read(
-        [(entry.key, list ?? entry.value)], body: root, entering: nil, skipping: [],
-        FactReader(input, isRunnable: false))
-      description.problems += problems
-      return description.rows.contains { $0.machine.label != nil } ? description : nil
+      var description = Description(rows: rows, list: list, in: input, for: .plan)
+      description?.problems += problems
+      return description
     }
-    guard !input.isPage,
+    func readTable() -> Description? {
+      ServerTable.tables(in: input, needsRoles: false).firstResult {
+        read($0.rows, problems: $0.problems)
+      }
+    }
+    if input.isPage { return input.looksLikeScript ? nil : readTable() }
+    if input.isSpreadsheet { return readTable() }
+    if input.ending == "tfvars" {
+      return Formats.read(input).parts.isEmpty ? read(ServerRows.of(HCLFile(input.file).body)) : nil
+    }
+    guard
       !HaplanFormat.hasSpec(input) || input.outline.contains(where: { !$0.has("spec") })
     else { return nil }
     let roots = input.documents.problems.isEmpty ? input.documents.documents.map(\.root) : []
     let root = roots.first.flatMap { $0.kind == .scalar ? nil : $0 }
-    if root == nil, !input.isData, let rows = ServerRows.ofSpreadsheet(input.file) {
-      return read(rows)
-    }
+    if root == nil, !input.isData, let table = readTable() { return table }
     if root == nil && !input.isData
       && (AnsibleInventoryFormat.isINI(input.file) || input.contains("ansible_host="))
       || root?["all"]?.kind == .mapping
@@ -125,23 +137,25 @@ package struct ServerList {
       return read(ServerRows.of(inventory, in: input), problems: problems)
     }
     guard let root, DocumentOwner(of: root) != .playbook else { return nil }
-    if let list = root.kind == .sequence ? root : root["results"] {
-      return Formats.read(input).parts.contains { $0.stated.isDescription || $0.isLive }
-        ? nil : read([], list: list)
+    if let list = root.bareList {
+      let isOther = Formats.read(input).parts.contains {
+        $0.stated.isDescription && $0.anchor != list.span || $0.isLive
+      }
+      return isOther ? nil : read([], list: list)
     }
-    input.isServerList = true
+    input.serverListUse = .plan
     let found = DescriptionFinder(input, documents: roots).groups.flatMap(\.self)
     guard found.count == 1, let description = found.first else { return nil }
     let isComplete = description.lists.contains {
       $0.role == .nodes && ["servers", "vms"].contains($0.key) && $0.machines.count > 2
     }
     guard
-      !description.unassigned.isEmpty
+      !description.unassigned.isEmpty || description.excess != nil
         || !description.rows.isEmpty && (isComplete || !description.statesNodes),
       // Next to its agents or its etcd, a k3s server is a control-plane node.
       description.distribution == nil || description.workers == nil && !description.statesEtcd
     else { return nil }
-    input.isServerList = false
+    input.serverListUse = nil
     return DescriptionFormat.isOtherConfig(input) ? nil : description
   }
 
@@ -170,18 +184,17 @@ package struct ServerList {
     return (machines, roles)
   }
 
+  static func problem(ofUnnamedAt span: Span) -> InputProblem {
+    InputProblem("this server has neither a name nor an address", span)
+  }
+
   /// Returns the problems of single rows, before rows with the same name or address would be merged.
   private static func problems(inRows rows: [(machine: Description.Machine, isUsable: Bool)])
     -> [InputProblem]
   {
-    guard rows.count <= MachineLimit.most else {
-      return [MachineLimit.problem(at: rows[MachineLimit.most].machine.span)]
-    }
     var seen: [String: (name: String, span: Span)] = [:]
     return rows.filter(\.isUsable).map(\.machine).compactMap { server in
-      guard let name = server.label?.value else {
-        return InputProblem("this server has neither a name nor an address", server.span)
-      }
+      guard let name = server.label?.value else { return problem(ofUnnamedAt: server.span) }
       if let address = server.address, IPNetwork(address.value) == nil,
         IPAddress.parse(address.value) == nil,
         address.value.allSatisfy({ $0.isNumber || "./".contains($0) })

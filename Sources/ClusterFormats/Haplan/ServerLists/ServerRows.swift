@@ -1,91 +1,97 @@
+internal import ClusterModel
 internal import Syntax
 
-/// Reads the rows of a spreadsheet or an Ansible inventory, so that they can be read like a YAML list.
+/// Turns the hosts of an Ansible inventory or the machines in Terraform variables into the rows of a table.
 enum ServerRows {
-  /// The headings must be within this many lines, which leaves room for a title.
-  private static let maxTitleLines = 10
-
-  /// The inventory groups whose hosts cannot be used.
-  private static let inactiveGroups = [
-    "maintenance", "offline", "reserved", "retired", "decommissioned", "disabled", "broken",
-  ]
-
-  /// Returns the rows below the first line that has a heading for names or addresses.
-  static func ofSpreadsheet(_ file: SourceFile) -> [DataTree.Row]? {
-    let lines = records(of: file)
-    for index in lines.indices.prefix(maxTitleLines) {
-      let line = file.bytes[lines[index]]
-      let mark = ",;\t|".utf8.max { one, other in
-        line.count { $0 == one } < line.count { $0 == other }
-      }
-      let headings = TextTable.cells(of: lines[index], in: file, by: mark)
-      guard headings.count(where: { !$0.value.isEmpty }) > 1,
-        headings.contains(where: { [.name, .address].contains(ServerColumn(heading: $0.value)) })
-      else { continue }
-      return lines[(index + 1)...].compactMap { line in
-        let cells = zip(headings, TextTable.cells(of: line, in: file, by: mark))
-          .filter { !$0.value.isEmpty && !$1.value.allSatisfy("-—:".contains) }.map {
-            (key: $0, value: $1)
-          }
-        return cells.isEmpty || file.bytes[line].first == UInt8(ascii: "#")
-          ? nil : (file.span(line), cells.uniqued(by: \.key.value))
-      }
-    }
-    return nil
-  }
-
-  /// Splits a file at the line breaks that are outside quoted cells.
-  private static func records(of file: SourceFile) -> [Range<Int>] {
-    var isQuoted = false
-    var previous: UInt8 = 0x0A
-    return (file.byteOrderMarkLength..<file.bytes.count).split { place in
-      let byte = file.bytes[place]
-      defer { previous = byte }
-      // A quote inside a cell, as in `19" rack`, opens nothing.
-      if byte == UInt8(ascii: "\""), isQuoted || ",;\t\n\"".utf8.contains(previous) {
-        isQuoted.toggle()
-      }
-      return !isQuoted && (byte == 0x0A || byte == 0x0D)
-    }
-  }
+  typealias Cell = Description.Machine.Cell
 
   /// Returns a row for each host of an inventory, with its effective variables and the role of its group.
   static func of(_ inventory: Inventory, in input: FormatInput) -> [DataTree.Row] {
-    let files = VariableFiles(input)
-    let variables = InventoryVariables(inventory, files: files)
-    let graph = InventoryGraph(inventory)
+    let variables = InventoryVariables(inventory, files: VariableFiles(input))
     let hosts = inventory.groups.flatMap(\.hosts).sorted { $0.span < $1.span }.uniqued(by: \.value)
-      .prefix(MachineLimit.most + 1)
-    let names = inventory.variableNames(files).union(["ansible_host", "ip", "rack", "zone"])
-      .sorted().filter {
+    return hosts.prefix(HostList.maxHosts + 1).map { host in
+      let groups = variables.groups(of: host.value)
+      let role = groups.map(\.name).last {
+        KeyTerms($0)?.subject != nil || RoleWords.namesEquipment($0)
+      }
+      let own = variables.names(of: host.value).filter {
         $0 == "ansible_host" || !$0.hasPrefix("ansible_")
       }
-    return hosts.map { host in
-      let groups = graph.groups(of: host.value).map(\.name)
-      let group = groups.last {
-        KeyTerms($0)?.subject != nil || ServerColumn.namesEquipment($0)
-      }
-      // A group such as `rack1` or `zone_a` is a failure domain, unless a variable says otherwise.
-      let places = ["rack", "zone", "site"].map { level in
-        (
-          level,
-          groups.last { $0.hasPrefix(level) && $0.dropFirst(level.count).first?.isLetter == false }
-        )
-      }
-      let fromGroups =
-        (places + [("role", group), ("status", groups.last(where: inactiveGroups.contains))])
-        .compactMap { key, name in
-          name.map { (key: Located(key, host.span), value: Located($0, host.span)) }
+      .compactMap { name in
+        variables.variable(name, of: host.value)?.text.map {
+          (key: $0.map { _ in name }, value: $0)
         }
-      let cells: [(key: Located<String>, value: Located<String>)] =
-        [(host.map { _ in "name" }, host)]
-        + names.compactMap { name in
-          variables.variable(name, of: host.value)?.text.map { ($0.map { _ in name }, $0) }
-        }
-        + fromGroups
+      }
+      let cells =
+        [cell("name", host)] + own
+        + [role.map { cell("role", Located($0, host.span)) }].compactMap(\.self)
+        + cells(ofGroups: groups).map { cell($0.key.value, Located($0.value.value, host.span)) }
       return (
         input.file.span(input.file.line(at: Int(host.span.start))), cells.uniqued(by: \.key.value)
       )
     }
   }
+
+  /// Returns what a host's groups say about it: `rack1` or `dc2_masters` is a place, and `maintenance` a status.
+  static func cells(ofGroups groups: [Inventory.Group]) -> [Cell] {
+    groups.reversed().compactMap { group -> Cell? in
+      if ![nil, .inService].contains(MachineState(word: group.name)), group.name != "spare" {
+        return cell("status", Located(group.name, group.span))
+      }
+      let words = group.name.split(separator: "_").prefix {
+        KeyTerms(String($0))?.hasOnly(.machines) != true
+      }
+      let name = words.joined(separator: "_")
+      let word = String(name.prefix(while: \.isLetter))
+      guard word != name, let type = DomainType.stated(by: word).first, type.has(.section) else {
+        return nil
+      }
+      return cell(type.name, Located(name, group.span))
+    }.uniqued(by: \.key.value)
+  }
+
+  /// Returns a row for each object with an address in the lists and maps of a variables file.
+  static func of(_ body: HCLBody) -> [DataTree.Row] {
+    body.attributes.flatMap { attribute in
+      TerraformMachines.machines(attribute.value).compactMap { key, machine -> DataTree.Row? in
+        guard case .object(let fields, let span) = machine else { return nil }
+        let role = KeyTerms(attribute.name.value)?.subject.map { _ in cell("role", attribute.name) }
+        let cells =
+          TerraformMachines.cells(fields) + [key.map { cell("name", $0) }, role].compactMap(\.self)
+        return cells.contains { ServerColumn(heading: $0.key.value) == .address }
+          ? (span, cells.uniqued(by: \.key.value)) : nil
+      }
+    }
+  }
+
+  private static func cell(_ key: String, _ value: Located<String>) -> Cell {
+    (value.map { _ in key }, value)
+  }
+}
+
+extension Description {
+  /// The command that a server list is read for.
+  enum Use { case check, plan }
+
+  /// Reads rows, or else a bare list in YAML or JSON, as a description of servers.
+  init?(rows: [DataTree.Row] = [], list: DataNode? = nil, in input: FormatInput, for use: Use) {
+    let table = DataTree.document(key: "servers", rows: rows, in: input.file)
+    guard let root = table.documents.first?.root, let entry = root.entry("servers") else {
+      return nil
+    }
+    let reader = input.with(input.file)
+    reader.serverListUse = use
+    self = DescriptionReader.read(
+      [(entry.key, list ?? entry.value)], body: list ?? root, entering: nil, skipping: [],
+      FactReader(reader, isRunnable: false))
+    problems += table.problems
+    guard excess != nil || self.rows.contains(where: { $0.machine.label != nil }) else {
+      return nil
+    }
+  }
+}
+
+extension DataNode {
+  /// The document itself if it is a list, or the page of a list that NetBox's API returns.
+  var bareList: DataNode? { kind == .sequence ? self : self["results"] }
 }

@@ -11,6 +11,8 @@ struct HostList {
   /// The name of the field that lists the hosts, for messages.
   let field: String
   private(set) var entries: [HostEntry] = []
+  /// The listed machines with their status, including those that are left out of `entries`.
+  var rows: [Description.Machine] = []
   private var controlPlaneCount = 0
   /// The first host beyond the limit.
   private var firstHostOverLimit: Span?

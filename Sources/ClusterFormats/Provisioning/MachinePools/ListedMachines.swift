@@ -5,13 +5,6 @@ internal import Syntax
 /// `workers`. Custom scripts, Talos tools such as topf, and OpenShift's helper node use them.
 enum ListedMachines {
   private static let roleKeys = ["role", "type", "node_type", "machine_type"]
-  private static let controlPlaneRoleNames = [
-    "controlplane", "control-plane", "control_plane", "control-node",
-  ]
-
-  private static let loadBalancerRoleNames = [
-    "haproxy", "loadbalancer", "load-balancer", "load_balancer", "lb",
-  ]
 
   /// Whether the document's outline suggests a machine list.
   static func mayMatch(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
@@ -38,14 +31,17 @@ enum ListedMachines {
       entry.add(
         address: ["ip", "address", "ipAddress", "ipaddr"].firstResult { node.known($0) })
       let role = roleKeys.firstResult { node[$0]?.text } ?? ""
-      if loadBalancerRoleNames.contains(role), let name = entry.name ?? entry.addresses.first {
+      if RoleWords.roles(inCell: role, skipsOtherWords: false) == [.loadBalancer],
+        let name = entry.name ?? entry.addresses.first
+      {
         var balancer = LoadBalancerFact(.haproxy, name.value, at: name.span)
         balancer.address = entry.addresses.first
         balancers.append(balancer)
         continue
       }
       entry.isControlPlane =
-        masters != nil || controlPlaneRoleNames.contains(role) || node["controller"]?.bool() == true
+        masters != nil || RoleWords.isControlPlaneAnywhere(role)
+        || node["controller"]?.bool() == true
       entry.isEtcd = entry.isControlPlane
       entry.isWorker = !entry.isControlPlane
       entry.domains = HostEntry.domains(node["labels"])

@@ -6,11 +6,6 @@ extension TerraformMachines {
   private static let addressKeys = [
     "ip", "ip_address", "ip_addr", "ipv4", "ipv4_address", "address", "private_ip",
   ]
-  private static let domainAttributeNames = [
-    "location": "zone", "zone": "zone", "availability_zone": "zone", "host_node": "hypervisor",
-    "target_node": "hypervisor", "proxmox_node": "hypervisor", "pve_node": "hypervisor",
-    "host_system_id": "hypervisor",
-  ]
 
   /// Returns the address of a machine that is given as an address, or as an object with one.
   static func address(of machine: HCLValue, _ fields: [Setting]) -> Located<String>? {
@@ -23,21 +18,28 @@ extension TerraformMachines {
   /// Returns whether `node_name` is the Proxmox host, as in the bpg/proxmox provider.
   func isHypervisorNodeName(_ fields: [Setting]) -> Bool {
     words.usesProxmox
-      && !fields.contains { Self.domainAttributeNames[$0.key.value] == "hypervisor" }
+      && !fields.contains { DomainType.stated(by: $0.key.value).first?.name == "hypervisor" }
   }
 
-  /// Returns the failure domains that the attributes of a machine name.
-  func domains(_ fields: [Setting]) -> [FailureDomain] {
-    var levels = Self.domainAttributeNames
-    if isHypervisorNodeName(fields) { levels["node_name"] = "hypervisor" }
+  /// Returns the attributes that have a literal value.
+  static func cells(_ fields: [Setting]) -> [Description.Machine.Cell] {
+    fields.compactMap { key, value in
+      if case .bool(let isOn) = value { return (key, isOn.map { String($0) }) }
+      return value.text.map { (key, $0) }
+    }
+  }
+
+  /// Returns the failure domains and the status in the attributes of a machine.
+  func row(_ fields: [Setting], name: Located<String>? = nil, at span: Span) -> Description.Machine
+  {
     // A location is a zone at Hetzner, but a region in Azure.
-    if words.usesAzure || fields.contains(where: { $0.key.value.hasSuffix("zone") }) {
-      levels["location"] = "region"
-    }
-    return fields.compactMap { field in
-      guard let level = levels[field.key.value], let name = field.value.text, !name.value.isEmpty
-      else { return nil }
-      return FailureDomain(level: level, names: [name.value], span: name.span)
-    }
+    let isRegion = words.usesAzure || fields.contains { $0.key.value.hasSuffix("zone") }
+    let meanings = [
+      "location": isRegion ? "region" : "zone",
+      "node_name": isHypervisorNodeName(fields) ? "hypervisor" : "name",
+    ]
+    let cells = Self.cells(fields).map { (key: $0.key.map { meanings[$0] ?? $0 }, value: $0.value) }
+    return .init(
+      name: name, address: Self.address(of: .unknown(span), fields), cells: cells, at: span)
   }
 }

@@ -161,7 +161,8 @@ struct TerraformMachines {
         if keys.indices.contains(index) { entry.label = keys[index] }
         let each = values.indices.contains(index) ? values[index] : nil
         index += 1
-        entry.domains = domains(body.attributes.map { ($0.name, $0.value.resolving(each: each)) })
+        let fields = body.attributes.map { ($0.name, $0.value.resolving(each: each)) }
+        entry.domains = row(fields, at: label.span).domains
         let address = TerraformMachine.address(in: body)
         if isState, let address { entry.addresses = [address] }
       }
@@ -263,6 +264,7 @@ struct TerraformMachines {
     }
     part.stated.balancersStatedAt = part.balancers.first?.span
     part.stated.workers = nil
+    part.addStatus(of: controlPlaneNodes.rows + (etcd?.rows ?? []))
     if isComplete, !isTool { part.stated.countSource = .name(.terraformResource, at: place) }
     if hasEtcd {
       part.etcdAnchor = place
@@ -283,7 +285,7 @@ struct TerraformMachines {
     let isNamed = isNamed(setting, for: role)
     var list = HostList(field: setting.key.value)
     var isComplete = true
-    let machines = machines(setting.value)
+    let machines = Self.machines(setting.value)
     for (index, machine) in machines.enumerated() {
       var fields: [Setting] = []
       if case .object(let entries, _) = machine.value { fields = entries }
@@ -296,13 +298,16 @@ struct TerraformMachines {
       let number = machines.count > 1 ? "-\(index + 1)" : ""
       let kind = role == .controlPlane ? "control-plane" : role == .etcd ? "etcd" : "lb"
       let label = (name?.value.text ?? machine.key)?.value ?? "\(kind)\(number)"
+      let row = row(fields, name: Located(label, place), at: place)
+      list.rows.append(row)
+      guard row.outOfService == nil else { continue }
       let pool = fields.last(where: Self.isPoolSizeField)?.value
       let count = pool.map { $0.int?.value } ?? machine.value.int?.value ?? 1
       let isKnown = list.add(count.map { Located($0, place) }, named: label) { entry in
         if count == 1, name != nil || machine.key != nil || machines.count > 1 {
           entry.label = Located(label, place)
         }
-        entry.domains = domains(fields)
+        entry.domains = row.domains
         if count == 1, let address = Self.address(of: machine.value, fields) {
           entry.addresses = [address]
         }
@@ -361,13 +366,13 @@ struct TerraformMachines {
       return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
     }
     guard Self.roles.contains(field.key.value), let role = field.value.text else { return false }
-    return ["controlplane", "control-plane", "control_plane"].contains(role.value)
+    return RoleWords.isControlPlaneAnywhere(role.value)
       || words.isAboutKubernetes && field.key.value != "type"
-        && ["master", "server"].contains(role.value)
+        && RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)
   }
 
   /// Returns the entries of a list or map of machines. A pool or a count is a single entry.
-  private func machines(_ value: HCLValue) -> [(key: Located<String>?, value: HCLValue)] {
+  static func machines(_ value: HCLValue) -> [(key: Located<String>?, value: HCLValue)] {
     switch value {
     case .list(let items, _): return items.map { (nil, $0) }
     case .object(let fields, _) where fields.contains(where: Self.isPoolSizeField):

@@ -42,7 +42,7 @@ package enum Formats {
     (EtcdMembersFormat.self, .others),
     (ProcessListFormat.self, .others), (ServiceLogFormat.self, .others),
     (InspectFormat.self, .others), (DqliteFormat.self, .others), (ComposeFormat.self, .others),
-    (MachineListFormat.self, .others), (ShellListFormat.self, .others),
+    (ServerTableFormat.self, .others), (ShellListFormat.self, .others),
     (KubeVIPCommandFormat.self, .others),
     (CertificateReportFormat.self, .all), (SnapshotFormat.self, .objects()),
     (DescriptionFormat.self, .unclaimed),

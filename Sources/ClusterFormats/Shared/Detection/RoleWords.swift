@@ -14,7 +14,7 @@ enum RoleWords {
   private static let otherProducts = """
     redis valkey spark hadoop hdfs hbase flink mesos kafka zookeeper patroni postgres stolon mysql \
     mariadb vitess tidb mongo elasticsearch opensearch milvus apisix seaweedfs jenkins saltstack \
-    consul nomad istio linkerd kuma keystone yugabyte
+    consul nomad istio linkerd kuma keystone yugabyte puppet domaincontroller
     """.split(separator: " ").map(String.init)
 
   /// Returns whether a key, a value or a group is named after another product or one of its roles.
@@ -32,6 +32,61 @@ enum RoleWords {
   static func isName(_ name: String, of role: [String]) -> Bool {
     let word = singular(name.inLowercase.filter { $0 != "_" })
     return role.contains(word.hasSuffix("node") ? String(word.dropLast(4)) : word)
+  }
+
+  /// Returns whether a role or a type is that of a device that cannot run Kubernetes.
+  static func namesEquipment(_ text: String) -> Bool {
+    mentions(
+      [
+        "switch", "switche", "router", "firewall", "pdu", "panel", "console", "leaf", "spine",
+        "tor", "vip",
+      ],
+      in: text) || ["ups", "nas"].contains(text.inLowercase)
+  }
+
+  /// Returns whether a role means a control-plane node even in a file that does not mention Kubernetes.
+  static func isControlPlaneAnywhere(_ role: String) -> Bool {
+    ["controlplane", "controlnode"].contains(Words.normalized(role))
+  }
+
+  /// Returns whether a role is only a word for a machine. An asset register calls everything a server.
+  static func isGeneric(_ role: String) -> Bool {
+    KeyTerms(role).map { $0.hasOnly(.machines) && $0.subject == nil } == true
+      || role.inLowercase.hasPrefix("compute")
+  }
+
+  /// Returns the roles in a cell such as `Control Plane + etcd`. With `skipsOtherWords`, `first master` is
+  /// one too, but not `MySQL master` or `domain controller`.
+  static func roles(inCell text: String, skipsOtherWords: Bool = true) -> [Term.Subject] {
+    text.split(whereSeparator: ",+/&;()".contains).flatMap { part -> [Term.Subject] in
+      let words = KeyTerms.words(of: String(part)).map(\.inLowercase)
+      guard !namesOtherProduct(words.joined()) else { return [] }
+      let phrase = ["主节点": "master", "节点": "node"][String(part.trimmed)] ?? String(part.trimmed)
+      if let roles = MachineItem.roles(in: phrase) ?? MachineItem.roles(in: words.joined()) {
+        return roles
+      }
+      guard skipsOtherWords, Section(key: phrase) != .foreign, !phrase.hasSubstring("{") else {
+        return []
+      }
+      return [
+        "master", "controlplane", "cp", "apiserver", "etcd", "worker", "haproxy", "loadbalancer",
+      ]
+      .filter { $0.count > 4 ? words.joined().hasSubstring($0) : words.contains($0) }
+      .flatMap { MachineItem.roles(in: $0) ?? [] }
+    }
+  }
+
+  /// Returns whether the roles of a list's rows are those of Kubernetes. Beside only replicas, a master is
+  /// a database's.
+  static func listsControlPlane(_ cells: [String]) -> Bool {
+    let texts = Set(cells)
+    let own = texts.filter { !roles(inCell: $0).isEmpty }
+    func has(_ words: [String]) -> Bool { own.contains { mentions(words, in: $0) } }
+    let hasReplicas = texts.contains {
+      mentions(["replica"] + foreign, in: $0) && !own.contains($0)
+    }
+    return has(["etcd", "plane", "controlplane", "apiserver"]) || own.contains("主节点")
+      || has(controlPlane) && (has(worker) || !hasReplicas) || has(["server"]) && has(["agent"])
   }
 
   private static func singular(_ word: String) -> String {

@@ -41,8 +41,8 @@ package final class FormatInput {
 
   /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
   package var isNamed = false
-  /// Whether the file is read as a list of servers whose roles `plan` chooses.
-  var isServerList = false
+  /// Set if the file is read as a list of servers.
+  var serverListUse: Description.Use?
   /// The node label or inventory variable that the user has declared for each failure-domain type.
   package var domainKeys: [String: String] = [:]
 
@@ -153,6 +153,9 @@ package final class FormatInput {
 
   /// Whether the extension is that of YAML or JSON.
   var isData: Bool { ["yaml", "yml", "json"].contains(ending) }
+
+  /// Whether the extension is that of a spreadsheet's export.
+  var isSpreadsheet: Bool { ["csv", "tsv"].contains(ending) }
 
   /// Whether the extension is typical of saved command output.
   var isSavedOutput: Bool { ["", "txt", "log", "out"].contains(ending) }

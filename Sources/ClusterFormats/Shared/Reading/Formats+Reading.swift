@@ -5,6 +5,15 @@ extension Formats {
   /// Reads a file with every applicable format. Syntax errors are reported only if a format
   /// recognizes the file. Otherwise they remain available in `input.documents`.
   package static func read(_ input: FormatInput) -> ReadResult {
+    // A spreadsheet may be a draft or list several clusters, so a scan only names it.
+    if input.isSpreadsheet, !input.isNamed {
+      var result = ReadResult()
+      let kind = DocumentOutcome.Kind.notChecked(step: "pass it by name")
+      result.outcomes = [
+        .init(kind: kind, evidence: "it lists control-plane machines", span: input.file.span)
+      ]
+      return result
+    }
     guard input.isNamed || input.hasSignature else {
       return input.isPage ? ReadResult() : LookalikeCharacters.explain(ReadResult(), of: input)
     }

@@ -36,14 +36,15 @@ struct EtcdDomainLosesQuorum: Rule {
         else { return nil }
         let left = etcd.voters.count - largestDomain.count
         var violation = Violation(
-          "\(level) \(largestDomain.domain) has \(largestDomain.count) of \(etcd.voters.count) "
+          "\(DomainType(level).noun) \(largestDomain.domain) has \(largestDomain.count) of \(etcd.voters.count) "
             + "\(etcd.memberNoun)s, so losing it loses quorum",
           of: etcd.title, at: largestDomain.place)
         violation.notes = [
           "\(Words.counted(left, "member")) would remain, but quorum is \(etcd.quorum) (\(places.counts))"
         ]
         violation.setTopologyHelp(
-          "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(level)")
+          "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(DomainType(level).noun)"
+        )
         violation.causes = view.causes(ofLosing: [Element(.domain(level), largestDomain.domain)])
         violation.grade = cluster.requires(level) ? Self.requiredLevelGrade : nil
         return violation

@@ -7,7 +7,7 @@ struct FailureDomainAmbiguous: Rule {
     rationale: """
       haplan identifies a failure domain by its type and name. Rack 1 in one zone and rack 1 in \
       another are treated as a single rack that spans both zones, so fault tolerance is \
-      underestimated.
+      underestimated. A rack's name is local to its site, datacenter or room, but not to its zone.
       """,
     remedy:
       "Give each failure domain a unique name, for example by prefixing racks with their zone.",
@@ -20,9 +20,9 @@ struct FailureDomainAmbiguous: Rule {
           "controlPlane:", "  nodes:", "    - {name: m1, domains: {hall: x, row: one}}",
           "    - {name: m2, domains: {hall: y, row: ⟦one⟧}}", "etcd: stacked",
           "failureDomains: [hall, row]")),
-      .bad(
+      .good(
         ExampleCluster.nodes(
-          in: "datacenter: a, rack: r1", "datacenter: b, rack: ⟦r1⟧", "datacenter: c, rack: r2")),
+          in: "datacenter: a, rack: r1", "datacenter: b, rack: r1", "datacenter: c, rack: r2")),
       .good(
         ExampleCluster.nodes(in: "zone: a, rack: a1", "zone: b, rack: b1", "zone: c, rack: c1")),
       .good(
@@ -42,12 +42,9 @@ struct FailureDomainAmbiguous: Rule {
   private func adjacentLevelPairs(_ cluster: Cluster) -> [(String, String)] {
     guard cluster.levels.count > 1 else { return [] }
     let declared = cluster.stated.levels.filter(cluster.levels.contains)
-    let order = declared.count > 1 ? declared : Cluster.nestedLevels.filter(cluster.levels.contains)
-    // A site or a data center may be wider or narrower than a zone, but it always holds its racks.
-    if order == ["rack"], let wide = ["datacenter", "site"].first(where: cluster.levels.contains) {
-      return [(wide, "rack")]
-    }
-    return Array(zip(order, order.dropFirst()))
+    if declared.count > 1 { return Array(zip(declared, declared.dropFirst())) }
+    let order = cluster.levelsWidestFirst.filter { DomainType($0).rank != nil }
+    return zip(order, order.dropFirst()).filter { DomainType($0).rank != DomainType($1).rank }
   }
 
   private func ambiguityViolations(

@@ -6,7 +6,7 @@ struct FailureDomainLookalike: Rule {
     name: "failure-domain-lookalike", category: .failureDomain, grades: [.warning],
     summary: "Two failure-domain names differ only in case, whitespace or punctuation.",
     rationale: """
-      Names are compared exactly, so `eu-1a` and `EU-1a` are two zones. If they are really the same \
+      A spec's names are compared exactly, so `eu-1a` and `EU-1a` are two zones. If they are really the same \
       zone, machines that fail together are counted as independent, and fault tolerance is \
       overestimated.
       """,

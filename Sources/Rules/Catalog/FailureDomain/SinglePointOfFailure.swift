@@ -65,6 +65,7 @@ struct SinglePointOfFailure: Rule {
       return nil
     }
     let isMachine = failureClass == .machine
+    let noun = Words.noun(of: failureClass)
     let ofEtcd = points.filter { view.assessment.afterFailing([$0])[.etcdQuorum] == .down }
     let others = points.filter { !ofEtcd.contains($0) }
     let causes: [(cause: OutageCause, points: [Element])] = [
@@ -77,7 +78,7 @@ struct SinglePointOfFailure: Rule {
     .flatMap(\.points)
     guard let first = open.first, !(isMachine && isDueToRefusal(view)) else { return nil }
     let names = open.map(\.name)
-    let subject = isMachine ? "" : "\(Words.noun(failureClass.name, for: open.count)) "
+    let subject = isMachine ? "" : "\(Words.noun(noun, for: open.count)) "
     let balancers = ofEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
     let unnamed = isMachine ? view.cluster.unnamedSubject(for: names) : nil
     let claim =
@@ -94,19 +95,19 @@ struct SinglePointOfFailure: Rule {
     {
       violation.related = [Violation.Related(cause.failure, at: cause.span)]
       // `improve` cannot move a dependency.
-      violation.help = "make \(cause.name) survive the loss of any 1 \(failureClass.name)"
+      violation.help = "make \(cause.name) survive the loss of any 1 \(noun)"
       // A change of topology becomes the help only once it is known to resolve the finding.
       if let advice = view.advice, advice.topology == nil { violation.help = advice.text }
     }
     if balancers != nil {
-      violation.notes = ["every load balancer is in \(failureClass.name) \(first.name)"]
-      violation.help = "run load balancers in at least 2 \(Words.plural(failureClass.name))"
+      violation.notes = ["every load balancer is in \(noun) \(first.name)"]
+      violation.help = "run load balancers in at least 2 \(Words.plural(noun))"
     }
     if !isMachine, view.assessment.elements(of: failureClass).count == 1,
       view.cluster.stated.requirements == nil
     {
       violation.notes.append(
-        "if one \(failureClass.name) is intended, set `requirements: {survive: [1 machine]}`")
+        "if one \(noun) is intended, set `requirements: {survive: [1 machine]}`")
     }
     violation.causes = view.causes(ofLosing: [first])
     violation.basis = view.cluster.controlPlaneBasis
@@ -143,7 +144,8 @@ struct SinglePointOfFailure: Rule {
       "run `haplan improve --survive \(ShellWord.quoted("1 " + name))` for the smallest change"
     let isOnly = view.assessment.elements(of: point.failureClass).count == 1
     guard point.failureClass != .machine, isOnly else { return command }
-    return "spread the control plane over 3 \(Words.plural(name)); \(command)"
+    return
+      "spread the control plane over 3 \(Words.plural(Words.noun(of: point.failureClass))); \(command)"
   }
 
   // MARK: Other findings for the same cause

@@ -37,7 +37,9 @@ struct TwoZoneControlPlane: Rule {
           largestDomain.count > etcd.tolerance
         else { return nil }
         let fatal = places.voters.filter { $0.count > etcd.tolerance }.map(\.domain)
-        let name = fatal.count == 2 ? "either \(level)" : "\(level) \(largestDomain.domain)"
+        let name =
+          fatal.count == 2
+          ? "either \(DomainType(level).noun)" : "\(DomainType(level).noun) \(largestDomain.domain)"
         var violation = Violation(
           "the members span only 2 \(places.title(2)) (\(places.counts)), so losing \(name) "
             + "blocks \(view.writes(of: etcd))",

@@ -63,8 +63,8 @@ struct RequirementUnproven: Rule {
     if let level, assessment.status(of: entry.service) == .works {
       let names = assessment.unplaced(at: level).map(\.name)
       let shown = Words.few(names)
-      missing = "\(shown) \(names.count == 1 ? "has" : "have") no \(level)"
-      help = "set the \(level) of \(shown) (`domains.\(level)` in a spec)"
+      missing = "\(shown) \(names.count == 1 ? "has" : "have") no \(DomainType(level).noun)"
+      help = "set the \(DomainType(level).noun) of \(shown) (`domains.\(level)` in a spec)"
     }
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",

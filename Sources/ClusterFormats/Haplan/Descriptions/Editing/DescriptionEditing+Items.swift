@@ -132,17 +132,18 @@ extension DescriptionEditing {
   func copiedFields(of model: DataNode, for step: Step) -> [(key: String, value: String)] {
     model.entries.compactMap { key, value -> (key: String, value: String)? in
       // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
-      guard let terms = KeyTerms(String(key.text.split(separator: "/").last ?? "")) else {
-        return nil
-      }
-      if value.kind == .mapping {
-        let inner = copiedFields(of: value, for: step)
-        return inner.isEmpty ? nil : (key.text, text.mapping(inner))
-      }
-      if let level = terms.level {
+      let known = KeyTerms(String(key.text.split(separator: "/").last ?? ""))
+      if value.kind != .mapping,
+        let level = known?.level ?? Description.Machine.types(of: key.text).first?.name
+      {
         return step.change.domains.first { $0.level == level }.map {
           (key.text, text.scalar($0.name))
         }
+      }
+      guard let terms = known else { return nil }
+      if value.kind == .mapping {
+        let inner = copiedFields(of: value, for: step)
+        return inner.isEmpty ? nil : (key.text, text.mapping(inner))
       }
       if value.boolean == true, terms.subject != nil {
         return isRole(terms.subjects, of: step) ? (key.text, value.text) : nil

@@ -26,6 +26,8 @@ struct KubesprayReader {
   private(set) var etcd: [Located<String>] = []
   /// The names of the hosts in `controlPlane`.
   private(set) var controlPlaneNames: Set<String> = []
+  /// The failure domains and the status of the control-plane and etcd hosts, by name.
+  var rows: [String: Description.Machine] = [:]
 
   init(
     _ inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput
@@ -44,6 +46,8 @@ struct KubesprayReader {
   var problems: [InputProblem] { facts.problems + files.problems }
 
   mutating func read() -> ClusterFragment {
+    controlPlaneNames = Set(known(groups.controlPlane).map(\.value))
+    readRows(of: Array(known(groups.controlPlane + groups.etcd).prefix(2 * MachineLimit.most)))
     controlPlane = known(groups.controlPlane)
     controlPlaneNames = Set(controlPlane.map(\.value))
     etcd = known(groups.etcd)
@@ -64,7 +68,6 @@ struct KubesprayReader {
       readServerVariables()
     }
     if [.k3s, .other].contains(groups.tool) { readPlaybooks() }
-    readDomainVariables()
     readWorkerDomains()
     part.stated.distribution = distribution
     if let tool { part.stated.management = Management(tool, evidence: .config) }
@@ -123,65 +126,28 @@ struct KubesprayReader {
     let own = addresses(of: hosts[0]).map(\.value).filter { IPAddress.parse($0) != nil }
     if hosts.count == 1, let apiAddress, !own.isEmpty, !own.contains(apiAddress) { return }
     part.stated.balancersStatedAt = inventory[names[0]]?.span
+    let states = hosts.filter { rows[$0.value] == nil }.flatMap(cells).filter {
+      MachineState.isKey($0.key.value)
+        && [.down, .removed].contains(MachineState(word: $0.value.value))
+    }
+    part.stated.marks += states.prefix(1).map { TextMark(unread: $0.key) }
     part.balancers = hosts.map { host in
       var fact = LoadBalancerFact(.other, host.value, at: host.span)
       fact.node = controlPlaneNames.contains(host.value) ? host : nil
       fact.address = addresses(of: host).first
-      for level in part.nodes.flatMap(\.domains).map(\.level).uniqued where fact.node == nil {
-        fact.domains += [known(level, of: host.value).map { FailureDomain(level, $0) }].compactMap(
-          \.self)
+      let levels = fact.node == nil ? part.nodes.flatMap(\.domains).map(\.level) : []
+      fact.domains = row(of: host, cells: cells(of: host)).domains.filter {
+        levels.contains($0.level)
       }
       return fact
     }
   }
 
-  /// The variables that are named after a failure-domain type.
-  private static let domainVariables = ["region", "zone", "datacenter", "site", "room", "rack"]
-
-  /// Adds the failure domains that variables such as `zone=a` name. One definition for all hosts
-  /// distinguishes nothing, and is more often a DNS zone or a default for new machines.
-  private mutating func readDomainVariables() {
-    for level in Self.domainVariables {
-      let values = (part.nodes + part.etcdHosts).map { node in
-        node.domains.contains { $0.level == level } ? nil : known(level, of: node.name)
-      }
-      let places = values.compactMap { $0?.span }.uniqued
-      // One value for several hosts is more likely a setting, such as a DNS zone.
-      let hosts = (part.nodes + part.etcdHosts).map(\.name).uniqued
-      guard places.count > 1 || places.count == 1 && hosts.count == 1 && level == "rack" else {
-        continue
-      }
-      for (index, value) in values.enumerated() {
-        guard let value else { continue }
-        let domain = FailureDomain(level: level, names: [value.value], span: value.span)
-        if index < part.nodes.count {
-          part.nodes[index].domains.append(domain)
-        } else {
-          part.etcdHosts[index - part.nodes.count].domains.append(domain)
-        }
-      }
-      part.stated.guesses.append(
-        Located("the Ansible variable `\(level)` is each host's \(level)", places[0]))
+  /// Returns the hosts of the given groups, skipping placeholders and retired hosts.
+  func known(_ names: [String]) -> [Located<String>] {
+    names.flatMap { inventory.hosts(of: $0) }.uniqued(by: \.value).filter {
+      !isPlaceholder($0) && rows[$0.value]?.outOfService == nil
     }
-  }
-
-  /// Records the workers' failure domains, of the types that the control plane has.
-  private mutating func readWorkerDomains() {
-    let levels = (part.nodes + part.etcdHosts).flatMap(\.domains).map(\.level).uniqued
-    if levels.isEmpty { return }
-    let places = known(groups.workers).map { host in
-      let labeled = node(host).domains
-      return levels.compactMap { level in
-        labeled.first { $0.level == level }
-          ?? known(level, of: host.value).map { FailureDomain(level, $0) }
-      }
-    }
-    part.stated.additionalDomains = places.filter { !$0.isEmpty }.uniqued { $0.map(\.names) }
-  }
-
-  /// Returns the hosts of the given groups, skipping placeholders.
-  private func known(_ names: [String]) -> [Located<String>] {
-    names.flatMap { inventory.hosts(of: $0) }.uniqued(by: \.value).filter { !isPlaceholder($0) }
   }
 
   /// Whether a host's name is a placeholder.
@@ -261,6 +227,7 @@ struct KubesprayReader {
     fact.domains = HostEntry.domains(labels).overridden(by: facts.input.domainKeys) {
       known($0, of: host.value) ?? labels?.located($0)
     }
+    fact.domains = (fact.domains + (rows[host.value]?.domains ?? [])).uniqued(by: \.level)
     return fact
   }
 

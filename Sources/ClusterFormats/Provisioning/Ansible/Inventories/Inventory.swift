@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// An Ansible inventory: groups, hosts and their variables. Repeated hosts are kept, although
@@ -198,7 +199,7 @@ struct Inventory {
   }
 
   private static func isLocationWord(_ word: some StringProtocol) -> Bool {
-    ["zone", "az", "rack", "dc", "site"].contains { word.hasPrefix($0) }
+    DomainType.known.filter { $0.has(.section) }.flatMap(\.synonyms).contains { word.hasPrefix($0) }
   }
 
   /// Whether a group may be one cluster: it is named so, or it is named after Kubernetes and has

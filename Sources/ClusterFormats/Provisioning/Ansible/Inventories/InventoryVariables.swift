@@ -21,6 +21,19 @@ final class InventoryVariables {
     layers(of: host, groups).reversed().firstResult { $0(name) }
   }
 
+  /// Returns the groups that contain a host, from lowest to highest precedence.
+  func groups(of host: String) -> [Inventory.Group] { graph.groups(of: host) }
+
+  /// Returns the sorted names of a host's variables.
+  func names(of host: String) -> [String] {
+    let groups = groups(of: host) + [inventory["all"]].compactMap(\.self)
+    let documents =
+      files.variables(in: "group_vars", ofAll: (["all"] + groups.map(\.name)).uniqued)
+      + files.variables(in: "host_vars", of: host)
+    let sections = groups.map(\.variables) + [inventory.hostVariables[host] ?? [:]]
+    return Set(sections.flatMap(\.keys) + documents.flatMap(\.entries).map(\.key.text)).sorted()
+  }
+
   /// Returns the variables file that defines a variable.
   func file(of variable: InventoryVariable) -> SourceFile? { files.texts[variable.nameSpan.file] }
 
