@@ -55,7 +55,7 @@ package struct FixAdvice {
       var report = report
       report.clusters = before.clusters
       let keys = report.mergingDuplicates.findings.map {
-        [$0.rule, report.files.path($0.span.file)]
+        [$0.rule, $0.severity.rawValue, report.files.path($0.span.file)]
       }
       return Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
     }

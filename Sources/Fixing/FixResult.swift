@@ -14,6 +14,7 @@ package struct FixResult {
     /// The file must not be written, or could not be.
     case refused(String)
 
+    /// The reason as a clause.
     package var text: String {
       switch self {
       case .unsafe(let risk):
@@ -23,7 +24,9 @@ package struct FixResult {
       }
     }
 
+    /// Whether the file is the obstacle.
     package var isRefusal: Bool { if case .refused = self { true } else { false } }
+    /// Whether the edit is the obstacle.
     package var isCancellation: Bool { if case .canceled = self { true } else { false } }
   }
 
@@ -76,7 +79,9 @@ package struct FixResult {
   package internal(set) var applied: [Entry] = []
   /// The fixes that were skipped, in file order.
   package internal(set) var skipped: [Entry] = []
+  /// The topology changes that were applied, in order.
   package internal(set) var topologyChanges: [TopologyChange] = []
+  /// The topology changes that are still needed.
   package internal(set) var unwritten: [Unwritten] = []
   /// For `improve`, its answer for each cluster after the edits.
   package internal(set) var answers: [ImproveReport.Entry] = []

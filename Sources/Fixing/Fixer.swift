@@ -8,6 +8,7 @@ internal import Syntax
 /// Applies edits in memory until none is left. Each round applies edits that do not overlap, reads
 /// the result again, compares it with the previous one, and cancels the edits that did harm.
 package struct Fixer {
+  /// The edits that a run makes.
   package enum Action: Sendable {
     /// Applies each finding's first safe fix, or its first safe or unsafe fix if `unsafe` is set.
     case fix(unsafe: Bool)

@@ -4,7 +4,9 @@ internal import Syntax
 
 /// A generated spec as the only input of a run, without the user's settings.
 package struct SpecInput {
+  /// The list with the spec as its only input.
   package private(set) var list = InputList()
+  /// The options to read it with.
   package private(set) var options = Options()
 
   package init(_ bytes: [UInt8], like other: Options) {

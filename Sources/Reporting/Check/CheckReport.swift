@@ -40,6 +40,7 @@ package struct CheckReport {
   /// author's reason, which may be empty.
   package typealias Suppressed = (finding: Finding, isInSource: Bool, reason: String)
 
+  /// The number of findings that each fixing command corrects.
   package struct FixCounts {
     /// The counts for `--fix`, without and with `--unsafe-fixes`.
     package var safe = 0

@@ -7,6 +7,7 @@ public struct MadeUpValue: Hashable, Sendable {
 
   /// A new VIP, from the range that is reserved for documentation.
   public static let vip = MadeUpValue("192.0.2.10", replaceWith: "your VIP")
+  /// The start of a name that is its own mark, in a format without comments.
   public static let prefix = "replace-this-"
   private static let separator = " with "
   /// Bounds the work on a very long line.

@@ -232,11 +232,12 @@ import Testing
     #expect(result.status == status && !result.stdout.contains("no findings"), "\(result)")
   }
 
-  @Test func `a patch has the machines, and names the edit that it lacks`() throws {
+  @Test func `a patch has the machines, and a marked VIP for the endpoint`() throws {
     let text = "masters: 3\netcd: stacked\nlbs: [{name: p1, ip: 10.0.0.5}]\nendpoint: 10.0.0.5:6443"
     let result = try run(["improve", "--diff", "c.yaml"], ["c.yaml": text])
     #expect(result.status == 1 && result.stdout.contains("{name: p2}"), "\(result)")
-    #expect(result.stderr.contains("not in the patch: point the endpoint"))
+    #expect(
+      result.stdout.contains("+endpoint: 192.0.2.10:6443  # replace: 192.0.2.10 with your VIP"))
   }
 
   @Test(arguments: [

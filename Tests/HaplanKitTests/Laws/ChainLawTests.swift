@@ -53,7 +53,10 @@ import Testing
       cluster.etcd.isComplete, report.clusters[0].assessment.damage == nil
     else { return [] }
     let spec = ImprovedSpec(report, of: old, options: options)
-    let new = try LawCase(name, spec: String(decoding: spec.bytes, as: UTF8.self))
+    // `diff` fails on a marked placeholder, so the user confirms each one first.
+    let confirmed = String(decoding: spec.bytes, as: UTF8.self).replacing(
+      /\ +# replace:.*/, with: "")
+    let new = try LawCase(name, spec: confirmed)
     let comment: Comment =
       "\(name)\n\(files.map(\.text).joined().prefix(1500))\nbecame \(new.comment)"
     let target = try #require(new.cluster, comment)

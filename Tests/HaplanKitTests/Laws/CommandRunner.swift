@@ -64,9 +64,12 @@ extension CheckReport {
 
   /// Returns the number of findings in the text output that a later report no longer has.
   func findingsGone(in later: CheckReport) -> Int {
-    var left = later.mergingDuplicates.findings.map { [$0.rule, later.files.path($0.span.file)] }
+    var left = later.mergingDuplicates.findings.map {
+      [$0.rule, $0.severity.rawValue, later.files.path($0.span.file)]
+    }
     return mergingDuplicates.findings.count { finding in
-      left.firstIndex(of: [finding.rule, files.path(finding.span.file)]).map { left.remove(at: $0) }
+      left.firstIndex(of: [finding.rule, finding.severity.rawValue, files.path(finding.span.file)])
+        .map { left.remove(at: $0) }
         == nil
     }
   }

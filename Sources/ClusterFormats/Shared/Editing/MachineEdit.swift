@@ -5,6 +5,7 @@ package struct MachineEdit {
     case nodes, members, balancers
   }
 
+  /// The kinds of change.
   package enum Action {
     /// Moves the machine to a failure domain, or assigns its first one.
     case place
@@ -12,6 +13,7 @@ package struct MachineEdit {
     case remove
   }
 
+  /// A failure domain, by its type and name.
   package typealias Domain = (level: String, name: String)
 
   var action: Action
