@@ -45,7 +45,7 @@ public struct DomainType: Sendable {
       synonyms: "zone az availabilityzone failuredomain faultdomain 可用区",
       substitutes: "site datacenter"),
     .init(
-      "site", rank: 1, [.distant, .linked, .section], synonyms: "site location standort",
+      "site", rank: 1, [.distant, .linked, .section], synonyms: "site location standort colo",
       hints: "facility campus"),
     .init(
       "datacenter", rank: 1, [.distant, .linked, .section],
@@ -69,7 +69,8 @@ public struct DomainType: Sendable {
     .init("datastore", []),
     .init(
       "power", noun: "power feed", [.crossing],
-      synonyms: "power powerfeed feed powerfeeds feeds powercircuit circuit pdu", hints: "ups"),
+      synonyms: "power powerfeed feed powerfeeds feeds powercircuit circuit pdu pdufeed",
+      hints: "ups"),
   ]
 
   private static let byName = Dictionary(uniqueKeysWithValues: known.map { ($0.name, $0) })

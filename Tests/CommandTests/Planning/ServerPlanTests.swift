@@ -14,6 +14,14 @@ import Testing
     }
   }
 
+  @Test func `a struck-through server is skipped, and a colo is a site`() throws {
+    let rows = zip(["a", "~~`b`~~", "c", "d"], ["x", "y", "y", "z"]).map { "| \($0) | \($1) |\n" }
+    let directory = try TemporaryDirectory()
+    try directory.write("s.md", "| Host | Colo |\n|---|---|\n" + rows.joined())
+    let text = try Haplan.run(["plan", "s.md", "-o", "text"], cwd: directory.url).stdout
+    #expect(text.contains("any 1 site") && text.contains("Skipped: b (struck through)"), "\(text)")
+  }
+
   @Test func `the files have the planned tolerance, with or without the spec`() throws {
     let plans = try EmittedPlan.complete.get()
     #expect(plans.count == 100)

@@ -104,5 +104,24 @@ import Testing
     #expect(TypedFile(text).improved.text == text.replacing("a, rack: a2", with: "d, rack: d7"))
   }
 
+  @Test func `another service on a host does not block the fix`() {
+    let hosts = (1...4).map { "  - {name: n\($0), roles: [master, etcd]}\n" }.joined()
+    let others = "  - {name: w1, ip: 10.0.0.9, roles: [worker, mongodb]}\n"
+    let file = TypedFile(
+      "nodes:\n" + hosts.replacing("etcd]", with: "etcd, nfs]", maxReplacements: 1) + others)
+    #expect(file.findings.map(\.rule) == ["etcd-even-member-count"])
+    #expect(file.improved.findings.isEmpty && file.improved.text.hasSuffix(others))
+  }
+
+  @Test func `lease timings in the inventory itself are checked and fixed`() {
+    let prefix = "kube_controller_manager_leader_elect_"
+    let text =
+      "[kube_control_plane]\nm[1:3]\n[etcd]\nm[1:3]\n[all:vars]\n"
+      + "\(prefix)lease_duration=10s\n\(prefix)renew_deadline=12s\n"
+    let file = TypedFile(text, path: "hosts.ini")
+    #expect(file.findings.map(\.rule).contains("leader-elect-lease-not-greater-than-renew"))
+    #expect(file.fixed.text == text.replacing("=10s", with: "=18s"))
+  }
+
   private static func mark(_ zone: String) -> String { "  # replace: \(zone) with a real zone" }
 }

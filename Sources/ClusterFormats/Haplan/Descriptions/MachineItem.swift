@@ -243,12 +243,22 @@ struct MachineItem {
         machine.evidence.append(text.span)
         continue
       }
+      if Self.otherServices.contains(text.value.inLowercase) {
+        machine.evidence.append(text.span)
+        if node.oneOrMore.contains(where: { Self.roles(in: $0.value) != nil }) { continue }
+      }
       hasUnknownRole = true
       if let meant = words.firstResult(Self.nearestRole) {
         problems.report("unknown role; did you mean `\(meant)`?", text.span)
       }
     }
   }
+
+  /// Services that a machine may run besides its role in the cluster, or instead of one.
+  private static let otherServices: Set = [
+    "nfs", "nas", "ceph", "minio", "backup", "db", "database", "postgres", "postgresql", "mysql",
+    "mongodb", "redis", "dns", "ntp", "logging", "harbor", "jenkins",
+  ]
 
   /// Roles of machines outside the control plane.
   private static let otherRoles: Set = [

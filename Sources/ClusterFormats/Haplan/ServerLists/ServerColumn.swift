@@ -165,7 +165,9 @@ extension MachineItem {
     if column == .address, machine.address == nil {
       machine.address = text.withoutCredentials
     } else if column == .name, machine.name == nil, IPAddress.parse(text.value) == nil {
-      machine.name = text
+      let isStruck = text.value.hasPrefix("~~") && text.value.hasSuffix("~~")
+      machine.name = isStruck ? text.map { $0.filter { !"~`*".contains($0) } } : text
+      if isStruck { machine.status = (.removed, text.map { _ in "struck through" }) }
     } else {
       return false
     }

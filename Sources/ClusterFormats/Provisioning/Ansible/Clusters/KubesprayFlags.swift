@@ -89,10 +89,12 @@ extension KubesprayReader {
   private mutating func add(
     _ flags: [Flag], _ component: Component, _ style: FlagSet.Style, at anchor: Span
   ) {
+    // An inventory that sets both lease timings leaves none to a variable file that was not read.
+    let hasTimings = flags.count { $0.name.hasPrefix("leader-elect-") } >= 2
     part.flagSets.append(
       FlagSet(
         component: component, flags: flags,
-        absence: component.electsLeader && !files.isEmpty
+        absence: component.electsLeader && (!files.isEmpty || hasTimings)
           ? .isDefault : .isUnknown("kubespray sets additional flags"),
         style: style, anchor: anchor, format: .ansibleInventory))
   }
