@@ -93,9 +93,12 @@ struct FixRequest {
       return
     }
     let count = result.applied.count
-    let edits =
-      isSuppression ? Words.counted(count, "finding") : "\(count) \(count == 1 ? "fix" : "fixes")"
+    let files = Words.counted(result.changes.count, "file")
+    let skipped = result.skipped.count
     Output.notice(
-      "\(edits) in \(Words.counted(result.changes.count, "file")), \(result.skipped.count) skipped")
+      isSuppression
+        ? "\(isDiff ? "would add" : "added") \(Words.counted(count, "suppression")) to \(files)"
+          + (skipped == 0 ? "" : ", \(skipped) skipped")
+        : "\(count) \(count == 1 ? "fix" : "fixes") in \(files), \(skipped) skipped")
   }
 }

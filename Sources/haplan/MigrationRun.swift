@@ -47,7 +47,9 @@ struct MigrationRun {
     case .impossible(let reason), .unknown(let reason):
       Output.notice("\(cluster.name): \(reason)")
       if case .unknown = answer {
-        Output.notice("run `haplan check` on FROM to see what to add")
+        Output.notice(
+          "run `haplan check \(from.map(ShellWord.quoted).joined(separator: " "))` to see what to add"
+        )
         throw ExitStatus.impossible
       }
       throw ExitStatus.found

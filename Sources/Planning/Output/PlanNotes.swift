@@ -25,15 +25,23 @@ extension Plan {
     }
     let uncovered = servers.uncoveredLevels.map { level in
       let noun = DomainType(level).noun
-      let unplaced = request.zones.flatMap(\.machines).filter { $0.names(at: level).isEmpty }.map(
-        \.name)
-      return "The plan does not survive the loss of any 1 \(noun), because "
-        + (isProven
-          ? "no choice of these servers does\(hasRoles ? " with the roles in the list" : "")."
-          : "the search stopped before it found such a choice.")
+      let machines = request.zones.flatMap(\.machines)
+      let unplaced = machines.filter { $0.names(at: level).isEmpty }.map(\.name)
+      let count = Set(machines.flatMap { $0.names(at: level) }).count
+      let reason =
+        count < 3
+        ? "That takes three \(Words.plural(noun)), and the list has only \(count)."
+        : isProven
+          ? "No choice from the list\(hasRoles ? ", with its roles," : "") survives that."
+          : "The search stopped before it found a choice that does."
+      return "The plan does not survive the loss of any 1 \(noun). \(reason)"
         + (unplaced.isEmpty
           ? "" : " The \(noun) of \(Words.few(unplaced)) is unknown, and may be any.")
     }
+    let hasAddresses = request.zones.flatMap(\.machines).contains { $0.address != nil }
+    let unread =
+      "Not read: \(Words.truncated(servers.unreadKeys, after: 12))."
+      + (hasAddresses ? "" : " To give the servers' addresses, add a column or key named IP.")
     let removed =
       cluster.map { planned in
         servers.running.filter { !planned.machineDomains.map(\.name).contains($0) }
@@ -48,8 +56,7 @@ extension Plan {
         ? [] : ["The plan removes \(Words.listed(removed)) from the control plane."])
       + (excluded.isEmpty ? [] : ["Skipped: \(Words.truncated(excluded, after: 12))."])
       + servers.guesses.map { "Assumed that \($0)." }
-      + (servers.unreadKeys.isEmpty
-        ? [] : ["Not read: \(Words.truncated(servers.unreadKeys, after: 12))."])
+      + (servers.unreadKeys.isEmpty ? [] : [unread])
   }
 
   /// Without a list of machines, every name is evidently made up.

@@ -71,7 +71,7 @@ extension Unchecked {
   package var text: String {
     switch self {
     case .upkeep(let subjects, let collector):
-      "\(Words.listed(subjects.map(Self.text))) (\(Self.text(of: collector)))"
+      "\(subjects.map(Self.text).joined(separator: ", ")) (\(Self.text(of: collector)))"
     case .kubeconfigs(let collector):
       "the machines' config files, such as kubeconfigs"
         + (collector.map { " (\(Self.text(of: $0)))" } ?? "")
@@ -92,7 +92,7 @@ extension Unchecked {
     switch subject {
     case .certificates(let nodes): "certificates" + (nodes.map { " on \(Words.listed($0))" } ?? "")
     case .etcdCertificates(let machines): "etcd's certificates on \(Words.listed(machines))"
-    case .etcdSpace: "etcd space"
+    case .etcdSpace: "etcd database size"
     case .etcdQuota(let assumed): "etcd's quota, assumed to be \(assumed)"
     }
   }

@@ -147,7 +147,7 @@ import Testing
 
   @Test func `a running cluster says what was not checked, and a spec does not`() throws {
     let line =
-      "Not checked certificates and etcd space (pass --ssh a,b,c)\n"
+      "Not checked certificates, etcd database size (pass --ssh a,b,c)\n"
       + "                the machines' config files, such as kubeconfigs\n"
       + "                webhooks (run `haplan check live:`)\n"
     #expect(try check(Self.dump()).contains(line))
@@ -175,7 +175,7 @@ import Testing
       """)
     let result = try standIns.run(["check", "live:lab"], in: TemporaryDirectory())
     #expect(result.stdout.contains("at 85% of its 1 GiB quota") == isAllowed, "\(result.stdout)")
-    #expect(result.stdout.contains("etcd space (pass --ssh a)") != isAllowed, "\(result.stdout)")
+    #expect(result.stdout.contains("etcd database size (pass --ssh a)") != isAllowed, "\(result.stdout)")
     #expect(result.stderr.isEmpty, "\(result.stderr)")
   }
 
