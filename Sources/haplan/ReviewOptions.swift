@@ -8,7 +8,22 @@ import Reporting
 /// The options that `table` and `report` share.
 struct ReviewOptions: ParsableArguments {
   /// One path of a comparison, read by itself.
-  typealias Design = (path: String, options: Options, reading: Reading, table: TableReport)
+  struct Design {
+    let path: String
+    let options: Options
+    let list: InputList
+    let reading: Reading
+    let table: TableReport
+
+    init(_ request: InputRequest, path: String = "") throws {
+      self.path = path
+      options = request.options
+      list = Reading.gather(options)
+      reading = Reading.read(list, options: options)
+      try request.requireInputs(reading)
+      table = TableReporter.report(of: reading, advises: false)
+    }
+  }
 
   @ArgumentParser.Flag(help: "Evaluate each path alone, and show the designs side by side.")
   var compare = false
@@ -27,11 +42,10 @@ struct ReviewOptions: ParsableArguments {
     let designs = try paths.map { path -> Design in
       var own = request
       own.options.paths = [path]
-      let reading = try own.read()
-      try Output.exitOnProblems(of: reading)
-      let table = TableReporter.report(of: reading)
-      guard !table.clusters.isEmpty else { throw Refusal("\(path) describes no cluster") }
-      return (path, own.options, reading, table)
+      let design = try Design(own, path: path)
+      try Output.exitOnProblems(of: design.reading)
+      guard !design.table.clusters.isEmpty else { throw Refusal("\(path) describes no cluster") }
+      return design
     }
     guard designs.flatMap(\.table.clusters).count > 1 else {
       throw Refusal("--compare needs at least two designs, such as: stacked.yaml external.yaml")

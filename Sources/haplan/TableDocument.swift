@@ -8,16 +8,22 @@ import SystemCalls
 struct TableDocument {
   private let path: String
   private let text: String
-  private let report: TableReport
-  private let reading: Reading
+  private var report: TableReport
+  private let findings: () -> CheckReport
   private let options: Options
 
-  init(at path: String, _ report: TableReport, _ reading: Reading, _ options: Options) throws {
+  init(
+    at path: String, _ report: TableReport, _ options: Options,
+    findings: @escaping () -> CheckReport
+  ) throws {
     self.path = path
     text = try Output.document(at: path)
     self.report = report
-    self.reading = reading
+    self.findings = findings
     self.options = options
+    if TableCheck.hasDetails(text) || TableCheck.Kind(of: text) == .report {
+      self.report.isDetailed = true
+    }
   }
 
   /// Returns whether everything that the tables state still holds.
@@ -74,7 +80,7 @@ struct TableDocument {
     case .page: TableHTML.render(report)
     case .report:
       ReportHTML.render(
-        report, Checking.report(of: reading, options: options).mergingDuplicates,
+        report, findings(),
         arguments: text.hasSubstring("<script") ? options.whatIfArguments : nil)
     }
   }

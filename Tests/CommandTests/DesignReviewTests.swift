@@ -22,7 +22,7 @@ import Testing
     ),
     ("report --compare a.yaml b.yaml", "<main> <h1>Comparison of 2", "<dt>Next"),
     ("table --compare a.yaml 2>&1", "needs at least two designs", "machines"),
-    ("table a.yaml", "lists under `sources`", "Next"),
+    ("table -v a.yaml", "lists under `sources`", "Next"),
     ("table a.yaml 2>&1 >/dev/null", "x: add to a.yaml", "|"),
     ("table witness.yaml", "link between east and west", "lists all etcd members"),
     ("table witness.yaml", "latency between sites is not modeled", "link between cloud"),

@@ -15,13 +15,13 @@ import Testing
     "requirements: {survive: [1 zone, 2 nodes, 1 rack], controllerTakeover: 20s}")
 
   private func table(_ format: String, _ spec: String) throws -> String {
-    try Haplan.run(["table", "-o", format, "-"], text: spec).stdout
+    try Haplan.run(["table", "-v", "-o", format, "-"], text: spec).stdout
   }
 
   @Test(arguments: ["text", "markdown", "html"])
   func `requirements come before the assumptions and the scenarios`(_ format: String) throws {
     let page = try table(format, Self.demanding)
-    let places = try ["survive 1 zone", "not proven", "Assumed", "Node heartbeats"].map {
+    let places = try ["survive 1 zone", "not proven", "Assumed", "takes over after"].map {
       try #require(page.firstRange(of: $0)).lowerBound
     }
     #expect(places == places.sorted())
@@ -47,7 +47,7 @@ import Testing
     #expect(page.contains("\n| both load balancers | down | up | down² |\n"))
     #expect(page.contains("\n| any 2 control-plane nodes | down | down | down |\n"))
     #expect(page.firstMatch(of: /\n² [^\n]*NotReady/) != nil)
-    #expect(try !table("markdown", Specs.sound).contains("NotReady"))
+    #expect(try !table("markdown", Specs.sound).contains("marks the nodes NotReady"))
   }
 
   @Test func `an unknown appears once on a page`() throws {

@@ -36,11 +36,11 @@ import Testing
         "ha.md", "# Design\n\n\(text.replacing(old, with: new))\nBye 7\n")
       return try table("--check", file.path).status
     }
-    #expect(try status("API writes", "writing") == 0)
+    #expect(try status("Failover", "Takeover") == 0)
     #expect(try status("control-plane nodes", "hosts") == 0)
     #expect(try status("| 1 |", "| 2 |") == 1)
-    #expect(try status("| up |", "| down |") == 1)
-    #expect(try status("Zones: any 1", "Zones: any 2") == 1)
+    #expect(try status("| up,", "| down,") == 1)
+    #expect(try status("any 1 zone", "any 2 zones") == 1)
     #expect(try status("control-plane works", "control-plane down") == 1)
     #expect(try status("cluster prod\n", "cluster test\n") == 1)
     #expect(try status("<!-- haplan facts v1", "<!-- nothing") == 1)
@@ -123,7 +123,7 @@ import Testing
     let text = try table("-o", "markdown").stdout
     let file = try directory.write("ha.md", "Above\n\n\(text)\nBelow\n").path
     #expect(try table("--check", file, "--exact").status == 0)
-    try directory.write("ha.md", text.replacing("API writes", with: "writing"))
+    try directory.write("ha.md", text.replacing("Failover", with: "Takeover"))
     #expect(try table("--check", file, "--exact").status == 1)
     #expect(try table("--check", file).status == 0)
     #expect(try table("--check", directory.file("gone.md").path).status == 2)
@@ -149,9 +149,9 @@ import Testing
 
   @Test func `the table shows the smallest fix and the unknowns`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
-    #expect(text.firstMatch(of: /\n    Fix +move .*zone/) != nil)
+    #expect(text.firstMatch(of: /\sMove .*/) != nil && text.contains("AFTER THE FIX"))
     #expect(text.firstMatch(of: /Your assumptions +each node down/) != nil)
-    #expect(text.contains("  - machines in the same zone may share a rack or hypervisor\n"))
+    #expect(text.contains("the failover time of the API endpoint is unknown"))
   }
 
   @Test func `a requirement on an undefined failure domain is not verified`() throws {

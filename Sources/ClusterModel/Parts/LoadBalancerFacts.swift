@@ -5,6 +5,8 @@ public struct LoadBalancerFact: Sendable {
   /// The name, or an empty string for the name of the fragment's machine. Facts with the same name
   /// are merged, such as the backends from haproxy.cfg and the VIP from keepalived.conf.
   public var name: String
+  /// Whether haplan made up the name, because the input has only a count or a type.
+  public var isUnnamed = false
   /// The config section, such as `api-int`, if one file defines several load balancers.
   public var section: String?
   public var kind: LoadBalancer.Kind = .other

@@ -29,6 +29,8 @@ public struct LoadBalancer: Sendable {
   }
 
   public private(set) var name: String
+  /// Whether haplan made up the name, because the input has only a count or a type.
+  public let isUnnamed: Bool
   /// The process that this load balancer shares, and fails with; `nil` if it has its own.
   public private(set) var program: Program?
   public let kind: Kind
@@ -95,6 +97,7 @@ public struct LoadBalancer: Sendable {
     backends: Backends
   ) {
     self.name = name
+    isUnnamed = fact.isUnnamed
     self.program = program
     self.format = format
     kind = fact.kind
@@ -255,6 +258,15 @@ extension Cluster {
   /// Returns the name of the node or the dedicated machine that runs a load balancer.
   public func machine(of balancer: LoadBalancer) -> String {
     balancer.node.map { nodes[$0].name } ?? balancer.machineName
+  }
+
+  /// Returns a load balancer's name for use in a sentence. JSON and `--fail` use its `name`.
+  public func title(of balancer: LoadBalancer) -> String {
+    if balancer.kind == .kubeVIP, let node = balancer.node {
+      return "kube-vip on \(nodes[node].name)"
+    }
+    let isOnly = balancers.count { $0.kind != .nodeLocal } == 1
+    return balancer.isUnnamed && isOnly ? "the load balancer" : balancer.name
   }
 
   /// The load balancer on the only control-plane node that can hold the VIP, if the load balancers

@@ -107,7 +107,7 @@ package struct ImprovementWording {
       return noun + (origin.domain.map { " from \(level) \($0)" } ?? "")
     }
     return Words.listed(
-      phrases + changes.filter { unnamedOrigin($0) == nil }.compactMap(\.machine?.name))
+      phrases + changes.filter { unnamedOrigin($0) == nil }.compactMap(\.machine).map(name(of:)))
   }
 
   private struct Origin: Hashable {
@@ -145,6 +145,11 @@ package struct ImprovementWording {
           kind == .controlPlaneNode ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
         return "\(ordinal.map { "a \($0)" } ?? "another") \(kind.noun)"
       })
+  }
+
+  private func name(of machine: TopologyChange.Machine) -> String {
+    improvement.original.title(of: Element(.machine, machine.name)) == nil
+      ? machine.name : "the existing load balancer"
   }
 
   private static func withIndefiniteArticle(_ kind: TopologyChange.Kind) -> String {
@@ -272,7 +277,7 @@ package struct ImprovementWording {
     case .promote(let members):
       "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"
     case .forget(let member): "remove the missing member \(member) from etcd"
-    case .place(let machine, let to): "place \(machine.name) in \(named(to))"
+    case .place(let machine, let to): "place \(name(of: machine)) in \(named(to))"
     case .move(_, _, let to) where unnamedOrigin(change) != nil:
       "move \(subject(of: [change])) to \(named(to))"
     case .move(let machine, let from, let to):

@@ -112,10 +112,12 @@ extension Assessment {
       let parts = balancers.map { cluster.balancers[$0] }
       let isOneProgram =
         parts[0].program != nil && Set(parts.map(\.program)).count == 1
-      guard parts.count > 1, !isOneProgram,
+      // The instances of kube-vip share their VIP, even if the input does not give it.
+      let isKubeVIP = parts.allSatisfy { $0.kind == .kubeVIP && $0.vip == nil }
+      guard parts.count > 1, !isOneProgram, !isKubeVIP,
         Set(parts.map { $0.vip?.value }).count > 1 || parts[0].vip == nil
       else { return nil }
-      let names = parts.map(\.name).sorted(by: Element.precedes)
+      let names = parts.map(cluster.title(of:)).sorted(by: Element.precedes)
       // A playbook may set up a VIP in a way that was not read.
       let isUnread =
         cluster.formats.contains(.ansibleInventory) && parts.allSatisfy { $0.vip == nil }

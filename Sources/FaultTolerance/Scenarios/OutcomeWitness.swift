@@ -46,7 +46,7 @@ extension ScenarioState {
     guard let firstWorkingRoute = firstWorkingRoute(through: path) else { return nil }
     let name = cluster.apiServers[firstWorkingRoute.server].name
     return "\(name) is serving"
-      + (firstWorkingRoute.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
+      + (firstWorkingRoute.balancer.map { " through \(title(ofBalancer: $0))" } ?? "")
   }
 
   private func failingShare(of service: Service) -> String? {
@@ -128,7 +128,7 @@ extension ScenarioState {
       }
       let up = balancers.filter(isUp(balancer:))
       if up.isEmpty { return noBalancerExplanation(balancers) }
-      let list = names(up.map { cluster.balancers[$0].name })
+      let list = names(up.map(title(ofBalancer:)))
       if up.allSatisfy({ cluster.balancers[$0].mismatch != nil }) {
         return "connections through \(list) fail"
       }
@@ -142,7 +142,13 @@ extension ScenarioState {
   }
 
   func noBalancerExplanation(_ balancers: [Int]) -> String {
-    "no load balancer is up (\(names(balancers.map { cluster.balancers[$0].name })) down)"
+    balancers.count == 1 && cluster.balancers[balancers[0]].isUnnamed
+      ? "\(title(ofBalancer: balancers[0])) is down"
+      : "no load balancer is up (\(names(balancers.map(title(ofBalancer:)))) down)"
+  }
+
+  private func title(ofBalancer index: Int) -> String {
+    cluster.title(of: cluster.balancers[index])
   }
 
   /// Returns the load balancer that keeps the VIP although its proxy is down.

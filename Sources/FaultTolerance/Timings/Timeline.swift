@@ -155,8 +155,11 @@ extension Assessment {
       component == .scheduler ? .schedulerTakeover : .controllerManagerTakeover,
       takeover(of: component),
       setting(LeaderElection.Timing.lease.flag, of: component, default: "15s"),
-      orElse:
-        "it needs valid values of --leader-elect-lease-duration and --leader-elect-retry-period",
+      orElse: cluster.invocations(of: component).contains {
+        LeaderElection($0).elect.value == false
+      }
+        ? "leader election is off"
+        : "it needs valid values of --leader-elect-lease-duration and --leader-elect-retry-period",
       triggers(elements(of: component.failureClass)))
   }
 

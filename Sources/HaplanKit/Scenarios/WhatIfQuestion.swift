@@ -71,6 +71,11 @@ package struct WhatIfQuestion: Sendable {
         answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
         ground: supposed?.ground, gap: Self.gap(of: assessment),
         memberAliases: assessment.cluster.memberAliases)
+      for element in assessment.elements(of: .loadBalancer) + assessment.elements(of: .machine) {
+        entry.titles[element] = assessment.cluster.title(of: element).map {
+          element.failureClass == .machine ? "the machine of \($0)" : $0
+        }
+      }
       (entry.assumed, entry.unknown) = assessment.caveats(
         besides: supposed == nil ? [] : assessment.cluster.conditions)
       if isOfServices {

@@ -21,6 +21,11 @@ extension DesignComparison {
     }
     sentences +=
       [commonTolerance(of: known)].compactMap(\.self) + uncomparedWeaknesses + unmetRequirements
+    sentences += assumptions.map(\.text).uniqued.map { text in
+      let owners = assumptions.filter { $0.text == text }.map(\.design)
+      return (owners.count == names.count ? "This" : "For \(Words.listed(owners)), this")
+        + " assumes that \(text)."
+    }
     if !incompleteDesigns.isEmpty {
       sentences.append(
         "Missing facts could change the result for \(Words.listed(incompleteDesigns)); see the notes."
@@ -56,10 +61,13 @@ extension DesignComparison {
     let differsInMachines = counts(figures("tolerance/machine")).map(!=) == true
     var survived: [String] = []
     var lost: [String] = []
+    var spares: [String] = []
     for row in differsInMachines ? mainRows : toleranceRows {
       guard let (own, other) = counts(row.figures), own != other else { continue }
       if own == 0 {
         lost.append("every \(row.noun) failure")
+      } else if row.id == "tolerance/load-balancer", own < other {
+        spares.append("has \(Words.counted(own, "spare load balancer")) instead of \(other)")
       } else {
         survived.append(
           "\(Words.counted(own, row.noun)) instead of \(other == 0 ? "none" : "\(other)")")
@@ -67,6 +75,7 @@ extension DesignComparison {
     }
     var effects =
       survived.isEmpty ? [] : ["survives the loss of \(survived.joined(separator: ", and of "))"]
+    effects += spares
     if !lost.isEmpty {
       effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
     }

@@ -34,6 +34,8 @@ package struct DesignComparison {
   /// The assumptions and unknowns behind the figures, each with the designs that it applies to.
   private(set) var notes: [String] = []
 
+  /// The assumptions that the conclusion rests on, each with the designs that make it.
+  private(set) var assumptions: [(text: String, design: String)] = []
   /// The designs that lack facts which could change their tolerance.
   private(set) var incompleteDesigns: [String] = []
 
@@ -64,6 +66,7 @@ package struct DesignComparison {
       if let note = figures.etcdFailoverNote { failoverNotes.append((note, design.name)) }
       if figures.isIncomplete { incompleteDesigns.append(design.name) }
       caveats += figures.caveats.map { ($0, design.name) }
+      assumptions += figures.decisiveAssumptions.map { ($0, design.name) }
     }
     if !costs.isEmpty {
       rows.append(
@@ -73,6 +76,7 @@ package struct DesignComparison {
     if !costs.isEmpty {
       caveats = []
       incompleteDesigns = []
+      assumptions = []
     }
     if failoverNotes.count < designs.count { caveats = failoverNotes + caveats }
     notes = caveats.map(\.text).uniqued.map { text in

@@ -32,6 +32,8 @@ struct DesignFigures {
     [(id: String, group: DesignComparison.Group, title: String, noun: String, value: DesignFigure)] =
       []
   private(set) var caveats: [String] = []
+  /// The assumptions without which the design would survive fewer failures.
+  private(set) var decisiveAssumptions: [String] = []
   /// The reason why etcd's failover takes longer than an election, if it does.
   private(set) var etcdFailoverNote: String?
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
@@ -82,10 +84,11 @@ struct DesignFigures {
     if assessment.timelineEvents.contains(where: \.needsBalancerConfig) {
       caveats.append(ReviewFacts.unknownTimeCaveat.sentenceCased)
     }
+    decisiveAssumptions = described.reviewAssumptions.map(\.text)
     if assessment.elements(of: .loadBalancer).isEmpty,
       assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
     {
-      caveats.append("Assumed: the managed load balancer stays up")
+      decisiveAssumptions.append("the managed load balancer stays up")
     }
     if assessment.cluster.spansSites { caveats.append("Latency between sites is not modeled") }
   }

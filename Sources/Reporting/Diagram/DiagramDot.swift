@@ -43,13 +43,20 @@ package enum DiagramDot {
     func frame(_ isFatal: Bool) -> String {
       isFatal ? "COLOR=\"\(fatal)\" BORDER=\"3\"" : "COLOR=\"\(light.edge)\" BORDER=\"1\""
     }
-    let rows = box.nodes.map { node in
-      let lines = node.text.filter { !$0.isEmpty }.map(XMLText.escaped)
-      return "<TR><TD PORT=\"\(node.name)\" \(frame(node.isFatal))>"
-        + "\(lines.joined(separator: "<BR/>"))</TD></TR>"
+    func framed(_ title: String, isFatal: Bool, _ rows: [String]) -> String {
+      "<TABLE \(frame(isFatal)) CELLBORDER=\"0\" CELLSPACING=\"6\" STYLE=\"ROUNDED\">"
+        + "<TR><TD><B>\(XMLText.escaped(title))</B></TD></TR>\(rows.joined())</TABLE>"
     }
-    return "<TABLE \(frame(box.isFatal)) CELLBORDER=\"0\" CELLSPACING=\"6\" STYLE=\"ROUNDED\">"
-      + "<TR><TD><B>\(XMLText.escaped(box.title))</B></TD></TR>\(rows.joined())</TABLE>"
+    let rows = box.groups.flatMap { domain, nodes in
+      let rows = nodes.map { node in
+        let lines = node.text.filter { !$0.isEmpty }.map(XMLText.escaped)
+        return "<TR><TD PORT=\"\(node.name)\" \(frame(node.isFatal))>"
+          + "\(lines.joined(separator: "<BR/>"))</TD></TR>"
+      }
+      return domain.map { ["<TR><TD>\(framed($0.title, isFatal: $0.isFatal, rows))</TD></TR>"] }
+        ?? rows
+    }
+    return framed(box.title, isFatal: box.isFatal, rows)
   }
 
   private static func node(_ node: DiagramOutline.Node) -> String {

@@ -28,18 +28,26 @@ package enum DiagramMermaid {
       $0.isNotes ? $0.prepending(outline.summary[...]) : $0
     }
     lines += unboxedNodes.map { "    " + node($0) }
+    var fatalBoxes = outline.boxes.filter(\.isFatal).map(\.name)
     // Mermaid 11.16 draws subgraphs in reverse order of declaration.
     for box in outline.boxes.reversed() {
       lines += ["    subgraph \(box.name)[\(quoted([box.place]))]", "      direction LR"]
-      lines += box.nodes.map { "      " + node($0) } + ["    end"]
+      for (index, (domain, nodes)) in box.groups.enumerated() {
+        guard let domain else {
+          lines += nodes.map { "      " + node($0) }
+          continue
+        }
+        let name = "\(box.name)inner\(index + 1)"
+        lines.append("      subgraph \(name)[\(quoted([domain.title]))]")
+        lines += nodes.map { "        " + node($0) } + ["      end"]
+        if domain.isFatal { fatalBoxes.append(name) }
+      }
+      lines.append("    end")
     }
     lines += outline.arrows.map { "    \($0.source) --> \($0.target)" } + ["  end"]
     let nodes = unboxedNodes + outline.boxes.flatMap(\.nodes)
     let classes = [
-      (
-        "fatal",
-        nodes.filter(\.isFatal).map(\.name) + outline.boxes.filter(\.isFatal).map(\.name)
-      ),
+      ("fatal", nodes.filter(\.isFatal).map(\.name) + fatalBoxes),
       ("learner", nodes.filter { $0.shape == .learner }.map(\.name)),
       ("note", nodes.filter { $0.shape == .note }.map(\.name)),
     ]

@@ -1,4 +1,6 @@
 internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
 
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure
 /// domain with its machines. Arrows end at boxes, which keeps them few and clear of labels.
@@ -12,6 +14,8 @@ struct DiagramOutline {
     let shape: Shape
     /// Whether the node is a single point of failure.
     var isFatal = false
+    /// The narrower failure domain within its box, such as a rack.
+    var innerDomain: InnerDomain?
 
     /// Whether this node holds the diagram's notes.
     var isNotes: Bool { name.hasSuffix("notes") }
@@ -20,6 +24,11 @@ struct DiagramOutline {
     func prepending(_ lines: ArraySlice<String>) -> Node {
       Node(name: name, text: lines + text, shape: shape, isFatal: isFatal)
     }
+  }
+
+  struct InnerDomain: Hashable {
+    let title: String
+    let isFatal: Bool
   }
 
   struct Box {
@@ -31,6 +40,13 @@ struct DiagramOutline {
 
     /// The failure domain, marked if it is a single point of failure.
     var title: String { isFatal ? "\(place): single point of failure" : place }
+
+    /// The nodes by their narrower failure domain, which is `nil` for those without one.
+    var groups: [(domain: InnerDomain?, nodes: [Node])] {
+      nodes.map(\.innerDomain).uniqued.map { domain in
+        (domain, nodes.filter { $0.innerDomain == domain })
+      }
+    }
 
     /// Whether an API server is in it.
     var hasAPIServer: Bool { nodes.contains { $0.shape == .controlPlaneNode } }
@@ -74,7 +90,10 @@ struct DiagramOutline {
     }
     unboxedNodes += model.managedBalancers.enumerated().map { index, balancer in
       Node(
-        name: "\(prefix)managed\(index + 1)", text: ["\(balancer.name), \(balancer.kind.rawValue)"],
+        name: "\(prefix)managed\(index + 1)",
+        text: [
+          "\(balancer.isUnnamed ? "load balancer" : balancer.name), \(balancer.kind.rawValue)"
+        ],
         shape: .balancer)
     }
     let guests = model.guests.enumerated().map { index, guest in
@@ -114,7 +133,12 @@ struct DiagramOutline {
     return Node(
       name: "\(prefix)machine\(index + 1)", text: [machine.name, parts.joined(separator: ", ")],
       shape: machine.tiers.contains(.server) ? .controlPlaneNode : isLearner ? .learner : .member,
-      isFatal: model.singlePointMachines.contains(index))
+      isFatal: model.singlePointMachines.contains(index),
+      innerDomain: model.rack(of: index).map { name in
+        InnerDomain(
+          title: Words.nameWithType(Element(.domain(model.innerLevel ?? ""), name)),
+          isFatal: model.fatalRacks.contains(name))
+      })
   }
 
   // MARK: Arrows

@@ -242,14 +242,17 @@ struct PictureModel {
   /// Returns a note on what serves the endpoint, which the connections alone do not show.
   private static func note(on cluster: Cluster, _ machines: PictureMachines) -> String {
     if let node = cluster.endpointNode { return "points only to \(cluster.nodes[node].name)" }
-    let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfHosted }.map(\.name)
+    let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfHosted }.map {
+      $0.kind == .kubeVIP ? cluster.machine(of: $0) : $0.name
+    }
     if holders.count > 1, holders.count < 4 {
       return "VIP held by \(Words.listed(holders, "or"))"
     }
     if !holders.isEmpty { return "VIP held by a load balancer" }
     let shared = machines.unplacedBalancers.filter { $0.kind != .nodeLocal }
     if let first = shared.first {
-      return "\(first.name) (\(first.kind.rawValue) load balancer), assumed to be up"
+      let kind = "\(first.kind.rawValue) load balancer"
+      return "\(first.isUnnamed ? kind : "\(first.name) (\(kind))"), assumed to be up"
     }
     return machines.unplacedBalancers.isEmpty ? "" : "workers use a node-local load balancer"
   }

@@ -22,7 +22,7 @@ enum ExplorerData {
     ) { first, _ in first }
     // The script looks for scenarios that cause an outage, which all do if there is one already.
     let isUp = assessment.ofWorkingServices.excludedServices.isEmpty
-    let rows = (isUp ? review.scenarios.groups.flatMap(\.rows) : []).map { row in
+    let rows = (isUp ? review.scenarios?.groups.flatMap(\.rows) ?? [] : []).map { row in
       JSONValue.list(
         row.choices.map { count, among in
           ["count": .integer(count), "among": numbers(among.compactMap { events[$0.label] })]

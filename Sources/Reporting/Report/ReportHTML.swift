@@ -34,13 +34,11 @@ package enum ReportHTML {
         let (_, check, arguments) = inputs[source]
         let own = findings[source].filter { $0.cluster == assessment.cluster.name }
         findings[source].removeAll { $0.cluster == assessment.cluster.name }
-        let part = CheckHTML.part(
-          heading, "Findings", [], own, check.files, besides: review.summary.fix)
-        let none = "<\(heading) class=\"part\">Findings</\(heading)>\n<p>No findings.</p>"
+        let part = CheckHTML.part(heading, "Findings in detail", [], own, check.files)
         let picture = DiagramSVG.markup(assessment, hasStyle: hasStyle)
         hasStyle = false
         let data = arguments.flatMap { ExplorerData.markup(assessment, review, arguments: $0) }
-        return ("<figure>\n\(picture)</figure>", (part.isEmpty ? none : part) + (data ?? ""))
+        return ("<figure>\n\(picture)</figure>", part + (data ?? ""))
       })
     return withoutLocalDirectory(page, of: inputs.flatMap(\.table.files.paths))
   }

@@ -118,7 +118,7 @@
       this.root.append(figure, this.result);
       this.addShapes(figure);
       this.root.after(create("div", "more", this.details, this.createOtherControls()));
-      this.addRows(data.parentElement.querySelectorAll(".rows:not(.required) tbody tr:not(.group)"));
+      this.addRows(data.parentElement.querySelectorAll(".matrix tbody tr:not(.group)"));
     }
 
     part(label) {
@@ -180,7 +180,7 @@
         heading.prepend(button);
         row.classList.add("scenario");
         row.addEventListener("click", (event) => event.target.closest("th details") || showExample());
-        if (![...row.cells].slice(1).some((cell) => cell.textContent.includes("may fail"))) return;
+        if (![...row.cells].slice(1).some((cell) => cell.textContent.includes("in some cases"))) return;
         const details = create("details", "", create("summary", "", "Failing combinations"));
         details.addEventListener("toggle", () => details.append(this.createCombinations(choices, show)), { once: true });
         heading.append(details);

@@ -191,7 +191,9 @@ struct Headline {
   /// Returns the names of the single points of failure of one type; of many, only the first two.
   private func singlePoints(_ failureClass: FailureClass, rest: String) -> [String] {
     let points = assessment.singlePointsOfFailure(of: .controlPlane) ?? []
-    let names = points.filter { $0.failureClass == failureClass }.map(\.name)
+    let names = points.filter { $0.failureClass == failureClass }.map {
+      cluster.title(of: $0) ?? $0.name
+    }
     return names.count > 3 ? names.prefix(2) + ["\(names.count - 2) \(rest)"] : names
   }
 

@@ -59,9 +59,7 @@ package struct Summary: Hashable, Sendable {
     func labelled(_ label: String, _ texts: [String?]) -> [Line] {
       texts.compactMap(\.self).map { Line(label: label, text: $0) }
     }
-    let reported =
-      "`haplan check` reports \(Words.counted(errors.count, "error")): "
-      + Words.few(errors.uniqued)
+    let reported = "`haplan check` reports \(Words.few(errors.uniqued))"
     var lines =
       labelled("Not met", unmet) + labelled("Errors", errors.count > unmet.count ? [reported] : [])
     lines +=

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// The table of components: how many instances there are, how many the control plane needs, and how long
@@ -8,10 +9,7 @@ struct ComponentTable {
   struct Row {
     let failureClass: FailureClass
     let state: ComponentState
-    /// One cell for each of `headings`. If the component is down, the last one has the reason.
-    let cells: [String]
-    /// Whether the loss of one instance can cause an outage.
-    let isFatal: Bool
+    let title: String
     /// `nil` if no failover can happen.
     let failover: Failover?
   }
@@ -20,23 +18,27 @@ struct ComponentTable {
   struct Failover {
     let kind: TimelineEvent.Kind
     let time: String
-    let remarks: [String]
+    let label: String?
+    let isDefault: Bool
+    let isKnown: Bool
 
-    var text: String { time + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))") }
+    var text: String { text(markingDefault: true) }
+
+    func text(markingDefault: Bool) -> String {
+      let remarks = [label, isDefault && markingDefault ? "default" : nil].compactMap(\.self)
+      return time + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))")
+    }
   }
 
-  static let headings = ["Component", "Instances", "Needed", "Can lose", "Failover"]
-  /// The start of the totals. The checksum finds their line by it, so it must not change.
-  static let machinesTitle = "Whole machines"
-
-  private static let worstCaseNote =
-    "\"Needed\" is the worst case, because some components depend on particular instances of others."
-
   let rows: [Row]
-  /// The sentences on whole machines, failure domains and the smallest outage.
-  let totals: [String]
+  /// The sentences that say how to read the figures.
+  let notes: [String]
+  private let cluster: Cluster
+  private let errors: [Finding]
 
-  init(_ assessment: Assessment) {
+  init(_ assessment: Assessment, errors: [Finding] = []) {
+    self.errors = errors
+    self.cluster = assessment.cluster
     let cluster = assessment.cluster
     let events = assessment.timelineEvents
     /// The events are sorted, so the last one that a power loss causes is the bound.
@@ -46,8 +48,9 @@ struct ComponentTable {
           kinds.contains($0.kind) && $0.triggers.contains(where: \.unless.isEmpty)
         })
       else { return nil }
-      let remarks = [label, event.isDefault ? "default" : nil].compactMap(\.self)
-      return Failover(kind: event.kind, time: event.time.spoken ?? "unknown", remarks: remarks)
+      return Failover(
+        kind: event.kind, time: event.time.spoken ?? "unknown", label: label,
+        isDefault: event.isDefault, isKnown: event.time != .unknown)
     }
     let topology =
       ["unknown": "", "mixed": " (partly stacked)"][EtcdFacts(cluster).topology]
@@ -63,81 +66,96 @@ struct ComponentTable {
       ),
       ("controller manager", .controllerManager, failover(.controllerManagerTakeover)),
       ("scheduler", .scheduler, failover(.schedulerTakeover)),
-      ("load balancers", .loadBalancer, failover(.vipMoves, label: "VIP")),
+      (Self.title(ofBalancersIn: cluster), .loadBalancer, failover(.vipMoves, label: "VIP")),
     ]
     let working = assessment.ofWorkingServices
-    rows = components.compactMap {
-      Self.row($0, $1, state: assessment.state(of: $1, in: working), failover: $2, cluster)
+    let hasManaged = cluster.balancers.contains { $0.kind != .nodeLocal }
+    rows = components.compactMap { title, failureClass, failover in
+      let state = assessment.state(of: failureClass, in: working)
+      guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
+      return Row(
+        failureClass: failureClass, state: state, title: title,
+        failover: state.canFailOver ? failover : nil)
     }
-    totals =
-      Self.scope(of: working) + Self.totals(working)
-      + (rows.contains(where: \.state.needsParticularInstances) ? [Self.worstCaseNote] : [])
+    let worstCase =
+      "\"Needed\" is the worst case, because some components depend on particular instances of others."
+    notes =
+      (working.gone.isEmpty ? [] : ["The figures are for the machines that are still up."])
+      + (rows.contains(where: \.state.needsParticularInstances) ? [worstCase] : [])
   }
 
-  private static func row(
-    _ title: String, _ failureClass: FailureClass, state: ComponentState, failover: Failover?,
-    _ cluster: Cluster
-  ) -> Row? {
-    let failover = state.canFailOver ? failover : nil
-    let time = failover?.text ?? "–"
-    func row(_ cells: String..., isFatal: Bool = false) -> Row {
-      Row(
-        failureClass: failureClass, state: state, cells: [title] + cells, isFatal: isFatal,
-        failover: failover)
+  /// Whether every known time follows from defaults, which the page then says only once.
+  var hasOnlyDefaultTimes: Bool {
+    let known = rows.compactMap(\.failover).filter { $0.isKnown && $0.kind != .memberDropped }
+    return !known.isEmpty && known.allSatisfy(\.isDefault)
+  }
+
+  /// The grid, in which the controller manager and the scheduler share a row if their figures agree.
+  var grid: ReviewGrid {
+    var cells = rows.map(cells)
+    if let index = rows.firstIndex(where: { $0.failureClass == .scheduler }), index > 0,
+      rows[index - 1].failureClass == .controllerManager,
+      cells[index - 1].dropFirst().map(\.text) == cells[index].dropFirst().map(\.text),
+      (cells[index - 1] + cells[index]).allSatisfy({ $0.detail.isEmpty })
+    {
+      cells.remove(at: index)
+      cells[index - 1][0] = .init("controller manager, scheduler")
     }
+    return ReviewGrid(
+      kind: .components, headings: ["Component", "Instances", "Needed", "Can lose", "Failover"],
+      rows: cells.map { .init(cells: $0) })
+  }
+
+  private func cells(of row: Row) -> [ReviewGrid.Cell] {
+    let state = row.state
+    let none = ReviewGrid.Cell("–")
     guard state.total > 0 else {
-      let managed =
-        failureClass == .loadBalancer ? cluster.balancers.count { $0.kind != .nodeLocal } : 0
-      return managed == 0 ? nil : row("\(managed)", "–", "assumed up", "–")
+      let count = cluster.balancers.count { $0.kind != .nodeLocal }
+      return [.init(row.title), .init("\(count)"), none, .init("assumed up"), none]
     }
-    let members = failureClass == .etcdMember ? cluster.etcdClusters.flatMap(\.members) : []
+    let members = row.failureClass == .etcdMember ? cluster.etcdClusters.flatMap(\.members) : []
     let learners = members.count(where: \.isLearner)
     var instances = "\(state.total)"
     if case .amongFound = state.tolerance { instances += " found" }
     if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
     if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
-    switch state.tolerance {
-    case .down(let fault): return row(instances, "–", "down", "(\(fault.text))", isFatal: true)
-    case .unknown: return row(instances, "–", "unknown", time)
-    case .exact(let spare), .atMost(let spare), .amongFound(let spare):
-      return row(
-        instances, "\(state.up - spare)", spare == 0 ? "none" : state.tolerance.text,
-        time, isFatal: spare == 0)
-    }
-  }
-
-  /// Returns the sentences that say what the figures of a faulty cluster cover.
-  private static func scope(of working: Assessment) -> [String] {
-    let down = working.excludedServices.map(\.spoken)
-    guard !working.workingServices.isEmpty else {
-      return ["Every service is down, so the figures apply only once the cause is fixed."]
-    }
-    guard !down.isEmpty else {
-      return working.gone.isEmpty ? [] : ["These figures are for the machines that are still up."]
-    }
-    let up = Words.listed(working.workingServices.map(\.spoken))
-    return ["Already down: \(Words.listed(down)). The rest of this table covers only \(up)."]
-  }
-
-  private static func totals(_ assessment: Assessment) -> [String] {
-    guard !assessment.workingServices.isEmpty else { return [] }
-    if let reason = assessment.status(of: .controlPlane).reason {
-      return ["The fault tolerance is unknown: \(reason)."]
-    }
-    let sentences = machineAndDomainRows(assessment).map { row in
-      let title =
-        row.failureClass == .machine
-        ? machinesTitle : Words.plural(of: row.failureClass).capitalizedFirst
-      guard let figures = row.figures, figures.weakestCut != nil || !row.isUpperBound else {
-        return "\(title): unknown."
+    var figures: [ReviewGrid.Cell] =
+      switch state.tolerance {
+      case .down(let fault): [none, .init("down", detail: fault.text, .alarm)]
+      case .unknown: [none, .init("unknown")]
+      case .exact(let spare), .atMost(let spare), .amongFound(let spare):
+        [
+          .init("\(state.up - spare)"),
+          spare == 0 ? .init("none", .alarm) : .init(state.tolerance.text),
+        ]
       }
-      guard figures.weakestCut != nil else { return "\(title): any." }
-      return
-        "\(title): \(figures.guaranteed == 0 ? "none" : "\(row.isUpperBound ? "at most" : "any") \(figures.guaranteed)")."
+    figures.append(failoverCell(of: row))
+    let looksHealthy = !figures.contains { $0.tone == .alarm }
+    let hasError = errors.contains { cluster.component(atFaultIn: $0) == row.failureClass }
+    let title: ReviewGrid.Cell =
+      looksHealthy && hasError ? .init(row.title, detail: "has an error", .alarm) : .init(row.title)
+    return [title, .init(instances)] + figures
+  }
+
+  private func failoverCell(of row: Row) -> ReviewGrid.Cell {
+    let invocations = Component.electing.filter { $0.failureClass == row.failureClass }
+      .flatMap(cluster.invocations)
+    if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
+      return .init("no election", detail: "replicas conflict", .alarm)
     }
-    guard let outage = smallestOutage(assessment) else { return sentences }
-    let names = outage.map(Words.spoken).joined(separator: " plus ")
-    return sentences + ["Losing \(names) is enough for an outage."]
+    guard let failover = row.failover, failover.isKnown else { return .init("–") }
+    return .init(
+      failover.text(markingDefault: !hasOnlyDefaultTimes)
+        + (failover.kind == .memberDropped ? " to drop a dead member" : ""))
+  }
+
+  private static func title(ofBalancersIn cluster: Cluster) -> String {
+    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
+    let noun = Words.noun("load balancer", for: shared.count)
+    if !shared.contains(where: \.kind.isSelfHosted) { return "managed \(noun)" }
+    let vips = shared.compactMap(\.vip?.value).uniqued
+    return (shared.allSatisfy { $0.kind == .kubeVIP } ? "kube-vip" : noun)
+      + (vips.count == 1 ? " (VIP \(vips[0]))" : "")
   }
 
   private static func machineAndDomainRows(_ assessment: Assessment) -> [ToleranceRow] {
@@ -175,5 +193,19 @@ extension ComponentState.Fault {
     case .noRouteToAPI: "no route to the API"
     case .lostDependency(let dependency): dependency.failure
     }
+  }
+}
+
+extension Cluster {
+  /// Returns the component that a finding is about: the one whose flag it marks, or else that of its category.
+  fileprivate func component(atFaultIn finding: Finding) -> FailureClass? {
+    let owner = flagSets.first { set in
+      set.flags.contains { $0.nameSpan.union($0.valueSpan).overlaps(finding.span) }
+    }
+    let byCategory: [Category: FailureClass] = [
+      .quorum: .etcdMember, .etcdTiming: .etcdMember, .etcdEndpoints: .apiServer,
+      .apiServer: .apiServer, .pki: .apiServer, .loadBalancer: .loadBalancer,
+    ]
+    return owner?.component.failureClass ?? byCategory[finding.category]
   }
 }

@@ -27,17 +27,30 @@ package struct RequirementResult {
     assessment.requirements.map { RequirementResult($0, of: assessment) }
   }
 
+  static func grid(of results: [RequirementResult]) -> ReviewGrid {
+    let rows = results.map { result in
+      let tone: ReviewGrid.Tone =
+        result.status == .met ? .good : result.status == .notMet ? .alarm : .doubtful
+      return ReviewGrid.Row(
+        cells: [.init(result.text), .init(result.status.word, detail: result.detail, tone)])
+    }
+    return ReviewGrid(kind: .requirements, headings: ["Requirement", "Result"], rows: rows)
+  }
+
   init(_ outcome: RequirementOutcome, of assessment: Assessment) {
+    let cluster = assessment.cluster
     status = outcome.status
     switch outcome.kind {
     case .survive(let entry, let survival):
       let scope = entry.service == .controlPlane ? "" : " (\(entry.service.spoken))"
       id = "\(entry.service.rawValue)/\(Self.id(of: entry.failures))"
-      (text, detail) = ("survive \(Self.words(for: entry.failures))\(scope)", Self.detail(survival))
+      (text, detail) = (
+        "survive \(Self.words(for: entry.failures))\(scope)", Self.detail(survival, in: cluster)
+      )
     case .maintenance(let failures, let survival):
       id = "maintenance/\(Self.id(of: failures))"
       text = "survive \(Self.words(for: failures)) while a node is drained"
-      detail = Self.detail(survival)
+      detail = Self.detail(survival, in: cluster)
     case .availability(let limit, let expected):
       (id, text) = (
         "unavailability/\(limit)",
@@ -46,7 +59,7 @@ package struct RequirementResult {
       detail =
         expected.map { "expected: \(Self.minutes($0))" }
         ?? (status == .notMet
-          ? Self.detail(.fails(witness: [])) : assessment.status(of: .apiWrite).reason)
+          ? Self.detail(.fails(witness: []), in: cluster) : assessment.status(of: .apiWrite).reason)
         ?? "no failure rate under assumptions applies"
     case .takeover(let limit, let latest):
       let duration = GoDuration.format(limit)
@@ -72,12 +85,13 @@ package struct RequirementResult {
       .joined(separator: " plus ")
   }
 
-  private static func detail(_ survival: Assessment.Survival) -> String? {
+  private static func detail(_ survival: Assessment.Survival, in cluster: Cluster) -> String? {
     switch survival {
     case .survives: return nil
     case .unknown(let reason): return reason
     case .fails(let witness):
-      let losses = witness.map(Words.nameWithType).joined(separator: " plus ")
+      let losses = witness.map { cluster.title(of: $0) ?? Words.nameWithType($0) }.joined(
+        separator: " plus ")
       return witness.isEmpty ? "down even with no failure" : "down after losing \(losses)"
     }
   }

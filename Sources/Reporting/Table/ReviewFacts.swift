@@ -42,52 +42,6 @@ enum ReviewFacts {
     return facts
   }
 
-  /// Returns a sentence on the first fatal failure domain, or else on the domains whose loss leaves
-  /// no redundancy. Returns `nil` if neither exists, or if there is one domain or too many.
-  static func detail(_ assessment: Assessment) -> String? {
-    guard let level = assessment.cluster.mainLevel, assessment.status(of: .controlPlane) == .works
-    else { return nil }
-    let domains = assessment.elements(of: .domain(level))
-    guard (2...FailureMatrix.maxDomainRows).contains(domains.count) else { return nil }
-    if let first = domains.first(where: { assessment.afterFailing([$0])[.controlPlane] == .down }) {
-      let down = assessment.outcomes(afterFailing: [first]).first { $0.status == .down }
-      return "After the loss of \(Words.spoken(first)): \(down?.why ?? "")."
-    }
-    // This adds nothing if no machine failure is tolerated to begin with.
-    let machines = assessment.tolerance(of: .controlPlane, against: .machine)?.figures
-    let nodes = assessment.elements(of: .node)
-    let bare = domains.filter {
-      assessment.left(of: .controlPlane, among: nodes, afterFailing: [$0]) == 0
-    }
-    guard (machines?.guaranteed ?? 1) > 0, !bare.isEmpty else { return nil }
-    let names = Words.listed(bare.map(\.name), "or")
-    let which =
-      bare.count == domains.count
-      ? "any \(DomainType(level).noun)" : "\(DomainType(level).noun) \(names)"
-    return "After the loss of \(which), one more machine failure can cause an outage."
-  }
-
-  /// Returns caveats for the failure-domain types that the input does not mention.
-  static func unmentionedDomainCaveats(_ assessment: Assessment) -> [ReviewTable.Condition] {
-    let cluster = assessment.cluster
-    guard !assessment.isPartial, cluster.nodes.count > 1 else { return [] }
-    guard let level = cluster.levels.last else {
-      return [
-        (
-          "no failure domains are set, so machines may share a zone, rack or hypervisor",
-          confirmation: MissingFactHints.domains("zone", of: cluster)
-        )
-      ]
-    }
-    guard cluster.levels == ["zone"] || cluster.levels == ["region", "zone"] else { return [] }
-    return [
-      (
-        "machines in the same \(DomainType(level).noun) may share a rack or hypervisor",
-        confirmation: nil
-      )
-    ]
-  }
-
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
     let topology =
       etcd.name == nil
@@ -128,7 +82,9 @@ enum ReviewFacts {
     let isLocal = cluster.apiServers.allSatisfy { server in
       server.servers.members.allSatisfy { cluster.etcd.members[$0].node == server.node }
     }
-    if listed == 1, isLocal { return ", each uses its local etcd member" }
+    if listed == 1, isLocal {
+      return cluster.isEtcdAssumedLocal ? "" : ", each uses its local etcd member"
+    }
     if listed == total {
       let all = total == 1 ? "the only" : total == 2 ? "both" : "all \(total)"
       return ", each lists \(all) etcd \(Words.noun("member", for: total))"
@@ -146,22 +102,20 @@ enum ReviewFacts {
     }
     let workers = cluster.balancers.filter { $0.kind == .nodeLocal }
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
-    let balancers = ([balancerList(shared)] + [address]).compactMap(\.self).joined(separator: ", ")
+    let balancers = ([balancerList(shared, of: cluster)] + [address]).compactMap(\.self).joined(
+      separator: ", ")
     let label = shared.isEmpty ? "Clients" : "Load balancers"
     return (balancers.isEmpty ? [] : [(label, balancers)])
-      + (balancerList(workers).map { [("Worker proxies", $0)] } ?? [])
+      + (balancerList(workers, of: cluster).map { [("Worker proxies", $0)] } ?? [])
   }
 
   /// Returns a list such as `lb-1, lb-2 (haproxy)`, or `nil` if there are no load balancers.
-  private static func balancerList(_ balancers: [LoadBalancer]) -> String? {
+  private static func balancerList(_ balancers: [LoadBalancer], of cluster: Cluster) -> String? {
     var groups: [(kind: String, names: [String])] = []
     for balancer in balancers {
-      let kind = kind(of: balancer)
-      if let last = groups.indices.last, groups[last].kind == kind {
-        groups[last].names.append(balancer.name)
-      } else {
-        groups.append((kind, [balancer.name]))
-      }
+      let kind = balancer.kind == .kubeVIP && balancer.node != nil ? "" : kind(of: balancer)
+      if groups.last?.kind != kind { groups.append((kind, [])) }
+      groups[groups.count - 1].names.append(cluster.title(of: balancer))
     }
     return groups.isEmpty
       ? nil : groups.map { $0.names.joined(separator: ", ") + $0.kind }.joined(separator: ", ")
@@ -185,25 +139,31 @@ enum ReviewFacts {
 
   /// Returns the caveats on failover times and latency.
   static func timeCaveats(_ assessment: Assessment) -> [String] {
-    let events = assessment.timelineEvents
-    let shown: [TimelineEvent.Kind] = [
-      .etcdElection, .controllerManagerTakeover, .schedulerTakeover,
-    ]
-    let survives =
-      (assessment.tolerance(of: .controlPlane, against: .node)?.figures?.bestCase ?? 0) > 0
-    guard survives else { return [] }
-    let caveats = events.compactMap { event -> String? in
-      if event.needsBalancerConfig { return unknownTimeCaveat }
-      if event.time.isUnbounded {
-        return "the load balancer can keep trying a failed API server: \(event.setting)"
+    guard
+      (assessment.ofWorkingServices.tolerance(of: .controlPlane, against: .node)?.figures?.bestCase
+        ?? 0) > 0
+    else { return [] }
+    let caveats = assessment.timelineEvents.compactMap { event -> String? in
+      if event.needsBalancerConfig {
+        return assessment.cluster.balancers.isEmpty
+          ? nil : "the failover time of the API endpoint is unknown"
       }
-      let hasElection = event.kind != .etcdElection || assessment.cluster.etcd.voters.count > 2
-      return event.time == .unknown && shown.contains(event.kind) && hasElection
-        ? "a failover time is unknown: \(event.setting)" : nil
+      return event.time.isUnbounded
+        ? "the load balancer can keep trying a failed API server: \(event.setting)" : nil
     }
-    let latency =
-      "latency between sites is not modeled; `haplan explain timings` shows how to set etcd's timers for it"
-    return caveats.uniqued + (assessment.cluster.spansSites ? [latency] : [])
+    return caveats.uniqued
+      + (assessment.cluster.spansSites ? ["latency between sites is not modeled"] : [])
+  }
+
+  /// Returns the events that end a failover, each with its time and the setting behind it.
+  static func timeGrid(_ assessment: Assessment) -> ReviewGrid {
+    let hasBalancers = !assessment.cluster.balancers.isEmpty
+    let rows = assessment.timelineEvents.filter { hasBalancers || !$0.needsBalancerConfig }.map(
+      \.cells
+    ).uniqued.map { cells in
+      ReviewGrid.Row(cells: [cells[1], cells[0], cells[2]].map { .init($0) })
+    }
+    return ReviewGrid(kind: .times, headings: ["Event", "Time", "Depends on"], rows: rows)
   }
 
   /// The timings that a table prints.

@@ -1,99 +1,96 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
-/// The content of a design review table, independent of the output format.
+/// The content of a design review page, independent of the output format. It answers a reviewer's
+/// questions in order: is it highly available, what is wrong, where does it run, and what does a failure do.
 struct ReviewTable {
+  enum Block {
+    case grid(ReviewGrid)
+    case paragraph(String)
+    /// Labeled lines, with a title if they form a section.
+    case facts([ReviewFacts.Fact], title: String?)
+    case list([String], title: String)
+  }
+
   let name: String
-  let title: String
-  /// The summary block.
   let summary: Summary
   /// The grade that takes errors and requirements into account.
   let standing: VerdictLevel
-  let requirements: [RequirementResult]
-  /// A sentence on the state after a failure domain is lost.
-  let detail: String?
-  let facts: [ReviewFacts.Fact]
-  /// The topology that the tables assume when the input is incomplete: `with --control-planes 3`.
-  let ground: String?
-  let scenarios: ScenarioTable
-  /// `nil` if only part of the cluster is described, so that no figure would be reliable.
-  let components: ComponentTable?
-  let availability: [ReviewFacts.Fact]
-  /// The assumptions and unknowns that the summary does not mention.
-  let conditions: [String]
+  /// The sentences that qualify the verdict, in its paragraph.
+  let qualification: String
+  /// The rest of the page.
+  private(set) var blocks: [Block] = []
+  /// The matrix by service; `nil` unless the page has the details.
+  let scenarios: ScenarioTable?
 
-  static let conditionsTitle = "Caveats"
+  var title: String { "\(name): control plane fault tolerance" }
 
-  /// A missing or assumed fact, and the input that would confirm it, if there is one.
-  typealias Condition = (message: String, confirmation: String?)
-
-  /// A document is for reviewers, so it has no steps for its author.
-  init(_ assessment: Assessment, isDocument: Bool = false, name: String? = nil) {
-    let cluster = assessment.cluster
-    self.name = name ?? cluster.name
-    title = "\(self.name): control plane fault tolerance"
-    requirements = RequirementResult.all(of: assessment)
-    detail = cluster.failures.isEmpty ? ReviewFacts.detail(assessment) : nil
-    ground = assessment.typicalTopology?.words
+  init(_ assessment: Assessment, of report: TableReport, name: String? = nil) {
+    let review = report.reviews[assessment.cluster.name]
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
-    scenarios = ScenarioTable(evaluated.ofWorkingServices)
-    components = evaluated.isPartial ? nil : ComponentTable(evaluated)
-    facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
-    availability = assessment.availabilityFacts
-
-    var summary = assessment.summary
-    if summary.fix == nil { summary.fixSteps = ChangeSentence.fix(assessment) }
-    let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
-    standing = isOpen ? .open : summary.overallStanding
-    // The table of requirements comes first, and has these already.
-    summary.unmet = []
-    // The summary ends a long list by referring to this page, which lists the rest under Caveats.
+    let requirements = RequirementResult.all(of: assessment)
+    var summary = assessment.summaryWithoutFix
     summary.unknown.removeAll { if case .moreInputs = $0 { true } else { false } }
-    // The topology has a section of its own.
-    summary.found = nil
     summary.assumed += assessment.reviewAssumptions
-    var conditions: [Condition] = assessment.unknowns.compactMap { gap in
-      Self.mentions(summary, gap, of: assessment)
-        ? nil : (gap.message, gap.file ?? MissingFactHints.hint(for: gap, of: cluster))
-    }
-    if !summary.unknown.contains(.zones) {
-      conditions += ReviewFacts.unmentionedDomainCaveats(assessment)
-    }
-    if components != nil { conditions += ReviewFacts.timeCaveats(evaluated).map { ($0, nil) } }
-    if isDocument { summary.next = [] }
+    let errors = review?.findings.map(\.finding).filter { $0.severity == .error } ?? []
+    let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
+    let caveats = ReviewCaveats(assessment, summary: summary, components: components)
+    let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
+    self.name = name ?? assessment.cluster.name
     self.summary = summary
-    self.conditions = conditions.map { message, confirmation in
-      message + (confirmation.map { " (to confirm, provide \($0))" } ?? "")
+    standing = isOpen ? .open : summary.overallStanding
+    scenarios = report.isDetailed ? ScenarioTable(evaluated.ofWorkingServices) : nil
+    qualification = (caveats.opening + Self.outlook(assessment, summary, review)).joined(
+      separator: " ")
+
+    add(RequirementResult.grid(of: requirements))
+    add(review?.grid)
+    if let changes = review?.otherChanges { blocks.append(.paragraph("Fix: \(changes).")) }
+    let facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
+    if components == nil { add(facts, title: "Topology") }
+    add(components?.grid)
+    blocks += (components?.notes ?? []).map { .paragraph($0) }
+    add(PlacementTable(assessment.cluster).grid)
+    let fixed = review?.fixed.map { $0.typicalTopology?.assessment ?? $0 }
+    add(FailureTable(evaluated, fixed: fixed).grid)
+    add(assessment.availabilityFacts, title: "Availability")
+    add(caveats.closing, title: nil)
+    guard let scenarios else { return }
+    add(scenarios.grid)
+    blocks += scenarios.footnotes.map { .paragraph($0) }
+    if components != nil {
+      add(ReviewFacts.timeGrid(evaluated))
+      add(facts, title: "Topology")
     }
+    if !caveats.hints.isEmpty { blocks.append(.list(caveats.hints, title: "Notes for the author")) }
   }
 
-  private static func isAboutCount(_ gap: MissingFact) -> Bool {
-    gap.topic == .nodeCount || gap.topic == .members
+  private mutating func add(_ grid: ReviewGrid?) {
+    if let grid, !grid.rows.isEmpty { blocks.append(.grid(grid)) }
   }
 
-  /// Returns whether the summary already reports a gap, verbatim or by its topic.
-  private static func mentions(_ summary: Summary, _ gap: MissingFact, of assessment: Assessment)
-    -> Bool
+  private mutating func add(_ facts: [ReviewFacts.Fact], title: String?) {
+    if !facts.isEmpty { blocks.append(.facts(facts, title: title)) }
+  }
+
+  /// Returns the sentences on the present state, on the topology behind the figures, and on the lack of findings.
+  private static func outlook(
+    _ assessment: Assessment, _ summary: Summary, _ review: ClusterReview?
+  )
+    -> [String]
   {
-    if isAboutCount(gap), !assessment.cluster.conditions.isEmpty { return true }
-    let isAssumed = summary.assumed.contains { assumption in
-      switch assumption {
-      case .allEtcdEndpoints: gap.topic == .etcdEndpoints
-      case .datastoreStaysUp: gap.topic == .datastore
-      case .clientAccess(let own): own.message == gap.message
-      default: false
-      }
-    }
-    return isAssumed || Headline(assessment).reports(gap)
-      || summary.unknown.contains { unknown in
-        switch unknown {
-        case .input(let own): own.message == gap.message
-        case .nodeCount: gap.topic == .nodeCount
-        case .clientAccess, .endpoint: gap.topic == .clientAccess
-        case .tolerance(let level, _, let reason): gap.fact == level || reason == gap.message
-        default: false
-        }
-      }
+    let supposition =
+      assessment.cluster.isControlPlaneComplete
+      ? "an etcd member on each control-plane node" : "3 control-plane nodes"
+    let lines: [String?] = [
+      summary.now.flatMap { $0 == summary.headline ? nil : "Now: \($0)." },
+      summary.onceFixed.flatMap { review?.fixed == nil ? "Once fixed: \($0)." : nil },
+      assessment.typicalTopology.map { _ in "The figures below assume \(supposition)." },
+      summary.hypothetical.map { "In that case, \($0.text)." },
+      review?.grid.rows.isEmpty == true ? "No findings." : nil,
+    ]
+    return lines.compactMap(\.self)
   }
 }

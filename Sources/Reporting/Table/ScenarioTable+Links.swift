@@ -15,7 +15,7 @@ extension ScenarioTable {
     }
     let level = all.first?.domain.failureClass.name ?? ""
     func key(_ effect: (remark: String, outcomes: [MatrixOutcome])) -> String { "\(effect)" }
-    return rowsBetweenSites(all, of: assessment.cluster, services: services)
+    return (all.count == 3 ? rowsBetweenSites(of: assessment, services: services) : [])
       + effects.map(\.effect).uniqued(by: key).map { effect in
         let names = effects.filter { key($0.effect) == key(effect) }.map(\.name)
         return Row(
@@ -27,35 +27,18 @@ extension ScenarioTable {
       }
   }
 
-  /// Returns the rows for a cut link between two of three domains, which both still reach the third. Links
-  /// to a witness, and those between ordinary zones, have no row.
-  private static func rowsBetweenSites(_ all: [Isolation], of cluster: Cluster, services: [Service])
-    -> [Row]
-  {
-    let served = cluster.apiServers.compactMap(\.node).flatMap { cluster.nodes[$0].domains }
-    let sites = all.filter { site in
-      served.contains {
-        $0.level == site.domain.failureClass.name && $0.names.contains(site.domain.name)
-      }
-    }
-    guard all.count == 3, sites.count == 2 || cluster.spansSites else { return [] }
-    return sites.indices.flatMap { first in sites[(first + 1)...].map { [sites[first], $0] } }.map {
-      pair in
-      // The side of one site is the cluster without the other.
-      let sides = zip(pair, pair.reversed()).map { (name: $0.domain.name, status: $1.outside) }
-        .filter { $0.status[.etcdQuorum] != .down }
-      let outcomes = services.map {
-        service -> MatrixOutcome in
-        let down = sides.count { $0.status[service] == .down }
-        if down > 0 || sides.isEmpty { return down == sides.count ? .down : .mayFail }
-        return sides.allSatisfy { $0.status[service] == .works } ? .works : .unknown
-      }
+  /// Returns the rows for a cut link between two of three domains, which both still reach the third.
+  private static func rowsBetweenSites(of assessment: Assessment, services: [Service]) -> [Row] {
+    assessment.reviewedLinks.compactMap { one, other in
+      guard let effect = assessment.effect(of: .link(one, other)) else { return nil }
+      let quorum: MatrixOutcome = effect.sides.isEmpty ? .down : .works
       return Row(
-        title: "link between \(Words.listed(pair.map(\.domain.name)))", contents: "",
-        remark: sides.count == 1
-          ? "only the side of \(sides[0].name) is certain to reach the etcd leader"
+        title: "link between \(one.name) and \(other.name)", contents: "",
+        remark: effect.sides.count == 1
+          ? "only the side of \(effect.sides[0].name) is certain to reach the etcd leader"
           : "only clients on a side that reaches the etcd leader can write",
-        answers: outcomes.map { Answer(outcome: $0, footnoteMarker: "") })
+        answers: services.map { Answer(outcome: effect.outcomes[$0] ?? quorum, footnoteMarker: "") }
+      )
     }
   }
 

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The "failure scenarios" table: the status of each service after each failure.
+/// The matrix of the detailed table: the status of each service after each failure.
 struct ScenarioTable {
   /// The sections of the table, in display order.
   enum Group: CaseIterable {
@@ -34,7 +34,7 @@ struct ScenarioTable {
       switch outcome {
       case .works, .worksIfElsewhere: isDegraded ? "degraded" : "up"
       case .unknown: "unknown"
-      case .mayFail: "may fail"
+      case .mayFail: "down in some cases"
       case .down: isStuck ? "stuck" : "down"
       }
     }
@@ -50,8 +50,6 @@ struct ScenarioTable {
     let answers: [Answer]
     /// The scenarios that the row stands for; empty if they are not failures of elements.
     var choices: [FailureMatrix.Choice] = []
-
-    var details: String { [contents, remark].filter { !$0.isEmpty }.joined(separator: "; ") }
 
     /// Whether a missing fact could change a result.
     var isUncertain: Bool {
@@ -87,7 +85,8 @@ struct ScenarioTable {
     columnHeadings = columns.map(\.heading)
     func row(_ row: FailureMatrix.Row) -> Row {
       Row(
-        title: Self.title(row.failure), contents: Self.contents(row.failure),
+        title: Self.title(row.failure, in: assessment.cluster),
+        contents: Self.contents(row.failure),
         remark: Self.remark(row, assessment),
         answers: columns.map { column in
           let remark = Self.remark(column, row, assessment)
@@ -112,6 +111,26 @@ struct ScenarioTable {
     footnotes =
       zip(Self.footnoteMarkers, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
       + (hasOutage ? [Self.outageNote(assessment)] : [])
+  }
+
+  var grid: ReviewGrid {
+    let rows = groups.flatMap { group, rows in
+      [ReviewGrid.Row(cells: [.init(group.title)], isHeading: true)]
+        + rows.map { row in
+          let detail = [row.contents, row.remark].filter { !$0.isEmpty }.joined(separator: "; ")
+          let answers = row.answers.map { answer -> ReviewGrid.Cell in
+            let loss: ReviewGrid.Tone = group == .fatal ? .alarm : .bad
+            let isUp = answer.outcome == .works && !answer.isDegraded
+            return .init(
+              answer.word + answer.footnoteMarker,
+              answer.outcome.needsHighlight ? loss : isUp ? .good : .doubtful)
+          }
+          return ReviewGrid.Row(
+            cells: [.init(row.title, detail: detail, group == .fatal ? .alarm : .plain)] + answers,
+            mark: group == .fatal ? "x" : row.isUncertain ? "?" : nil)
+        }
+    }
+    return ReviewGrid(kind: .matrix, headings: ["Failure"] + columnHeadings, rows: rows)
   }
 
   private static func group(of row: FailureMatrix.Row) -> Group {
@@ -224,7 +243,8 @@ struct ScenarioTable {
     if row.outcomes.values.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
       let reasons = Set(elements.map { Words.left(assessment.aftermath(of: [$0])) })
-      return reasons.count == 1 ? reasons.first { $0 != "\(title(row.failure)) is down" } ?? "" : ""
+      return reasons.count == 1
+        ? reasons.first { $0 != "\(title(row.failure, in: assessment.cluster)) is down" } ?? "" : ""
     }
     let spare = row.left.filter { $0.count > 0 }
     let isSaid =
@@ -237,14 +257,17 @@ struct ScenarioTable {
     guard isSaid else { return "" }
     let more = spare.map { Words.counted($0.count, "more \(Words.noun(of: $0.kind))") }
     return spare.isEmpty
-      ? "no redundancy left" : "the cluster then survives the loss of \(Words.listed(more, "or"))"
+      ? "no redundancy left" : "can still lose \(Words.listed(more, "or"))"
   }
 
-  private static func title(_ failure: FailureMatrix.Failure) -> String {
+  private static func title(_ failure: FailureMatrix.Failure, in cluster: Cluster) -> String {
     switch failure {
+    case .any(_, let group)
+    where group.elements.count == 1 && cluster.title(of: group.elements[0]) != nil:
+      return "the only load balancer"
     case .any(let count, let group): return title(count, group)
     case .each(let elements, _):
-      let names = Words.listed(elements.map(\.name), "or")
+      let names = Words.listed(elements.map { cluster.title(of: $0) ?? $0.name }, "or")
       if case .domain(let level)? = elements.first?.failureClass {
         return "\(DomainType(level).noun) \(names)"
       }

@@ -69,6 +69,12 @@ package enum TableCheck {
     writtenTables(in: text).contains { $0.layout != .current }
   }
 
+  /// Returns whether the tables in the text were written with the details of `table -v`.
+  package static func hasDetails(_ text: String) -> Bool {
+    let title = ReviewGrid.Kind.matrix.rawValue
+    return text.contains("**\(title):**") || text.contains("class=\"part\">\(title)<")
+  }
+
   /// Returns whether the text has a table for each cluster in the report, and for no other.
   package static func hasSameClusters(_ text: String, _ report: TableReport) -> Bool {
     let titles = currentTitles(report)
@@ -92,7 +98,7 @@ package enum TableCheck {
     var edits = tables.compactMap { table -> (place: Range<String.Index>, text: String)? in
       let title = table.facts.lines.first.map { titles[$0] ?? $0 }
       return report.clusters.first { TableFacts.title($0) == title }.map { assessment in
-        (table.place, table.isHTML ? TableHTML.block(assessment) : TableMarkdown.block(assessment))
+        (table.place, (table.isHTML ? TableHTML.block : TableMarkdown.block)(assessment, report))
       }
     }
     if let first = tables.first, hasSameClusters(text, report),

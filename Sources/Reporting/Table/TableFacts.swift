@@ -103,13 +103,14 @@ enum Figures {
     return String(Fingerprints.hash(all).prefix(16))
   }
 
-  /// Returns the words that contain a digit, and the outcome words in table rows and in the totals.
+  /// Returns the words that contain a digit, and the outcome words in table rows and in the totals
+  /// of layouts up to 9.
   static func figures(of text: String, words: Set<String>) -> [String] {
     var found: [String] = []
     for line in text.split(whereSeparator: \.isNewline) {
       let isRow =
         line.hasPrefix("|") || line.hasPrefix("<t")
-        || line.hasSubstring("\(ComponentTable.machinesTitle): ")
+        || line.hasSubstring("Whole machines: ")
       var word = ""
       func end() {
         if word.utf8.contains(where: { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 })

@@ -22,7 +22,7 @@ package enum TableHTML {
     }
     let isAlone = clusters.count == 1
     let tables = clusters.enumerated().map {
-      ReviewTable($1.1, isDocument: true, name: comparison?.names[$0])
+      ReviewTable($1.1, of: reports[$1.0], name: comparison?.names[$0])
     }
     var parts = isAlone ? [] : [comparison?.markup(isLinked: true) ?? overview(tables)]
     for (index, ((source, assessment), table)) in zip(clusters, tables).enumerated() {
@@ -46,9 +46,9 @@ package enum TableHTML {
   }
 
   /// Returns one cluster's table with its comments, for embedding in a user's own page.
-  static func block(_ assessment: Assessment) -> String {
+  static func block(_ assessment: Assessment, of report: TableReport) -> String {
     TableFacts(assessment).wrapping(
-      section(ReviewTable(assessment, isDocument: true), assessment, isAlone: false, picture: ""))
+      section(ReviewTable(assessment, of: report), assessment, isAlone: false, picture: ""))
   }
 
   /// Returns the list of clusters, worst first, with links to their sections.
@@ -65,12 +65,13 @@ package enum TableHTML {
       + "<table class=\"list\"><tbody>\n\(rows.joined(separator: "\n"))\n</tbody></table>"
   }
 
-  /// Returns a cluster's headline, and the counts of its errors and unmet requirements.
+  /// Returns a cluster's headline, and whether it has errors or unmet requirements.
   private static func overviewLines(_ table: ReviewTable) -> [String] {
-    let unmet = table.requirements.count { $0.status == .notMet }
-    let counts = [(unmet, "unmet requirement"), (table.summary.errors.count, "error")]
-      .filter { $0.0 > 0 }.map { Words.counted($0, $1) }
-    return [table.summary.headline] + (counts.isEmpty ? [] : [counts.joined(separator: ", ")])
+    let summary = table.summary
+    let faults =
+      (summary.unmet.isEmpty ? [] : [Words.counted(summary.unmet.count, "unmet requirement")])
+      + (summary.errors.count > summary.unmet.count ? ["config errors"] : [])
+    return [summary.headline] + (faults.isEmpty ? [] : [faults.joined(separator: ", ")])
   }
 
   private static func section(
@@ -81,8 +82,6 @@ package enum TableHTML {
     let headline =
       table.summary.standing == .fatal ? "<span class=\"bad\">\(sentence)</span>" : sentence
     let version = assessment.cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? ""
-    let ground = table.ground.map { ", \(XMLText.escaped($0))" } ?? ""
-    func headerRow(_ text: String) -> String { "<\(part) class=\"part\">\(text)</\(part)>" }
     var lines = [
       """
       <header class="\(table.standing.rawValue)">\(HTMLPage.icon(table.standing))
@@ -90,107 +89,50 @@ package enum TableHTML {
       \(XMLText.escaped(version))</p><\(heading)>\(headline)</\(name)></div></header>
       """
     ]
-    if !picture.isEmpty { lines.append(picture) }
-    if !table.requirements.isEmpty { lines += requirements(table.requirements) }
-    if !table.summary.lines.isEmpty {
-      let items = table.summary.columnLines.map {
-        ($0.label.isEmpty ? "" : "<dt>\($0.label)</dt>") + "<dd>\(HTMLPage.prose($0.text))</dd>"
-      }
-      lines.append("<dl class=\"summary\">\(items.joined())</dl>")
+    if !table.qualification.isEmpty {
+      lines.append("<p class=\"why\">\(HTMLPage.prose(table.qualification))</p>")
     }
-    func list(_ facts: [ReviewFacts.Fact]) -> [String] {
+    if !picture.isEmpty { lines.append(picture) }
+    return (lines + table.blocks.flatMap { markup(of: $0, heading: part) }).joined(separator: "\n")
+  }
+
+  private static func markup(of block: ReviewTable.Block, heading: String) -> [String] {
+    func title(_ text: String) -> String { "<\(heading) class=\"part\">\(text)</\(heading)>" }
+    switch block {
+    case .grid(let grid): return [title(grid.kind.rawValue)] + markup(of: grid)
+    case .paragraph(let text): return ["<p class=\"notes\">\(HTMLPage.prose(text))</p>"]
+    case .list(let items, let name):
+      return [title(name), "<ul>\(items.map { "<li>\(HTMLPage.prose($0))</li>" }.joined())</ul>"]
+    case .facts(let facts, let name):
       let items = facts.map {
         "<dt>\(HTMLPage.text($0.label))</dt><dd>\(HTMLPage.prose($0.text))</dd>"
       }
-      return items.isEmpty ? [] : ["<dl class=\"facts\">\(items.joined())</dl>"]
+      return [name.map(title)].compactMap(\.self)
+        + ["<dl class=\"\(name == nil ? "summary" : "facts")\">\(items.joined())</dl>"]
     }
-    lines.append(headerRow(table.components == nil ? "Topology" : "Components\(ground)"))
-    lines += (table.components.map(components) ?? []) + list(table.facts)
-    // The picture says the same.
-    if let detail = table.detail, picture.isEmpty {
-      lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>")
-    }
-    if !table.scenarios.groups.isEmpty {
-      lines += [headerRow("Failure scenarios\(ground)")] + scenarios(table.scenarios)
-    }
-    if !table.availability.isEmpty {
-      lines += [headerRow("Availability")] + list(table.availability)
-    }
-    if !table.conditions.isEmpty {
-      let items = table.conditions.map { "<li>\(HTMLPage.prose($0))</li>" }.joined()
-      lines += [headerRow(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
-    }
-    return lines.joined(separator: "\n")
   }
 
-  // MARK: Tables
-
-  private static func headerRow(_ cells: [String]) -> String {
-    let cells = cells.map { "<th scope=\"col\">\(XMLText.escaped($0))</th>" }.joined()
-    return "<thead><tr>\(cells)</tr></thead>"
-  }
-
-  private static func requirements(_ results: [RequirementResult]) -> [String] {
-    let rows = results.map { result in
-      let (style, footnoteMarker) =
-        switch result.status {
-        case .met: ("", "✓")
-        case .notMet: (" class=\"no\"", "✕")
-        case .notProven: ("", "?")
-        }
-      let detail = result.detail.map { "<small>\(HTMLPage.text($0))</small>" } ?? ""
-      return "<tr><th scope=\"row\">\(HTMLPage.text(result.text))\(detail)</th>"
-        + "<td\(style)><i aria-hidden=\"true\">\(footnoteMarker)</i>\(result.status.word)</td></tr>"
-    }
-    return [
-      "<table class=\"rows required\">\(headerRow(["Requirement", "Result"]))<tbody class=\"alarm\">"
-    ] + rows + ["</tbody></table>"]
-  }
-
-  private static func scenarios(_ table: ScenarioTable) -> [String] {
-    var lines = ["<table class=\"rows\">\(headerRow(["Failure"] + table.columnHeadings))"]
-    for (group, rows) in table.groups {
-      let style = group == .fatal ? "alarm" : group == .multipleFailures ? "much" : "calm"
-      lines.append(
-        "<tbody class=\"\(style)\">\n<tr class=\"group\"><th colspan=\"\(table.columnHeadings.count + 1)\" scope=\"rowgroup\">"
-          + "\(group.title)</th></tr>")
-      for row in rows {
-        let small = row.details.isEmpty ? "" : "<small>\(HTMLPage.text(row.details))</small>"
-        lines.append(
-          "<tr><th scope=\"row\">\(HTMLPage.text(row.title))\(small)</th>"
-            + row.answers.map(cell).joined() + "</tr>")
+  private static func markup(of grid: ReviewGrid) -> [String] {
+    let headings = grid.headings.map { "<th scope=\"col\">\(XMLText.escaped($0))</th>" }.joined()
+    let rows = grid.rows.map { row in
+      guard !row.isHeading else {
+        return
+          "<tr class=\"group\"><th colspan=\"\(grid.headings.count)\">\(row.cells[0].text)</th></tr>"
       }
-      lines.append("</tbody>")
-    }
-    lines.append("</table>")
-    let notes = table.footnotes.map { "<p>\(HTMLPage.text($0))</p>" }.joined()
-    return lines + (notes.isEmpty ? [] : ["<div class=\"notes\">\(notes)</div>"])
-  }
-
-  private static func cell(_ answer: ScenarioTable.Answer) -> String {
-    let footnoteMarker =
-      switch answer.outcome {
-      case .works, .worksIfElsewhere: answer.isDegraded ? "!" : "✓"
-      case .unknown: "?"
-      case .mayFail, .down: "✕"
+      let hasSymbols = [.requirements, .failures, .matrix].contains(grid.kind)
+      let cells = row.cells.enumerated().map { index, cell in
+        let symbol: String? = [.good: "✓", .doubtful: "?", .bad: "✕", .alarm: "✕"][cell.tone]
+        let icon = symbol.map { hasSymbols && index > 0 ? "<i aria-hidden=\"true\">\($0)</i>" : "" }
+        let detail = cell.detail.isEmpty ? "" : "<small>\(HTMLPage.prose(cell.detail))</small>"
+        let style = cell.tone == .alarm || cell.tone == .bad ? " class=\"\(cell.tone)-result\"" : ""
+        let content = (icon ?? "") + HTMLPage.prose(cell.text) + detail
+        return index == 0
+          ? "<th scope=\"row\"\(style)>\(content)</th>" : "<td\(style)>\(content)</td>"
       }
-    return
-      "<td\(answer.outcome.needsHighlight ? " class=\"no\"" : "")><i aria-hidden=\"true\">\(footnoteMarker)</i>"
-      + "\(answer.word + answer.footnoteMarker)</td>"
-  }
-
-  private static func components(_ table: ComponentTable) -> [String] {
-    let rows = table.rows.map { row in
-      let cells = row.cells.enumerated().dropFirst().map {
-        "<td\(row.isFatal && $0 == 3 ? " class=\"none\"" : "")>\(HTMLPage.text($1))</td>"
-      }
-      return "<tr><th scope=\"row\">\(HTMLPage.text(row.cells[0]))</th>\(cells.joined())</tr>"
+      return "<tr>\(cells.joined())</tr>"
     }
-    return ["<table class=\"limits\">\(headerRow(ComponentTable.headings))<tbody>"] + rows
-      + [
-        "</tbody></table>",
-        "<p class=\"totals\">\(HTMLPage.text(table.totals.joined(separator: " ")))</p>",
-      ]
+    return ["<table class=\"\(grid.kind)\"><thead><tr>\(headings)</tr></thead><tbody>"] + rows
+      + ["</tbody></table>"]
   }
 
   // MARK: Provenance

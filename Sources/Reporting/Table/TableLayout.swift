@@ -23,9 +23,15 @@ struct TableLayout: Equatable {
   /// The words in table rows that the checksum covers along with the numbers. The list of a released
   /// layout must never change.
   var outcomeWords: Set<String> {
-    number == 1
-      ? ["works", "down", "lost", "any", "not", "worst"]
-      : ["up", "down", "may", "unknown", "any", "none", "met", "not", "proven"]
+    switch number {
+    case 1: ["works", "down", "lost", "any", "not", "worst"]
+    case 2...9: ["up", "down", "may", "unknown", "any", "none", "met", "not", "proven"]
+    default:
+      [
+        "up", "down", "some", "unknown", "unreachable", "fail", "off", "none", "met", "not",
+        "proven", "Error", "Warning",
+      ]
+    }
   }
 }
 

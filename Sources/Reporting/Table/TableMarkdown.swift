@@ -7,7 +7,7 @@ package enum TableMarkdown {
   /// Returns the report as UTF-8. Each table is enclosed in comments that `--check` uses to find it
   /// and compare its facts.
   package static func render(_ report: TableReport) -> [UInt8] {
-    var blocks = report.clusters.map { block($0) + "\n" }
+    var blocks = report.clusters.map { block($0, of: report) + "\n" }
     if report.clusters.count > 1 {
       blocks.insert(overview(report).joined(separator: "\n") + "\n", at: 0)
     }
@@ -15,8 +15,8 @@ package enum TableMarkdown {
   }
 
   /// Returns one cluster's table, including the enclosing comments.
-  static func block(_ assessment: Assessment) -> String {
-    TableFacts(assessment).wrapping(text(ReviewTable(assessment, isDocument: true)))
+  static func block(_ assessment: Assessment, of report: TableReport) -> String {
+    TableFacts(assessment).wrapping(text(ReviewTable(assessment, of: report)))
   }
 
   /// The header line of the overview in every release, by which `--update` recognizes it.
@@ -41,86 +41,52 @@ package enum TableMarkdown {
   }
 
   private static func text(_ table: ReviewTable) -> String {
-    var parts = [
-      ["## \(Markdown.escaped(table.title))"],
-      [Markdown.strong(Markdown.escaped(table.summary.sentence))],
+    let verdict = [
+      Markdown.strong(Markdown.escaped(table.summary.sentence)),
+      Markdown.prose(table.qualification),
     ]
-    if !table.requirements.isEmpty { parts.append(requirements(table.requirements)) }
-    if !table.summary.lines.isEmpty {
-      parts.append(
-        table.summary.lines.map {
-          "- \(Markdown.strong($0.label + ":")) \(Markdown.prose($0.text))"
-        })
+    let parts =
+      [
+        "## \(Markdown.escaped(table.title))",
+        verdict.filter { !$0.isEmpty }.joined(separator: " "),
+      ]
+      + table.blocks.flatMap(paragraphs)
+    return parts.joined(separator: "\n\n") + "\n"
+  }
+
+  private static func paragraphs(of block: ReviewTable.Block) -> [String] {
+    func section(_ title: String, _ items: [String]) -> [String] {
+      [Markdown.strong("\(title):"), items.map { "- \($0)" }.joined(separator: "\n")]
     }
-    if let ground = table.ground { parts.append([Markdown.strong(ground.capitalizedFirst + ":")]) }
-    func list(_ facts: [ReviewFacts.Fact]) -> [[String]] {
-      facts.isEmpty
-        ? []
-        : [
-          facts.map {
-            "- \(Markdown.strong(Markdown.escaped($0.label) + ":")) \(Markdown.escaped($0.text))"
-          }
-        ]
-    }
-    parts += (table.components.map(components) ?? []) + list(table.facts)
-    if let detail = table.detail { parts.append([Markdown.escaped(detail)]) }
-    if !table.scenarios.groups.isEmpty { parts.append(scenarios(table.scenarios)) }
-    if !table.scenarios.footnotes.isEmpty {
-      // Two trailing spaces make a line break, which the last line does not need.
-      let notes = table.scenarios.footnotes.map(Markdown.escaped)
-      parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
-    }
-    if !table.availability.isEmpty {
-      parts += [[Markdown.strong("Availability:")]] + list(table.availability)
-    }
-    if !table.conditions.isEmpty {
-      parts += [
-        [Markdown.strong(ReviewTable.conditionsTitle + ":")],
-        table.conditions.map { "- \(Markdown.prose($0))" },
+    switch block {
+    case .paragraph(let text): return [Markdown.prose(text)]
+    case .list(let items, let title): return section(title, items.map(Markdown.prose))
+    case .facts(let facts, let title):
+      let lines = facts.map { Markdown.prose("\($0.label): \($0.text)") }
+      return title.map { section($0, lines) } ?? lines
+    case .grid(let grid):
+      let rows = grid.rows.map { row in
+        row.isHeading
+          ? ["*\(row.cells[0].text)*"] + grid.headings.dropFirst().map { _ in "" }
+          : row.cells.map(text)
+      }
+      let lines = Markdown.grid(grid.headings.map(Markdown.escaped), rows)
+      let isDetail = grid.kind == .matrix || grid.kind == .times
+      return (isDetail ? [Markdown.strong("\(grid.kind.rawValue):")] : []) + [
+        lines.joined(separator: "\n")
       ]
     }
-    return parts.joined(separator: [""]).joined(separator: "\n") + "\n"
   }
 
-  private static func requirements(_ results: [RequirementResult]) -> [String] {
-    Markdown.grid(
-      ["Requirement", "Result"],
-      results.map { result in
-        let word = result.status == .met ? result.status.word : Markdown.strong(result.status.word)
-        return [
-          Markdown.escaped(result.text),
-          word + (result.detail.map { " (\(Markdown.escaped($0)))" } ?? ""),
-        ]
-      })
-  }
-
-  /// Returns the failure scenarios table, with a heading row for each section.
-  private static func scenarios(_ table: ScenarioTable) -> [String] {
-    let rows = table.groups.flatMap { group, rows -> [[String]] in
-      [["*\(group.title)*"] + table.columnHeadings.map { _ in "" }]
-        + rows.map { row in
-          let title = Markdown.escaped(row.title)
-          let details = row.details.isEmpty ? "" : ": " + Markdown.escaped(row.details)
-          return [(group == .fatal ? Markdown.strong(title) : title) + details]
-            + row.answers.map { answer in
-              let text = Markdown.escaped(answer.word + answer.footnoteMarker)
-              return group == .fatal && answer.outcome.needsHighlight ? Markdown.strong(text) : text
-            }
-        }
-    }
-    return Markdown.grid(["Failure"] + table.columnHeadings, rows)
-  }
-
-  private static func components(_ table: ComponentTable) -> [[String]] {
-    let rows = table.rows.map { row in
-      row.cells.map(Markdown.escaped).enumerated().map {
-        row.isFatal && $0 == 3 ? Markdown.strong($1) : $1
+  private static func text(of cell: ReviewGrid.Cell) -> String {
+    // A bar ends a cell even inside a code span.
+    func prose(_ text: String) -> String {
+      text.withCodeSpans(plain: Markdown.escaped) { code in
+        "`\(Visible.text(code).escaped { $0 == "|" ? "\\|" : nil })`"
       }
     }
-    return [
-      Markdown.grid(ComponentTable.headings, rows),
-      [Markdown.escaped(table.totals.joined(separator: " "))],
-    ]
+    return cell.joined(
+      cell.tone == .alarm ? Markdown.strong(prose(cell.text)) : prose(cell.text), detail: prose)
   }
 }
 

@@ -8,8 +8,12 @@ package struct TableReport {
   package let files: FileTexts
   /// The haplan version.
   package let version: String
+  /// The findings and the fix of each cluster, by name. Only the formats for reviewers need them.
+  package var reviews: [String: ClusterReview] = [:]
+  /// Whether a page also has the matrix by service, the failover times and the notes for the author.
+  package var isDetailed = false
 
-  /// The steps for the author, which Markdown and HTML leave out.
+  /// The steps for the author, which the table leaves out.
   package var nextSteps: [String] {
     clusters.flatMap { assessment in
       assessment.summaryWithoutFix.next.map { "\(assessment.cluster.name): \($0.text)" }

@@ -16,6 +16,8 @@ package struct TextGrid {
   private let indent: Int
   private let hasLabels: Bool
   private var rows: [[Cell]] = []
+  /// The characters that replace the indentation at the start of some rows, by row.
+  private var marks: [Int: String] = [:]
 
   /// With `hasLabels`, the first column is never wrapped.
   package init(on terminal: Terminal, indent: Int = 2, hasLabels: Bool = false) {
@@ -27,7 +29,8 @@ package struct TextGrid {
   private static let columnGap = 2
 
   /// Adds a row, which must have as many cells as the first.
-  package mutating func add(_ cells: [Cell]) {
+  package mutating func add(_ cells: [Cell], mark: String? = nil) {
+    marks[rows.count] = mark
     rows.append(cells.map { Cell(terminal.shown($0.text), $0.role) })
   }
 
@@ -83,8 +86,7 @@ package struct TextGrid {
   /// The rendered lines. Each row is as tall as its tallest cell.
   package var lines: [String] {
     let widths = widths
-    let lead = String(repeating: " ", count: indent)
-    return rows.flatMap { row -> [String] in
+    return rows.enumerated().flatMap { index, row -> [String] in
       let cells = zip(row, widths).map { Terminal.wrapped($0.text, $1) }
       return (0..<(cells.map(\.count).max() ?? 0)).map { line in
         let parts = columns.map { column in
@@ -92,6 +94,7 @@ package struct TextGrid {
           let blanks = String(repeating: " ", count: max(0, widths[column] - DisplayWidth.of(text)))
           return terminal.theme.paint(text, row[column].role) + blanks
         }
+        let lead = Terminal.padded(line == 0 ? marks[index] ?? "" : "", indent)
         return (lead + parts.joined(separator: String(repeating: " ", count: Self.columnGap)))
           .trimmedEnd
       }

@@ -22,6 +22,8 @@ package struct WhatIfReport {
     package var lostBalancers: String?
     /// The names to show in text for etcd members whose own names were generated.
     package let memberAliases: [String: String]
+    /// The plain names of the load balancers whose own names were generated.
+    package var titles: [Element: String] = [:]
     /// The assumptions that the result depends on, besides `ground`.
     package var assumed: [Assumption] = []
     /// The missing facts that could change the result.

@@ -133,10 +133,10 @@ package enum WhatIfText {
   private static func heading(_ entry: WhatIfReport.Entry) -> String {
     let failed = entry.failed.filter { !entry.maintained.contains($0) }
     let parts = [
-      failed.isEmpty ? nil : "without " + Words.listed(failed.map(Words.nameWithType)),
+      failed.isEmpty ? nil : "without " + Words.listed(failed.map(entry.name(of:))),
       entry.maintained.isEmpty
         ? nil
-        : "with " + Words.listed(entry.maintained.map(Words.nameWithType))
+        : "with " + Words.listed(entry.maintained.map(entry.name(of:)))
           + " in maintenance",
     ].compactMap(\.self)
     return ([entry.name] + parts).joined(separator: " ")
@@ -221,7 +221,7 @@ package enum WhatIfText {
     let open = entry.gap.map { "; there may be more (\($0))" } ?? ""
     var blocks = [.heading("\(heading(entry)): \(counted)\(open)")] + caveats(of: entry)
     for scenario in bad.prefix(maxScenarios) {
-      let names = scenario.failed.map(Words.nameWithType).joined(separator: " plus ")
+      let names = scenario.failed.map(entry.name(of:)).joined(separator: " plus ")
       blocks.append(
         .outage("losing \(names) takes down \(listed(scenario.stopped))", isSingle: !isPairs))
       if let first = scenario.services.first(where: { $0.service == scenario.stopped.first }) {
@@ -237,5 +237,11 @@ package enum WhatIfText {
   private static func listed(_ services: [Service]) -> String {
     services.count == Service.allCases.count
       ? "every service" : Words.listed(services.map(\.spoken))
+  }
+}
+
+extension WhatIfReport.Entry {
+  fileprivate func name(of element: Element) -> String {
+    titles[element] ?? Words.nameWithType(element)
   }
 }

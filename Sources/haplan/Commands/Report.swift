@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Fixing
 import HaplanKit
 import Reporting
 
@@ -36,14 +37,13 @@ struct Report: ParsableCommand {
   func run() throws {
     var request = input.request(live)
     request.options.survive = review.survive
-    let designs: [ReviewOptions.Design] =
-      try review.compare
-      ? review.designs(of: request)
-      : [request.read()].map { ("", request.options, $0, TableReporter.report(of: $0)) }
+    let designs = try review.compare ? review.designs(of: request) : [.init(request)]
     let inputs = designs.map { design in
-      (
-        table: design.table,
-        check: Checking.report(of: design.reading, options: design.options).mergingDuplicates,
+      let review = DesignReview(design.list, reading: design.reading, options: design.options)
+      var table = review.added(to: design.table)
+      table.isDetailed = true
+      return (
+        table: table, check: review.check,
         arguments: isStatic ? nil : design.options.whatIfArguments
       )
     }

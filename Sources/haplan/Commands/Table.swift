@@ -1,6 +1,8 @@
 import ArgumentParser
 import ClusterModel
+import Discovery
 import FaultTolerance
+import Fixing
 import HaplanKit
 import Reporting
 import SystemCalls
@@ -13,10 +15,11 @@ enum TableFormat: String, ExpressibleByArgument, CaseIterable {
 struct Table: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "table",
-    abstract: "Show which failures each service survives, as a table for a design review.",
+    abstract: "Show the findings and the effect of each failure, for a design review.",
     discussion: """
       EXAMPLES
         haplan table cluster.yaml
+        haplan table -v cluster.yaml                    add the details by service
         haplan table --summary clusters/                one row per cluster
         haplan table --compare stacked.yaml external.yaml
         haplan table -o markdown cluster.yaml >> design.md
@@ -96,17 +99,20 @@ struct Table: ParsableCommand {
       return try Output.deliver(
         render(comparison, format, request.terminal), to: request.outputFile)
     }
-    let reading = try request.read()
-    let report = TableReporter.report(
-      of: reading, jobs: request.options.jobs,
-      advises: check == nil && (format == .json || !summary && format != .csv && format != .openpsa)
-    )
-    if check == nil, !summary, update != nil || format == .markdown || format == .html {
-      for step in report.nextSteps { Output.notice(step) }
-    }
+    let list = Reading.gather(request.options)
+    let reading = Reading.read(list, options: request.options)
+    try request.requireInputs(reading)
+    lazy var designReview = DesignReview(list, reading: reading, options: request.options)
+    var report = TableReporter.report(
+      of: reading, jobs: request.options.jobs, advises: check == nil && format == .json)
+    report.isDetailed = request.isVerbose
+    let isForReview =
+      update != nil || check == nil && !summary && [.text, .markdown, .html].contains(format)
+    if isForReview || exact { report = designReview.added(to: report) }
+    if isForReview { for step in report.nextSteps { Output.notice(step) } }
     if let path = check ?? update {
-      let isCurrent = try checkOrUpdate(
-        TableDocument(at: path, report, reading, request.options), report)
+      let document = try TableDocument(at: path, report, request.options) { designReview.check }
+      let isCurrent = try checkOrUpdate(document, report)
       try Output.exitOnProblems(of: reading)
       if !isCurrent { throw ExitStatus.found }
       return

@@ -93,7 +93,7 @@ import Testing
     let check = try Haplan.run(["check", path]).stdout
     #expect(check.contains("Fix         m\(advice)"), "\(check)")
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
-    #expect(table.contains("m\(advice)"), "\(table)")
+    #expect(table.contains("M\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
     #expect(text.contains("move lb-2 from zone a to zone b"), "\(text)")
     #expect(text.contains("move master-2 from zone a to a third zone"))

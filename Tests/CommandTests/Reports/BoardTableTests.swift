@@ -13,7 +13,7 @@ import Testing
 
   private static func table(_ lines: String...) throws -> String {
     let spec = Specs.spec(named: "prod", lines.joined(separator: "\n  "))
-    return try run(["table", "c.yaml", "-o", "markdown"], ["c.yaml": spec]).stdout
+    return try run(["table", "-v", "c.yaml", "-o", "markdown"], ["c.yaml": spec]).stdout
   }
 
   private static func pair(advert: Int, check: String = "inter 2s fall 3") -> [String: String] {
@@ -57,7 +57,9 @@ import Testing
   @Test func `load balancers that were found but not listed have their figures`() throws {
     let table = try Self.run(["table", ".", "--merge", "-o", "markdown"], Self.pair(advert: 2))
       .stdout
-    #expect(table.contains("| load balancers | 2 found | 1 | 1 | 4–7 s (VIP) |"), "\(table)")
+    #expect(
+      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | 4–7 s (VIP) |"),
+      "\(table)")
   }
 
   /// In ARP mode kube-vip elects a leader without `vip_leaderelection`. Its default lease grew in v1.1.
@@ -84,7 +86,7 @@ import Testing
     let table = try Self.run(
       ["table", ".", "-o", "markdown"], ["nodes.txt": nodes, "vip.yaml": daemonSet]
     ).stdout
-    #expect(table.contains("\(time) (VIP, default)"), "\(table)")
+    #expect(table.contains("\(time) (VIP)") && table.contains("timings are defaults"), "\(table)")
   }
 
   @Test func `a slower VIP is a change, but not a regression`() throws {
@@ -114,7 +116,7 @@ import Testing
       "etcd: {topology: external, members: [\(members)]}")
     #expect(
       table.contains("| etcd (external) | 3 | 3 | **none** |")
-        && table.contains("| API servers | 3 | 1 | 2 |"), "\(table)")
+        && table.contains("| **API servers**: has an error | 3 | 1 | 2 |"), "\(table)")
   }
 
   @Test func `a cut link names the side that keeps working`() throws {

@@ -21,7 +21,7 @@ import Testing
 
   private static let components = [
     "etcd-member": "etcd", "api-server": "API servers", "controller-manager": "controller manager",
-    "scheduler": "scheduler", "load-balancer": "load balancers",
+    "scheduler": "scheduler", "load-balancer": "load balancer",
   ]
 
   @Test func `each cell equals the design's own table`() throws {
@@ -53,11 +53,25 @@ import Testing
     #expect(checked > 40)
   }
 
+  /// Returns the tolerances for machines and failure domains that a table records in its facts.
+  private static func tolerances(in table: String) -> [String: (count: Int, isBound: Bool)] {
+    let line = table.split(separator: "\n").first { $0.hasPrefix("control-plane works") } ?? ""
+    let all = line.matches(of: /, ([\w-]+) (at most )?(\d+) of/).map {
+      (String($0.1), (count: Int($0.3) ?? 0, isBound: $0.2 != nil))
+    }
+    return Dictionary(
+      uniqueKeysWithValues: all.filter { components[$0.0] == nil && $0.0 != "node" })
+  }
+
   private static func agrees(
     _ row: Comparison.Row, _ value: String, with own: String, _ assessment: Assessment
   ) -> Bool {
     func cells(_ type: String) -> [String] {
-      let line = own.split(separator: "\n").first { $0.hasPrefix("| \(components[type] ?? "?")") }
+      let line = own.split(separator: "\n").drop { !$0.hasPrefix("| Component") }.first { line in
+        let title = line.dropFirst().prefix { $0 != "|" }
+        return title.contains(components[type] ?? "?")
+          || type == "load-balancer" && title.contains("kube-vip")
+      }
       return line?.split(separator: "|").map { $0.trimmingCharacters(in: .whitespaces) }
         ?? Array(repeating: "", count: 5)
     }
@@ -70,12 +84,16 @@ import Testing
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
-    case "failover": return cells(type)[4] == value
+    case "failover":
+      // The table says only once that times are defaults, and has a dash for an unknown one.
+      let time = value.prefix { $0 != "(" }.trimmingCharacters(in: .whitespaces)
+      return cells(type)[4].hasPrefix(time == "unknown" ? "–" : time)
     case "smallestOutage":
-      let lost =
-        own.firstMatch(of: /Losing (.*) is enough/)?.1.components(separatedBy: " plus ") ?? []
-      let kind = lost.first?.split(separator: " ").dropLast().first ?? "machine"
-      return value.hasPrefix("\(lost.count) \(kind)")
+      let kind = value.drop { $0 != " " }.dropFirst().replacing(/s$/, with: "")
+      let types = ["machine"] + assessment.cluster.levels
+      let sizes = tolerances(in: own).filter { types.contains($0.key) }.mapValues { $0.count + 1 }
+      return value.hasPrefix("\(sizes.values.min() ?? 0) ")
+        && sizes[String(kind)] == sizes.values.min()
     case "availability", "downtime": return own.contains(value)
     case "requirement":
       return own.contains("| \(row.title) | \(value)")
@@ -93,11 +111,8 @@ import Testing
     case "tolerance" where components[type] != nil:
       return cells(type)[3] == (value == "any" ? cells(type)[1] : value == "0" ? "none" : value)
     default:
-      let title = type == "machine" ? "whole machines" : row.title
-      let words =
-        value.hasSuffix("0")
-        ? "none" : Int(value) == nil ? value.replacing("≤", with: "at most") : "any \(value)"
-      return own.lowercased().contains("\(title): \(words).")
+      let figure = tolerances(in: own)[type]
+      return figure.map { value == "\($0.isBound ? "≤ " : "")\($0.count)" } ?? (Int(value) == nil)
     }
   }
 }

@@ -51,7 +51,7 @@ import Testing
       #expect(check.unprovenCount >= unproven, item.comment)
 
       let page = String(decoding: ReportHTML.render(table, check), as: UTF8.self)
-      #expect(page.ranges(of: "</i>not met</td>").count == unmet, item.comment)
+      #expect(page.ranges(of: "</i>not met<").count == unmet, item.comment)
       let fails = check.findings.contains {
         $0.severity == .error && $0.cluster == item.cluster?.name
       }

@@ -34,7 +34,7 @@ import Testing
       ("kube-apiserver", "API servers", "api-server", "api-write"),
       ("kube-controller-manager", "controller manager", "controller-manager", "reconciliation"),
       ("kube-scheduler", "scheduler", "scheduler", "scheduling"),
-      ("haproxy", "load balancers", "load-balancer", "api-write"),
+      ("haproxy", "load balancer", "load-balancer", "api-write"),
     ]
 
   private static let startupErrors = [
@@ -45,7 +45,8 @@ import Testing
 
   /// Compares the rows with the JSON, and returns the "Can lose" cell of each program.
   private func verifiedCells(of item: LawCase) throws -> [String: String] {
-    let report = TableReporter.report(of: item.reading)
+    var report = TableReporter.report(of: item.reading)
+    report.isDetailed = true
     let json = Data(TableJSON.form(report.files).render(report))
     let cluster = try #require(JSONDecoder().decode(Report.self, from: json).clusters.first)
     let services = cluster.now?.services ?? cluster.services
@@ -56,17 +57,18 @@ import Testing
       .map { $0.dropFirst(2).dropLast(2).components(separatedBy: " | ") }
     var cells: [String: String] = [:]
     for component in Self.components {
-      guard let row = rows.first(where: { $0.count == 5 && $0[0].hasPrefix(component.title) })
+      guard let row = rows.first(where: { $0.count == 5 && $0[0].contains(component.title) })
       else { continue }
-      cells[component.program] = row[3]
-      #expect((row[3] == "down") == row[4].hasPrefix("("), "only a fault has a reason: \(comment)")
+      cells[component.program] = String(row[3].prefix { $0 != ":" })
+      #expect(
+        row[3].hasPrefix("down") == row[3].contains(": "), "only a fault has a reason: \(comment)")
       guard working.contains(where: { $0.name == component.service }) else { continue }
       let least = working.flatMap(\.tolerance)
         .filter { $0.class == component.type && $0.weakestCut != nil }.compactMap(\.guaranteed)
         .min()
       #expect(row[3] == least.map { $0 == 0 ? "none" : "\($0)" }, "\(row) \(comment)")
     }
-    let headings = rows.first { $0[0] == "Failure" } ?? []
+    let headings = rows.first { $0[0] == "Failure" && $0[1] != "Result" } ?? []
     #expect(headings.isEmpty == working.isEmpty, comment)
     for (heading, service) in [("API writes", "api-write"), ("Scheduling", "scheduling")] {
       #expect(headings.contains(heading) == working.contains { $0.name == service }, comment)

@@ -8,9 +8,9 @@ import Testing
 /// Tests that sentences and rows claim no more than is known.
 @Suite struct ReviewSentenceTests {
   private func lines(_ cluster: Cluster) -> [String] {
-    let entry = Assessment(cluster)
-    let bytes = TableText.render(
-      TableReport(clusters: [entry], files: []), on: Terminal(width: 200))
+    var report = TableReport(clusters: [Assessment(cluster)], files: [])
+    report.isDetailed = true
+    let bytes = TableText.render(report, on: Terminal(width: 200))
     return String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { String($0) }
   }
 
@@ -36,18 +36,18 @@ import Testing
   /// master-3 could be in either zone, and losing that zone would then lose quorum.
   @Test func `zone survival is qualified when a machine has no zone`() {
     let lines = lines(SampleCluster.stacked(zones: ["a", "b", nil]))
-    let row = lines.first { $0.hasPrefix("? zone a or b (loses 1 control-plane node)") }
+    let row = lines.first { $0.hasPrefix("? zone a or b: loses 1 control-plane node") }
     #expect(row?.hasSubstring("up¹") == true)
     #expect(lines.contains { $0.hasPrefix("  ¹ Unless a machine whose location is unknown") })
     #expect(
-      lines.contains { $0.hasSuffix("zone tolerance (master-3 has no zone)") })
+      lines.joined().hasSubstring("zone tolerance (master-3 has no zone)"))
   }
 
   /// Footnotes are numbered from 1, whichever ones apply.
   @Test func `footnotes are numbered in order of use`() {
     let lines = lines(SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]))
     #expect(lines.contains { $0.hasPrefix("  ¹ Kubelets cannot reach the API") })
-    #expect(lines.contains { $0.hasPrefix("x lb-1, the only load") && $0.hasSubstring("DOWN¹") })
+    #expect(lines.contains { $0.hasPrefix("x lb-1, the only load") && $0.hasSubstring("down¹") })
   }
 
   /// With nine nodes spread 3-3-3, losing a zone plus a node leaves 5 of 9, exactly the quorum.
@@ -65,10 +65,10 @@ import Testing
     let one = [
       Requirements.Failures(className: "zone", count: 1), .init(className: "node", count: 1),
     ]
-    #expect(row(nine, one)?.hasSuffix("  no redundancy left") == true)
+    #expect(row(nine, one)?.hasSubstring(": no redundancy left") == true)
     #expect(
-      row(["a", "b", "c", "d", "e", "f", "g"], one)?.hasSuffix(
-        "  the cluster then survives the loss of 1 more control-plane node") == true)
-    #expect(row(["a", "b", "c"], one)?.hasSuffix("may fail") == true)
+      row(["a", "b", "c", "d", "e", "f", "g"], one)?.hasSubstring(
+        ": can still lose 1 more control-plane node") == true)
+    #expect(row(["a", "b", "c"], one)?.hasSuffix("down in some cases") == true)
   }
 }

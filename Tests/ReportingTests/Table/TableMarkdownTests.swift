@@ -7,9 +7,9 @@ import Testing
 
 @Suite struct TableMarkdownTests {
   private func rendered(_ cluster: Cluster) -> String {
-    let entry = Assessment(cluster)
-    return String(
-      decoding: TableMarkdown.render(TableReport(clusters: [entry], files: [])), as: UTF8.self)
+    var report = TableReport(clusters: [Assessment(cluster)], files: [])
+    report.isDetailed = true
+    return String(decoding: TableMarkdown.render(report), as: UTF8.self)
   }
 
   /// Returns the cells of the row with this title.
@@ -28,9 +28,6 @@ import Testing
         "<!-- haplan table v10 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
-    #expect(
-      text.hasSubstring(
-        "\nWhole machines: any 1. Zones: none. Losing zone a is enough for an outage.\n"))
     let stops = ["down", "down", "down"]
     let expected = [
       ["*Single points of failure*"],
@@ -40,7 +37,7 @@ import Testing
         + stops.map { "**\($0)**" },
       ["*Survived*"],
       [
-        "zone b: loses 1 control-plane node; the cluster then survives the loss of 1 more load balancer",
+        "zone b: loses 1 control-plane node; can still lose 1 more load balancer",
         "up", "up¹", "up",
       ],
       ["any 1 control-plane node", "up", "up¹", "up"],
@@ -48,9 +45,11 @@ import Testing
       ["*Multiple failures not survived*"],
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
       ["1 control-plane node while another is in maintenance"] + stops,
-      ["etcd (stacked)", "3", "2", "1", "up to 2 s (default)"],
-      ["API servers", "3", "1", "2", "unknown"],
-      ["load balancers", "2", "1", "1", "unknown (VIP)"],
+      ["etcd (stacked)", "3", "2", "1", "up to 2 s"],
+      ["API servers", "3", "1", "2", "–"],
+      ["Zone a", "**down**: no quorum"],
+      ["Any 1 machine, or zone b", "up, with no redundancy left"],
+      ["Both load balancers", "API unreachable"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
     #expect(text.hasSubstring("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
@@ -64,25 +63,23 @@ import Testing
   @Test func `external etcd in three zones is described`() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
-    #expect(
-      text.hasSubstring(
-        "Whole machines: any 2. Zones: any 1. Losing zone a plus zone b is enough for an outage."))
-    #expect(text.hasSubstring("**API servers:** each lists all 5 etcd members"))
+    #expect(text.hasSubstring("API servers: each lists all 5 etcd members"))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
     let expected = [
       ["any 2 machines"] + works, ["any 3 etcd hosts"] + stops,
       ["all 3 control-plane nodes"] + stops,
       [
-        "zone a or b: loses 1 control-plane node and 2 etcd members; the cluster then survives the loss of 1 more control-plane node"
+        "zone a or b: loses 1 control-plane node and 2 etcd members; can still lose 1 more control-plane node"
       ] + works,
       [
-        "zone c: loses 1 control-plane node and 1 etcd member; the cluster then survives the loss of 1 more etcd host or "
+        "zone c: loses 1 control-plane node and 1 etcd member; can still lose 1 more etcd host or "
           + "1 more control-plane node"
       ] + works,
       ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
-      ["etcd (external)", "5", "3", "2", "up to 40 s"],
-      ["API servers", "3", "1", "2", "unknown"],
+      ["etcd (external)", "5", "3", "2", "up to 40 s to drop a dead member"],
+      ["Any 2 machines or any 1 zone", "up, with no redundancy left"],
+      ["Any 3 etcd hosts", "down: no quorum"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
     #expect(!text.hasSubstring("*Single points of failure*"))
@@ -114,16 +111,19 @@ import Testing
 
   @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
-    #expect(text.hasSubstring("Zones: at most 1."))
-    #expect(text.hasSubstring("- **Unknown:** zone tolerance (master-3 has no zone)"))
+    #expect(text.hasSubstring("| up, unless it also has a machine whose location is unknown |"))
+    #expect(
+      text.hasSubstring("This verdict is uncertain. Unknown: zone tolerance (master-3 has no zone)")
+    )
   }
 
   /// The assumed topology is stated above the tables, and the recorded facts stay unknown.
   @Test func `a partial view is evaluated with a typical topology`() throws {
     let text = rendered(SampleCluster.lone())
-    #expect(text.hasSubstring("**etcd:** member count unknown (at least 1)"))
+    #expect(text.hasSubstring("etcd: member count unknown (at least 1)"))
     #expect(!text.hasSubstring("**Next:**"))
-    let ground = try #require(text.rangeOfSubstring("**With --control-planes 3:**"))
+    let ground = try #require(
+      text.rangeOfSubstring("The figures below assume 3 control-plane nodes."))
     #expect(!text[..<ground.lowerBound].hasSubstring("|"))
     #expect(row("etcd (stacked)", text)?[1...3] == ["3", "2", "1"])
     #expect(text.hasSubstring("\ncontrol-plane unknown\n"))
@@ -143,7 +143,8 @@ import Testing
         ], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
     }
     let title = "any 1 zone plus 1 node"
-    #expect(row(title, rendered(cluster)) == [title, "may fail", "may fail", "may fail"])
+    #expect(
+      row(title, rendered(cluster)) == [title] + repeatElement("down in some cases", count: 3))
   }
 
   /// A `|` and a combining mark form one character, but the `|` would still end the cell.

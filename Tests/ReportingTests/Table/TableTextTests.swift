@@ -25,8 +25,7 @@ import Testing
     _ width: Int
   ) {
     func words(_ text: String) -> [Substring] {
-      text.split { $0 == "\n" || $0 == " " || $0 == "(" || $0 == ")" || $0 == ";" }
-        .filter { !$0.hasPrefix("--") }
+      text.split { $0 == "\n" || $0 == " " }
     }
     let text = rendered(Self.two, on: Terminal(width: width))
     for line in text.split(separator: "\n") {
@@ -35,38 +34,34 @@ import Testing
     #expect(words(text).sorted() == words(rendered(Self.two)).sorted())
   }
 
-  /// On a narrow terminal, the statuses go below the failure.
-  @Test func `a narrow terminal puts the statuses below the failure`() {
+  @Test func `a narrow terminal gets a line for each cell of a wide table`() {
     let lines = rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n")
     for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
-    let place = lines.firstIndex(of: "x zone a")
-    #expect(place.map { lines[$0 + 1] } == "    DOWN        DOWN        DOWN")
+    let place = lines.firstIndex(of: "  API servers")
+    #expect(place.map { lines[$0 + 1] } == "    Instances: 3")
   }
 
   @Test func `single points of failure are marked`() {
     let marked = rendered(Self.two).split(separator: "\n").filter { $0.hasPrefix("x") }
     #expect(
-      marked == [
-        "x two: survives the loss of any 1 machine, but not of zone a",
-        "x zone a                                 DOWN        DOWN        DOWN",
+      marked.map { $0.split(separator: " ").joined(separator: " ") } == [
+        "x two: survives the loss of any 1 machine, but not of zone a", "x Zone a down: no quorum",
       ])
   }
 
-  /// Statuses align with their headings, even after a name with wide characters.
+  /// Results align with their heading, even after a name with wide characters.
   @Test func `columns are aligned`() {
     let lines = rendered(Self.two).split(separator: "\n").map { Array($0.unicodeScalars) }
-    func column(_ word: String, _ line: [Unicode.Scalar]) -> Int? {
+    func column(_ word: String) -> Int? {
       let word = Array(word.unicodeScalars)
-      let start = line.indices.first { line[$0...].starts(with: word) }
-      return start.map { line[..<$0].reduce(0) { $0 + DisplayWidth.of($1) } }
+      return lines.firstResult { line in
+        let start = line.indices.first { line[$0...].starts(with: word) }
+        return start.map { line[..<$0].reduce(0) { $0 + DisplayWidth.of($1) } }
+      }
     }
-    let head = lines.compactMap { column("API writes  Scheduling", $0) }.first
-    #expect(head == 41)
-    for line in lines where column("down        down", line) != nil {
-      #expect(column("down", line) == head)
-    }
-    let wide = lines.first { $0.starts(with: "  zone 日本".unicodeScalars) }
-    #expect(wide.flatMap { column("up", $0) } == head)
+    #expect(column("RESULT") != nil)
+    #expect(
+      ["down: no", "up, with no", "API unreachable"].allSatisfy { column($0) == column("RESULT") })
   }
 
   @Test func `several clusters begin with their verdicts`() {
@@ -84,16 +79,15 @@ import Testing
   @Test func `color is used only when requested`() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))
-    #expect(text.hasSubstring("\u{1B}[1;31mDOWN\u{1B}[0m"))
-    #expect(text.hasSubstring("\nx \u{1B}[1;31mzone a\u{1B}[0m"))
+    #expect(text.hasSubstring("\u{1B}[1;31mdown: no quorum\u{1B}[0m"))
+    #expect(text.hasSubstring("\nx Zone a"))
   }
 
   @Test func `an ASCII terminal gets ASCII symbols`() {
     let cluster = SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"])
     let text = rendered(cluster, on: Terminal(isASCII: true))
     #expect(text.utf8.allSatisfy { $0 < 0x80 })
-    #expect(
-      text.hasSubstring("up(1)") && text.hasSubstring("13-24 s") && text.hasSubstring("at most 1"))
+    #expect(text.hasSubstring("13-24 s"))
   }
 
   @Test func twoDigitsOfAvailability() {

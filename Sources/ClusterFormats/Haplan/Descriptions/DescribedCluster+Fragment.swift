@@ -141,6 +141,7 @@ extension DescribedCluster {
       part.balancers = list.machines.enumerated().map { index, machine in
         var fact = LoadBalancerFact(
           name: machine.label?.value ?? list.role.placeholder(at: index), span: machine.span)
+        fact.isUnnamed = machine.label == nil
         fact.complete(with: machine.balancer.completed(by: shared))
         // One address in front of several load balancers is their VIP.
         if list.machines.count > 1 { fact.vip = fact.vip ?? shared.address }
@@ -155,6 +156,7 @@ extension DescribedCluster {
       ?? shared.backends?.span
     {
       part.balancers = [LoadBalancerFact(name: "lb-1", span: span)]
+      part.balancers[0].isUnnamed = true
       if shared.kind?.value == .cloud {
         part.balancers[0].domains = description.spreads.filter {
           $0.role == .balancers && !$0.isCounted

@@ -275,6 +275,7 @@ struct ClusterSpecReader {
     let slots = counted(node, "loadBalancers")?.slots ?? []
     part.balancers = slots.enumerated().map { index, slot in
       var fact = LoadBalancerFact(name: "lb-\(index + 1)", span: slot.span)
+      fact.isUnnamed = true
       fact.kind = node["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
       fact.vip = node.located("vip")
       fact.domains = slot.domains

@@ -29,32 +29,27 @@ package enum CheckHTML {
     return Array(HTMLPage.page(title: "haplan check", body: body).utf8)
   }
 
-  /// Returns a heading, the problems, and the findings by severity; empty if there are none. Help
-  /// that the page has given as `advice` is not repeated.
+  /// Returns a heading, the problems, and the findings by severity; empty if there are none.
   static func part(
     _ heading: String, _ title: String, _ problems: [ProblemReport.Problem],
-    _ findings: [Finding], _ files: FileTexts, besides advice: String? = nil
+    _ findings: [Finding], _ files: FileTexts
   ) -> String {
     guard !problems.isEmpty || !findings.isEmpty else { return "" }
     let sections =
       problems.map { section($0, files) }
       + [Severity.error, .warning, .note].flatMap { severity in
         findings.filter { $0.severity == severity }.map {
-          section($0.withoutRepeatedHelp, files, besides: advice)
+          section($0.withoutRepeatedHelp, files)
         }
       }
     return "<\(heading) class=\"part\">\(title)</\(heading)>\n\(sections.joined())"
   }
 
-  private static func section(_ finding: Finding, _ files: FileTexts, besides advice: String?)
+  private static func section(_ finding: Finding, _ files: FileTexts)
     -> String
   {
     let notes = finding.allNotes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
-    let help =
-      finding.help.flatMap {
-        advice?.hasSubstring($0) == true
-          ? nil : "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n"
-      } ?? ""
+    let help = finding.help.map { "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n" } ?? ""
     let fixes = finding.fixes.map { fix in
       let lines = FixDiff.lines(fix.edits, files: files, theme: .plain, indent: "")
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"

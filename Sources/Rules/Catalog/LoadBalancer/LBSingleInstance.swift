@@ -54,7 +54,9 @@ struct LBSingleInstance: Rule {
     else { return [] }
     if balancer.kind == .kubeVIP, balancer.node == nil, cluster.apiServers.count >= 2 { return [] }
     var violation = Violation(
-      "\(balancer.name) is the only load balancer, so it is a single point of failure",
+      balancer.isUnnamed && balancer.node == nil
+        ? "there is only one load balancer, so it is a single point of failure"
+        : "\(cluster.title(of: balancer)) is the only load balancer, so it is a single point of failure",
       at: balancer.span)
     violation.label =
       cluster.apiServers.count >= 2

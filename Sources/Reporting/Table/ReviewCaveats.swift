@@ -1,0 +1,107 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// The assumptions and unknowns of a review page, each of which appears once.
+struct ReviewCaveats {
+  /// The sentences that follow the verdict.
+  private(set) var opening: [String] = []
+  /// The labeled clauses that end the page.
+  private(set) var closing: [ReviewFacts.Fact] = []
+  /// The inputs that would settle an assumption or an unknown, and other notes for the author.
+  private(set) var hints: [String] = []
+
+  /// `components` is `nil` if the input covers only a part of the cluster.
+  init(_ assessment: Assessment, summary: Summary, components: ComponentTable?) {
+    let cluster = assessment.cluster
+    let evaluated = assessment.typicalTopology?.assessment ?? assessment
+    let gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
+    let localEtcd = gaps.filter { $0.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal }
+    var assumed = summary.assumed.map(\.text)
+    if !localEtcd.isEmpty { assumed.append("each API server uses its local etcd member") }
+    if cluster.levels.isEmpty, cluster.nodes.count > 1, !assessment.isPartial,
+      !summary.unknown.contains(.zones)
+    {
+      assumed.append("machines share no zone, rack or hypervisor")
+      hints.append(MissingFactHints.domains("zone", of: cluster))
+    }
+    if components?.hasOnlyDefaultTimes == true { assumed.append("timings are defaults") }
+    hints += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
+    let times = components == nil ? [] : evaluated.timelineEvents
+    if times.contains(where: \.needsBalancerConfig) {
+      hints.append("the load balancers' config, which a spec lists under `sources`")
+    }
+    hints = hints.uniqued.map { "For a more certain result, provide \($0)." }
+    if cluster.levelsWidestFirst.last == "zone" {
+      hints.append(
+        "Machines in the same zone may share a rack or hypervisor, which is not modeled.")
+    }
+    let unread = cluster.stated.unreadKeys
+    let harmless = unread.filter { $0.concern == nil }.map(\.name.value)
+    if !harmless.isEmpty { hints.append("Not read: \(Words.truncated(harmless, after: 6)).") }
+
+    let doubtful = unread.filter { $0.concern != nil }.map(\.name.value)
+    let doubts = Self.labeled([
+      ("Unknown", summary.unknown.map(\.text)),
+      ("Not read", doubtful.isEmpty ? [] : [Words.truncated(doubtful, after: 6)]),
+      ("Source", [summary.source].compactMap(\.self)),
+    ])
+    let isUncertain = summary.standing == .open
+    if isUncertain {
+      let isClaim = assessment.machineTolerance != nil || assessment.isEtcdOnly
+      opening = (isClaim ? ["This verdict is uncertain."] : []) + doubts.map { "\($0): \($1)" }
+    }
+    // The placement shows the machines that lack a failure domain.
+    let others = gaps.filter { !localEtcd.contains($0) && !cluster.levels.contains($0.fact) }.map(
+      \.message
+    ).uniqued
+    closing =
+      Self.labeled([("Assumed", assumed)]) + (isUncertain ? [] : doubts)
+      + Self.labeled([
+        ("Not checked", summary.notChecked.map(\.text)),
+        ("Caveats", others + (components == nil ? [] : ReviewFacts.timeCaveats(evaluated))),
+      ])
+  }
+
+  private static func labeled(_ lists: [(String, [String])]) -> [ReviewFacts.Fact] {
+    lists.filter { !$1.isEmpty }.map { ($0, $1.joined(separator: "; ") + ".") }
+  }
+
+  /// Returns whether the summary already reports a gap, verbatim or by its topic.
+  private static func mentions(_ summary: Summary, _ gap: MissingFact, of assessment: Assessment)
+    -> Bool
+  {
+    let isAboutCount = gap.topic == .nodeCount || gap.topic == .members
+    if isAboutCount, !assessment.cluster.conditions.isEmpty { return true }
+    let isAssumed = summary.assumed.contains { assumption in
+      switch assumption {
+      case .allEtcdEndpoints: gap.topic == .etcdEndpoints
+      case .datastoreStaysUp: gap.topic == .datastore
+      case .clientAccess(let own): own.message == gap.message
+      case .guess:
+        gap.topic == nil && assessment.cluster.stated.guesses.contains { $0.span == gap.span }
+      default: false
+      }
+    }
+    return isAssumed || Headline(assessment).reports(gap)
+      || summary.unknown.contains { unknown in
+        switch unknown {
+        case .input(let own): own.message == gap.message
+        case .nodeCount: gap.topic == .nodeCount
+        case .clientAccess, .endpoint: gap.topic == .clientAccess
+        case .tolerance(let level, _, let reason): gap.fact == level || reason == gap.message
+        default: false
+        }
+      }
+  }
+}
+
+extension Cluster {
+  /// Whether no input gives the etcd endpoints, and each API server is taken to use the member on its node.
+  var isEtcdAssumedLocal: Bool {
+    apiServers.allSatisfy { server in
+      guard case .assumed = server.servers.source else { return false }
+      return server.servers.members.map { etcd.members[$0].node } == [server.node]
+    }
+  }
+}

@@ -1,0 +1,105 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The review table holds for every kind of cluster, and uses plain names.
+@Suite struct ReviewTableTests {
+  private static let stacked = "masters: [cp1, cp2, cp3]\netcd: stacked\n"
+  private static let kubeVIP = stacked + "loadBalancer: {type: kube-vip, vip: 10.0.0.9}\n"
+  private static let sites = """
+    masters: [{name: m1, site: oslo, rack: r1}, {name: m2, site: oslo, rack: r2}, {name: m3, site: riga, rack: r3}]
+    etcd: stacked
+    loadBalancer: {type: cloud}
+
+    """
+  private static let large =
+    "masters: [" + (1...25).map { "{name: m\($0), zone: z\($0 % 5)}" }.joined(separator: ", ")
+    + "]\netcd: stacked\n"
+
+  /// The input, the command, and the texts that its output must and must not have.
+  private static let cases: [(String, String, [String], [String])] = [
+    (
+      kubeVIP, "table",
+      [
+        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | – |",
+        "| controller manager, scheduler | 3 | 1 | 2 | 13–24 s |",
+        "| Any 2 control-plane nodes, or 1 while another is in maintenance | down: no quorum |",
+      ], ["lb-1", "After the fix", "API writes", "provide"]
+    ),
+    (
+      kubeVIP, "table -v", ["| API writes |", "takes over after 13–24 s", "Notes for the author"],
+      ["lb-1"]
+    ),
+    (kubeVIP, "what-if --fail cp1", ["through kube-vip on cp2"], ["lb-1"]),
+    (kubeVIP, "what-if --fail load-balancer=lb-1-cp1", ["without kube-vip on cp1"], ["lb-1"]),
+    (stacked + "endpoint: 10.0.0.9:6443\nvip: kube-vip\n", "check", ["survives"], ["share no VIP"]),
+    (stacked + "loadBalancers: 1\n", "check", ["the load balancer is a single point"], ["lb-1"]),
+    (stacked, "table", ["This verdict is uncertain. Unknown: how clients reach"], []),
+    (stacked, "table -o html", ["This verdict is uncertain."], []),
+    (
+      kubeVIP + "scheduler: {leader_elect: false}\n", "table -v",
+      ["| scheduler | 3 | 1 | 2 | **no election**", "(`leader-elect-disabled`) | Set"],
+      ["valid values"]
+    ),
+    (
+      kubeVIP + "controller_manager: {lease_duration: 5s}\n", "table",
+      ["**down**: will not start", "| No failure | **controllers down** | up |"], []
+    ),
+    (
+      "masters: 4  # haplan: ignore[etcd-even-member-count] a spare for upgrades\netcd: stacked\n",
+      "table",
+      ["| Accepted risk: ", "Suppressed: a spare for upgrades"], ["No findings", "After the fix"]
+    ),
+    (
+      sites, "table",
+      [
+        "| Site | Rack |", "| oslo | r2 | m2 |", "| Site oslo | **down**: no quorum | up |",
+        "up on site oslo's side",
+      ], []
+    ),
+    (sites, "diagram", ["[\"site oslo\"]", "inner2[\"rack r2\"]"], []),
+    (
+      large, "table",
+      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines | up", "| Any 2 zones | up |"], ["m25"]
+    ),
+    (
+      "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n", "table", ["| a | 2 machines |"],
+      ["master-"]
+    ),
+  ]
+
+  @Test(arguments: cases.indices)
+  func `the output suits a reviewer`(index: Int) throws {
+    let (text, command, present, absent) = Self.cases[index]
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", text)
+    let words = command.split(separator: " ").map(String.init) + ["c.yaml"]
+    let output = try Haplan.run(words, env: ["COLUMNS": "200"], cwd: directory.url).stdout
+      .replacing(/(?s)<!--.*?-->/, with: "")
+    for phrase in present { #expect(output.contains(phrase), "\(phrase)\n\(output)") }
+    for phrase in absent { #expect(!output.contains(phrase), "\(phrase)\n\(output)") }
+  }
+
+  @Test func `an update keeps the details of a table`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", Self.kubeVIP)
+    let written = try Haplan.run(["table", "-v", "c.yaml"], cwd: directory.url).stdout
+    try directory.write("ha.md", written)
+    #expect(
+      try Haplan.run(["table", "--update", "ha.md", "c.yaml"], cwd: directory.url).status == 0)
+    #expect(try directory.read("ha.md") == written)
+  }
+
+  @Test func `a comparison states the assumption behind its conclusion`() throws {
+    let directory = try TemporaryDirectory()
+    let nodes = "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
+    try directory.write("vip.yaml", nodes + "loadBalancer: {type: kube-vip, vip: 10.0.0.9}\n")
+    try directory.write("nlb.yaml", nodes + "loadBalancer: {type: cloud}\n")
+    let output = try Haplan.run(["table", "--compare", "vip.yaml", "nlb.yaml"], cwd: directory.url)
+      .stdout
+    let conclusion = output.prefix { $0 != "\n" }
+    #expect(
+      conclusion.contains("For vip, this assumes that zones a, b and c share one layer 2 network"))
+    #expect(conclusion.contains("For nlb, this assumes that the managed load balancer stays up"))
+  }
+}
