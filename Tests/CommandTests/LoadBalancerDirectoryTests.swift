@@ -184,7 +184,7 @@ import Testing
       try directory.write("lb-\(number)/keepalived/keepalived.conf", Self.keepalived(100 + number))
     }
     #expect(try balancers(directory) == 2)
-    let markdown = try Haplan.run(["table", "-o", "markdown"], cwd: directory.url).stdout
+    let markdown = try Haplan.run(["table", "-v", "-o", "markdown"], cwd: directory.url).stdout
     #expect(markdown.contains("lb-1, lb-2 (haproxy)"), "\(markdown)")
     #expect(try findings(directory, of: "lb-backend-missing").count == 2)
   }

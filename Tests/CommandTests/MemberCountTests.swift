@@ -36,7 +36,7 @@ import Testing
     let words = text.split(separator: " ").joined(separator: " ")
     #expect(
       words.contains(
-        "etcd (\(topology)) \(count) \(quorum) \(tolerance == 0 ? "NONE" : "\(tolerance)") "))
+        "etcd (\(topology)) \(count) \(quorum) \(tolerance == 0 ? "none" : "\(tolerance)") "))
   }
 
   /// Returns the binomial coefficient `n` choose `k`.

@@ -5,6 +5,7 @@ import FaultTolerance
 import Fixing
 import HaplanKit
 import Reporting
+import Syntax
 import SystemCalls
 
 /// The formats of `table`.
@@ -110,6 +111,11 @@ struct Table: ParsableCommand {
       update != nil || check == nil && !summary && [.text, .markdown, .html].contains(format)
     if isForReview || exact { report = designReview.added(to: report) }
     if isForReview { for step in report.nextSteps { Output.notice(step) } }
+    for cluster in report.clusters.map(\.cluster) where isForReview && !report.isDetailed {
+      // The page itself names only the keys that could change a result.
+      let keys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
+      if !keys.isEmpty { Output.notice("\(cluster.name): not read: \(Words.few(keys))") }
+    }
     if let path = check ?? update {
       let document = try TableDocument(at: path, report, request.options) { designReview.check }
       let isCurrent = try checkOrUpdate(document, report)

@@ -175,7 +175,8 @@ import Testing
       """)
     let result = try standIns.run(["check", "live:lab"], in: TemporaryDirectory())
     #expect(result.stdout.contains("at 85% of its 1 GiB quota") == isAllowed, "\(result.stdout)")
-    #expect(result.stdout.contains("etcd database size (pass --ssh a)") != isAllowed, "\(result.stdout)")
+    #expect(
+      result.stdout.contains("etcd database size (pass --ssh a)") != isAllowed, "\(result.stdout)")
     #expect(result.stderr.isEmpty, "\(result.stderr)")
   }
 

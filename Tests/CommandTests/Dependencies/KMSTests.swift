@@ -68,8 +68,8 @@ import Testing
       "listen api\n  bind :6443\n  mode tcp\n  option httpchk GET \(path)\n"
         + numbers.map { "  server m\($0) 10.0.0.\($0):6443 check check-ssl verify none\n" }.joined()
     )
-    let table = try Haplan.run(["table", "-o", "text", "."], cwd: directory.url).stdout
-    #expect(table.contains("dependency vault") == stops, "\(table)")
-    #expect(table.contains("all machines restart") == stops)
+    let table = try Haplan.run(["table", "-o", "markdown", "."], cwd: directory.url).stdout
+    #expect(table.contains("| Dependency vault") == stops, "\(table)")
+    #expect(table.contains("A restart of all machines") == stops)
   }
 }

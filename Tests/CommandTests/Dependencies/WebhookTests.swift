@@ -64,8 +64,8 @@ import Testing
       Self.configuration()
       + Self.slice("{nodeName: w1}, {nodeName: w2, conditions: {ready: false}}")
     #expect(try findings(objects) == ["webhook-blocks-control-plane error"])
-    let table = try run(objects, "table", "-o", "text").stdout
-    #expect(table.contains("w1 is a single point of failure") && table.contains("STUCK"))
+    let table = try run(objects, "table", "-v", "-o", "markdown").stdout
+    #expect(table.contains("w1 is a single point of failure") && table.contains("stuck"))
     #expect(table.contains("kubectl delete validatingwebhookconfiguration/policy"))
     #expect(try run(objects, "can-drain", "w1").stdout.hasPrefix("no: without w1, webhook policy"))
     #expect(try run(objects, "what-if", "--fail", "webhook=policy").stdout.contains("stuck"))

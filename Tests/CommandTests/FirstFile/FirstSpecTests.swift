@@ -112,7 +112,7 @@ import Testing
       try run(["check"], three, stacked, cloud).stdout
         == "  cluster: survives the loss of any 1 machine\n\npassed: no findings in 1 file\n")
     #expect(try run(["check", "-o", "json"], three, stacked, cloud).stdout.contains("\"zones\""))
-    #expect(try run(["table"], three, stacked, cloud).stdout.contains("no failure domains are set"))
+    #expect(try run(["table"], three, stacked, cloud).stdout.contains("machines share no zone"))
     for line in ["failureDomains: [zone]", "requirements: {survive: [1 zone]}"] {
       let output = try run(["check"], three, stacked, cloud, line).stdout
       #expect(output.contains("? cluster") && output.contains("     zones\n"), "\(output)")

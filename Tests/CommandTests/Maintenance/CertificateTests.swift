@@ -37,10 +37,13 @@ import Testing
     let directory = try cluster(
       Dictionary(
         uniqueKeysWithValues: dates.map { (layout.replacing("NODE", with: $0), Self.kubeadm($1)) }))
-    let table = try run("table --as-of 2030-01-01", in: directory).stdout
+    let table = try run("table -v --as-of 2030-01-01", in: directory).stdout
     #expect(table.contains("first expiry on 2031-03-04 (apiserver on cp-2)"))
     #expect(table.contains("controllers on 2031-03-06"))
-    #expect(try table == run("table --as-of 2031-03-03", in: directory).stdout)
+    // Only the findings depend on the date, and the recorded facts leave those out.
+    let later = try run("table -v --as-of 2031-03-03", in: directory).stdout
+    let facts = [table, later].map { $0.firstMatch(of: /(?s)facts v1 \w+(.*)/)?.1 }
+    #expect(facts[0] != nil && facts[0] == facts[1])
     #expect(try !run("check --as-of 2031-02-03", in: directory).stdout.contains("certificate"))
     let soon = try run("check --as-of 2031-02-04", in: directory)
     #expect(soon.status == 0 && soon.stdout.contains("warning[certificate-expiring]"))
@@ -110,7 +113,7 @@ import Testing
     let directory = try cluster(["cp-1/certs.txt": Self.kubeadm("Mar 04, 2031")])
     let converted = try TemporaryDirectory()
     try converted.write("cluster.yaml", run("convert", in: directory).stdout)
-    #expect(try run("table", in: converted).stdout.contains("2031-03-04 (apiserver on cp-1)"))
+    #expect(try run("table -v", in: converted).stdout.contains("2031-03-04 (apiserver on cp-1)"))
   }
 
   @Test(arguments: [

@@ -77,7 +77,7 @@ import Testing
     ("*/45 * * * *", "45m"), ("0 0 31 * *", "61d"), ("0 0 1 * 0", "7d"), ("@every 90m", "90m"),
   ])
   func `the table shows the longest gap between snapshots`(cron: String, gap: String) throws {
-    let output = try run("table", servers("etcd-snapshot-schedule-cron: \"\(cron)\"")).stdout
+    let output = try run("table -v", servers("etcd-snapshot-schedule-cron: \"\(cron)\"")).stdout
     #expect(output.contains("every \(gap), on the members' own disks only"))
   }
 

@@ -52,7 +52,8 @@ import Testing
     [1, 365, 3650, 20_000, 36_500])
   func `expiry dates agree`(key: String, days: Int) throws {
     let directory = try cluster(key: key, days: days)
-    #expect(try run("table", in: directory).contains("first expiry on \(expiry(in: directory)) "))
+    #expect(
+      try run("table -v", in: directory).contains("first expiry on \(expiry(in: directory)) "))
   }
 
   @Test(arguments: [

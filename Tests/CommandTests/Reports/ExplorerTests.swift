@@ -157,7 +157,8 @@ import Testing
       for shown in seen.combinations {
         #expect(shown.services["control-plane"] == "down", "\(path)")
       }
-      for row in seen.rows where row.cells.contains(where: { $0.contains(/down|stuck|in some cases/) }) {
+      for row in seen.rows
+      where row.cells.contains(where: { $0.contains(/down|stuck|in some cases/) }) {
         #expect(row.shown.services["control-plane"] == "down", "\(path): \(row.shown.verdict)")
       }
       counts["combination", default: 0] += seen.combinations.count

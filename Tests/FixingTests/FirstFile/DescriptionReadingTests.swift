@@ -131,7 +131,7 @@ import Testing
     "masters: [m1, m2, m3, {name: m4, standby: true}]\netcd: stacked\n",
     "defaults: {masters: 4, etcd: stacked}\nclusters: [{name: a}, {name: b}]\n",
   ])
-  func `machines that are in doubt or inherited are not edited`(text: String) throws {
-    #expect(try TypedFile(text).improved.text == text)
+  func `machines that are in doubt or inherited are not edited`(text: String) {
+    #expect(TypedFile(text).improved.text == text)
   }
 }
