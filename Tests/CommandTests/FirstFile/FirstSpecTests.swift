@@ -67,14 +67,14 @@ import Testing
     #expect(result.status == 2 && !result.stdout.contains("min/year"), "\(result.stdout)")
   }
 
-  @Test func `endpoints that match no member name none, and the help names the key`() throws {
+  @Test func `endpoints that match no member name none, and the fix adds a placeholder`() throws {
     let output = try run(
       ["check"],
       "controlPlane: {count: 3, apiServer: {flags: {etcd-servers: [https://10.0.0.2:2379, https://10.0.0.3:2379]}}}",
       "etcd: {topology: external, members: [one, two, three]}"
     ).stdout
     #expect(
-      output.contains("missing 1 member") && output.contains("set `clientURL`")
+      output.contains("missing 1 member") && output.contains("https://replace-this-etcd-3:2379")
         && !output.contains("three"), "\(output)")
   }
 

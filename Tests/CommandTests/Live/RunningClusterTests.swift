@@ -193,7 +193,7 @@ import Testing
   @Test func `every command accepts a running cluster and none modifies it`() throws {
     let cluster = RecordedCluster(3)
     #expect(try run(["check", "live:prod"], cluster).status == 0)
-    #expect(try run(["table", "live:prod"], cluster).stdout.contains("m1"))
+    #expect(try run(["table", "live:prod"], cluster).stdout.contains("| API servers | 3 |"))
     #expect(try run(["convert", "--context", "prod"], cluster).stdout.contains("name: prod"))
   }
 

@@ -52,7 +52,9 @@ import Testing
       let text = try Self.run([command, ".", "-o", "text"], files).text
       #expect(text.contains(/x \S+: n2 is down/) && !text.contains("No changes needed"), "\(text)")
       commands.insert(
-        try #require(text.firstMatch(of: /Next bring n2 .*?`haplan (migrate [^`]+)`/), "\(text)").1)
+        try #require(
+          text.firstMatch(of: /(?:Next|:) bring n2 .*?`haplan (migrate [^`]+)`/), "\(text)"
+        ).1)
     }
     #expect(commands.count == 1)
     let repair = try Self.run(
