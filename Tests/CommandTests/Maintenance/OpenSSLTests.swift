@@ -32,7 +32,8 @@ import Testing
   }
 
   private func run(_ command: String, in directory: TemporaryDirectory) throws -> String {
-    let result = try Haplan.run([command, "."], env: ["COLUMNS": "400"], cwd: directory.url)
+    let words = command.components(separatedBy: " ") + ["."]
+    let result = try Haplan.run(words, env: ["COLUMNS": "400"], cwd: directory.url)
     return result.stdout + result.stderr
   }
 
