@@ -127,7 +127,8 @@ import Testing
     let text = "No,Name,Role,Switch,Serial,Notes,Bay\n" + rows
     let keys = try #require(try Self.read(text).clusters.first).stated.unreadKeys
     #expect(keys.map(\.name.value) == ["Switch", "Bay"] && keys[0].concern != nil)
-    #expect(try Self.plan(text).notes.contains("Not read: Switch, Bay, No, Serial, Notes."))
+    let hint = "To give the servers' addresses, add a column or key named IP."
+    #expect(try Self.plan(text).notes.contains("Not read: Switch, Bay, No, Serial, Notes. \(hint)"))
   }
 
   @Test func `a server below kubeadm's minimum is the last choice, and is named`() throws {

@@ -133,7 +133,7 @@ import Testing
     let check = try ManagingToolLawTests.run(["check", "vms.csv"], files).words
     let plan = try ManagingToolLawTests.run(["plan", "vms.csv", "-o", "text"], files).words
     for text in [check, plan] { #expect(text.contains("but not of host h1"), "\(text)") }
-    #expect(plan.contains("with the roles in the list"))
+    #expect(plan.contains("No choice from the list, with its roles, survives that"))
   }
 
   @Test(arguments: [
