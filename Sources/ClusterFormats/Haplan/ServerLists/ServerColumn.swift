@@ -151,7 +151,7 @@ extension MachineItem {
         digits.count == text.value.count
           || ["g", "gb", "gi", "gib", "m", "mb", "mi", "mib"].contains(where: unit.hasSuffix)
       else { return false }
-      // Without a unit, nobody lists a server with 1,000 GB.
+      // A value of 1,000 or more without a unit is in megabytes.
       let isInMegabytes =
         ["mb", "mi", "mib"].contains(where: unit.hasSuffix) || text.value.inLowercase.hasSuffix("m")
         || amount >= 1000
@@ -174,7 +174,8 @@ extension MachineItem {
     return true
   }
 
-  /// Reads a role in the user's own words. A further column, or `type`, can only add a known role.
+  /// Reads a role in the user's own words. A second role column, or `type`, can only add a
+  /// known role.
   private mutating func readRoleCell(_ value: DataNode, heading: String) -> Bool {
     let text = value.oneOrMore.map(\.value).joined(separator: ", ")
     let isFirst = roleText == nil && heading.inLowercase != "type"

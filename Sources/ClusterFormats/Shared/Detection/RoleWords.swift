@@ -76,8 +76,8 @@ enum RoleWords {
     }
   }
 
-  /// Returns whether the roles of a list's rows are those of Kubernetes. Beside only replicas, a master is
-  /// a database's.
+  /// Returns whether the roles of a list's rows are those of Kubernetes. If the only other
+  /// role is `replica`, then `master` refers to a database.
   static func listsControlPlane(_ cells: [String]) -> Bool {
     let texts = Set(cells)
     let own = texts.filter { !roles(inCell: $0).isEmpty }
