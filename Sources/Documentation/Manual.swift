@@ -133,11 +133,19 @@ package enum Manual {
         anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
         every current finding.
         """), "",
+      wrapped(
+        """
+        A subject in parentheses limits the comment to one risk, and `--add-ignore` writes it for \
+        you: a failure domain (`site oslo`, or `site` for any site), a requirement (`1 zone`), a flag, \
+        or the machines that a list lacks. Without a subject, the comment hides every finding of the \
+        rule in its scope.
+        """), "",
     ]
       + code(
         "yaml",
         """
         # haplan: ignore[etcd-even-member-count] fifth node is on order until=2027-03-31
+        # haplan: ignore[two-zone-control-plane(site oslo), requirement-unmet(1 site)] two sites for now
         # haplan: ignore-file[lb-single-instance] the lab has only one load balancer
         """) + [
         "",

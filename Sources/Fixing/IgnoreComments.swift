@@ -27,12 +27,18 @@ enum IgnoreComments {
       let blanks = file.bytes[line.range].prefix { $0 == 0x20 || $0 == 0x09 }
       let indent = String(decoding: blanks, as: UTF8.self)
       let isPair = file.bytes[line.range.upperBound...].first == 0x0D
-      let names = Set(findings.map(\.rule)).sorted().joined(separator: ", ")
+      let names = Set(findings.map(name)).sorted().joined(separator: ", ")
       let why = reason.isEmpty ? "" : " \(reason)"
       let text = "\(indent)# haplan: ignore[\(names)]\(why)\(isPair ? "\r\n" : "\n")"
       let place = Span(file.id, line.range.lowerBound, line.range.lowerBound)
       return Proposal(resolving: findings, by: fix([TextEdit(place, text)]), in: file.path)
     }
+  }
+
+  /// Returns a finding's rule with its subject, so that the comment hides no other risk.
+  private static func name(of finding: Finding) -> String {
+    let subject = finding.risk.subject
+    return subject.isEmpty ? finding.rule : "\(finding.rule)(\(subject))"
   }
 
   static func fix(_ edits: [TextEdit]) -> Finding.FixEdits {

@@ -151,7 +151,7 @@ struct CheckRequest {
     }
     try Output.deliver(text, to: path, from: known.text)
     Output.notice("wrote \(count) to the baseline \(path)")
-    report.suppressed += report.findings.map { ($0, isInSource: false, reason: "") }
+    report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }
     report.findings = []
   }
 

@@ -63,6 +63,7 @@ struct ClusterBuilder {
     var facts = StatedFacts()
     facts.profile = resolveValue("profile", { $0.part.stated.profile }) { $0?.rawValue ?? "auto" }
     facts.workers = strongest { $0.part.stated.workers }
+    facts.provisionedNodes = documents.compactMap(\.provisionedCount).min()
     facts.managedProvider = strongest { $0.part.stated.managedProvider }
     facts.otherDatastore = resolveValue("datastore", { $0.part.stated.otherDatastore }) { $0 }
     facts.distribution = strongest { $0.part.stated.distribution }

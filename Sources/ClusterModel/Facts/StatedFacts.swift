@@ -11,6 +11,8 @@ public struct StatedFacts: Sendable {
   public var selectedProfile: Profile?
   /// The number of worker nodes.
   public var workers: Located<Int>?
+  /// The number of control-plane machines that Terraform creates, if other files describe the cluster.
+  public var provisionedNodes: Int?
   /// The provider of a managed control plane, such as `EKS`.
   public var managedProvider: Located<String>?
   /// The datastore that replaces etcd, such as `postgres`.

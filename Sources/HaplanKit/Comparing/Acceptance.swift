@@ -8,30 +8,41 @@ internal import SystemCalls
 /// Decides which regressions of one cluster the change itself accepts. A suppression that was
 /// already there accepts nothing new: otherwise one comment would disable `diff` for good.
 struct Acceptance {
-  /// The findings that the change introduces and suppresses.
-  let findings: [Finding]
-  /// Whether the change adds a `# haplan: ignore[regression]` comment for the cluster.
-  let acceptsAllRegressions: Bool
-  /// The reasons that the new suppressions give.
-  let reasons: [String]
+  /// The reasons in the `# haplan: ignore[regression]` comments that the change adds for the cluster.
+  let generalReasons: [String]
+  /// Whether there is such a comment.
+  var acceptsAllRegressions: Bool { !generalReasons.isEmpty }
+  /// The wordings of the comments and annotations that the change adds or rewords.
+  private let newComments: Set<String>
+  private let oldBaseline: Set<String>
 
+  /// With neither `before` nor `after`, the acceptance is that of the findings outside the clusters.
   init(base: Comparison.Side, _ before: Cluster?, head: Comparison.Side, _ after: Cluster?) {
-    let known = (base.report.findings + base.report.suppressed.map(\.finding))
-      .filter { $0.cluster != nil && $0.cluster == before?.name }
-    let suppressed = head.report.suppressed.filter { finding, _, _ in
-      finding.cluster != nil && finding.cluster == after?.name
-        && !known.contains { $0.rule == finding.rule && $0.message == finding.message }
-    }
-    findings = suppressed.map(\.finding)
+    let isAdded = before == nil && after != nil
+    let isOutside = before == nil && after == nil
     // A removed cluster has no files left, so the comment goes into a .haplan.yaml.
-    let old = Self.comments(base, after == nil ? nil : before)
-    let new = before == nil ? [:] : Self.comments(head, after).filter { old[$0.key] == nil }
-    acceptsAllRegressions = !new.isEmpty
-    reasons = (suppressed.map(\.reason) + new.values.sorted()).filter { !$0.isEmpty }.uniqued
+    var old = isAdded ? [] : Self.comments(base, after == nil ? nil : before, inAllFiles: isOutside)
+    let new = Self.comments(head, after, inAllFiles: isOutside).filter { comment in
+      guard let index = old.firstIndex(where: { $0.wording == comment.wording }) else {
+        return true
+      }
+      old.remove(at: index)
+      return false
+    }
+    newComments = Set(new.map(\.wording))
+    generalReasons =
+      before == nil ? [] : new.filter { $0.rule == Suppression.regression }.map(\.reason).sorted()
+    oldBaseline = head.oldBaseline
   }
 
-  /// Returns the facts, with the accepted regressions marked.
-  func marking(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
+  /// Returns whether the change adds or rewords the comment or baseline entry that hides a finding.
+  func isNew(_ suppressed: SuppressedFinding) -> Bool {
+    suppressed.isInSource
+      ? newComments.contains(suppressed.wording) : !oldBaseline.contains(suppressed.wording)
+  }
+
+  /// Returns the facts with the accepted regressions marked, given the findings that were accepted.
+  func marking(_ facts: [DiffReport.Fact], findings: [Finding]) -> [DiffReport.Fact] {
     facts.map { fact in
       var fact = fact
       fact.isAccepted =
@@ -49,6 +60,10 @@ struct Acceptance {
     switch fact.metric {
     case .tolerance, .domains:
       let failureClass = fact.failureClass ?? .machine
+      // One failure domain that is a single point of failure does not explain a machine that is one.
+      if finding.rule == OutageCause.fallbackRule, finding.risk.type != FailureClass.machine.name {
+        guard case .domain = failureClass else { return false }
+      }
       // A finding about failure domains does not explain a smaller but still redundant cluster.
       let isRedundant = fact.metric == .tolerance && fact.after.number != 0
       return isRedundant
@@ -69,22 +84,24 @@ struct Acceptance {
     }
   }
 
-  /// Returns the reason of each `ignore[regression]` comment, by its text, in a cluster's files and
-  /// configs. Without a cluster, all configs are searched.
-  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?) -> [String: String] {
+  /// Returns each name in the valid suppressions of a cluster's files and configs. Without a cluster,
+  /// all configs are searched.
+  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?, inAllFiles: Bool)
+    -> [(rule: String, wording: String, reason: String)]
+  {
     let applied =
       cluster.map { side.settings.policies(for: $0).map(\.configuration) }
       ?? Array(side.reading.configurations.values).uniqued(by: \.path)
     let configurations = applied.map { SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes) }
-    var comments: [String: String] = [:]
-    for file in (cluster?.files ?? []).compactMap(side.reading.file) + configurations {
-      for suppression in SuppressionScan.suppressions(in: file)
-      where suppression.names.contains(where: { $0.rule == Suppression.regression })
-        && !suppression.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) })
-      {
-        comments[file.text(suppression.span)] = suppression.reason
-      }
+    let files =
+      inAllFiles ? side.reading.files : (cluster?.files ?? []).compactMap(side.reading.file)
+    // Each rendering of a template repeats its comments.
+    return (files.filter { $0.origin == nil } + configurations).flatMap(
+      SuppressionScan.suppressions
+    )
+    .filter { !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) }) }
+    .flatMap { suppression in
+      suppression.names.map { ($0.rule, suppression.wording(of: $0), suppression.reason) }
     }
-    return comments
   }
 }

@@ -17,6 +17,10 @@ package struct Comparison {
     private var clustersByFile: [FileID: [Cluster]] = [:]
     /// The findings, by the result of `cluster(of:)`.
     private(set) var findings: [String?: [Finding]] = [:]
+    private(set) var suppressed: [String?: [SuppressedFinding]] = [:]
+    /// For the head, the wordings of the baseline entries that were there before the change.
+    fileprivate(set) var oldBaseline: Set<String> = []
+    fileprivate let baseline: Baseline?
 
     package init(_ reading: Reading, options: Options, root: String) {
       var options = options
@@ -26,10 +30,12 @@ package struct Comparison {
       report = Checking.report(of: reading, options: options)
       self.root = InputGatherer.trimmed(root)
       settings = RuleSettings(options, reading)
+      baseline = options.baseline
       for cluster in reading.clusters {
         for file in cluster.files { clustersByFile[file, default: []].append(cluster) }
       }
       findings = Dictionary(grouping: report.findings, by: cluster)
+      suppressed = Dictionary(grouping: report.suppressed) { cluster(of: $0.finding) }
     }
 
     /// Returns the cluster that a finding belongs to, even if its rule is about the file.
@@ -40,6 +46,17 @@ package struct Comparison {
         ? all[0].name : all.first { $0.stated.marks.contains { $0.span == finding.span } }?.name
     }
 
+    /// Returns a path without the prefix of the side. It is empty if the side is that one file.
+    func relativePath(_ path: String) -> Substring {
+      path == root ? "" : path.trimmingPrefix(root + "/")
+    }
+
+    func relativePath(of file: SourceFile) -> Substring { relativePath(file.path) }
+
+    func located(_ finding: Finding) -> DiffReport.LocatedFinding {
+      .init(finding, place: report.files.place(finding.span))
+    }
+
     func assessment(of cluster: Cluster) -> Assessment {
       Assessment(cluster, rules: reading.ruleCheck(settings))
     }
@@ -48,16 +65,25 @@ package struct Comparison {
   private let base: Side
   private let head: Side
 
-  /// Returns the changes from `base` to `head`.
-  package static func report(from base: Side, to head: Side) -> DiffReport {
-    Comparison(base: base, head: head).report()
+  /// Returns the changes from `base` to `head`. Without the `oldBaseline` of the base, an entry counts
+  /// as old if it was written for one of the base's findings.
+  package static func report(from base: Side, to head: Side, oldBaseline: Baseline? = nil)
+    -> DiffReport
+  {
+    var head = head
+    let messages = Set(base.report.findings.map(\.message))
+    let entries =
+      oldBaseline?.entries ?? head.baseline?.entries.filter { messages.contains($0.message) } ?? []
+    head.oldBaseline = Set(entries.map(\.wording))
+    return Comparison(base: base, head: head).report()
   }
 
   /// Returns the figures that get worse from one cluster to another.
   static func regressions(from before: Assessment, to after: Assessment) -> [DiffReport.Fact] {
     let old = ClusterFigures.figures(of: before, besides: after.cluster)
     let new = ClusterFigures.figures(of: after, besides: before.cluster)
-    return (facts(old, new) + domainFacts(before.cluster, after.cluster)).filter {
+    let changes = excusingNewCertificates(facts(old, new), before.cluster, after.cluster)
+    return (changes + domainFacts(before.cluster, after.cluster)).filter {
       $0.direction == .worse
     }
   }
@@ -70,13 +96,14 @@ package struct Comparison {
       \.name)
     pairs.removeAll { $0.after == nil && unreadable.contains($0.name) }
     var entries = pairs.map { entry($0.name, $0.before, $0.after) }
-    let files = findings(nil, nil)
-    if !files.newFindings.isEmpty || !files.gone.isEmpty {
+    let files = FindingChanges(
+      base: base, nil, head: head, nil, acceptance: Acceptance(base: base, nil, head: head, nil))
+    if !files.new.isEmpty || !files.gone.isEmpty {
       entries.append(
         .init(
           name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
           facts: [],
-          newFindings: files.newFindings, gone: files.gone))
+          newFindings: files.new, gone: files.gone))
     }
     var report = DiffReport(entries: entries)
     report.unreadable = unreadable
@@ -85,62 +112,89 @@ package struct Comparison {
 
   /// Returns whether a cluster of the base has one of these files of the head.
   private func hasFile(_ cluster: Cluster?, among paths: [String]) -> Bool {
-    func relative(_ path: String, _ side: Side) -> Substring {
-      path == side.root ? "" : path.trimmingPrefix(side.root + "/")
-    }
     let own = (cluster?.files ?? []).compactMap {
-      base.reading.file($0).map { relative($0.path, base) }
+      base.reading.file($0).map(base.relativePath(of:))
     }
-    return paths.contains { own.contains(relative($0, head)) }
+    return paths.contains { own.contains(head.relativePath($0)) }
+  }
+
+  /// Returns whether the head still has the main file of a cluster that it no longer reads.
+  private func isUnread(_ cluster: Cluster) -> Bool {
+    if hasFile(cluster, among: head.reading.unchecked.map(\.path)) { return true }
+    guard base.reading.describedClusters.contains(where: { $0 === cluster }),
+      let path = base.reading.file(cluster.anchor.file).map(base.relativePath(of:)),
+      let file = head.reading.files.first(where: { head.relativePath(of: $0) == path })
+    else { return false }
+    // Another cluster may use the file, or a better source may have replaced it.
+    let outcome = head.reading.dispositions[file.id]?.outcome
+    return !file.bytes.isEmpty && [nil, .ignored].contains(outcome)
   }
 
   private func entry(_ name: String, _ before: Cluster?, _ after: Cluster?) -> DiffReport.Entry {
     let old = before.map { ClusterFigures(base.assessment(of: $0), besides: after) }
     let new = after.map { ClusterFigures(head.assessment(of: $0), besides: before) }
-    var facts = old.flatMap { old in new.map { Self.facts(old.figures, $0.figures) } } ?? []
-    if let before, let after {
+    var facts: [DiffReport.Fact] = []
+    var hidden: HiddenFindings?
+    if let before, let after, let old, let new {
+      facts = Self.excusingNewCertificates(Self.facts(old.figures, new.figures), before, after)
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
+      facts += Self.lossesOnceStarted(before, after, besides: facts)
+      if !before.isObserved, !after.isObserved, old.hasVerdict, !new.hasVerdict {
+        facts.append(Self.lossOfCheck("fault tolerance", becoming: "unknown"))
+      }
+      if !facts.contains(where: { $0.direction == .worse }) {
+        hidden = HiddenFindings(base, before, head, after)
+      }
       facts = Self.excusingSpares(facts) + Self.unreadChanges(before, after)
-    }
-    if after == nil, hasFile(before, among: head.reading.unchecked.map(\.path)) {
-      facts.append(
-        .init(
-          .cluster, subject: "cluster", before: .init("checked"), after: .init("not recognized"),
-          direction: .worse))
-    }
-    // Without the cluster, nothing checks its requirements any more.
-    if after == nil, before?.stated.requirements != nil {
-      facts.append(
-        .init(
-          .cluster, subject: "cluster with requirements", before: .init("checked"),
-          after: .init("removed"),
-          direction: .worse))
+    } else if let before {
+      if isUnread(before) { facts.append(Self.lossOfCheck("cluster", becoming: "not recognized")) }
+      // Without the cluster, nothing checks its requirements any more.
+      if before.stated.requirements != nil {
+        facts.append(Self.lossOfCheck("cluster with requirements", becoming: "removed"))
+      }
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
-    let hidden =
-      facts.contains { $0.direction == .worse }
-      ? nil
-      : before.flatMap { before in
-        after.map { HiddenFindings(base, before, head, $0) }
-      }
-    let (newFindings, gone, revealed) = findings(before?.name, after?.name, hidden: hidden)
+    let findings = FindingChanges(
+      base: base, before?.name, head: head, after?.name, acceptance: acceptance, hidden: hidden)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let isSame =
-      facts.isEmpty && !isSummaryChanged && newFindings.allSatisfy { $0.severity < .warning }
+      facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }
     let change: DiffReport.Entry.Change =
       before == nil
       ? .added
       : after == nil
         ? .removed : isSame ? .same : .changed
+    let accepted = findings.accepted.map(\.finding)
+    let reasons = findings.accepted.map(\.reason) + acceptance.generalReasons
     var entry = DiffReport.Entry(
       name: name, change: change, before: old?.summary, after: new?.summary,
-      isSummaryChanged: isSummaryChanged,
-      facts: acceptance.marking(facts), newFindings: newFindings, gone: gone,
-      suppressed: acceptance.findings.map { Self.findingFact($0, head) },
-      reasons: acceptance.reasons)
-    entry.revealed = revealed
+      isSummaryChanged: isSummaryChanged, facts: acceptance.marking(facts, findings: accepted),
+      newFindings: findings.new, gone: findings.gone, suppressed: accepted.map(head.located),
+      reasons: reasons.filter { !$0.isEmpty }.uniqued)
+    entry.revealed = findings.revealed
     return entry
+  }
+
+  private static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
+    .init(
+      .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
+  }
+
+  /// Returns the other figures that get worse in a cluster whose components do not start. Its services
+  /// are down, so that one fault would hide every later loss.
+  private static func lossesOnceStarted(
+    _ before: Cluster, _ after: Cluster, besides known: [DiffReport.Fact]
+  ) -> [DiffReport.Fact] {
+    guard let old = Assessment(before).onceStarted else { return [] }
+    let new = Assessment(after)
+    return regressions(from: old, to: new.onceStarted ?? new).filter { fact in
+      fact.metric == .tolerance
+        && !known.contains {
+          $0.direction == .worse && $0.service == fact.service
+            && $0.failureClass == fact.failureClass
+        }
+    }
   }
 
   private func policyFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
@@ -172,26 +226,29 @@ package struct Comparison {
   }
 
   /// Returns a fact for each kind of machine that the files have lost, if the cluster's declaration
-  /// keeps the figures from showing that.
+  /// or its list of hosts keeps the figures from showing that.
   private static func hiddenRemovals(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
-    guard let new = after.stated.declaration else { return [] }
     let old = before.stated.declaration
+    let new = after.stated.declaration
     func fact(_ metric: DiffReport.Metric, _ noun: String, from: Int?, to: Int?, declared: Int?)
       -> DiffReport.Fact?
     {
       guard let from, let to, let declared, to < min(from, declared) else { return nil }
       return .init(
-        metric, subject: "\(noun) in the files", before: .init("\(from)"), after: .init("\(to)"),
+        metric, subject: noun, before: .init("\(from)"), after: .init("\(to)"),
         direction: .worse)
     }
     return [
       fact(
-        .nodesFound, "control-plane nodes",
-        from: old?.nodesInFiles ?? before.controlPlaneNodes.count, to: new.nodesInFiles,
-        declared: new.machines?.value.zones.count),
+        .nodesFound, "control-plane nodes in the files",
+        from: old?.nodesInFiles ?? before.controlPlaneNodes.count, to: new?.nodesInFiles,
+        declared: new?.machines?.value.zones.count),
       fact(
-        .balancersFound, "load balancers", from: old?.balancersInFiles, to: new.balancersInFiles,
-        declared: new.balancers?.value.count),
+        .nodesFound, "control-plane machines in Terraform", from: before.stated.provisionedNodes,
+        to: after.stated.provisionedNodes, declared: after.controlPlaneNodes.count),
+      fact(
+        .balancersFound, "load balancers in the files", from: old?.balancersInFiles,
+        to: new?.balancersInFiles, declared: new?.balancers?.value.count),
     ].compactMap(\.self)
   }
 
@@ -212,6 +269,22 @@ package struct Comparison {
   }
 
   // MARK: Figures
+
+  /// Certificates that only the head shows, such as those of new nodes, lower no tolerance: they were
+  /// unknown before.
+  private static func excusingNewCertificates(
+    _ facts: [DiffReport.Fact], _ before: Cluster, _ after: Cluster
+  ) -> [DiffReport.Fact] {
+    let counts = [before, after].map { $0.dependencies.count { $0.kind == .certificate } }
+    return facts.map { fact in
+      guard fact.failureClass == .dependency(.certificate), counts[0] != counts[1],
+        fact.direction == (counts[1] > counts[0] ? .worse : .better)
+      else { return fact }
+      var fact = fact
+      fact.direction = .changed
+      return fact
+    }
+  }
 
   /// Losing a spare component is not a regression, unless another figure also gets worse.
   private static func excusingSpares(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
@@ -272,57 +345,4 @@ package struct Comparison {
     }
   }
 
-  // MARK: Findings
-
-  /// Returns the findings that only one side has. A finding of the same rule with another message
-  /// is neither new nor resolved, unless it is more severe.
-  private func findings(
-    _ before: String?, _ after: String?, hidden masked: HiddenFindings? = nil
-  ) -> (
-    newFindings: [DiffReport.LocatedFinding], gone: [DiffReport.LocatedFinding],
-    revealed: [DiffReport.LocatedFinding]
-  ) {
-    let isAboutFiles = before == nil && after == nil
-    func findings(_ side: Side, _ cluster: String?) -> [Finding] {
-      cluster == nil && !isAboutFiles
-        ? [] : side.findings[cluster] ?? []
-    }
-    var (old, new) = (findings(base, before), findings(head, after))
-    Self.removeMatchingPairs(&old, &new) { left, right in
-      left.rule == right.rule && left.message == right.message && left.severity >= right.severity
-    }
-    // A finding that is only suppressed now has not been resolved.
-    var hidden = head.report.suppressed.map(\.finding).filter { head.cluster(of: $0) == after }
-    Self.removeMatchingPairs(&old, &hidden) { $0.rule == $1.rule && $0.message == $1.message }
-    Self.removeMatchingPairs(&old, &new) { $0.rule == $1.rule && $0.severity >= $1.severity }
-    // Going from one zone to two replaces the general finding with a specific one for the same risk.
-    Self.removeMatchingPairs(&old, &new) { left, right in
-      left.rule == OutageCause.fallbackRule && left.severity >= right.severity
-        && right.category == .failureDomain
-        && OutageCause.canExplain(right.rule, lossOf: .domain(""))
-    }
-    let isRevealed = new.map { masked?.contains($0) == true }
-    func located(revealed: Bool) -> [DiffReport.LocatedFinding] {
-      zip(new, isRevealed).filter { $1 == revealed }.map { Self.findingFact($0.0, head) }
-    }
-    return (
-      located(revealed: false), old.map { Self.findingFact($0, base) }, located(revealed: true)
-    )
-  }
-
-  private static func removeMatchingPairs(
-    _ old: inout [Finding], _ new: inout [Finding], where isSame: (Finding, Finding) -> Bool
-  ) {
-    new.removeAll { finding in
-      guard let index = old.firstIndex(where: { isSame($0, finding) }) else { return false }
-      old.remove(at: index)
-      return true
-    }
-  }
-
-  private static func findingFact(_ finding: Finding, _ side: Side) -> DiffReport.LocatedFinding {
-    (
-      finding.rule, finding.severity, finding.message, side.report.files.place(finding.span)
-    )
-  }
 }

@@ -81,6 +81,14 @@ package enum Revision {
     return (list, texts)
   }
 
+  /// Returns the contents of one file of a commit, or `nil` if the commit does not have it.
+  package static func file(_ path: String, of commit: String) -> [UInt8]? {
+    // The fields are mode, type, hash and name.
+    let entry = (try? git(["ls-tree", commit, "--", path])) ?? []
+    guard let hash = entry.split(whereSeparator: \.isBlank).dropFirst(2).first else { return nil }
+    return try? contents(of: [hash]).first
+  }
+
   /// Returns whether `exclude` skips a file. As in a scan, it does not apply to the given paths.
   private static func isExcluded(
     _ path: String, by configuration: Configuration?, _ given: [String],

@@ -142,7 +142,7 @@ package enum Checking {
   private static func applySuppressions(
     _ findings: inout [Finding], _ reading: Reading, _ settings: RuleSettings,
     _ profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
-  ) -> [CheckReport.Suppressed] {
+  ) -> [SuppressedFinding] {
     let files = profiles.keys.sorted().compactMap { reading.file($0) }
     var review = SuppressionReview(files: files) {
       CalendarDay(daysSince1970: System.daysSince1970)
@@ -163,7 +163,7 @@ package enum Checking {
       if rule.about.tradeoff == .fewDomains, singleDomainFiles.contains(file) { return false }
       return settings.isEnabled(rule.about, in: file)
     }
-    return review.accepted.map { ($0.finding, isInSource: true, $0.reason) }
+    return review.accepted
   }
 
   /// The result for one cluster. A fragment has no report.

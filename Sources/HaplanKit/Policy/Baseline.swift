@@ -16,6 +16,11 @@ package struct Baseline: Sendable {
     var owner: String?
     var expires: String?
     var reason: String?
+
+    /// Everything that the entry says about its finding.
+    var wording: String {
+      [fingerprint, message, expires ?? "", reason ?? ""].joined(separator: " ")
+    }
   }
 
   /// The maximum size of a baseline file, for both reading and writing.
@@ -49,14 +54,15 @@ package struct Baseline: Sendable {
 
   // MARK: Reading
 
-  /// Reads a baseline file, and returns either the baseline or its problems.
+  /// Reads a baseline file, and returns either the baseline or its problems. `bytes` replaces the
+  /// contents on disk.
   package static func read(
-    _ path: String
+    _ path: String, bytes: [UInt8]? = nil
   ) -> (baseline: Baseline?, fault: ConfigurationFinder.Fault?) {
     var file = SourceFile(id: FileID(0), path: path, bytes: [])
     var problems: [InputProblem] = []
     do throws(System.Failure) {
-      let bytes = try System.read(path, limit: maxBytes)
+      let bytes = if let bytes { bytes } else { try System.read(path, limit: maxBytes) }
       file = SourceFile(id: FileID(0), path: path, bytes: bytes)
       let parsed = YAMLParser.parse(file)
       problems = parsed.problems
@@ -117,7 +123,9 @@ package struct Baseline: Sendable {
             + "on \(day)\(owner)")
         fresh.append(finding)
       } else {
-        report.suppressed.append((finding, isInSource: false, entry.reason ?? ""))
+        report.suppressed.append(
+          SuppressedFinding(
+            finding, isInSource: false, reason: entry.reason ?? "", wording: entry.wording))
       }
     }
     report.findings = fresh

@@ -17,7 +17,7 @@ package struct CheckReport {
   package var rules: [RuleMetadata] { makeRules() }
   private let makeRules: @Sendable () -> [RuleMetadata]
   /// The suppressed findings, which are excluded from all counts.
-  package var suppressed: [Suppressed]
+  package var suppressed: [SuppressedFinding]
 
   /// The number of requirements that were neither confirmed nor refuted.
   package var unprovenCount = 0
@@ -36,10 +36,6 @@ package struct CheckReport {
   /// Notices for standard error.
   package var notices: [String] = []
 
-  /// A finding suppressed by a comment or annotation (`isInSource`) or by a baseline, with the
-  /// author's reason, which may be empty.
-  package typealias Suppressed = (finding: Finding, isInSource: Bool, reason: String)
-
   /// The number of findings that each fixing command corrects.
   package struct FixCounts {
     /// The counts for `--fix`, without and with `--unsafe-fixes`.
@@ -55,7 +51,8 @@ package struct CheckReport {
   package init(
     version: String, clusters: [ClusterReport], findings: [Finding], problems: ProblemReport,
     skipped: [Skipped], fileCount: Int,
-    rules: @autoclosure @escaping @Sendable () -> [RuleMetadata] = [], suppressed: [Suppressed] = []
+    rules: @autoclosure @escaping @Sendable () -> [RuleMetadata] = [],
+    suppressed: [SuppressedFinding] = []
   ) {
     self.version = version
     self.clusters = clusters

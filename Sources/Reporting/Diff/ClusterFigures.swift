@@ -19,11 +19,17 @@ package struct ClusterFigures {
 
   package let figures: [Figure]
   package let summary: Summary
+  /// Whether the input shows if the control plane survives a failure.
+  package let hasVerdict: Bool
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
 
   package init(_ assessment: Assessment, besides other: Cluster?) {
     summary = assessment.summary
+    let evaluated =
+      assessment.cluster.isControlPlaneComplete
+      ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
+    hasVerdict = evaluated.status(of: .controlPlane) == .down || evaluated.machineTolerance != nil
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     figures = Self.figures(of: assessment, besides: other)
   }
@@ -121,8 +127,7 @@ package struct ClusterFigures {
         value: .init(
           number.map { row.isUpperBound ? "≤ \($0)" : $0 } ?? "unknown",
           number: row.figures.map { isAny ? .infinity : Double($0.guaranteed) }),
-        // The figure for certificates only reflects how many of them each side has seen.
-        meaning: row.failureClass == .dependency(.certificate) ? .neither : .moreIsBetter)
+        meaning: .moreIsBetter)
     }
     if let points = assessment.singlePointsOfFailure(of: service) {
       func listed(_ name: (Element) -> String) -> String {

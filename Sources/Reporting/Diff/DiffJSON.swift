@@ -36,7 +36,7 @@ package enum DiffJSON {
       $0.key(
         "findings",
         .object("The findings that changed.") {
-          $0.key("new", .list(of: finding), "Findings that are new or more severe.") {
+          $0.key("new", .list(of: finding), "Findings that are new or worse.") {
             $0.newFindings
           }
           $0.key("gone", .list(of: finding), "Findings that no longer occur.") { $0.gone }

@@ -42,9 +42,9 @@ package enum DiffMarkdown {
     let escaped = Markdown.escaped
     guard !notices.isEmpty else { return [] }
     return ["\(title):", ""]
-      + notices.map { remark in
-        "- \(remark.severity.rawValue) \(remark.rule), \(escaped(remark.place)): "
-          + Markdown.prose(remark.message)
+      + notices.map { finding in
+        "- \(finding.severity.rawValue) \(finding.rule), \(escaped(finding.place)): "
+          + Markdown.prose(finding.message) + finding.remark
       } + [""]
   }
 }

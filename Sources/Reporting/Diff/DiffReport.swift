@@ -83,9 +83,26 @@ package struct DiffReport {
   }
 
   /// A finding with its location as `path:line:column`.
-  package typealias LocatedFinding = (
-    rule: String, severity: Severity, message: String, place: String
-  )
+  package struct LocatedFinding: Sendable {
+    package let rule: String
+    package let severity: Severity
+    package let message: String
+    package let place: String
+    /// Whether the base had the finding, with a lower severity or a smaller extent.
+    package var isWorsened = false
+    /// Whether a comment or baseline entry from before the change hides the finding from `check`.
+    package var hasOldSuppression = false
+
+    package init(_ finding: Finding, place: String) {
+      rule = finding.rule
+      severity = finding.severity
+      message = finding.message
+      self.place = place
+    }
+
+    /// The words that follow the message.
+    var remark: String { hasOldSuppression ? " (hidden by an earlier suppression)" : "" }
+  }
 
   /// The changes to one cluster, or to the file-level findings.
   package struct Entry: Sendable {
@@ -100,7 +117,7 @@ package struct DiffReport {
     /// Whether the headline or the evidence behind it differs between the sides.
     package let isSummaryChanged: Bool
     package let facts: [Fact]
-    /// Findings that were not there before, or were less severe.
+    /// Findings that were not there before, or have become worse.
     package let newFindings: [LocatedFinding]
     package let gone: [LocatedFinding]
     /// New findings that are suppressed or in the baseline.
@@ -229,6 +246,12 @@ package struct DiffReport {
 
   /// How to accept a deliberate regression; `nil` if there is none to accept.
   var help: String? {
+    if entries.flatMap(\.newFindings).contains(where: {
+      $0.hasOldSuppression && $0.severity >= .warning
+    }) {
+      return "An earlier suppression does not accept a new risk. If this is deliberate, update its "
+        + "reason in the same change."
+    }
     guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
     let rules = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }.map(\.rule)
     if rules.contains(Catalog.unmetRequirement.name) {

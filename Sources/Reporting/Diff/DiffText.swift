@@ -33,7 +33,9 @@ package enum DiffText {
         "\(fact.before.spoken) → \(fact.after.spoken)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
-    for finding in entry.newFindings { add("new", .error, findingLine(finding)) }
+    for finding in entry.newFindings {
+      add(finding.isWorsened ? "worse" : "new", .error, findingLine(finding) + finding.remark)
+    }
     for finding in entry.suppressed {
       add("new", .note, "\(findingLine(finding)) (suppressed)")
     }

@@ -7,7 +7,7 @@ package struct ClusterReview {
   /// The errors and warnings, each with the change that corrects it, if one is known.
   package var findings: [(finding: Finding, fix: String?)] = []
   /// The errors and warnings that a comment or a baseline suppresses.
-  package var accepted: [CheckReport.Suppressed] = []
+  package var accepted: [SuppressedFinding] = []
   /// The changes to the topology, if the fix has some that no finding calls for.
   package var otherChanges: String?
   /// The cluster after the fix; `nil` if there is none.
@@ -37,11 +37,11 @@ package struct ClusterReview {
       return row(
         isError ? "Error" : "Warning", entry.finding, isError ? .alarm : .plain, fix ?? "–")
     }
-    let risks = accepted.map { finding, isInSource, reason in
-      let source = isInSource ? "Suppressed" : "In the baseline"
+    let risks = accepted.map { risk in
+      let source = risk.isInSource ? "Suppressed" : "In the baseline"
       return row(
-        "Accepted risk", finding, .plain,
-        reason.isEmpty ? "\(source), with no reason given" : "\(source): \(reason)")
+        "Accepted risk", risk.finding, .plain,
+        risk.reason.isEmpty ? "\(source), with no reason given" : "\(source): \(risk.reason)")
     }
     return ReviewGrid(
       kind: .findings,

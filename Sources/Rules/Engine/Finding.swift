@@ -22,6 +22,8 @@ package struct Finding: Sendable {
   package var fixRisk: String?
   /// The lines that cause the finding; empty if that is only `span`.
   package let causes: [Span]
+  /// The subject and the extent of the fault.
+  package var risk = Risk()
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false
   /// The changes that `help` joins, if it is that advice.

@@ -12,8 +12,15 @@ package protocol Rule: Sendable {
 extension Rule {
   /// Returns the rule's violations, merging those with the same cause into the first.
   static func mergedViolations(in view: ClusterView) -> [Violation] {
-    let found = Self().violations(in: view)
+    var found = Self().violations(in: view)
     if found.isEmpty { return found }
+    // These rules check every flag, and one suppression covers a whole command.
+    if [.input, .version].contains(about.category) {
+      for index in found.indices {
+        guard let flag = view.flagName(at: found[index].span) else { continue }
+        found[index].risk = Risk("--\(flag)")
+      }
+    }
     assert(
       about.stopsComponent || found.allSatisfy(\.failingInvocations.isEmpty),
       "\(about.name) sets failingInvocations, so its metadata needs `stopsComponent: true`")
@@ -134,6 +141,13 @@ package final class ClusterView {
     let invocation = election.invocation
     return invocation.flag(LeaderElection.electFlag) == nil && LeaderElection.electsByDefault
       && cluster.isTruncated(invocation)
+  }
+
+  /// Returns the name of the flag that is written at `place`, if there is one.
+  fileprivate func flagName(at place: Span) -> String? {
+    cluster.flagSets.lazy.filter { $0.style != .derived }.flatMap(\.flags).first {
+      $0.nameSpan.overlaps(place) || $0.valueSpan.overlaps(place)
+    }?.name
   }
 
   /// Returns the input file with this ID, if any.

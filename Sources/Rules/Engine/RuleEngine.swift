@@ -154,6 +154,7 @@ package enum RuleEngine {
     assert(
       finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },
       "\(entry.about.name) lacks a fixRisk")
+    finding.risk = violation.risk
     finding.concernsTopology = violation.concernsTopology
     finding.helpSteps = violation.helpSteps
     finding.groupMessage = violation.groupMessage

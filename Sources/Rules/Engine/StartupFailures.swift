@@ -11,7 +11,7 @@ package enum StartupFailures {
   /// again. Suppressed findings are treated as false positives, because a patched component may
   /// accept other flags.
   package static func check(
-    _ view: ClusterView, isAccepted: (RuleMetadata, Span) -> Bool
+    _ view: ClusterView, isAccepted: (RuleMetadata, Risk, Span) -> Bool
   ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
     if view.cluster.flagSets.isEmpty { return ([], []) }
     var refused = view.cluster.invocations.filter(\.isRefused)
@@ -21,7 +21,7 @@ package enum StartupFailures {
       if !violations.isEmpty { silent.removeAll { $0 == rule } }
       for violation in violations.locatedInTemplates(view.files)
       where !violation.failingInvocations.isEmpty {
-        guard !isAccepted(rule.about, violation.span) else { continue }
+        guard !isAccepted(rule.about, violation.risk, violation.span) else { continue }
         refused += violation.failingInvocations.filter { new in !refused.contains { $0 === new } }
       }
     }

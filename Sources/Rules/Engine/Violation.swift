@@ -64,6 +64,8 @@ package struct Violation: Sendable {
   package var subject: String = ""
   /// Additional subjects for which this violation supersedes other rules.
   package var additionalSubjects: [String] = []
+  /// The subject that users see, and the extent of the fault.
+  var risk = Risk()
   /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
   /// The invocations that this problem stops from starting. It requires `stopsComponent`.
@@ -113,7 +115,10 @@ package struct Violation: Sendable {
 
   /// Merges in another occurrence of the same mistake, including its fix.
   mutating func merge(_ other: Violation, _ label: String) {
-    if other.span != span { related.append(Related(label, at: other.span)) }
+    if other.span != span {
+      related.append(Related(label, at: other.span))
+      risk.add(other.risk)
+    }
     related += other.related
     additionalSubjects += [other.subject] + other.additionalSubjects
     failingInvocations += other.failingInvocations.filter { new in

@@ -128,6 +128,7 @@ extension [LoadBalancerCheck] {
     var violation = Violation("\(names) \(message)", at: place(self[0].check))
     violation.related = dropFirst().map { .init(also, at: place($0.check)) }
     violation.subject = self[0].subject
+    violation.risk = Risk(extent: count)
     return violation
   }
 

@@ -21,3 +21,19 @@ extension ClusterView {
     return violation
   }
 }
+
+extension RequirementOutcome {
+  /// The requirement as the subject of a finding: its failures, or else its key in a spec.
+  var risk: Risk {
+    switch kind {
+    case .survive(let entry, _):
+      Risk(
+        entry.failures.described
+          + (entry.service == .controlPlane ? "" : " for \(entry.service.rawValue)"))
+    case .maintenance: Risk("duringMaintenance")
+    case .availability: Risk("availability")
+    case .takeover: Risk("controllerTakeover")
+    case .certificateOrBackup(let result): Risk(result.key)
+    }
+  }
+}

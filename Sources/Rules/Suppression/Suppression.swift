@@ -5,10 +5,17 @@ package struct Suppression: Sendable {
   /// The pseudo rule name that accepts regressions in `diff`, in the change that adds the comment.
   package static let regression = "regression"
 
-  /// A rule name as written in the suppression.
+  /// A rule as written in the suppression: `rule` or `rule(subject)`.
   package struct Name: Sendable {
     package let rule: String
+    /// The subject that limits the suppression; `nil` if it covers every finding of the rule.
+    var subject: String?
     package let span: Span
+
+    /// Returns the name as it is written, with this or another rule.
+    func text(rule other: String? = nil) -> String {
+      (other ?? rule) + (subject.map { "(\($0))" } ?? "")
+    }
   }
 
   /// The part of the file in which a finding must start to be suppressed.
@@ -47,4 +54,8 @@ package struct Suppression: Sendable {
   package let reason: String
   /// Whether the suppression is a comment rather than an annotation.
   let isComment: Bool
+
+  /// Returns everything that the suppression says about one of its names, by which `diff` tells
+  /// whether a change has added or reworded it.
+  package func wording(of name: Name) -> String { "\(name.text()) \(limit) \(reason)" }
 }

@@ -2,14 +2,7 @@ package import Syntax
 
 /// Filters out suppressed findings, and reports unused and expired suppressions.
 package struct SuppressionReview {
-  /// A suppressed finding and the reason given for it.
-  package struct Accepted: Sendable {
-    package let finding: Finding
-    package let reason: String
-  }
-
-  package private(set) var accepted: [Accepted] = []
-
+  package private(set) var accepted: [SuppressedFinding] = []
   /// The files that contain suppressions, with the narrowest suppressions first.
   private var files: [FileID: (file: SourceFile, lines: LineMap, entries: [Entry])] = [:]
 
@@ -33,17 +26,21 @@ package struct SuppressionReview {
   package var isEmpty: Bool { files.isEmpty }
 
   /// Returns whether a finding of `rule` at `place` is suppressed.
-  package func accepts(_ rule: String, at place: Span) -> Bool {
-    matchingSuppression(of: rule, at: place) != nil
+  package func accepts(_ rule: String, about risk: Risk, at place: Span) -> Bool {
+    matchingSuppression(of: rule, about: risk, at: place) != nil
   }
 
   /// Returns the indices of the suppression and rule name that match a finding of `rule` at `place`.
-  private func matchingSuppression(of rule: String, at place: Span) -> (entry: Int, name: Int)? {
+  private func matchingSuppression(of rule: String, about risk: Risk, at place: Span) -> (
+    entry: Int, name: Int
+  )? {
     guard let (_, lines, entries) = files[place.file] else { return nil }
     let line = lines.position(of: Int(place.start)).line
     for (index, entry) in entries.enumerated()
     where !entry.isExpired && entry.suppression.covers(place, line: line) {
-      let name = entry.suppression.names.firstIndex { $0.rule == rule }
+      let name = entry.suppression.names.firstIndex {
+        $0.rule == rule && $0.subject.map(risk.isIncluded) != false
+      }
       if let name { return (index, name) }
     }
     return nil
@@ -53,11 +50,16 @@ package struct SuppressionReview {
   package mutating func filter(_ findings: [Finding]) -> [Finding] {
     findings.filter { finding in
       let file = finding.span.file
-      guard let (entry, name) = matchingSuppression(of: finding.rule, at: finding.span),
-        let reason = files[file]?.entries[entry].suppression.reason
+      guard
+        let (entry, name) = matchingSuppression(
+          of: finding.rule, about: finding.risk, at: finding.span),
+        let suppression = files[file]?.entries[entry].suppression
       else { return true }
       files[file]?.entries[entry].usedNameIndices.insert(name)
-      accepted.append(Accepted(finding: finding, reason: reason))
+      accepted.append(
+        SuppressedFinding(
+          finding, isInSource: true, reason: suppression.reason,
+          wording: suppression.wording(of: suppression.names[name])))
       return false
     }
   }
@@ -140,7 +142,7 @@ extension Suppression {
   fileprivate func unusedMessage(_ unused: [Int]) -> String {
     let unknown = unused.map { names[$0].rule }.filter { Catalog.rule(named: $0) == nil }
     if let first = unknown.first { return "this suppression names the unknown rule `\(first)`" }
-    let list = unused.map { names[$0].rule }.joined(separator: ", ")
+    let list = unused.map { names[$0].text() }.joined(separator: ", ")
     return "unused suppression: no finding here for \(list)"
   }
 

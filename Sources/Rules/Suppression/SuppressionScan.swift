@@ -113,12 +113,23 @@ package struct SuppressionScan {
         isComment: true))
   }
 
+  /// Splits a list at the commas that are not inside the parentheses of a subject.
   private func names(in range: Range<Int>) -> [Suppression.Name] {
-    file.bytes[range].split(separator: UInt8(ascii: ",")).compactMap { piece in
+    var isInSubject = false
+    let pieces = file.bytes[range].split { byte in
+      if "()".utf8.contains(byte) { isInSubject = byte == UInt8(ascii: "(") }
+      return byte == UInt8(ascii: ",") && !isInSubject
+    }
+    return pieces.compactMap { piece in
       let range = trimmed(piece.startIndex..<piece.endIndex)
       guard !range.isEmpty else { return nil }
+      let span = Span(file.id, range.lowerBound, range.upperBound)
+      guard let open = file.bytes[range].firstIndex(of: UInt8(ascii: "(")),
+        file.bytes[range].last == UInt8(ascii: ")")
+      else { return .init(rule: file.text(range), span: span) }
       return .init(
-        rule: file.text(range), span: Span(file.id, range.lowerBound, range.upperBound))
+        rule: file.text(trimmed(range.lowerBound..<open)),
+        subject: file.text(trimmed(open + 1..<range.upperBound - 1)), span: span)
     }
   }
 

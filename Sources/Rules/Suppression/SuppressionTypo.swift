@@ -20,7 +20,7 @@ struct SuppressionTypo {
     return SuppressionTypo(
       message: "this suppression names the unknown rule `\(name.rule)`; did you mean `\(rule)`?",
       help: "write `\(rule)`",
-      edits: suppression.isComment ? [TextEdit(name.span, rule)] : [])
+      edits: suppression.isComment ? [TextEdit(name.span, name.text(rule: rule))] : [])
   }
 
   /// Handles `ignore rule`, `ignore=rule`, `ignore(rule)` and the like.

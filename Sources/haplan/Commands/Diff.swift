@@ -20,7 +20,7 @@ struct Diff: ParsableCommand {
 
       EXIT STATUS
         0  no regressions, or all are accepted
-        1  fault tolerance or a requirement was reduced, or there is a new error or warning
+        1  fault tolerance or a requirement was reduced, or an error or warning is new or worse
         2  the command failed, or an input is invalid
       """)
 
@@ -53,12 +53,14 @@ struct Diff: ParsableCommand {
 
   func run() throws {
     let request = input.request(live)
-    let (base, head) = try rev.map { try sides(of: $0, request) } ?? sides(request)
+    let ends = try rev.map(Revision.ends)
+    let (base, head) = try ends.map { try sides(of: $0, request) } ?? sides(request)
     // One empty side means added or removed clusters, but two leave nothing to compare.
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
-    let report = Comparison.report(from: base, to: head)
+    let report = Comparison.report(
+      from: base, to: head, oldBaseline: oldBaseline(at: ends?.base, request.options))
     let bytes =
       switch output {
       case .text: DiffText.render(report, on: request.terminal)
@@ -92,9 +94,8 @@ struct Diff: ParsableCommand {
   }
 
   private func sides(
-    of range: String, _ request: InputRequest
+    of ends: (base: String, head: String?), _ request: InputRequest
   ) throws -> (base: Comparison.Side, head: Comparison.Side) {
-    let ends = try Revision.ends(of: range)
     let old = try reading(at: ends.base, request)
     // The change under review may be the one that repairs the config.
     for fault in old.faults {
@@ -121,6 +122,19 @@ struct Diff: ParsableCommand {
       Output.notice("\(commit.prefix(12)): \(notice)")
     }
     return reading
+  }
+
+  /// Returns the baseline of the base, which is a commit or the first path; `nil` if it has none of its own.
+  private func oldBaseline(at commit: String?, _ options: Options) -> Baseline? {
+    guard let path = Configuration.ofRun(options)?.baseline else { return nil }
+    if let commit {
+      return Revision.file(path, of: commit).flatMap { Baseline.read(path, bytes: $0).baseline }
+    }
+    var head = options
+    head.paths = Array(options.paths.dropFirst())
+    let isShared =
+      Configuration.ofRun(head)?.baseline.flatMap(System.realPath) == System.realPath(path)
+    return isShared ? nil : Baseline.read(path).baseline
   }
 
   /// Adds the baseline that the config in the working tree names, as `check` does.

@@ -64,6 +64,11 @@ struct TerraformScope {
       return resolve(path.value[...], depth: depth) ?? .unknown(path.span)
     case .unknown(let span):
       guard span.range.count <= 200, let text = files[span.file]?.text(span) else { return value }
+      // Before Terraform 0.12, every expression was written as an interpolation.
+      if text.hasPrefix("\"${"), text.hasSuffix("}\""), text.count(where: { $0 == "{" }) == 1 {
+        let inner = text.dropFirst(3).dropLast(2).filter { !$0.isWhitespace }
+        return expression(inner[...], at: span, depth: depth) ?? value
+      }
       if text.hasPrefix("\"") {
         return url(from: text, depth: depth).map { .string(Located($0, span)) } ?? value
       }

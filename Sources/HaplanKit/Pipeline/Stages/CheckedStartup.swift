@@ -60,8 +60,9 @@ struct CheckedStartup: Sendable {
     lazy var comments = SuppressionReview(files: cluster.files.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    return StartupFailures.check(view) { rule, place in
-      settings.isIgnored(rule, in: place.file) || comments.accepts(rule.name, at: place)
+    return StartupFailures.check(view) { rule, risk, place in
+      settings.isIgnored(rule, in: place.file)
+        || comments.accepts(rule.name, about: risk, at: place)
         || misread.contains { $0.overlaps(place) }
     }
   }

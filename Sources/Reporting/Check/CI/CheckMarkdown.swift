@@ -32,8 +32,10 @@ package enum CheckMarkdown {
     }
     if !report.suppressed.isEmpty {
       lines += ["| Suppressed rule | Location | Reason |", "|---|---|---|"]
-      lines += report.suppressed.map { finding, isInSource, reason in
-        let given = reason.isEmpty ? isInSource ? "none given" : "in the baseline" : escaped(reason)
+      lines += report.suppressed.map { entry in
+        let finding = entry.finding
+        let missing = entry.isInSource ? "none given" : "in the baseline"
+        let given = entry.reason.isEmpty ? missing : escaped(entry.reason)
         return "| \(finding.rule) | \(escaped(report.files.place(finding.span))) | \(given) |"
       }
       lines.append("")

@@ -112,6 +112,7 @@ struct EtcdServersIncomplete: Rule {
         "only \(count) endpoints are listed for \(voters) etcd members, so the API server cannot "
           + "fail over to the rest", of: view.title(of: server), at: span)
       violation.label = "missing \(Words.counted(voters - count, "member"))"
+      violation.risk = Risk(extent: voters - count)
       violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
       setPlaceholderFix(&violation, server, adding: count + 1...voters, view)
       violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
@@ -179,6 +180,7 @@ struct EtcdServersIncomplete: Rule {
       names.count == missing.count && !listed.contains { etcd.members[$0].hasGuessedURL }
     violation.label =
       "missing \(areKnown ? names.joined(separator: ", ") : Words.counted(missing.count, "member"))"
+    violation.risk = Risk(names: areKnown ? names : [], extent: missing.count)
     if isFatal {
       violation.notes = ["etcd itself tolerates \(Words.counted(etcd.tolerance, "failure"))"]
     }

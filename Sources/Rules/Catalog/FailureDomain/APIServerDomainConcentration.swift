@@ -43,6 +43,7 @@ struct APIServerDomainConcentration: Rule {
           + "point of failure", at: first.span)
       violation.setTopologyHelp(
         "run API servers in at least 2 \(Words.plural(DomainType(level).noun))")
+      violation.risk = Risk(level, names: [name])
       violation.basis = cluster.controlPlaneBasis
       return violation
     }

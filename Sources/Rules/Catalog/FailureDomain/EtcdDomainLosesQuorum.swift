@@ -39,6 +39,8 @@ struct EtcdDomainLosesQuorum: Rule {
           "\(DomainType(level).noun) \(largestDomain.domain) has \(largestDomain.count) of \(etcd.voters.count) "
             + "\(etcd.memberNoun)s, so losing it loses quorum",
           of: etcd.title, at: largestDomain.place)
+        violation.risk = Risk(
+          level, names: places.voters.filter { $0.count > etcd.tolerance }.map(\.domain))
         violation.notes = [
           "\(Words.counted(left, "member")) would remain, but quorum is \(etcd.quorum) (\(places.counts))"
         ]

@@ -87,6 +87,7 @@ struct SinglePointOfFailure: Rule {
     var violation = Violation(
       "\(claim) a single point of failure",
       at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
+    violation.risk = Risk(failureClass.name, names: unnamed == nil ? names : [], extent: open.count)
     violation.label =
       "losing \(unnamed == nil ? first.name : "one node") \(effect(ofLosing: first, view.assessment))"
     violation.setTopologyHelp(help(first, view))

@@ -44,6 +44,7 @@ struct TwoZoneControlPlane: Rule {
           "the members span only 2 \(places.title(2)) (\(places.counts)), so losing \(name) "
             + "blocks \(view.writes(of: etcd))",
           of: etcd.title, at: largestDomain.place)
+        violation.risk = Risk(level, names: fatal)
         violation.notes = ["adding members to these \(places.title(2)) will not help"]
         violation.setTopologyHelp(
           "spread the etcd members over 3 \(places.title(3)), with fewer than half of them in each")

@@ -47,6 +47,7 @@ struct EndpointNotInTLSSAN: Rule {
     violation.related =
       [.init("clients connect here", at: front.span)]
       + lacking.dropFirst().map { .init("also missing here", at: $0.span) }
+    violation.risk = Risk(extent: lacking.count)
     violation.help = "add \(host) to tls-san on every server"
     return [violation]
   }

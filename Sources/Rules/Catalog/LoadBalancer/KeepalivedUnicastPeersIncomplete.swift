@@ -85,6 +85,7 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
         "unicast_peer on \(member.name) omits \(names), so VIP \(group.address) is claimed twice "
           + "while \(member.name) is MASTER", at: peers.span)
       violation.label = "missing \(addresses)"
+      violation.risk = Risk(names: missing.map(\.0))
       violation.related = missing.map { .init("\($0.0)'s address", at: $0.1.span) }
       violation.help = "add \(addresses) to unicast_peer"
       found.append(violation)

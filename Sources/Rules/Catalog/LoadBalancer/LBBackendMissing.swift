@@ -103,6 +103,8 @@ struct LBBackendMissing: Rule {
         + (isInferred ? "" : ": \(names) \(missing.count == 1 ? "is" : "are") missing"), at: list)
     violation.label = "does not route to \(names)"
     violation.subject = balancer.name
+    violation.risk = Risk(
+      names: isInferred ? [] : missing.map { cluster.apiServers[$0].name }, extent: missing.count)
     let disabled = backends.filter { backend in
       backend.fact.isDisabled && backend.apiServer.map(missing.contains) == true
     }

@@ -110,6 +110,7 @@ struct LBDetectionTime: Rule {
           + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
       violation.label = "marked down after up to \(seconds)"
+      violation.risk = Risk(extent: Int(excess.detection))
       violation.notes = [Self.detectionTimeBreakdown(check), excess.comparison]
       violation.related = checks.dropFirst().map {
         .init("also here", at: $0.check.interval.span ?? $0.check.span)

@@ -46,6 +46,7 @@ struct LBIdleTimeoutShort: Rule {
       var violation = Violation(
         "\(balancer.name) closes idle connections after \(DetectionLimit.text(time)), which breaks "
           + "watches", at: span)
+      violation.risk = Risk(extent: Int(Self.minimumIdleTimeout - time) + 1)
       violation.label = "must exceed client-go's 30s ping interval"
       violation.help =
         switch balancer.format {

@@ -34,6 +34,7 @@ struct RequirementUnmet: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.assessment.requirements.filter { $0.status == .notMet }.map { outcome in
       var violation = view.violation(message(outcome, view), ofRequirementAt: outcome.span)
+      violation.risk = outcome.risk
       if outcome.concernsTopology {
         explainFailures(outcome.witness, in: &violation, view)
       } else {

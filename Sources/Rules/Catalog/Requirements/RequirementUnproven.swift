@@ -36,21 +36,29 @@ struct RequirementUnproven: Rule {
       outcome.status == .notProven && !undefined.contains { $0.span == outcome.span }
     }
     return open.compactMap { outcome in
-      switch outcome.kind {
-      case .survive(let entry, .unknown(let reason)): return survive(entry, reason, view)
-      case .maintenance(_, .unknown(let reason)):
-        return requirements.allFailuresToSurvive.last.map { survive($0, reason, view) }
-      case .takeover(let limit, let latest):
-        return takeover(Located(limit, outcome.span), known: latest, view)
-      case .certificateOrBackup(let result):
-        var violation = view.violation(
-          "requirement \"\(result.key) \(result.limit.value)\" cannot be proven: \(result.detail)",
-          ofRequirementAt: outcome.span)
-        violation.help = result.help
-        return violation
-      // requirement-level-unknown reports missing failure rates.
-      case .survive, .maintenance, .availability: return nil
-      }
+      var violation = violation(of: outcome, requirements, view)
+      violation?.risk = outcome.risk
+      return violation
+    }
+  }
+
+  private func violation(
+    of outcome: RequirementOutcome, _ requirements: Requirements, _ view: ClusterView
+  ) -> Violation? {
+    switch outcome.kind {
+    case .survive(let entry, .unknown(let reason)): return survive(entry, reason, view)
+    case .maintenance(_, .unknown(let reason)):
+      return requirements.allFailuresToSurvive.last.map { survive($0, reason, view) }
+    case .takeover(let limit, let latest):
+      return takeover(Located(limit, outcome.span), known: latest, view)
+    case .certificateOrBackup(let result):
+      var violation = view.violation(
+        "requirement \"\(result.key) \(result.limit.value)\" cannot be proven: \(result.detail)",
+        ofRequirementAt: outcome.span)
+      violation.help = result.help
+      return violation
+    // requirement-level-unknown reports missing failure rates.
+    case .survive, .maintenance, .availability: return nil
     }
   }
 

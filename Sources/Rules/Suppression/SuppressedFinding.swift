@@ -1,0 +1,17 @@
+/// A finding that a comment, an annotation or a baseline entry hides.
+package struct SuppressedFinding: Sendable {
+  package var finding: Finding
+  /// Whether a comment or an annotation hides it, rather than a baseline.
+  package let isInSource: Bool
+  /// The author's reason, which may be empty.
+  package let reason: String
+  /// Everything that the suppression says, by which `diff` tells whether it is new.
+  package let wording: String
+
+  package init(_ finding: Finding, isInSource: Bool, reason: String = "", wording: String = "") {
+    self.finding = finding
+    self.isInSource = isInSource
+    self.reason = reason
+    self.wording = wording
+  }
+}
