@@ -38,6 +38,9 @@ package final class Assessment {
   package private(set) lazy var supposed = cluster.supposed().map {
     Assessment($0, without: gone, rules: rules)
   }
+  /// Whether the rules report an error for an outage, before any is suppressed. If they do not, the
+  /// evidence is too weak for the verdict too. Ask only about a cluster that is down.
+  package private(set) lazy var isOutageProven = rules?.provesOutage(self) ?? true
   /// The grade that corresponds to the verdict.
   package private(set) lazy var standing = findStanding()
   /// The smallest change that meets the requirements, or else removes the single points of failure;

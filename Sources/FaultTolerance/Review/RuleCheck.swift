@@ -7,10 +7,17 @@ package struct RuleCheck: Sendable {
   /// Returns the rule of each error that `check` would report for a cluster.
   let run: @Sendable (Assessment) -> [String]
 
+  /// Returns whether the evidence for a cluster's outage is enough for `check` to fail.
+  package let provesOutage: @Sendable (Assessment) -> Bool
   package let usedNames: UsedNames?
 
-  package init(usedNames: UsedNames? = nil, run: @escaping @Sendable (Assessment) -> [String]) {
+  package init(
+    usedNames: UsedNames? = nil,
+    provesOutage: @escaping @Sendable (Assessment) -> Bool = { _ in true },
+    run: @escaping @Sendable (Assessment) -> [String]
+  ) {
     self.usedNames = usedNames
+    self.provesOutage = provesOutage
     self.run = run
   }
 }

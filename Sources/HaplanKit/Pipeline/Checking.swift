@@ -35,7 +35,7 @@ package enum Checking {
     }
     let others = reading.isUnrendered ? [] : without(StartupFailures.rules)
     let models = reading.models
-    let illustrative = Set(reading.inputs.filter { $0.limit <= .sample }.map(\.file.id))
+    let illustrative = reading.examples
     @Sendable func check(_ index: Int, findsFix: Bool) -> CheckedCluster {
       let silent = reading.silentRules[index]
       let own =
@@ -198,7 +198,7 @@ package enum Checking {
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles, silentRules: silent, offersAdvice: verifying != nil)
-    view.weakSources = cluster.formats.contains(.haplan) ? [] : illustrative
+    view.examples = illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
     var findings = RuleEngine.findings(
       in: view, rules: rules,

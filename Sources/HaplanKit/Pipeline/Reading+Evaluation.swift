@@ -32,17 +32,28 @@ extension Reading {
   /// Returns a link to the rules that evaluates changed clusters under the run's settings.
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
     let usedNames = UsedNames { [files] id in files[id].map(Self.words) ?? [] }
-    return RuleCheck(usedNames: usedNames) { [files, namedFiles] assessment in
-      let view = ClusterView(
+    let examples = examples
+    let unreadable = Set(problems.compactMap(\.problem.span?.file))
+    @Sendable func view(of assessment: Assessment) -> ClusterView {
+      ClusterView(
         cluster: assessment.cluster, assessment: assessment,
         profile: settings.profile(of: assessment.cluster), files: files, namedFiles: namedFiles,
         offersAdvice: false)
-      return RuleEngine.findings(
-        in: view, rules: settings.rulesBehindErrors,
-        loudness: { settings.severity(of: $0, in: $1, graded: $2) },
-        edits: { _ in [] }
-      ).filter { $0.severity == .error }.map(\.rule)
     }
+    return RuleCheck(
+      usedNames: usedNames,
+      provesOutage: { assessment in
+        let view = view(of: assessment)
+        view.examples = examples
+        return !unreadable.isDisjoint(with: assessment.cluster.files)
+          || RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
+      },
+      run: { assessment in
+        RuleEngine.findings(
+          in: view(of: assessment), rules: settings.rulesBehindErrors,
+          loudness: { settings.severity(of: $0, in: $1, graded: $2) }, edits: { _ in [] }
+        ).filter { $0.severity == .error }.map(\.rule)
+      })
   }
 
   /// Returns every word of a file that could be a host name, including those in an inventory's ranges.

@@ -42,6 +42,8 @@ package struct Reading: Sendable {
   var inputs: [FileReading] { outcomes.inputs }
   var dispositions: [FileID: Disposition] { outcomes.dispositions }
   var exclusions: [Exclusion] { outcomes.exclusions }
+  /// The files that only illustrate a cluster.
+  var examples: Set<FileID> { outcomes.examples }
   /// The inputs that cannot be read or are invalid.
   package var problems: [ProblemReport.Problem] { inputProblems.all }
   /// The templates and encrypted files that a scan skipped.

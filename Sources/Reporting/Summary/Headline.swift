@@ -36,9 +36,23 @@ struct Headline {
     return componentsFailingOnEveryNode.map { .willNotStart($0) } ?? .missingTopology
   }
 
+  /// The cause of the outage that the input shows, if it shows one.
+  private var outage: String? {
+    switch claim {
+    case .outcome: assessment.status(of: .controlPlane) == .down ? outageCause : nil
+    case .etcdOutcome: etcdOutage
+    case .willNotStart(let programs): "\(programs) will not start"
+    default: nil
+    }
+  }
+
+  /// Whether the input shows an outage, on evidence that is too weak for an error.
+  var isOutageUnproven: Bool { outage != nil && !assessment.isOutageProven }
+
   /// The claim as a sentence.
   var headline: String {
-    switch claim {
+    if let outage, isOutageUnproven { return "may be down, because \(outage)" }
+    return switch claim {
     case .standaloneServer:
       "not highly available: without cluster-init, no other server can join this one"
     case .outcome: outcome
@@ -249,11 +263,17 @@ struct Headline {
       return
         "fault tolerance unknown: found only \(Words.counted(etcd.members.count, "etcd member"))"
     }
+    return etcdOutage.map { "down: \($0)" } ?? etcdTolerance
+  }
+
+  private var etcdOutage: String? {
+    let etcd = cluster.etcd
+    guard etcd.isComplete else { return nil }
     guard hasQuorum else {
-      return "down: etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "
+      return "etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "
         + "\(etcd.voters.count) voting members up"
     }
-    return cluster.failsToStart(.etcd) ? "down: etcd will not start" : etcdTolerance
+    return cluster.failsToStart(.etcd) ? "etcd will not start" : nil
   }
 
   private var etcdTolerance: String {

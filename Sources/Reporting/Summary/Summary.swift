@@ -137,8 +137,10 @@ extension Assessment {
     let isUnproven =
       standing == .sound
       && (!coversClientAccess || cluster.stated.isStarter || unread.contains { $0.concern != nil })
+    let isOutageUnproven = claim.isOutageUnproven
+    let known = claim.componentsFailingOnEveryNode != nil ? .fatal : isUnproven ? .open : standing
     return Summary(
-      standing: claim.componentsFailingOnEveryNode != nil ? .fatal : isUnproven ? .open : standing,
+      standing: isOutageUnproven ? .open : known,
       headline: claim.headline,
       unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
       errors: rules?.errors ?? [],
@@ -149,7 +151,8 @@ extension Assessment {
       notRead: unread.map(\.name.value), found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
-      unknown: evidence.unknown, unasked: evidence.unasked, notChecked: cluster.uncheckedEvidence,
+      unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown, unasked: evidence.unasked,
+      notChecked: cluster.uncheckedEvidence,
       next: steps.first, furtherSteps: steps.further)
   }
 

@@ -40,6 +40,8 @@ package enum Unknown: Hashable, Sendable {
   /// Only etcd's config was found.
   case apiServers
   case nodeCount
+  /// Whether a real cluster has the outage that the input shows.
+  case outage
   /// A reader could not resolve a fact.
   case input(MissingFact)
   /// The number of further facts that readers could not resolve.

@@ -33,6 +33,9 @@ package struct Grade: Hashable, Sendable {
   /// A note that is not reported in the `lab` profile.
   package static let advice = Grade(lab: nil, standard: .note, prod: .note)
 
+  /// Whether the finding is an error even in a lab, because something cannot work at all.
+  var stopsWorking: Bool { lab == .error }
+
   /// Returns this grade labeled with the case that it applies to.
   package func only(_ when: String) -> Grade {
     Grade(when, lab: lab, standard: standard, prod: prod)

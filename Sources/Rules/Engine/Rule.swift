@@ -115,7 +115,7 @@ package final class ClusterView {
   var advice: Advice? { offersAdvice ? assessment.advice : nil }
 
   /// The files that no cluster is known to run from. See `SeverityCap.weakSource`.
-  package var weakSources: Set<FileID> = []
+  package var examples: Set<FileID> = []
 
   /// Runs a rule, and keeps its violations for the rules that depend on it.
   func run(_ rule: any Rule.Type) -> [Violation] {

@@ -34,8 +34,11 @@ enum SeverityCap: CaseIterable {
     case .disprovedByLiveState:
       return rule.category == .loadBalancer && view.cluster.hasDisprovedBalancers
     case .overridableVariable:
-      return violation.isInTemplate && violation.failingInvocations.isEmpty && rule.outages.isEmpty
-        && rule.category != .requirements
+      guard violation.isInTemplate, violation.failingInvocations.isEmpty, rule.outages.isEmpty,
+        rule.category != .requirements
+      else { return false }
+      return !(violation.grade ?? rule.grades[0]).stopsWorking
+        || view.assessment.status(of: .controlPlane) != .down
     case .guessedCount:
       guard let source = view.cluster.stated.countSource else { return false }
       // etcd's own config may list the members, whatever the node count is.
@@ -47,7 +50,8 @@ enum SeverityCap: CaseIterable {
         ? view.cluster.stated.serverTable == violation.span.file
         : view.cluster.stated.assumesStackedEtcd
           && [.quorum, .failureDomain].contains(rule.category)
-    case .weakSource: return view.weakSources.contains(violation.span.file)
+    case .weakSource:
+      return view.examples.contains(violation.span.file) && !view.cluster.formats.contains(.haplan)
     case .incompleteInput: return violation.basis == .seen
     case .defaultValue: return violation.concernsDefaultValue
     }

@@ -4,8 +4,10 @@ import Syntax
 
 /// Reports the `x` summaries that no other rule accounts for, so that none passes silently.
 struct SinglePointOfFailure: Rule {
+  private static let outageGrade = Grade.refused.only("the control plane is already down")
+
   static let about = RuleMetadata(
-    name: "single-point-of-failure", category: .failureDomain, grades: [.warning],
+    name: "single-point-of-failure", category: .failureDomain, grades: [.warning, outageGrade],
     summary: "Losing one machine or failure domain takes the control plane down.",
     rationale: """
       Replicas protect only against the failures that they do not share: three nodes in one zone, \
@@ -212,7 +214,10 @@ struct SinglePointOfFailure: Rule {
       || Catalog.rules.contains { rule in
         rule != Self.self
           && view.violations(of: rule).contains {
-            ($0.grade ?? rule.about.grades.first)?.prod == .error
+            let grade = $0.grade ?? rule.about.grades[0]
+            // An error about missing redundancy does not account for an outage.
+            return grade.stopsWorking
+              || grade.severity(in: view.profile) == .error && rule.about.outages.isEmpty
           }
       }
     let service = Service.allCases.first { view.assessment.status(of: $0) == .down }
@@ -220,6 +225,8 @@ struct SinglePointOfFailure: Rule {
     var violation = Violation(
       "the control plane is down with this config (unavailable: \(service.spoken))",
       at: view.cluster.controlPlaneStatedAt ?? view.cluster.anchor)
+    violation.grade = Self.outageGrade
+    violation.risk = Risk("outage")
     violation.help = "run `haplan table` to see which components are missing"
     return [violation]
   }
