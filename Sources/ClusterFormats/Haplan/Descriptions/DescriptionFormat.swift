@@ -5,7 +5,7 @@ package import Syntax
 package enum DescriptionFormat: Format {
   /// The words lack their first letter, so that they match in camel case too.
   package static let signature: Signature = .any(
-    "haplan", .test { $0.isNamedCluster },
+    "haplan", .test { $0.isNamedCluster || hasMisspelledRole($0) },
     .all(
       .any("aster", "ASTER", "lane", "LANE", "tcd", "TCD", "k3s", "rke2", stacked),
       .test { $0.isData },
@@ -45,6 +45,23 @@ package enum DescriptionFormat: Format {
       || node.writtenEntries.contains {
         isRelevant($0.key) || mentionsControlPlane($0.value, depth: depth + 1)
       }
+  }
+
+  /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
+  /// that none of the signature's words is left.
+  static func hasMisspelledRole(_ input: FormatInput) -> Bool {
+    guard input.file.bytes.count < 4096, input.isData, !input.contains("apiVersion") else {
+      return false
+    }
+    return input.outline.documents.contains { document in
+      document.keys.contains { key in
+        KeyTerms.words(of: key).contains { word in
+          ["master", "masters", "plane", "planes", "controlplane"].contains {
+            Spelling.isWithin(1, word.inLowercase, $0)
+          }
+        }
+      }
+    }
   }
 
   /// No description has all of its statements further down than this.

@@ -6,6 +6,26 @@ extension DescriptionReading {
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   var claim: Claim? {
+    let claim = claimAsWritten
+    guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
+      description.hasStatements || description.workers != nil || description.namesKubernetes,
+      let (typo, meant) = misspelledKey
+    else { return claim }
+    return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
+  }
+
+  /// An unread key that would be about the control plane or etcd if it were spelled right.
+  private var misspelledKey: (typo: String, meant: String)? {
+    unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
+      guard let meant = KeyTerms.corrected(leaf.key.text), let terms = KeyTerms(meant),
+        !terms.hasOnly() || terms.subject != nil,
+        [.controlPlane, .component(.etcd)].contains((leaf.context.terms + terms).subject)
+      else { return nil }
+      return (leaf.key.text, meant)
+    }
+  }
+
+  private var claimAsWritten: Claim? {
     if let unmistakableStatement { return Claim(.certain, unmistakableStatement) }
     // An unreadable value is too little evidence by itself.
     guard description.statesNodes || description.statesEtcd else { return nil }
@@ -22,10 +42,7 @@ extension DescriptionReading {
     let hasLease = description.settings.contains { $0.component == nil }
     guard hasNodes else {
       let fits = hasLease || kubernetesTerm != nil && (!description.lists.isEmpty || setsElection)
-      let hasTypo = unread.contains {
-        KeyTerms.corrected($0.key.text).flatMap { KeyTerms($0) }?.subject == .controlPlane
-      }
-      return fits || hasTypo ? Claim(fits ? .plausible : .weak, subject) : nil
+      return fits ? Claim(.plausible, subject) : nil
     }
     let hasOtherParts =
       description.workers != nil || description.lists.count > 1 || !description.balancer.isEmpty

@@ -16,7 +16,7 @@ struct DescriptionReading {
   let hasEtcd: Bool
 
   /// Only this many unread keys are compared with the vocabulary, which is slow.
-  private static let maxExamined = 500
+  static let maxExamined = 500
   /// The most values of one key that are examined.
   private static let maxExaminedValues = 9
 

@@ -30,6 +30,7 @@ extension UnreadPart {
         .init(hint: $0, isAboutMachines: false)
       }
     }
+    if let meant = correctedGoalKey { return .init(hint: .spelling(meant), isAboutMachines: false) }
     if let concern = goalConcern(isInGoals: sections.contains(.goals), known.requirements) {
       return concern
     }
@@ -83,6 +84,26 @@ extension UnreadPart {
   }
 
   // MARK: Requirements
+
+  /// The words that make a key a requirement.
+  private static let goalWords = [
+    "survive", "survives", "tolerate", "tolerates", "tolerated", "tolerance", "withstand",
+    "failure", "failures", "availability", "uptime", "requirement", "requirements", "takeover",
+    "maintenance",
+  ]
+
+  /// The key with a misspelled word of a requirement corrected, if it has one.
+  private var correctedGoalKey: String? {
+    KeyTerms.words(of: key.text).firstResult { word in
+      let own = word.inLowercase
+      guard own.count > 4, !Self.goalWords.contains(own), !DescriptionReader.isGoalWord(own),
+        KeyTerms(word) == nil,
+        let meant = Spelling.nearest(to: own, among: Self.goalWords, most: own.count > 8 ? 2 : 1)
+      else { return nil }
+      return key.text.replacing(
+        word, with: word == own ? meant : meant.prefix(1).uppercased() + meant.dropFirst())
+    }
+  }
 
   /// Returns the concern about a leaf that seems to state a requirement.
   private func goalConcern(isInGoals: Bool, _ stated: Requirements?) -> TextMark.Concern? {
@@ -153,6 +174,7 @@ extension UnreadPart {
   // MARK: Near misses
 
   var spellingHint: TextMark.Hint? {
+    if let correctedGoalKey { return .spelling(correctedGoalKey) }
     if KeyTerms(key.text) != nil {
       let kinds = LoadBalancer.Kind.allCases.map(\.rawValue).filter {
         $0.count > 3 && $0 != value.text

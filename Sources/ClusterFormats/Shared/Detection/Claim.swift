@@ -16,8 +16,11 @@ struct Claim {
   let strength: Strength
   /// The keys or values behind the claim, as a clause for `inputs`.
   let evidence: String
+  /// The imperative that would strengthen the claim, if the document suggests one.
+  let step: String?
 
-  init(_ strength: Strength, _ evidence: String) {
+  init(_ strength: Strength, _ evidence: String, step: String? = nil) {
+    self.step = step
     self.strength = strength
     self.evidence = evidence
   }

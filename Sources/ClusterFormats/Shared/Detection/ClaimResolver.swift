@@ -31,6 +31,7 @@ struct ClaimResolver {
     guard
       isTrusted || input.isNamedCluster
         || documents.contains(where: { DescriptionFormat.mentionsControlPlane($0) })
+        || DescriptionFormat.hasMisspelledRole(input)
     else { return result }
     let owner = owner(of: documents)
     // Only an unmistakable statement could contradict the owner, so most such files need not be read.
@@ -49,7 +50,10 @@ struct ClaimResolver {
     var outcomes: [DocumentOutcome] = []
     for descriptions in finder.groups {
       guard let first = descriptions.first else { continue }
-      let hasStatements = descriptions.contains { $0.hasStatements || $0.isPlainSpec }
+      let hasStatements = descriptions.contains {
+        $0.hasStatements || $0.isPlainSpec || $0.workers != nil
+          || $0.namesKubernetes && !input.hasObjects
+      }
       let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
       let outcome = outcome(of: group, first: first, owner: owner ?? self.owner(of: [first.root]))
       if outcome?.kind == .used {
@@ -146,7 +150,8 @@ struct ClaimResolver {
         claim.strength == .certain ? .notChecked(step: stepToCheck) : .unrelated, owner.rawValue)
     }
     guard claim.strength >= requiredStrength else {
-      return outcome(input.isNamed ? .unrelated : .notChecked(step: stepToCheck), claim.evidence)
+      return outcome(
+        input.isNamed ? .unrelated : .notChecked(step: claim.step ?? stepToCheck), claim.evidence)
     }
     let isTemplate = group.flatMap(\.doubts).compactMap(\.span).contains {
       input.file.text($0).hasSubstring("{{")
