@@ -94,53 +94,76 @@ struct CIJob {
 
   /// Returns a stage that an existing pipeline has, because GitLab rejects a job with any other. A
   /// pipeline without `stages` has `test`.
-  private static func stage(in pipeline: [UInt8]) -> String {
-    let file = SourceFile(id: FileID(0), path: "", bytes: pipeline)
-    let list = YAMLParser.parse(file).documents.firstResult { $0.root["stages"] }
+  private static func stage(in pipeline: [DataNode]) -> String {
+    let list = pipeline.firstResult { $0["stages"] }
     let stages = (list?.items.map(\.text) ?? []).filter { !$0.isEmpty && !$0.hasPrefix(".") }
     return ["test", "lint", "validate", "check"].first(where: stages.contains) ?? stages.first
       ?? "test"
   }
 
-  /// Returns the GitLab CI job to add to a pipeline, which may be empty.
-  func gitLab(for pipeline: [UInt8]) -> String {
-    """
-    # Checks the control plane on every change, and reports findings in merge requests.
-    haplan:
-      # This must be one of the pipeline's stages.
-      stage: \(YAMLText.scalar(Self.stage(in: pipeline)))
-      image: debian:stable-slim
-      rules:
-        # Only a merge request pipeline has a base to compare with.
-        - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-        - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
-      variables:
-        # The URL of the directory with the release files. A CI/CD variable overrides it.
-        HAPLAN_RELEASE: "\(release?.url ?? "")"
-        GIT_DEPTH: "0"
-      before_script:
-        - |
-          if ! command -v curl > /dev/null || ! command -v git > /dev/null; then
-            apt-get update -q
-            apt-get install -y -q --no-install-recommends ca-certificates curl git
-          fi
-        - |
-          cd "$(mktemp -d)"
-          \(install(setting: Self.gitLabSetting, indent: 6))
-          export PATH="$PWD/$name:$PATH"
-          cd "$CI_PROJECT_DIR"
-      script:
-        - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .
-        - |
-          if [ -n "${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" ]; then
-            haplan diff --rev "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD"
-          fi
-      artifacts:
-        when: always
-        reports:
-          codequality: gl-code-quality-report.json
-          junit: haplan.xml
+  /// Returns whether a job already creates a pipeline for every merge request. With `workflow`, a job
+  /// needs no rules to run in those.
+  private static func hasMergeRequestJob(_ pipeline: [DataNode]) -> Bool {
+    guard pipeline.allSatisfy({ $0["workflow"]?["rules"] == nil }) else { return false }
+    return pipeline.flatMap(\.entries).contains { name, job in
+      guard !name.text.hasPrefix(".") else { return false }
+      let first = job["rules"]?.children.first
+      let condition = first?["if"]?.text.filter { !" \"'".contains($0) }
+      return job["only"]?.texts.contains { $0.value == "merge_requests" } == true
+        || condition == "$CI_PIPELINE_SOURCE==merge_request_event" && first?.count == 1
+    }
+  }
 
-    """
+  /// Returns the GitLab CI job to add to a pipeline, which may be empty. It must not create a merge
+  /// request pipeline of its own, because GitLab would then ignore the tests in the branch pipeline.
+  func gitLab(for text: [UInt8]) -> String {
+    let file = SourceFile(id: FileID(0), path: "", bytes: text)
+    let pipeline = YAMLParser.parse(file).documents.map(\.root)
+    let rules =
+      Self.hasMergeRequestJob(pipeline)
+      ? """
+      # Other jobs run in merge request pipelines, so this one does too.
+        rules:
+          - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+          - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      """
+      : "# Without `rules`, this job runs in the same pipelines as your other jobs without them."
+    return """
+      # Checks the control plane on every change, and reports findings in merge requests.
+      haplan:
+        # This must be one of the pipeline's stages.
+        stage: \(YAMLText.scalar(Self.stage(in: pipeline)))
+        image: debian:stable-slim
+        \(rules)
+        variables:
+          # The URL of the directory with the release files. A CI/CD variable overrides it.
+          HAPLAN_RELEASE: "\(release?.url ?? "")"
+          GIT_DEPTH: "0"
+        before_script:
+          - |
+            if ! command -v curl > /dev/null || ! command -v git > /dev/null; then
+              apt-get update -q
+              apt-get install -y -q --no-install-recommends ca-certificates curl git
+            fi
+          - |
+            cd "$(mktemp -d)"
+            \(install(setting: Self.gitLabSetting, indent: 6))
+            export PATH="$PWD/$name:$PATH"
+            cd "$CI_PROJECT_DIR"
+        script:
+          - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .
+          - |
+            if [ -n "${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" ]; then
+              haplan diff --rev "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD"
+            elif [ "${CI_COMMIT_BRANCH:-$CI_DEFAULT_BRANCH}" != "$CI_DEFAULT_BRANCH" ]; then
+              haplan diff --rev "origin/$CI_DEFAULT_BRANCH...HEAD"
+            fi
+        artifacts:
+          when: always
+          reports:
+            codequality: gl-code-quality-report.json
+            junit: haplan.xml
+
+      """
   }
 }
