@@ -23,6 +23,7 @@ extension System {
     var status = stat()
     guard stat(path, &status) == 0 else { return try replace(path, bytes, from: old, like: nil) }
     guard status.st_mode & S_IFMT == S_IFREG else { return try overwrite(path, bytes) }
+    if isReadOnly(path) { throw Failure(message: "is read-only") }
     if let old, !hasContents(path, old) { throw .changed }
     guard status.st_nlink == 1 else { return try overwrite(path, bytes) }
     do throws(Failure) {
@@ -53,13 +54,27 @@ extension System {
     var status = stat()
     guard stat(path, &status) == 0 else { return "cannot be found" }
     guard status.st_mode & S_IFMT == S_IFREG else { return "is not a regular file" }
-    // access(2) always succeeds for root, so the write bits are checked as well.
-    guard status.st_mode & 0o222 != 0, access(path, W_OK) == 0 else { return "is read-only" }
+    if isReadOnly(path) { return "is read-only" }
     guard access(directory(of: path), W_OK) == 0 else { return "is in a read-only directory" }
     guard status.st_nlink == 1 else {
       return "has \(status.st_nlink) hard links, which replacing it would break; use a copy"
     }
     return nil
+  }
+
+  /// Returns whether a file exists and must not be written. access(2) always succeeds for root, so the
+  /// write bits are checked as well.
+  package static func isReadOnly(_ path: String) -> Bool {
+    var status = stat()
+    return stat(path, &status) == 0 && (status.st_mode & 0o222 == 0 || access(path, W_OK) != 0)
+  }
+
+  /// Returns whether two paths lead to one file, through any kind of link.
+  package static func areSameFile(_ one: String, _ other: String) -> Bool {
+    var first = stat()
+    var second = stat()
+    return stat(one, &first) == 0 && stat(other, &second) == 0 && first.st_dev == second.st_dev
+      && first.st_ino == second.st_ino
   }
 
   /// Returns the absolute path with symlinks resolved, or `nil` if it does not exist.

@@ -48,6 +48,7 @@ struct CheckRequest {
     let (known, fault) = Baseline.read(path)
     if let fault { throw Output.printDiagnostics([fault]) }
     input.options.baseline = known
+    Output.protect(SourceFile(id: FileID(0), path: path, bytes: []))
   }
 
   private func check() throws(ExitStatus) -> Never {

@@ -43,7 +43,7 @@ struct InputRequest {
 
   /// Prints notices on standard error, and throws if the config is invalid or no input was found.
   func requireInputs(_ reading: Reading) throws(ExitStatus) {
-    Output.hideSecrets(of: reading)
+    Output.protect(reading)
     guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
     for notice in reading.notices(isVerbose: isVerbose) { Output.notice(notice) }
     if !listsUnchecked || reading.fileCount == 0 && !options.allowsEmpty {

@@ -18,10 +18,19 @@ enum Output {
   /// thread is running.
   nonisolated(unsafe) private static var redactor = Redactor()
 
-  /// Keeps the secrets of these inputs out of all further output.
-  static func hideSecrets(of reading: Reading) { redactor.learn(reading) }
+  /// Returns the paths of the inputs, which no result may replace. Few runs need them.
+  nonisolated(unsafe) private static var inputPaths: [() -> [String]] = []
 
-  static func hideSecrets(in file: SourceFile) { redactor.learn(file) }
+  /// Keeps the secrets of these inputs out of all further output, and their files from being replaced.
+  static func protect(_ reading: Reading) {
+    redactor.learn(reading)
+    inputPaths.append { reading.usedPaths }
+  }
+
+  static func protect(_ file: SourceFile) {
+    redactor.learn(file)
+    inputPaths.append { [file.path] }
+  }
 
   static func print(_ bytes: [UInt8]) throws(ExitStatus) {
     try printVerbatim(redactor.document(bytes))
@@ -85,6 +94,12 @@ enum Output {
     _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingDirectory: Bool
   ) throws(ExitStatus) {
     guard let path else { return try printVerbatim(bytes) }
+    if old == nil, System.kind(of: path) == .file,
+      inputPaths.flatMap({ $0() }).contains(where: { System.areSameFile($0, path) })
+    {
+      notice("\(path) is an input and was not changed; write the result to another file")
+      throw .impossible
+    }
     do throws(System.Failure) {
       if makingDirectory, let directory = PathName.directory(of: path) {
         try System.makeDirectory(directory)

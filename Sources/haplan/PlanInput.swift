@@ -31,7 +31,7 @@ struct PlanInput {
     let input = gather(files)
     var read: (request: PlanRequest, problems: [InputProblem])?
     if let file = input.list.inputs.first?.file, input.list.inputs.count == 1 {
-      Output.hideSecrets(in: file)
+      Output.protect(file)
       read = PlanRequestReader.read(file, named: PathName.stem(file.path))
       if read == nil, !goals.isAsWritten,
         let servers = ServerListReading(input.list, options: input.request.options)

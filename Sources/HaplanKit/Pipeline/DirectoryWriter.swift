@@ -35,9 +35,18 @@ package struct DirectoryWriter {
             "already contains \(Self.named(conflictingFiles)) with different content; choose "
             + "another directory, or pass --overwrite")
       }
+      let readOnly = conflictingFiles.filter { System.isReadOnly("\(path)/\($0)") }
+      guard readOnly.isEmpty else {
+        throw System.Failure(
+          message:
+            "was not changed, because \(Self.named(readOnly)) \(readOnly.count == 1 ? "is" : "are") read-only"
+        )
+      }
       let own = Set(files.map(\.path))
       others = present.filter { !own.contains($0) }
-      for file in files { try Self.write(file, in: path) }
+      for file in files where !System.isReadOnly("\(path)/\(file.path)") {
+        try Self.write(file, in: path)
+      }
     } catch {
       throw Refusal("\(path) \(error.message)")
     }

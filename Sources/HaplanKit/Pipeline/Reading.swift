@@ -68,6 +68,14 @@ package struct Reading: Sendable {
   /// The paths of the files that have a supported format.
   package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognized).map(\.file.path)) }
 
+  /// The paths of the files that the result rests on. A scan also loads others, such as an earlier report.
+  package var usedPaths: [String] {
+    let used = inputs.filter { $0.origin == .named || $0.isRecognized && $0.isInUse }
+    let ids = used.map(\.file.id) + used.flatMap(\.readWith) + models.flatMap(\.files)
+    return ids.compactMap { file($0)?.path }
+      + configurations.values.flatMap { [$0.path, $0.baseline].compactMap(\.self) }
+  }
+
   /// Returns whether another input repeats the file at `path`, so that changing only one would split them.
   package func isRepeated(_ path: String) -> Bool {
     dispositions.values.contains { $0.rule == .sameMachines && $0.supersededBy == path }

@@ -102,7 +102,7 @@ struct Diff: ParsableCommand {
       Output.notice("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
     }
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
-    Output.hideSecrets(of: new)
+    Output.protect(new)
     guard new.faults.isEmpty else { throw Output.printDiagnostics(new.faults) }
     for notice in ends.head == nil ? new.notices(isVerbose: request.isVerbose) : [] {
       Output.notice(notice)
@@ -117,7 +117,7 @@ struct Diff: ParsableCommand {
     let (list, texts) = try Revision.inputs(
       of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
-    Output.hideSecrets(of: reading)
+    Output.protect(reading)
     for notice in reading.notices(isVerbose: request.isVerbose) {
       Output.notice("\(commit.prefix(12)): \(notice)")
     }
