@@ -122,7 +122,7 @@ import Testing
       """
     let (cluster, summary) = try declare("control-planes: 5", ("controlplane.yaml", config))
     #expect(cluster.balancers.count == 5 && summary.unknown.isEmpty)
-    #expect(summary.assumed.contains(.guess("every control-plane node is in zone attic")))
+    #expect(summary.assumed.contains(.sharedDomain(level: "zone", names: ["attic"])))
     #expect(summary.headline == "survives the loss of any 2 machines, but not of zone attic")
     #expect(summary.found == "5 control-plane nodes in zone attic, stacked etcd, VIP 10.42.0.9")
   }

@@ -41,7 +41,9 @@ import Testing
   @Test func `names that differ in case are one domain, and the summary says so`() throws {
     let cluster = try Self.cluster(["rack: r1", "rack: R1", "rack: r2"])
     #expect(Assessment(cluster).verdict.hasSuffix("but not of rack r1"))
-    #expect(cluster.stated.guesses.map(\.value) == ["r1 and R1 are one rack"])
+    #expect(
+      cluster.stated.guesses.map(\.value) == [.sameDomain(level: "rack", first: "r1", second: "R1")]
+    )
   }
 
   @Test(

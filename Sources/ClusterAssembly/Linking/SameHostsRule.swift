@@ -48,7 +48,12 @@ enum SameHostsRule: LinkRule {
     func members(_ document: Document) -> Int {
       document.part.members.isEmpty ? document.part.nodes.count : document.part.members.count
     }
-    return source.count == 1
+    let topologies = [source[0], target[0]].compactMap(\.part.topology?.value)
+    let isGuessed = source[0].part.stated.guesses.contains {
+      if case .etcdTopology = $0.value { true } else { false }
+    }
+    let contradicts = source[0].part.stated.isDescription && !isGuessed && Set(topologies).count > 1
+    return source.count == 1 && !contradicts
       && (source[0].part.members.isEmpty || members(source[0]) == members(target[0]))
   }
 
@@ -73,10 +78,8 @@ enum SameHostsRule: LinkRule {
   /// Whether the document only lists hosts, with no settings and no path to the API.
   private static func isPlainList(_ document: Document) -> Bool {
     let part = document.part
-    // A description that does not even state where etcd runs is a list of hosts for another tool.
     let isBareDescription =
       part.stated.isDescription && part.stated.requirements == nil && part.members.isEmpty
-      && !part.stated.guesses.isEmpty
     return part.stated.installer == nil
       && (isBareDescription || part.format.has(.listsHosts) || part.format.has(.mayOmitMachines))
       && part.endpoint == nil && part.balancers.isEmpty && part.stated.clients.isEmpty

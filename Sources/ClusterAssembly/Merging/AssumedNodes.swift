@@ -37,7 +37,7 @@ extension ClusterBuilder {
     for index in added { nodes[index].domains = nodes[known[0]].domains }
     guesses += nodes[known[0]].domains.map { domain in
       Located(
-        "every control-plane node is in \(domain.level) \(Words.listed(domain.names, "or"))",
+        .sharedDomain(level: domain.level, names: domain.names),
         domain.span)
     }
   }

@@ -41,6 +41,9 @@ extension Cluster {
     }
     let balancers = builder.buildBalancers(
       apiServers: apiServers, members: etcd.members, endpoint: builder.resolving(endpoint))
+    builder.assumeForwarding(of: builder.resolving(endpoint), to: balancers)
+    builder.assumeOwnNetwork(of: etcd)
+    builder.assumeEtcdServers(of: apiServers, etcd)
     let kubernetesVersion = builder.resolveVersion()
     let levels = builder.levels
     var stated = builder.statedFacts()

@@ -85,9 +85,7 @@ extension ClusterBuilder {
     }
     if open.count < free.count, areDistinct {
       guesses.append(
-        first.map { _ in
-          "the etcd endpoints, which match no member, belong to the first ones listed"
-        })
+        Located(.endpointsInOrder, first.span))
     }
     var members = members
     for (index, endpoint) in zip(free, open) {

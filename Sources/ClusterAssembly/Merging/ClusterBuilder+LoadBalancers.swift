@@ -131,7 +131,7 @@ extension ClusterBuilder {
     }
     guard let first = holders.first else { return balancers }
     guesses.append(
-      Located("every control-plane node can hold the VIP, as \(nodes[found].name) can", first.span))
+      Located(.everyNodeHoldsVIP(like: nodes[found].name), first.span))
     return balancers
       + holders.flatMap { holder in
         added.map {

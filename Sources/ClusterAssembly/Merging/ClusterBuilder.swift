@@ -25,7 +25,7 @@ struct ClusterBuilder {
   var conflicts: [Conflict]
   var missingFacts: [MissingFact]
   /// The guesses that merging adds to those of the documents.
-  var guesses: [Located<String>]
+  var guesses: [Located<Assumption>]
 
   /// The servers that are not in the same cluster as the others.
   var separate: [SeparateServer] = []

@@ -177,9 +177,7 @@ extension ClusterBuilder {
       let index = nodes.firstIndex(where: { $0.isControlPlane && !$0.hasIP })
     else { return nil }
     guesses.append(
-      endpoint.map { _ in
-        "\(host) is the address of \(nodes[index].name), since there is no load balancer"
-      })
+      Located(.endpointIsNode(host: host, node: nodes[index].name), endpoint.span))
     return index
   }
 

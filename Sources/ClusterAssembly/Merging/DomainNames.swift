@@ -8,10 +8,10 @@ struct DomainNames {
   private var scopes: [[String]: [String: Set<String>]] = [:]
   /// For a type and a lowercase name, its first spelling.
   private var spellings: [[String]: String] = [:]
-  private var guesses: [Located<String>] = []
+  private var guesses: [Located<Assumption>] = []
 
   /// Returns the documents with these names, and a guess for each spelling that was replaced.
-  static func resolve(in documents: [Document]) -> ([Document], guesses: [Located<String>]) {
+  static func resolve(in documents: [Document]) -> ([Document], guesses: [Located<Assumption>]) {
     var names = DomainNames()
     for document in documents {
       for domains in document.part.machineDomains where domains.count > 1 { names.record(domains) }
@@ -63,7 +63,7 @@ struct DomainNames {
         guard first != name else { continue }
         domain.names[index] = first
         guesses.append(
-          Located("\(first) and \(name) are one \(DomainType(domain.level).noun)", domain.span))
+          Located(.sameDomain(level: domain.level, first: first, second: name), domain.span))
       }
       return domain
     }

@@ -22,7 +22,7 @@ extension [Document] {
         part.topology = Located(.stacked, part.anchor)
         part.memberList = .onEachNode
         part.stated.guesses.append(
-          Located("etcd runs on each control-plane node, because no row has that role", part.anchor)
+          Located(.noEtcdRole, part.anchor)
         )
       }
     }

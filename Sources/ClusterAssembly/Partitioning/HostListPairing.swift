@@ -17,8 +17,8 @@ enum HostListPairing {
         guard let list = wholes[one], let config = wholes[other],
           canPair(documents[list].part, with: sets[other].map { documents[$0].part })
         else { continue }
-        let guess =
-          "\(PathName.base(documents[config].path)) configures the hosts in \(PathName.base(documents[list].path))"
+        let guess = Assumption.configuresHosts(
+          config: PathName.base(documents[config].path), list: PathName.base(documents[list].path))
         documents[config] = documents[config].changed {
           $0.stated.guesses.append(Located(guess, $0.anchor))
         }
@@ -33,7 +33,6 @@ enum HostListPairing {
     let addresses = list.nodes.flatMap(\.addresses).map(\.value)
     let isBareDescription =
       list.stated.isDescription && list.name == nil && list.members.isEmpty
-      && !list.stated.guesses.isEmpty
     return (list.format == .ansibleInventory && list.topology == nil || isBareDescription)
       && !addresses.isEmpty
       && list.stated.installer == nil && list.stated.distribution == nil && list.endpoint == nil

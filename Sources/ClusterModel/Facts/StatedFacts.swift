@@ -56,8 +56,8 @@ public struct StatedFacts: Sendable {
   public var installer: Installer?
   /// The labels of the nodes whose labels the input shows, by node name.
   public var nodeLabels: [String: [String: String]] = [:]
-  /// The guesses that the verdict rests on, each as a clause.
-  public var guesses: [Located<String>] = []
+  /// The guesses that the verdict rests on.
+  public var guesses: [Located<Assumption>] = []
   /// The existing server that the machine joined. Only fragments set this.
   public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server

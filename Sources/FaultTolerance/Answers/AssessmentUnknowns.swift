@@ -39,7 +39,7 @@ extension Assessment {
 
   private var guessFacts: [MissingFact] {
     cluster.stated.guesses.enumerated().map {
-      gap($0 == 0 ? "guess" : "guess \($0 + 1)", "assumed that \($1.value)", at: $1.span)
+      gap($0 == 0 ? "guess" : "guess \($0 + 1)", "assumed that \($1.value.text)", at: $1.span)
     }
   }
 

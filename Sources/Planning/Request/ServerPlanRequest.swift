@@ -45,7 +45,7 @@ package enum ServerPlanRequest {
     request.servers = Servers(
       levels: cluster.levelsWidestFirst,
       workers: list.workers,
-      guesses: cluster.stated.guesses.map(\.value), unreadKeys: list.unreadKeys,
+      guesses: cluster.stated.guesses.map(\.value.text), unreadKeys: list.unreadKeys,
       undersized: list.undersized,
       excluded: list.excluded)
     request.maxNewMachines = 0

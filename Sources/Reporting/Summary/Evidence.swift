@@ -30,14 +30,16 @@ struct Evidence {
     if let release = cluster.uncoveredRelease, cluster.flagSets.contains(where: { !$0.isBuiltIn }) {
       unknown.append(.flags(release: release.name, covered: release.covered))
     }
-    assumed += cluster.stated.guesses.map { .guess($0.value) }
+    assumed += cluster.stated.guesses.map(\.value)
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
     let working = assessment.onceStarted ?? assessment
     guard cluster.isControlPlaneComplete, working.machineTolerance ?? 0 > 0 else { return }
     addDatastore()
     addClientAccess(working)
     addDomains(working)
-    assumed += working.enclosingDomains.map { .domainStaysUp($0) }
+    assumed += working.enclosingDomains.map {
+      .domainStaysUp(level: $0.failureClass.name, name: $0.name)
+    }
     let unplaced = working.unplacedDependencies.map(\.name)
     guard !unplaced.isEmpty else { return }
     unknown.append(.placement(dependencies: unplaced))

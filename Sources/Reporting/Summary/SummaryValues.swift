@@ -4,37 +4,6 @@ package import FaultTolerance
 // The qualifications of a headline. Code decides from these cases, and only `SummaryWords.swift` turns
 // them into text.
 
-/// Something that a headline takes for granted.
-package enum Assumption: Hashable, Sendable {
-  /// The only server keeps its state in SQLite.
-  case localDatastore
-  /// There are no control-plane nodes besides those that were found.
-  case nodesFound(Int)
-  /// The number of control-plane nodes comes from the user, or from a tool that creates machines.
-  case nodeCount(Int, isProvisioned: Bool)
-  /// The nodes without files have the leader election settings of the others.
-  case sameLeaseTimings
-  /// There are no etcd members besides those that were found.
-  case membersFound(Int)
-  /// A reader settled an ambiguity.
-  case guess(String)
-  /// The datastore that replaces etcd stays up.
-  case datastoreStaysUp(String)
-  case stackedEtcd
-  /// Every API server lists all etcd members.
-  case allEtcdEndpoints
-  /// Clients reach the API servers although a fact about their path is missing.
-  case clientAccess(MissingFact)
-  /// Only clients outside the cluster use the endpoint, which is the address of this node.
-  case externalEndpoint(node: String)
-  /// A failure domain that holds the whole control plane stays up.
-  case domainStaysUp(Element)
-  /// A VIP can move between these failure domains.
-  case layer2Network(level: String, names: [String])
-  /// Nothing has changed since a dump was saved. `time` is its newest timestamp.
-  case dumpIsCurrent(time: String?)
-}
-
 /// A missing fact that limits a headline.
 package enum Unknown: Hashable, Sendable {
   /// Only etcd's config was found.

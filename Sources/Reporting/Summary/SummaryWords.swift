@@ -2,37 +2,6 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-extension Assumption {
-  /// The assumption as a clause.
-  package var text: String {
-    switch self {
-    case .localDatastore:
-      "this server keeps its state in SQLite, as no other datastore is configured"
-    case .nodesFound(let count):
-      "there are no control-plane nodes besides the \(count) that were found"
-    case .sameLeaseTimings: "all nodes have the same leader election settings"
-    case .nodeCount(let count, let isProvisioned):
-      "there \(count == 1 ? "is" : "are") \(Words.counted(count, "control-plane node")) "
-        + (isProvisioned ? "(one for each provisioned machine)" : "(as you specified)")
-    case .membersFound(1): "the etcd member that was found is the only one"
-    case .membersFound(let count): "there are no etcd members besides the \(count) that were found"
-    case .guess(let text): text
-    case .datastoreStaysUp(let name): "\(name) stays available"
-    case .stackedEtcd: "etcd runs on each control-plane node"
-    case .allEtcdEndpoints: "every API server lists all etcd members in --etcd-servers"
-    case .clientAccess(let gap): gap.message
-    case .externalEndpoint(let node):
-      "nodes use a local proxy, so only external clients depend on \(node)"
-    case .domainStaysUp(let domain):
-      "\(Words.nameWithType(domain)) stays up; it holds the whole control plane"
-    case .layer2Network(let level, let names):
-      "\(Words.plural(DomainType(level).noun)) \(Words.listed(names)) share one layer 2 network, which the VIP needs unless it is announced by BGP"
-    case .dumpIsCurrent(let time):
-      "nothing has changed since the moment of the dump" + (time.map { " (\($0))" } ?? "")
-    }
-  }
-}
-
 extension Unknown {
   /// The missing fact as a phrase.
   package var text: String {

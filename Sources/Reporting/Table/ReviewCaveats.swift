@@ -78,9 +78,9 @@ struct ReviewCaveats {
       case .allEtcdEndpoints: gap.topic == .etcdEndpoints
       case .datastoreStaysUp: gap.topic == .datastore
       case .clientAccess(let own): own.message == gap.message
-      case .guess:
-        gap.topic == nil && assessment.cluster.stated.guesses.contains { $0.span == gap.span }
-      default: false
+      default:
+        gap.topic == nil
+          && assessment.cluster.stated.guesses.contains(Located(assumption, gap.span))
       }
     }
     return isAssumed || Headline(assessment).reports(gap)

@@ -44,7 +44,7 @@ import Testing
     let cluster = try #require(
       TypedFile("masters: [m1, m1, m2]\netcd: stacked").reading.clusters.first)
     #expect(cluster.controlPlaneNodes.count == 2)
-    #expect(cluster.stated.guesses.map(\.value) == ["the repeated entries for m1 are one node"])
+    #expect(cluster.stated.guesses.map(\.value) == [.repeatedEntries(node: "m1")])
   }
 
   @Test(arguments: [

@@ -107,9 +107,8 @@ extension DescribedCluster {
 
   private mutating func assume(_ value: EtcdCluster.Topology, at span: Span) {
     topology = Located(value, span)
-    let place = value == .stacked ? "each control-plane node" : "its own machines"
     // One list with roles leaves no doubt.
     guard lists[.members]?.span != lists[.nodes]?.span else { return }
-    guesses.append(Located("etcd runs on \(place); to change that, set `topology`", span))
+    guesses.append(Located(.etcdTopology(value), span))
   }
 }

@@ -10,7 +10,7 @@ struct DescribedCluster {
   /// Whether the members have no list of their own, apart from any witness.
   var areMembersOnNodes = false
   private(set) var settings: [Description.Setting]
-  var guesses: [Located<String>]
+  var guesses: [Located<Assumption>]
   var problems: [InputProblem]
   /// The machines that are disabled, retired or planned.
   private(set) var uncounted: [Description.Machine] = []
@@ -53,7 +53,7 @@ struct DescribedCluster {
     var seen: Set<String> = []
     for label in (lists[.nodes]?.machines ?? []).compactMap(\.label)
     where !seen.insert(label.value).inserted {
-      guesses.append(label.map { "the repeated entries for \($0.withoutCredentials) are one node" })
+      guesses.append(label.map { .repeatedEntries(node: $0.withoutCredentials) })
     }
   }
 
@@ -102,7 +102,7 @@ struct DescribedCluster {
     }
     settings.append(setting)
     if !KeyTerms.words(of: list.key).joined().inLowercase.hasSuffix("etcdservers") {
-      guesses.append(Located("`\(list.key)` is the API servers' --etcd-servers", list.span))
+      guesses.append(Located(.keyIsEtcdServers(list.key), list.span))
     }
     return others
   }
@@ -167,7 +167,7 @@ struct DescribedCluster {
       return nil
     }
     for list in lists {
-      let guess = list.isGuess ? "`\(list.key)` refers to the control-plane nodes" : nil
+      let guess = list.isGuess ? Assumption.keyIsControlPlane(list.key) : nil
       guesses += [guess, list.assumption].compactMap { $0.map { Located($0, list.span) } }
     }
     // The longer lists go first, because they may include the machines that are out of service.
@@ -199,7 +199,7 @@ struct DescribedCluster {
     }
     if !isMatched, areDistinct {
       guesses.append(
-        Located("`\(base.key)` and `\(other.key)` are in the same order", other.span))
+        Located(.sameOrder(base.key, other.key), other.span))
     }
     var machines = other.machines
     // Counts per zone say nothing about the order of machines that have their zones already.
@@ -303,7 +303,7 @@ struct DescribedCluster {
     if let shared = settings.first(where: { $0.component == nil && $0.flag.text != "true" }) {
       guesses.append(
         Located(
-          "the lease flags apply to the controller manager and the scheduler", shared.flag.nameSpan)
+          .sharedLeaseFlags, shared.flag.nameSpan)
       )
     }
   }

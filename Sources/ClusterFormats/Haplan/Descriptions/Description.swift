@@ -58,7 +58,7 @@ struct Description {
   var inert: [Span] = []
   /// The placeholders among the values.
   var marks: [TextMark] = []
-  var guesses: [Located<String>] = []
+  var guesses: [Located<Assumption>] = []
   var problems: [InputProblem] = []
   /// Whether a key that was read names Kubernetes or one of its components.
   var namesKubernetes = false
@@ -98,7 +98,7 @@ struct Description {
     /// Whether the role is a guess, which any list with a stated role overrides.
     var isGuess = false
     /// Another guess that the summary must show if the list is used.
-    var assumption: String?
+    var assumption: Assumption?
   }
 
   /// One machine, or one etcd member.

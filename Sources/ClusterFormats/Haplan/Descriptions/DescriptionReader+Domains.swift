@@ -118,7 +118,7 @@ extension DescriptionReader {
     let first = result.lists.count
     guard readDomains(entry, level: "zone", scope) else { return false }
     for index in result.lists.indices[first...] {
-      result.lists[index].assumption = "the keys of `\(entry.key.text)` are zones"
+      result.lists[index].assumption = .keysAreZones(entry.key.text)
     }
     return true
   }
@@ -132,12 +132,12 @@ extension FailureDomain {
 
 extension [Description.Machine] {
   /// Assigns the failure domains in turn, and returns that assumption.
-  mutating func spread(over names: [Located<String>], level: String) -> String {
+  mutating func spread(over names: [Located<String>], level: String) -> Assumption {
     for index in indices {
       self[index].domains.append(FailureDomain(level, names[index % names.count]))
     }
     // The failure domains that stay empty are accounted for too.
     if !isEmpty { self[0].evidence += names.map(\.span) }
-    return "the machines are spread evenly over the listed \(Words.plural(level))"
+    return .evenSpread(level: level)
   }
 }

@@ -150,7 +150,7 @@ extension DescriptionReader {
       word.isEmpty || terms?.unit != nil || word == " s"
     else { return nil }
     if word.isEmpty, unit == nil {
-      result.guesses.append(Located("a duration without a unit is in seconds", text.span))
+      result.guesses.append(Located(.secondsWithoutUnit, text.span))
     }
     let scale = terms?.unit ?? unit ?? LeaseTimings.second
     return GoDuration.format(Int64((number * Double(scale)).rounded()))

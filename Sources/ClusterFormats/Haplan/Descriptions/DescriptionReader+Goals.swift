@@ -70,7 +70,7 @@ extension DescriptionReader {
       if named == nil || !hasVerb, count > 0 {
         result.guesses.append(
           Located(
-            "`\(entry.key.text)` is the requirement \"\(failures.described)\"", entry.key.span))
+            .keyIsRequirement(entry.key.text, requirement: failures.described), entry.key.span))
       }
       return true
     }

@@ -58,7 +58,7 @@ extension DescriptionReader {
           ? [.worker] : roles
       }
       if !isGuess {
-        result.guesses.append(Located("the machines' names show their roles", entry.key.span))
+        result.guesses.append(Located(.rolesFromNames, entry.key.span))
       }
     }
     result.namedWorkers += items.filter(\.isWorker).map(\.machine)
@@ -132,10 +132,7 @@ extension DescriptionReader {
       return false
     }
     if !isPlan, let first = ignored.first {
-      let verb = ignored.count == 1 ? "has" : "have"
-      result.guesses.append(
-        first.map { _ in "\(Words.few(ignored.map(\.value))) \(verb) no role in the control plane" }
-      )
+      result.guesses.append(Located(.noRole(machines: ignored.map(\.value)), first.span))
     }
     return kept
   }
@@ -155,7 +152,7 @@ extension DescriptionReader {
     for item in items where servesIngress(item) {
       result.inert.append(item.span)
       let name = item.machine.label.map { "load balancer \($0.value)" } ?? "one load balancer"
-      result.guesses.append(Located("\(name) serves applications, not the API", item.machine.span))
+      result.guesses.append(Located(.ingressOnly(name), item.machine.span))
     }
     return items.filter { !servesIngress($0) }
   }

@@ -39,6 +39,6 @@ extension Description {
     else { return }
     inert += balancer.kinds.map(\.span)
     balancer.kinds = [Located(.cloud, place)]
-    guesses.append(Located("the load balancer exists already, and stays up", place))
+    guesses.append(Located(.existingBalancer, place))
   }
 }

@@ -168,10 +168,11 @@ extension Description.Machine {
   }
 
   /// The guess that leaves a retired or planned machine out.
-  var absence: Located<String>? {
+  var absence: Located<Assumption>? {
     outOfService?.map { key in
-      "\(label?.value ?? "an unnamed machine") is not in the cluster, because of its `\(key)`"
-        + (MachineState.isKey(key) ? " (\(status?.text.value ?? ""))" : "")
+      .outOfService(
+        machine: label?.value, key: key,
+        value: MachineState.isKey(key) ? status?.text.value ?? "" : nil)
     }
   }
 }

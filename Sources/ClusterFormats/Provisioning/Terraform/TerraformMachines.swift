@@ -227,7 +227,7 @@ struct TerraformMachines {
       } else {
         part.stated.balancersStatedAt = own.key.span
         part.stated.guesses.append(
-          own.key.map { "there is no load balancer, because `\($0)` is false" })
+          own.key.map { .noBalancer(variable: $0) })
       }
     }
     // A key that differs from the source text was taken from the variable's description.

@@ -40,13 +40,12 @@ extension KubesprayReader {
       guard let key = all.joined().first(where: { $0.value.span == domain.span })?.key else {
         continue
       }
-      let noun = DomainType(domain.level).noun
       let isGroup = inventory.groups.contains { $0.span == key.span }
       part.stated.guesses.append(
         key.map {
           isGroup
-            ? "each group such as `\(domain.names[0])` is a \(noun)"
-            : "the Ansible variable `\($0)` is each host's \(noun)"
+            ? .groupIsDomain(domain.names[0], level: domain.level)
+            : .variableIsDomain($0, level: domain.level)
         })
     }
   }

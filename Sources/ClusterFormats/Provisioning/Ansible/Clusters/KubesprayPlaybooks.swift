@@ -157,8 +157,7 @@ extension KubesprayReader {
     if let first = all.first, let condition = first.source.step.assumedCondition,
       all.uniqued(by: \.source.step.span).allSatisfy({ $0.source.step.assumedCondition != nil })
     {
-      let task = "the Ansible task for \(first.fact.kind.rawValue)"
-      part.stated.guesses.append(Located("\(task) runs (its `when` was not evaluated)", condition))
+      part.stated.guesses.append(Located(.taskRuns(program: first.fact.kind.rawValue), condition))
     }
     if var daemonSet = all.first(where: { $0.fact.placement != nil }) {
       daemonSet.fact.vip = daemonSet.vip

@@ -1,0 +1,83 @@
+/// Something that a verdict takes for granted, with its subject. Code decides from the cases, and only
+/// `text` turns them into words.
+public enum Assumption: Hashable, Sendable {
+  /// The only server keeps its state in SQLite.
+  case localDatastore
+  /// There are no control-plane nodes besides those that were found.
+  case nodesFound(Int)
+  /// The number of control-plane nodes comes from the user, or from a tool that creates machines.
+  case nodeCount(Int, isProvisioned: Bool)
+  /// The nodes without files have the leader election settings of the others.
+  case sameLeaseTimings
+  /// There are no etcd members besides those that were found.
+  case membersFound(Int)
+  /// The datastore that replaces etcd stays up.
+  case datastoreStaysUp(String)
+  case stackedEtcd
+  /// Every API server lists all etcd members.
+  case allEtcdEndpoints
+  /// Clients reach the API servers although a fact about their path is missing.
+  case clientAccess(MissingFact)
+  /// Only clients outside the cluster use the endpoint, which is the address of this node.
+  case externalEndpoint(node: String)
+  /// A failure domain that holds the whole control plane stays up.
+  case domainStaysUp(level: String, name: String)
+  /// A VIP can move between these failure domains.
+  case layer2Network(level: String, names: [String])
+  /// Nothing has changed since a dump was saved. `time` is its newest timestamp.
+  case dumpIsCurrent(time: String?)
+
+  // The defaults that merging applies.
+
+  /// No row of a table has the etcd role, so etcd is stacked.
+  case noEtcdRole
+  /// Endpoints that match no member belong to the first members.
+  case endpointsInOrder
+  /// The nodes without files are in the failure domain of the one that has them.
+  case sharedDomain(level: String, names: [String])
+  /// Two spellings name one failure domain.
+  case sameDomain(level: String, first: String, second: String)
+  /// The endpoint is the address of a node whose address is unknown.
+  case endpointIsNode(host: String, node: String)
+  /// The nodes without files can hold the VIP, as this one can.
+  case everyNodeHoldsVIP(like: String)
+  /// A kubeadm config belongs to the list of hosts beside it.
+  case configuresHosts(config: String, list: String)
+  /// Something forwards a named endpoint to the other `ports` on which the load balancers listen.
+  case forwardedEndpoint(String, ports: [Int])
+  /// No etcd member has its node's address, as in this example, because etcd has its own network.
+  case etcdNetwork(memberAddress: String, nodeAddress: String)
+  /// The other API servers do not have the incomplete --etcd-servers of these.
+  case otherEtcdServers(unlike: [String])
+
+  // The ambiguities that readers settle.
+
+  case repeatedEntries(node: String)
+  case keyIsEtcdServers(String)
+  case keyIsControlPlane(String)
+  case keyIsRequirement(String, requirement: String)
+  /// The keys below this one are zones.
+  case keysAreZones(String)
+  /// Two lists have the same machines in the same order.
+  case sameOrder(String, String)
+  case evenSpread(level: String)
+  /// Lease flags without a component apply to both that elect a leader.
+  case sharedLeaseFlags
+  case secondsWithoutUnit
+  case rolesFromNames
+  case noRole(machines: [String])
+  /// A load balancer is not in front of the API.
+  case ingressOnly(String)
+  /// A machine is retired or planned, according to a key and its value.
+  case outOfService(machine: String?, key: String, value: String?)
+  /// The description does not say where etcd runs.
+  case etcdTopology(EtcdCluster.Topology)
+  case existingBalancer
+  /// Ansible groups like this one are failure domains.
+  case groupIsDomain(String, level: String)
+  case variableIsDomain(String, level: String)
+  /// The Ansible task that installs this program runs.
+  case taskRuns(program: String)
+  /// This Terraform variable switches the load balancer off.
+  case noBalancer(variable: String)
+}
