@@ -79,8 +79,11 @@ extension ClusterBuilder {
         backends: backends ?? .all)
     }
     let own = Set(balancers.filter(\.routesToThisCluster).compactMap(\.program))
+    var pods: Set<String?> = []
     let kept = balancers.filter { balancer in
-      balancer.program.map(own.contains) != true || !balancer.routesToAnotherCluster
+      // Every node applies the same Pod, and the first stands for whichever runs it.
+      if balancer.kubeVIP?.isSinglePod == true { return pods.insert(balancer.vip?.value).inserted }
+      return balancer.program.map(own.contains) != true || !balancer.routesToAnotherCluster
     }
     return sharingHolders(spreadingHolders(kept, over: apiServers))
   }
@@ -127,6 +130,7 @@ extension ClusterBuilder {
     let holders = balancers.filter { balancer in
       balancer.node == found && balancer.listedBackends.isEmpty && balancer.placement == nil
         && (balancer.kind == .kubeVIP || balancer.format == .talos) && balancer.vip != nil
+        && balancer.kubeVIP?.isSinglePod != true
         && !balancers.contains { $0.node != found && $0.vip?.value == balancer.vip?.value }
     }
     guard let first = holders.first else { return balancers }
@@ -183,6 +187,7 @@ extension ClusterBuilder {
   /// Returns the control-plane nodes that run an entry without a node, or `nil` if they are unknown
   /// or if workers run it too.
   private func holders(of balancer: LoadBalancer, among servers: [Int]) -> [Int]? {
+    if balancer.kubeVIP?.isSinglePod == true { return Array(servers.prefix(1)) }
     let isListed = balancer.kind == .kubeVIP && balancersStatedAt != nil
     guard let placement = balancer.placement else { return isListed ? servers : nil }
     guard number.basis != .unknown else { return nil }
@@ -215,7 +220,9 @@ extension ClusterBuilder {
     let controlPlane = Set(nodes.indices.filter { nodes[$0].isControlPlane })
     guard controlPlane.count > 1, !holders.isEmpty else { return nil }
     let others = controlPlane.subtracting(holders.compactMap(\.node))
-    if others.isEmpty { return holders.first?.span }
+    if others.isEmpty || holders.allSatisfy({ $0.kubeVIP?.isSinglePod == true }) {
+      return holders.first?.span
+    }
     guard !isAssumed, !holders.contains(where: \.isGuessed) else { return nil }
     if Self.areAllUnicastPeers(holders) { return holders.first?.span }
     let areOnControlPlane = holders.allSatisfy { $0.node.map(controlPlane.contains) ?? false }

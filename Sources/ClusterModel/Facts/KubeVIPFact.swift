@@ -9,6 +9,8 @@ public struct KubeVIPFact: Sendable {
   public enum LeaseServer: Hashable, Sendable {
     /// The server in kubeadm's admin.conf, which is the control-plane endpoint.
     case adminConf
+    /// The `kubernetes` Service, which leads to every API server that is up.
+    case service
     /// An address, with the name of the setting that has it.
     case address(String, setting: String)
 
@@ -34,6 +36,9 @@ public struct KubeVIPFact: Sendable {
   public var kubeconfig: Located<String>?
   /// The source of the lease; `nil` if it is unknown.
   public var leaseServer: Located<LeaseServer>?
+  /// Whether this is a Pod that is applied through the API, so that it exists once in the cluster,
+  /// however many nodes have its manifest.
+  public var isSinglePod = false
   public let span: Span
 
   public init(span: Span) { self.span = span }

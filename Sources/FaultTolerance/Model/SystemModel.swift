@@ -88,7 +88,8 @@ final class SystemModel {
     let areDisproved = cluster.hasDisprovedBalancers
     backends = cluster.balancers.map { balancer in
       let servers =
-        areDisproved ? Array(cluster.apiServers.indices) : cluster.apiServers(behind: balancer)
+        areDisproved
+        ? Array(cluster.apiServers.indices) : cluster.apiServers(reachedThrough: balancer)
       return rejected.isEmpty || balancer.kind == .nodeLocal
         ? servers : servers.filter { !rejected.contains($0) }
     }
@@ -253,17 +254,19 @@ final class SystemModel {
     return order.filter { isWanted[$0] }
   }
 
-  /// Removes the failures of proxies whose machines are down too. A VIP leaves a failed machine
-  /// regardless of the proxy's state.
+  /// Removes the failures of processes whose machines are down too. A VIP leaves a failed machine
+  /// regardless of the state of its proxy, its API server or its etcd member.
   func droppingMaskedProxyFailures(_ failed: Set<Int>) -> Set<Int> {
-    guard failed.count > 1 else { return failed }
-    let proxies = inventory.balancers.indices.filter { index in
-      inventory.balancers[index].map(failed.contains) ?? false
+    guard failed.count > 1, !cluster.balancers.isEmpty else { return failed }
+    var processes = Array(zip(inventory.balancers, balancerHostsDown))
+    if cluster.balancers.contains(where: cluster.isBareVIP) {
+      processes += zip(inventory.apiServers, cluster.apiServers).map { ($0, down(node: $1.node)) }
+      processes += zip(inventory.members[0], cluster.etcd.members).map { ($0, down(node: $1.node)) }
     }
-    guard !proxies.isEmpty else { return failed }
+    processes.removeAll { $0.0.map(failed.contains) != true }
+    guard !processes.isEmpty else { return failed }
     let states = formulas.states(failed: failed)
-    let gone = proxies.filter { states.holds(balancerHostsDown[$0]) }
-    return failed.subtracting(gone.compactMap { inventory.balancers[$0] })
+    return failed.subtracting(processes.filter { states.holds($0.1) }.compactMap(\.0))
   }
 
   /// Returns the elements of a class that can still fail, or `nil` if there are none.

@@ -78,32 +78,75 @@ extension SystemModel {
     let holds = balancers.compactMap { index in
       cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
     }
-    return holds.compactMap { own in
-      guard !cannotHoldVIP(own.index) else { return nil }
-      let balancer = cluster.balancers[own.index]
-      if balancer.bypassedListener != nil {
-        // The VIP leads to the local API server, and stays with the highest priority if that fails.
-        guard balancer.vrrp.allSatisfy(\.ignoresAPIServer), let server = backends[own.index].first
-        else { return nil }
-        let higher = holds.filter { $0.vrrpHold.priority ?? 0 > own.vrrpHold.priority ?? .max }
-        return formulas.all(
-          of: higher.map { balancersDown[$0.index] } + [failed(inventory.apiServers[server])])
+    return balancers.compactMap(strandedKubeVIP)
+      + holds.compactMap { own in
+        guard !cannotHoldVIP(own.index) else { return nil }
+        let balancer = cluster.balancers[own.index]
+        if cluster.isBareVIP(balancer) { return strandedBareVIP(own, among: holds) }
+        guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
+        // The machine that was seen with the VIP outranks the one that the priorities suggest.
+        let rivals = holds.filter {
+          $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address
+            && (own.vrrpHold.yields(to: $0.vrrpHold)
+              || isGone(balancer: own.index) && cluster.isSeenWithVIP(cluster.balancers[$0.index]))
+        }
+        let lost = rivals.map { rival in
+          // A peer whose own proxy is down cannot take over if its priority drops as far.
+          own.vrrpHold.winsVIP(rival.vrrpHold)
+            ? balancersDown[rival.index] : balancerHostsDown[rival.index]
+        }
+        let proxy = inventory.balancers[own.index].map { failed($0) } ?? .never
+        return formulas.all(of: lost + [formulas.any(of: [proxy, notServingCondition(own.index)])])
       }
-      guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
-      // The machine that was seen with the VIP outranks the one that the priorities suggest.
-      let rivals = holds.filter {
-        $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address
-          && (own.vrrpHold.yields(to: $0.vrrpHold)
-            || isGone(balancer: own.index) && cluster.isSeenWithVIP(cluster.balancers[$0.index]))
-      }
-      let lost = rivals.map { rival in
-        // A peer whose own proxy is down cannot take over if its priority drops as far.
-        own.vrrpHold.winsVIP(rival.vrrpHold)
-          ? balancersDown[rival.index] : balancerHostsDown[rival.index]
-      }
-      let proxy = inventory.balancers[own.index].map { failed($0) } ?? .never
-      return formulas.all(of: lost + [formulas.any(of: [proxy, notServingCondition(own.index)])])
+  }
+
+  /// Returns the condition under which keepalived keeps a VIP without a proxy on a node whose API
+  /// server has stopped, because no script notices, or because its weight is too small.
+  private func strandedBareVIP(
+    _ own: (index: Int, vrrpHold: VRRPHold), among holds: [(index: Int, vrrpHold: VRRPHold)]
+  ) -> Formula? {
+    let balancer = cluster.balancers[own.index]
+    let isBlind = balancer.vrrp.allSatisfy {
+      $0.ignoresAPIServer && (balancer.bypassedListener != nil || !$0.tracksNonScripts)
     }
+    guard isBlind || own.vrrpHold.onProxyFailure != .givesUp, let server = backends[own.index].first
+    else { return nil }
+    let rivals = holds.filter { other in
+      guard other.index != own.index, other.vrrpHold.address == own.vrrpHold.address else {
+        return false
+      }
+      return cluster.isSeenWithVIP(cluster.balancers[other.index])
+        || (isBlind
+          ? other.vrrpHold.priority ?? 0 > own.vrrpHold.priority ?? .max
+          : own.vrrpHold.yields(to: other.vrrpHold))
+    }
+    let lost = rivals.map {
+      formulas.any(of: [balancersDown[$0.index], isBlind ? .never : notServingCondition($0.index)])
+    }
+    return formulas.all(of: lost + [stopsOnRunningNode(server)])
+  }
+
+  /// Returns the condition under which a kube-vip keeps the VIP without its API server, because it
+  /// renews its lease through the others. Any instance may be the holder, unless it is already down.
+  private func strandedKubeVIP(_ index: Int) -> Formula? {
+    guard let fact = cluster.balancers[index].kubeVIP, fact.leaseServer?.value == .service,
+      fact.forwardsToOtherNodes.value == false, fact.usesBGP.value == false,
+      cluster.isBareVIP(cluster.balancers[index]), let server = backends[index].first,
+      serversDown[server] != .always
+    else { return nil }
+    return stopsOnRunningNode(server)
+  }
+
+  /// Returns the condition that an API server stops serving for another reason than the loss of its node.
+  private func stopsOnRunningNode(_ index: Int) -> Formula {
+    let server = cluster.apiServers[index]
+    guard down(node: server.node) != .always else { return .never }
+    let members = server.servers.members.filter(cluster.etcd.members.indices.contains)
+    let isLocal = members.map { cluster.etcd.members[$0].node } == [server.node]
+    return formulas.any(of: [
+      failed(inventory.apiServers[index]),
+      isLocal ? failed(inventory.members[0][members[0]]) : .never,
+    ])
   }
 
   private func set(_ service: Service, unknown reason: String?, _ formula: Formula) {

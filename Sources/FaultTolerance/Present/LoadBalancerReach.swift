@@ -25,7 +25,13 @@ struct LoadBalancerReach {
       ]
       return names.contains { $0.map(leaving.contains) == true }
     }
-    let staying = shared.filter { !leaves($0) && $0.stoppedProgram == nil }
+    let withoutServer = cluster.failures.filter {
+      [.node, .apiServer].contains($0.failureClass)
+    }.map(\.name)
+    let staying = shared.filter {
+      !leaves($0) && $0.stoppedProgram == nil
+        && !(cluster.isBareVIP($0) && withoutServer.contains(cluster.machine(of: $0)))
+    }
     let isProbed =
       cluster.controlPlaneNodes.contains { machines.contains($0.name) }
       && probe(machines, assessment)
@@ -59,9 +65,9 @@ struct LoadBalancerReach {
     let cluster = assessment.cluster
     // Only the holder of a VIP answers, however many nodes could take it over.
     let isOnlyVIP = cluster.balancers.contains {
-      $0.kind == .kubeVIP
+      $0.kind == .kubeVIP || cluster.isBareVIP($0)
         || $0.node != nil && $0.listedBackends.isEmpty
-          && [.keepalived, .talos, .k0sctl].contains($0.format)
+          && [.keepalived, .k0sctl].contains($0.format)
     }
     needsProbes = !isOnlyVIP && cluster.endpointNode == nil
     let addresses = cluster.stated.presence.query?.watch?.reached ?? []

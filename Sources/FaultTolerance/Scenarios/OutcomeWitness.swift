@@ -45,6 +45,9 @@ extension ScenarioState {
   private func servingExplanation(through path: ClientPath) -> String? {
     guard let firstWorkingRoute = firstWorkingRoute(through: path) else { return nil }
     let name = cluster.apiServers[firstWorkingRoute.server].name
+    if firstWorkingRoute.balancer.map({ cluster.isBareVIP(cluster.balancers[$0]) }) == true {
+      return "\(name) is serving and can hold the VIP"
+    }
     return "\(name) is serving"
       + (firstWorkingRoute.balancer.map { " through \(title(ofBalancer: $0))" } ?? "")
   }
@@ -121,6 +124,17 @@ extension ScenarioState {
     case .balancers(let balancers):
       if balancers.allSatisfy({ cluster.balancers[$0].bypassedListener != nil }) {
         return "clients bypass the proxy, and the VIP stays on a node whose API server is down"
+      }
+      if balancers.allSatisfy({ cluster.isBareVIP(cluster.balancers[$0]) }),
+        balancers.contains(where: { isUp(balancer: $0) && !model.backends[$0].isEmpty })
+      {
+        if firstWorkingRoute(through: path) == nil {
+          return "no node that can hold the VIP has a working API server"
+        }
+        return cluster.balancers[balancers[0]].kubeVIP == nil
+          ? "keepalived keeps the VIP on a node whose API server is down"
+          : "if that node holds the VIP, kube-vip keeps it, because it renews its lease through "
+            + "another API server; set KUBERNETES_SERVICE_HOST to 127.0.0.1"
       }
       if firstWorkingRoute(through: path) != nil, let stranded = balancerWithStrandedVIP(balancers)
       {

@@ -5,7 +5,8 @@ extension Assessment {
   /// The health checks of the backends that get traffic; an entry is `nil` if its check is unknown.
   var backendChecks: [HealthCheck?] {
     failoverBalancers.filter {
-      ![.kubeVIP, .keepalived].contains($0.kind) || !$0.listedBackends.isEmpty
+      ![.kubeVIP, .keepalived].contains($0.kind) && !cluster.isTalosVIP($0)
+        || !$0.listedBackends.isEmpty
     }
     .flatMap { balancer -> [HealthCheck?] in
       let backends = balancer.listedBackends.filter { !$0.fact.isDisabled }
@@ -32,6 +33,9 @@ extension Assessment {
     return Set(holders.map(\.machineName)).count > 1 || holders.count > 1 ? holders : []
   }
 
+  /// Whether Talos itself moves the VIP.
+  var hasTalosVIP: Bool { vipHolders.first.map(cluster.isTalosVIP) == true }
+
   /// The VRRP instances of the VIP's holders.
   var vipInstances: [VRRPInstance] {
     vipHolders.flatMap { holder in
@@ -41,11 +45,19 @@ extension Assessment {
 
   /// The time until another machine has the VIP after its holder loses power.
   var vipFailover: Takeover {
+    if hasTalosVIP {
+      // Talos elects the holder in etcd, with a 60 s lease that it renews every 20 s. A new etcd leader
+      // restarts that lease (internal/app/machined/pkg/controllers/network/operator/vip.go).
+      return Takeover(
+        earliestSeconds: 40, latestSeconds: timing(.etcdElection).latestSeconds.map { $0 + 60 })
+    }
     // A machine without a config of its own is assumed to be like the others.
-    .covering(vipInstances.map(\.masterDownTime) + vipHolders.compactMap(\.kubeVIP).map(\.takeover))
+    return .covering(
+      vipInstances.map(\.masterDownTime) + vipHolders.compactMap(\.kubeVIP).map(\.takeover))
   }
 
-  /// The time until the VIP moves after only its holder's proxy has failed. A track script has to notice
+  /// The time until the VIP moves after only its holder's proxy has failed, or its API server if there is no proxy.
+  /// A track script has to notice
   /// first. Without a weight, the holder then resigns at once.
   var vipFailoverAfterProxy: Takeover {
     let scripts = vipInstances.flatMap(\.scripts)

@@ -122,6 +122,10 @@ extension Assessment {
         ?? Element(.machine, holder.machineName)
       return (host: host, process: Element(.loadBalancer, holder.name))
     }
+    let ownServers = vipHolders.filter(cluster.isBareVIP).flatMap(
+      cluster.apiServers(reachedThrough:)
+    )
+    .map { Element(.apiServer, cluster.apiServers[$0].name) }
     let (adverts, leases) = (
       vipInstances.map(\.advertInterval), vipHolders.compactMap(\.kubeVIP?.lease)
     )
@@ -129,7 +133,7 @@ extension Assessment {
       adverts.compactMap(\.value).map { "advert_int \(Int($0).decimals(per: 1000))" }
       + leases.compactMap(\.value).map { "vip_leaseduration \($0)" }
     let setting = (
-      text: Words.listed(values.uniqued, "or"),
+      text: hasTalosVIP ? "Talos's 60 s lease in etcd" : Words.listed(values.uniqued, "or"),
       isDefault: !(adverts + leases).contains(where: \.isStated)
     )
     let reason =
@@ -146,7 +150,7 @@ extension Assessment {
         .vipMoves, vipFailoverAfterProxy, script,
         orElse: afterHost.needsBalancerConfig
           ? reason : "it needs a `track_script` with a known `interval` and `fall`",
-        holders.map { ($0.process, holders.map(\.host)) }),
+        (holders.map(\.process) + ownServers).map { ($0, holders.map(\.host)) }),
     ]
   }
 

@@ -181,7 +181,7 @@ struct PictureModel {
     var stores: [Int: Set<Int>] = [:]
     for (index, machine) in machines.all.enumerated() {
       for balancer in machine.balancers {
-        let servers = cluster.apiServers(behind: cluster.balancers[balancer])
+        let servers = cluster.apiServers(reachedThrough: cluster.balancers[balancer])
         backendsByMachine[index, default: []].formUnion(
           servers.compactMap { machines.machineByServer[$0] })
       }

@@ -209,9 +209,9 @@ extension ControlPlaneReader {
       if part.flagSets.contains(where: { $0.flags.contains { $0.text == path } }) {
         for document in documents { ConfigurationVersions.mark(document, facts) }
       }
-      guard path.hasSubstring("kube-vip") else { continue }
+      guard content.text.hasSubstring("kube-vip") else { continue }
       let own = FactReader(facts.input, isRunnable: true)
-      let parts = documents.flatMap { KubeVIPReader.read($0, own) ?? [] }
+      let parts = documents.flatMap { KubeVIPReader.read($0, own, installedAt: path) ?? [] }
       // Syntax errors are ignored, because the manifest may be a template that the node renders.
       facts.add(own.problems)
       for found in parts { addVIP(found, to: &part) }

@@ -15,7 +15,7 @@ package enum KubeVIPFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(
       input, detect: detect(input), isRunnable: true, splitsLists: true,
-      documents: KubeVIPReader.read
+      documents: { KubeVIPReader.read($0, $1, installedAt: input.file.path) }
     )
   }
 }
@@ -26,13 +26,17 @@ struct KubeVIPReader {
   private static let seconds: ClosedRange<Int64> = -10_000_000...10_000_000
 
   private let facts: FactReader
+  /// The path at which the manifest is installed.
+  private let path: String
 
   /// Returns one fragment for each kube-vip container in a Pod or DaemonSet.
-  static func read(_ object: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
+  static func read(_ object: DataNode, _ facts: FactReader, installedAt path: String)
+    -> [ClusterFragment]?
+  {
     let kind = object["kind"]?.text ?? "Pod"
     let template = kind == "DaemonSet" ? object["spec"]?["template"] : object
     guard ["Pod", "DaemonSet"].contains(kind), let spec = template?["spec"] else { return nil }
-    let reader = KubeVIPReader(facts: facts)
+    let reader = KubeVIPReader(facts: facts, path: path)
     let parts = (spec["containers"]?.children ?? []).filter(isKubeVIP).compactMap {
       reader.part(of: $0, object, spec, isOneMachine: kind == "Pod")
     }
@@ -73,6 +77,8 @@ struct KubeVIPReader {
     vip.usesBGP = flag(values["bgp_enable"])
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)
+    // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
+    vip.isSinglePod = isOneMachine && path.hasSubstring("server/manifests/")
     vip.leaseServer =
       KubeVIPLease(
         container: container, pod: spec, environment: values, version: Self.version(of: container)

@@ -13,9 +13,17 @@ struct KubeVIPLease {
   let environment: [String: DataNode]
   let version: KubernetesVersion?
 
-  /// The server, or `nil` if it is unknown or is the default of the cluster.
+  /// The server, or `nil` if it is unknown.
   var server: Located<KubeVIPFact.LeaseServer>? {
-    guard let mount = kubeconfigMount else { return setting("KUBERNETES_SERVICE_HOST") }
+    guard let mount = kubeconfigMount else {
+      let name = "KUBERNETES_SERVICE_HOST"
+      let isSet = container["env"]?.children.contains { $0["name"]?.text == name } == true
+      // A static pod has no service account, and a partial manifest may omit its kubeconfig.
+      guard !isSet, container["envFrom"] == nil, container["volumeMounts"] == nil,
+        let account = pod["serviceAccountName"]
+      else { return setting(name) }
+      return Located(.service, account.valueSpan)
+    }
     if let stated = setting("kubernetes_addr") {
       return HostName.addressKey(stated.value.address ?? "") == "kubernetes"
         ? hostAliasServer : stated

@@ -89,6 +89,28 @@ extension KubesprayReader {
     if host != address { part.stated.endpointAddress = address }
   }
 
+  /// Returns kube-vip's lease timings, if the inventory sets any (roles/kubernetes/node/defaults).
+  private mutating func kubeVIPElection(at place: Span, usesBGP: Bool) -> KubeVIPFact? {
+    let names = ["kube_vip_leaseduration", "kube_vip_renewdeadline", "kube_vip_retryperiod"]
+    guard names.contains(where: { clusterVariable($0) != nil }) else { return nil }
+    let timings = zip(names, [Int64(5), 3, 1]).map { name, standard -> Fact<Int64> in
+      guard clusterVariable(name) != nil else { return .defaulted(standard) }
+      guard let text = fact(name), let seconds = Int32(text.value) else {
+        return .unknown("\(name) is not a number")
+      }
+      return .stated(Int64(seconds), text.span)
+    }
+    var election = KubeVIPFact(span: place)
+    election.lease = timings[0]
+    election.renewDeadline = timings[1]
+    election.retryPeriod = timings[2]
+    election.usesBGP = .defaulted(usesBGP)
+    election.electsLeader = .defaulted(
+      flag(
+        "kube_vip_leader_election_enabled", default: flag("kube_vip_arp_enabled", default: false)))
+    return election
+  }
+
   /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
   private mutating func readVirtualAddress() {
     guard flag("kube_vip_enabled", default: false),
@@ -102,7 +124,9 @@ extension KubesprayReader {
     if hasMode {
       part.addVIP(address, heldBy: .kubeVIP, at: address.span)
       let usesBGP = flag("kube_vip_bgp_enabled", default: false)
+      let election = kubeVIPElection(at: address.span, usesBGP: usesBGP)
       for index in part.balancers.indices {
+        part.balancers[index].kubeVIP = election
         part.balancers[index].usesBGP = usesBGP
         part.balancers[index].directPort =
           fact("kube_apiserver_port").map { Int($0.value) } ?? StandardPort.apiServer
