@@ -36,7 +36,7 @@ struct ClusterBuilder {
 
   init(documents: [Document], isInferred: Bool, file: @escaping @Sendable (FileID) -> SourceFile?) {
     let (documents, guesses) = DomainNames.resolve(
-      in: documents.joinedByNode.withListedMembers.withServerTablesSettled)
+      in: documents.withEtcdAnswersCompared.joinedByNode.withListedMembers.withServerTablesSettled)
     self.guesses = guesses
     self.documents = documents
     self.isInferred = isInferred
@@ -49,7 +49,7 @@ struct ClusterBuilder {
   mutating func resolveMachines(assuming machines: AssumedMachines?) {
     gatherMachineGroups()
     gatherNodes()
-    separate = separateServers()
+    separate = separateServers() + serversWithOtherTokens
     completeNodes(assuming: machines)
     noteDeclaredCount()
     gatherFlagSets()

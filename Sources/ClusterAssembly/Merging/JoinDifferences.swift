@@ -2,6 +2,24 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
+  /// The servers of an external datastore whose token differs from the first one's. They join no
+  /// server, but k3s encrypts the bootstrap data with the token (pkg/cluster/storage.go).
+  var serversWithOtherTokens: [SeparateServer] {
+    let tokens = documents.compactMap { document -> (machine: String, token: Located<String>)? in
+      guard document.part.stated.start == nil, document.part.memberList != .onEachNode,
+        let token = document.part.stated.mustMatchSettings["token"],
+        let machine = node(of: document)
+      else { return nil }
+      return (machine, token)
+    }.uniqued(by: \.machine)
+    return tokens.filter { $0.token.value != tokens[0].token.value }.map {
+      SeparateServer(
+        machine: $0.machine,
+        start: .differs(in: "token on \(tokens[0].machine) differs from the one"),
+        place: $0.token.span)
+    }
+  }
+
   /// Replaces each server that cannot join with one entry for every setting that it disagrees on. An
   /// entry gives both values, as in "flannel-backend is none on s1, but vxlan".
   mutating func describeJoinDifferences() {

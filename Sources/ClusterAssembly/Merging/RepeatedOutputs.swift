@@ -103,6 +103,10 @@ extension ClusterFragment {
     guard newer.stated.versions.isEmpty else { return part }
     part.stated.versions = stated.versions
     part.stated.leader = stated.leader
+    // Each part of a split cluster passes health checks.
+    if EtcdEndpointStatus.isSplit(stated.memberStatuses) {
+      part.stated.memberStatuses = stated.memberStatuses
+    }
     // A health check does not show whether an alarm has cleared.
     part.stated.outages = stated.outages?.filter(\.name.isEmpty)
     return part

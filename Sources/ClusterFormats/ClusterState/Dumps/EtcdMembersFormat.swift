@@ -41,7 +41,7 @@ package enum EtcdMembersFormat: Format {
     guard let alarm else { return nil }
     var part = ClusterFragment(format: .etcdctl, anchor: alarm.span, isWhole: false)
     part.isLive = true
-    part.stated.outages = EtcdWriteOutage.outages(alarm: alarm, leaderless: [], isAll: true)
+    part.stated.outages = EtcdWriteOutage.outages(alarm: alarm)
     return part
   }
 
@@ -66,13 +66,10 @@ package enum EtcdMembersFormat: Format {
         isLearner: row["LEARNER"]?.value == "true", id: row["MEMBER"]?.value,
         appliedIndex: number("RAFT APPLIED INDEX"))
     }
-    let leaderless = answers.filter { !$0.hasLeader }.map(\.endpoint)
     part?.stated.memberStatuses = answers
     part?.stated.outages =
       EtcdWriteOutage.outages(
-        alarm: complete.flatMap(\.values).firstResult(EtcdWriteOutage.alarm),
-        leaderless: leaderless, isAll: leaderless.count == answers.count)
-      + EtcdEndpointStatus.outages(answers)
+        alarm: complete.flatMap(\.values).firstResult(EtcdWriteOutage.alarm))
     return part
   }
 

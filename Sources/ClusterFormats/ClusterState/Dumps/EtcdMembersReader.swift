@@ -32,7 +32,8 @@ struct EtcdMembersReader {
       return member.clientURLs.first.map { endpoint in
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: leader != nil && leader == member.id,
-          hasLeader: leader != nil && leader != "0",
+          hasLeader: leader != nil && leader != "0"
+            && status["errors"]?.texts.contains(where: EtcdWriteOutage.isLeaderless) != true,
           term: number("raftTerm"),
           index: number("raftIndex"), isLearner: member.isLearner, id: member.id,
           clusterID: status["header"]?["cluster_id"]?.text, appliedIndex: number("raftAppliedIndex")
@@ -41,15 +42,8 @@ struct EtcdMembersReader {
     }
     part.stated.memberStatuses = told
     part.stated.leader = told.first(where: \.isRaftLeader)?.endpoint
-    if EtcdEndpointStatus.isSplit(told) { part.memberList = .open }
-    let errors = answers.map { Self.status(of: $0)["errors"]?.texts ?? [] }
-    let leaderless = zip(errors, members).compactMap { errors, member in
-      errors.first(where: EtcdWriteOutage.isLeaderless).map { member.clientURLs.first ?? $0 }
-    }
-    part.stated.outages =
-      EtcdWriteOutage.outages(
-        alarm: errors.joined().firstResult(EtcdWriteOutage.alarm), leaderless: leaderless,
-        isAll: leaderless.count == answers.count) + EtcdEndpointStatus.outages(told)
+    let errors = answers.flatMap { Self.status(of: $0)["errors"]?.texts ?? [] }
+    part.stated.outages = EtcdWriteOutage.outages(alarm: errors.firstResult(EtcdWriteOutage.alarm))
     return part
   }
 
@@ -104,7 +98,7 @@ struct EtcdMembersReader {
     let alarm = answers.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
       .first
     part.stated.outages =
-      EtcdWriteOutage.outages(alarm: alarm, leaderless: [], isAll: true)
+      EtcdWriteOutage.outages(alarm: alarm)
       + endpoints.filter { !$0.1 }.map { endpoint, _ in
         Outage(.etcdMember, endpoint.value, .silent, at: endpoint.span)
       }
@@ -191,19 +185,12 @@ enum EtcdWriteOutage {
     error.value.hasSubstring("no leader")
   }
 
-  /// Returns the resulting outages. `isAll` is true if no responding member has a leader.
-  static func outages(
-    alarm: Located<String>?, leaderless: [Located<String>], isAll: Bool
-  ) -> [Outage] {
-    if let alarm {
-      let isFull = alarm.value == "NOSPACE"
-      let words =
-        "etcd rejects writes because its database is \(isFull ? "full" : "corrupt") (alarm \(alarm.value))"
-      return [.ofEtcd(isFull ? .noSpace : .corrupt, words, at: alarm.span)]
-    }
-    guard let first = leaderless.first else { return [] }
-    return isAll
-      ? [.ofEtcd(.noLeader, "etcd rejects writes because it has no leader", at: first.span)]
-      : leaderless.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
+  /// Returns the outage that an alarm causes, if there is one.
+  static func outages(alarm: Located<String>?) -> [Outage] {
+    guard let alarm else { return [] }
+    let isFull = alarm.value == "NOSPACE"
+    let words =
+      "etcd rejects writes because its database is \(isFull ? "full" : "corrupt") (alarm \(alarm.value))"
+    return [.ofEtcd(isFull ? .noSpace : .corrupt, words, at: alarm.span)]
   }
 }

@@ -30,7 +30,6 @@ struct EtcdMembersText {
   private var healthCheckedEndpoints: Set<String> = []
   /// The active alarm, if any.
   private var alarm: Located<String>?
-  private var leaderless: [Located<String>] = []
   /// The other outages that JSON output inside the text shows.
   private var embeddedJSONOutages: [Outage] = []
   private var embeddedJSONStatuses: [EtcdEndpointStatus] = []
@@ -100,12 +99,10 @@ struct EtcdMembersText {
   }
 
   private mutating func begin() {
-    earlierRunFragments = currentFragments
+    earlierRunFragments = parts
     embeddedJSONStatuses = []
     (members, statuses, versions, leader, embeddedJSONOutages) = ([], [], [], nil, [])
-    (healthy, silent, healthCheckedEndpoints, alarm, leaderless, answers) = (
-      [], [], [], nil, [], []
-    )
+    (healthy, silent, healthCheckedEndpoints, alarm, answers) = ([], [], [], nil, [])
   }
 
   /// Returns whether one of the first lines is etcdctl output.
@@ -124,13 +121,8 @@ struct EtcdMembersText {
     }
   }
 
-  /// The fragments that were read.
-  var parts: [ClusterFragment] {
-    EtcdEndpointStatus.splitClusterFragment(currentFragments).map { [$0] } ?? currentFragments
-  }
-
   /// The fragments so far. A member list is complete, but statuses cover only the queried members.
-  private var currentFragments: [ClusterFragment] {
+  var parts: [ClusterFragment] {
     var list = EtcdMembersReader.part(of: self.members, isComplete: true)
     list?.topology = topology
     list?.stated.management = management
@@ -144,7 +136,7 @@ struct EtcdMembersText {
     let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
     // Unreachable members are reported on standard error, which a saved copy may lack.
     let areAll =
-      queriedAllMembers && !EtcdEndpointStatus.isSplit(self.answers)
+      queriedAllMembers
       && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
     var answers = EtcdMembersReader.part(of: asked, isComplete: areAll)
     answers?.stated.respondingEndpoints = respondingEndpoints
@@ -152,11 +144,9 @@ struct EtcdMembersText {
     answers?.stated.leader = leader
     answers?.stated.memberStatuses =
       self.answers + embeddedJSONStatuses + healthy.map { .init(endpoint: $0, hasLeader: true) }
-    let trouble = EtcdWriteOutage.outages(
-      alarm: alarm, leaderless: leaderless, isAll: leaderless.count == statuses.count)
-    if EtcdEndpointStatus.isSplit(self.answers) { answers?.memberList = .open }
+    let trouble = EtcdWriteOutage.outages(alarm: alarm)
     answers?.stated.outages =
-      trouble + embeddedJSONOutages + EtcdEndpointStatus.outages(self.answers)
+      trouble + embeddedJSONOutages
       + silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
     if answers == nil, let first = trouble.first {
       answers = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
@@ -246,9 +236,8 @@ struct EtcdMembersText {
       }
       if isRepeated { begin() }
       let endpoint = RedactedName.told(fields[0], statuses.count + 1)
-      if fields.contains(where: EtcdWriteOutage.isLeaderless) {
-        leaderless.append(fields[0])
-      } else if fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
+      let hasLeader = !fields.contains(where: EtcdWriteOutage.isLeaderless)
+      if hasLeader, fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
         silent.append(endpoint)
       }
       // The Boolean columns are IS LEADER and, since 3.4, IS LEARNER.
@@ -257,7 +246,7 @@ struct EtcdMembersText {
       readRow(
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: truths.first == "true",
-          hasLeader: !fields.contains(where: EtcdWriteOutage.isLeaderless),
+          hasLeader: hasLeader,
           term: numbers.first ?? nil,
           index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
           id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
@@ -316,11 +305,11 @@ struct EtcdMembersText {
     } else if let endpoint = values["Endpoint"], let health = values["Health"] {
       if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
     } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
-      if values["Errors"].map(EtcdWriteOutage.isLeaderless) == true { leaderless.append(endpoint) }
       readRow(
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: values["Leader"]?.value == id.value,
-          hasLeader: values["Leader"]?.value != "0",
+          hasLeader: values["Leader"]?.value != "0"
+            && values["Errors"].map(EtcdWriteOutage.isLeaderless) != true,
           term: values["RaftTerm"].flatMap { Int($0.value) },
           index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
           id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,

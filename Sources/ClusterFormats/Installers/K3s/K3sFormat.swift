@@ -288,18 +288,18 @@ struct K3sReader {
 
   private mutating func readDatastore(into part: inout ClusterFragment) {
     let place = layers.entry("cluster-init")?.key.span ?? part.anchor
-    if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
-    let joins = layers.has("server") || mayJoin
-    part.stated.start = start(or: part.anchor)
-    let settings = K3sCriticalValues(
-      layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
-    part.stated.mustMatchSettings = settings.values
     // A full token has the CA hash before the secret: K10…::server:secret.
     if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
       part.stated.mustMatchSettings["token"] = token.map {
         String($0.split(separator: ":").last ?? "")
       }
     }
+    if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
+    let joins = layers.has("server") || mayJoin
+    part.stated.start = start(or: part.anchor)
+    let settings = K3sCriticalValues(
+      layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
+    part.stated.mustMatchSettings.merge(settings.values) { token, _ in token }
     // A server with `disable-apiserver` is a dedicated etcd node.
     let starts = ["cluster-init", "disable-apiserver"].contains {
       layers.isOn($0) == true

@@ -17,13 +17,14 @@ extension EtcdEndpointStatus {
   }
 
   /// The ID of every member that was restored without a name and a member list.
-  private static let defaultID = "8e9e05c52164694d"
+  static let defaultID = "8e9e05c52164694d"
 
   /// Returns one answer for each leader. One ID at several addresses is one member, unless all lead
   /// and have the default ID or logs that one member cannot have had in turn.
   private static func leaders(_ answers: [EtcdEndpointStatus]) -> [EtcdEndpointStatus] {
-    let remote = answers.filter { !EtcdMembersReader.isLocal($0.endpoint) }.uniqued(
-      by: \.endpoint.value)
+    let remote = answers.filter { EndpointURL.parse($0.endpoint.value)?.isLoopback != true }
+      .uniqued(
+        by: \.endpoint.value)
     let indexes = remote.compactMap(\.index)
     if remote.count > 1, answers.allSatisfy(\.isRaftLeader), Set(answers.map(\.id)).count == 1,
       answers[0].id == defaultID || indexes != indexes.sorted()
@@ -48,22 +49,7 @@ extension EtcdEndpointStatus {
   /// Returns whether the answers come from more than one cluster.
   static func isSplit(_ answers: [EtcdEndpointStatus]) -> Bool { clusterCount(answers) > 1 }
 
-  /// Merges member lists that each contain a single, different member into one split-cluster
-  /// fragment. Returns `nil` for any other lists.
-  static func splitClusterFragment(_ lists: [ClusterFragment]) -> ClusterFragment? {
-    let members = lists.flatMap(\.members)
-    guard lists.count > 1,
-      Set(members.map { $0.id == defaultID ? $0.clientURLs.first?.value : $0.id }).count
-        == lists.count, var part = lists.first,
-      lists.allSatisfy({ $0.members.count == 1 && $0.memberList.statedAt != nil })
-    else { return nil }
-    part.members = members
-    part.memberList = .open
-    part.stated.outages = [splitOutage(members.count, at: members[0].span)]
-    return part
-  }
-
-  private static func splitOutage(_ count: Int, at place: Span) -> Outage {
+  static func splitOutage(_ count: Int, at place: Span) -> Outage {
     .ofEtcd(
       .split,
       "etcd is split into \(count) separate clusters, each with its own leader and data", at: place)
@@ -88,32 +74,5 @@ extension EtcdEndpointStatus {
     }.map { answer, _ in
       Outage(.etcdMember, answer.endpoint.value, .behind, at: answer.endpoint.span)
     }
-  }
-}
-
-/// Handles redacted names and addresses, such as `xxxx`, `<redacted>` or `10.x.x.x`. Two equal
-/// redactions need not be the same host.
-enum RedactedName {
-  private static let words = ["redacted", "hidden", "masked", "censored", "removed"]
-
-  /// Returns the name or URL, made unique with its row number if the host is redacted.
-  static func told(_ text: Located<String>, _ number: Int) -> Located<String> {
-    text.map { text in
-      let start = text.rangeOfSubstring("://")?.upperBound ?? text.startIndex
-      let end = text[start...].lastIndex(of: ":") ?? text.endIndex
-      guard isRedacted(text[start..<end]) else { return text }
-      return start == text.startIndex && end == text.endIndex
-        ? "\(text)-\(number)" : "\(text[..<start])number-\(number)\(text[end...])"
-    }
-  }
-
-  /// Returns whether the name is redacted.
-  static func isRedacted(_ name: Substring) -> Bool {
-    let labels = name.split(separator: ".")
-    let isWord = name.first.map { "<[(".contains($0) } ?? false
-    return isWord && words.contains(where: name.inLowercase.hasSubstring)
-      || labels.contains { label in
-        (label.count > 1 || labels.count > 2) && label.allSatisfy { "xX*#•█".contains($0) }
-      }
   }
 }
