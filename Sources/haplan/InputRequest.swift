@@ -65,8 +65,9 @@ struct InputRequest {
       if directories.contains(where: { System.kind(of: "\($0)/flake.nix") == .file }) {
         Output.notice("NixOS configuration (.nix files) is not supported")
       }
+      let lack = reading.unchecked.isEmpty ? "found" : "could be checked"
       Output.notice(
-        "no control-plane config found. Run `haplan init`, or check a running cluster with:")
+        "no control-plane config \(lack). Run `haplan init`, or check a running cluster with:")
       Output.printToStandardError(kubectl)
       throw .impossible
     }

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 /// Applies kustomize patches to their base objects. Each overlay directory yields one cluster with
-/// the patched machines, flags and version, and the unpatched base is dropped.
+/// the patched machines, flags, endpoint and version, and the unpatched base is dropped.
 enum Patches {
   private struct Overlay: Hashable {
     let base: Int
@@ -34,6 +34,7 @@ enum Patches {
         overlays[overlay] = index
         result[index] = documents[index].changed { part in
           part = documents[base].part
+          part.includedFiles.append(part.anchor.file)
           part.anchor = patch.anchor
           applyOverlay(patch, over: &part)
         }
@@ -80,6 +81,8 @@ enum Patches {
 
   private static func applyOverlay(_ patch: ClusterFragment, over part: inout ClusterFragment) {
     part.kubernetesVersion = patch.kubernetesVersion ?? part.kubernetesVersion
+    part.endpoint = patch.endpoint ?? part.endpoint
+    part.includedFiles += patch.includedFiles
     // A patch replaces a list rather than merging with it.
     let lists = patch.flagSets.filter { $0.style == .nameValueList }.map(\.component)
     part.flagSets.removeAll { $0.style == .nameValueList && lists.contains($0.component) }
@@ -90,6 +93,16 @@ enum Patches {
       var node = node
       if let name { node.name = "\(name)-\(index + 1)" }
       return node
+    }
+    // Every replica gets the files of the control plane, which may include kube-vip.
+    if let holder = (patch.balancers + part.balancers).first(where: { $0.node != nil }) {
+      part.balancers.removeAll { $0.node != nil }
+      part.balancers += part.nodes.map { node in
+        var own = holder
+        own.name = "\(holder.kind.rawValue)-\(node.name)"
+        own.node = Located(node.name, node.span)
+        return own
+      }
     }
     part.nodesStatedAt = patch.nodesStatedAt
     part.machineGroups =

@@ -15,7 +15,7 @@ enum SupersedingRules {
 
   /// Each rule sees the documents that the rules before it kept, so no two replace each other.
   static let all: [Rule] = [
-    markers, repeatedMarkers, terraformCounts, generatedConfigs, scriptLists,
+    markers, repeatedMarkers, terraformCounts, generatedConfigs, generatedFiles, scriptLists,
     repeatedCommands, repeatedAttempts, leftovers, HelperScripts.supersessions,
   ]
 
@@ -71,6 +71,35 @@ enum SupersedingRules {
         Supersession(document: index, replacements: $0, rule: .scriptCopy)
       }
     }
+  }
+
+  /// A script writes files into the repository, and those are there too. It does not run them.
+  private static func generatedFiles(_ documents: [Document]) -> [Supersession] {
+    documents.indices.compactMap { index in
+      let script = documents[index]
+      guard script.root != nil, let target = script.part.provenance.writtenPath,
+        !target.hasPrefix("/"), !target.hasSubstring("etc/"), !script.part.roles.isEmpty
+      else { return nil }
+      let files = documents.indices.filter {
+        documents[$0].part.provenance.writtenPath == nil && documents[$0].root == script.root
+          && documents[$0].part.roles == script.part.roles
+          && name(PathName.base(documents[$0].path), matches: PathName.base(target))
+      }
+      return files.isEmpty
+        ? nil : Supersession(document: index, replacements: files, rule: .scriptCopy)
+    }
+  }
+
+  /// Returns whether a file name is what a name with shell variables can expand to.
+  private static func name(_ name: String, matches pattern: String) -> Bool {
+    guard let first = pattern.firstIndex(of: "$"), let last = pattern.lastIndex(of: "$") else {
+      return name == pattern
+    }
+    let rest = pattern[last...].dropFirst()
+    let end =
+      rest.hasPrefix("{")
+      ? rest.drop { $0 != "}" }.dropFirst() : rest.drop { $0.isLetter || $0.isNumber || $0 == "_" }
+    return name.hasPrefix(pattern[..<first]) && name.hasSuffix(end)
   }
 
   /// A page, a script and a unit of one machine that have the same command are one component.

@@ -46,6 +46,8 @@ public struct Provenance: Sendable, Hashable {
   /// The highest authority that the facts can have, whatever their format.
   public private(set) var limit = Authority.observed
   public var medium = Medium.other
+  /// The path to which a script writes the facts' text, which may contain variables.
+  public var writtenPath: String?
 
   public init() {}
 

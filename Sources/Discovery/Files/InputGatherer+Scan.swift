@@ -41,9 +41,9 @@ extension InputGatherer {
     let backups = BackupDetector(directory: directory, names: entries.map(\.name), kinds: kinds)
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
-      // A certificate is listed so that it can be named as unused.
+      // A certificate or a Vagrantfile is listed so that it can be named as unused.
       if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt"),
-        !Self.isServerList(prefix + name)
+        name != "Vagrantfile", !Self.isServerList(prefix + name)
       {
         continue
       }
@@ -136,7 +136,11 @@ extension InputGatherer {
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
         list.unreadableInScan.append((path, reason))
       }
-      if isBinary ? TextEncoding.utf8(bytes) == nil : SourceCodeDetector.isSourceCode(name, bytes) {
+      let isCode =
+        name == "Vagrantfile"
+        ? !UnsupportedConfig.isInstallingVagrantfile(named: name, bytes)
+        : SourceCodeDetector.isSourceCode(name, bytes)
+      if isBinary ? TextEncoding.utf8(bytes) == nil : isCode {
         return
       }
       if ScriptLimit.isExceeded(

@@ -33,7 +33,11 @@ extension FileReading {
     let isEmptyInventory =
       result.template == nil && parts.first?.format == .ansibleInventory
       && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
-    return isEmptyInventory || PathClassifier.isSample(input.file.path, below: root)
+    // `kk create config` writes this name, and people fill the file in.
+    let hasDefaultName = parts.first?.format == .kubeKey && input.file.name == "config-sample.yaml"
+    let path =
+      hasDefaultName ? input.file.path.replacing("config-sample", with: "config") : input.file.path
+    return isEmptyInventory || PathClassifier.isSample(path, below: root)
       ? .sample : .observed
   }
 

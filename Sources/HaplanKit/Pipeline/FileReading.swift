@@ -30,6 +30,8 @@ struct FileReading: Sendable {
   var notes: [String] = []
   /// The decisions about the documents that may describe a cluster.
   var outcomes: [DocumentOutcome] = []
+  /// The reason why a scanned file that configures a control plane cannot be evaluated.
+  var unsupportedReason: String?
   /// Whether the file is a spec or a description.
   var isOwnFormat = false
   /// Whether the file is unsupported, and its problem says what to do next.
@@ -55,11 +57,12 @@ struct FileReading: Sendable {
 
   /// The reason why a document that may describe a cluster was not checked, and how to settle that.
   var nearMiss: String? {
-    outcomes.firstResult { outcome in
-      guard case .notChecked(let step) = outcome.kind else { return nil }
-      return
-        "may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
-    }
+    unsupportedReason
+      ?? outcomes.firstResult { outcome in
+        guard case .notChecked(let step) = outcome.kind else { return nil }
+        return
+          "may describe a cluster; \(step) to check it, or list it under `exclude` in .haplan.yaml"
+      }
   }
 
   /// Whether the file is not an example, a backup or a template.
@@ -174,6 +177,11 @@ struct FileReading: Sendable {
     // A file that is listed under `clusters` is as authoritative as one passed by name.
     let root = use?.isListed == true ? nil : input.origin.root.map { use?.directory ?? $0 }
     formatInput.isNamed = root == nil
+    if !isNamed, input.file.name == "Vagrantfile" {
+      if PathClassifier.isSample(input.file.path, below: root ?? ".") { reading.limit = .sample }
+      reading.unsupportedReason = UnsupportedConfig.reason(for: formatInput)
+      return reading
+    }
     formatInput.domainKeys = input.configuration?.domains ?? [:]
     var result =
       groups.map { AnsibleInventoryFormat.read(formatInput, groups: $0) }
@@ -208,6 +216,9 @@ struct FileReading: Sendable {
     }
     reading.documents = result.parts.map {
       Document($0, path: input.file.path, root: input.origin.root, file: input.file.id)
+    }
+    if !isNamed, !result.isRecognized {
+      reading.unsupportedReason = UnsupportedConfig.reason(for: formatInput)
     }
     reading.notes = result.notes
     reading.outcomes = result.outcomes

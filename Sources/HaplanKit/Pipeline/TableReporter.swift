@@ -9,8 +9,7 @@ package enum TableReporter {
   package static func report(
     of reading: Reading, jobs: Int? = nil, advises: Bool = true
   ) -> TableReport {
-    // A lone fragment, such as a pair of load balancers, still has a table of what is known.
-    let clusters = reading.models.count == 1 ? reading.models : reading.describedClusters
+    let clusters = reading.describedClusters
     let isMany = clusters.count >= 2 * Parallel.minItemsPerThread
     let rules = reading.ruleChecks(for: clusters)
     let answered = Parallel.map(count: clusters.count, jobs: jobs) { index in

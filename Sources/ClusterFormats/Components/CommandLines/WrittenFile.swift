@@ -35,10 +35,11 @@ struct WrittenFile {
     return files.filter { counts[$0.path] == 1 }
   }
 
-  /// Returns the fragment, assigned to the host that the file is written to.
+  /// Returns the fragment, with the host and the path that the file is written to.
   func assigningHost(_ part: ClusterFragment) -> ClusterFragment {
-    guard part.machineHint == nil, let host, !host.hasSubstring("$") else { return part }
     var part = part
+    part.provenance.writtenPath = path
+    guard part.machineHint == nil, let host, !host.hasSubstring("$") else { return part }
     part.machineHint = Located(host, part.anchor)
     return part
   }

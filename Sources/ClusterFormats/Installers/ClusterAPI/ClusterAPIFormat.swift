@@ -37,6 +37,22 @@ enum Kustomization {
   static let signature: Signature = .all(
     "ControlPlane", .test { $0.file.name.hasPrefix("kustomization.") })
 
+  /// Returns whether the kustomization in a file's directory, or in the one above, lists it as a patch.
+  static func listsAsPatch(_ input: FormatInput) -> Bool {
+    let steps = input.file.path.split(separator: "/", omittingEmptySubsequences: false)
+    return (1...min(2, steps.count)).contains { depth in
+      let directory = steps.dropLast(depth).map { "\($0)/" }.joined()
+      let own = steps.suffix(depth).joined(separator: "/")
+      guard
+        let file = input.peek(directory + "kustomization.yaml")
+          ?? input.peek(directory + "kustomization.yml"),
+        let root = YAMLParser.parse(file).documents.first?.root
+      else { return false }
+      let items = ["patches", "patchesStrategicMerge"].flatMap { root[$0]?.children ?? [] }
+      return items.contains { ($0["path"] ?? $0).text.trimmingPrefix("./") == own }
+    }
+  }
+
   /// Returns each patch as a partial object that holds only the patched fields.
   static func patches(in document: DataNode, of file: SourceFile) -> [DataNode] {
     let items = ["patches", "patchesJson6902"].flatMap { document[$0]?.children ?? [] }

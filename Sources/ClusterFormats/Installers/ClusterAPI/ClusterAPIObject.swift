@@ -106,6 +106,7 @@ struct ClusterAPIObjects {
   let clusters: [ClusterAPIObject]
   let controlPlanes: [ClusterAPIObject]
   let classes: [ClusterAPIObject]
+  let infrastructures: [ClusterAPIObject]
   private let objectsByKey: [String: [ClusterAPIObject]]
   /// The worker groups, keyed by cluster name.
   private let workers: [String?: [ClusterAPIObject]]
@@ -119,6 +120,7 @@ struct ClusterAPIObjects {
     clusters = all.filter(\.isCluster)
     controlPlanes = all.filter(\.isControlPlane)
     classes = all.filter { $0.kind == "ClusterClass" }
+    infrastructures = all.filter(\.isInfrastructure)
     objectsByKey = Dictionary(grouping: all) { "\($0.kind)/\($0.rawName)" }
     workers = byCluster(all.filter(\.isWorkerGroup))
     machines = byCluster(all.filter(\.isControlPlaneMachine))

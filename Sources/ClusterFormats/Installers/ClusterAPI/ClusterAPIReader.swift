@@ -8,6 +8,8 @@ struct ClusterAPIReader {
 
   /// The same objects, and those of the other files in the directory if a reference needs them.
   private let nearby: ClusterAPIObjects
+  /// Whether a kustomization lists the file as a patch, whatever fields its objects have.
+  private let isListedPatch: Bool
   /// The most files of a directory that are searched for referenced objects.
   private static let maxNeighbors = 64
 
@@ -23,7 +25,9 @@ struct ClusterAPIReader {
       }
     facts = FactReader(FormatInput(input.file), isRunnable: false)
     self.objects = objects
-    nearby = isComplete ? objects : ClusterAPIObjects(own + Self.objects(beside: input))
+    isListedPatch = !own.isEmpty && Kustomization.listsAsPatch(input)
+    nearby =
+      isComplete && !isListedPatch ? objects : ClusterAPIObjects(own + Self.objects(beside: input))
   }
 
   private static func objects(beside input: FormatInput) -> [ClusterAPIObject] {
@@ -59,6 +63,18 @@ struct ClusterAPIReader {
     result.parts =
       zip(objects.clusters, planes).map { part(of: $0, $1) }
       + objects.controlPlanes.filter { !used.contains($0.place) }.map(part(ofSeparate:))
+    // A patch of the infrastructure object may give the overlay its own endpoint.
+    for index in result.parts.indices
+    where result.parts[index].isPatch && result.parts[index].endpoint == nil
+      && nearby.infrastructures.count == 1
+    {
+      let object = nearby.infrastructures[0]
+      result.parts[index].endpoint = ClusterAPIInfrastructure.endpoint(
+        of: object.spec, facts: facts)
+      if object.node.span.file != facts.file.id {
+        result.parts[index].includedFiles.append(object.node.span.file)
+      }
+    }
     if result.parts.isEmpty, result.isRecognized {
       result.notes.append("these Cluster API objects do not define a control plane")
     }
@@ -87,7 +103,7 @@ struct ClusterAPIReader {
       part.name = part.name?.map { "\(namespace)/\($0)" }
     }
     part.identities = cluster.identity + (plane?.identity ?? [])
-    part.isPatch = cluster.isPatch
+    part.isPatch = isListedPatch || cluster.isPatch
     part.stated.levels = ["zone"]
     let spec = facts.mapping(cluster.node["spec"], "spec")
     for key in ["controlPlaneRef", "infrastructureRef"] {
@@ -118,7 +134,7 @@ struct ClusterAPIReader {
       facts.fact(label, "cluster.x-k8s.io/cluster-name")
       ?? facts.fact(plane.node["metadata"]?["name"], "metadata.name")
     part.identities = plane.identity
-    part.isPatch = plane.isPatch
+    part.isPatch = isListedPatch || plane.isPatch
     part.stated.levels = ["zone"]
     ControlPlaneReader.read(plane, into: &part, facts: facts)
     facts.moveMarksAndMissingFacts(to: &part)

@@ -74,12 +74,7 @@ struct ControlPlaneReader {
     case "RKE2ControlPlane": readRKE2(spec, into: &part)
     case "KThreesControlPlane": readK3s(spec, into: &part)
     case "K0sControlPlane": readK0s(spec, into: &part)
-    case "TalosControlPlane":
-      setStacked(at: place, &part)
-      var patches = TalosPatches(facts: facts)
-      patches.read(
-        spec?["controlPlaneConfig"]?["controlplane"]?["strategicPatches"], "strategicPatches",
-        into: &part)
+    case "TalosControlPlane": readTalos(spec, into: &part)
     default:
       facts.addMissingFact(
         .datastore, "the datastore of this \(kind.isEmpty ? "control plane" : kind) is unknown",
@@ -139,6 +134,21 @@ struct ControlPlaneReader {
         secret.key.span)
     }
     setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
+  }
+
+  private func readTalos(_ spec: DataNode?, into part: inout ClusterFragment) {
+    setStacked(at: place, &part)
+    let config = spec?["controlPlaneConfig"]?["controlplane"]
+    var patches = TalosPatches(facts: facts)
+    patches.read(operations: config?["configPatches"])
+    patches.read(config?["strategicPatches"], "strategicPatches", into: &part)
+    if patches.settings.hasKubePrism == true {
+      part.stated.kubeletPath = Located(.everyServer, place)
+    }
+    guard let vip = patches.settings.vip else { return }
+    var holders = TalosEndpoint.virtualAddress(vip, node: nil)
+    holders.placement = .controlPlane(at: vip.span)
+    part.balancers.append(holders)
   }
 
   private func readK3s(_ spec: DataNode?, into part: inout ClusterFragment) {

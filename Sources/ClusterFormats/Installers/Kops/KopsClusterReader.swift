@@ -173,7 +173,8 @@ struct KopsClusterReader {
       members.append(
         MemberFact(
           name: facts.fact(settings["name"], "\(path).name"),
-          node: facts.fact(settings["instanceGroup"], "\(path).instanceGroup"), at: item.span))
+          node: facts.nameOrVariable(settings["instanceGroup"], "\(path).instanceGroup"),
+          at: item.span))
     }
     return (members, true)
   }

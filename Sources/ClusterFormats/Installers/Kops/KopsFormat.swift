@@ -39,13 +39,13 @@ struct KopsReader {
     var rest = Dictionary(grouping: groups) { Self.label(of: $0)?.value }
     for cluster in clusters {
       let metadata = facts.mapping(cluster["metadata"], "metadata")
-      let name = facts.fact(metadata?["name"], "metadata.name")
+      let name = facts.nameOrVariable(metadata?["name"], "metadata.name")
       var own = name.flatMap { rest.removeValue(forKey: $0.value) } ?? []
       // The label is optional in a single-cluster file. If the cluster's name is unknown, every
       // group is assumed to belong to it.
       if clusters.count == 1 {
         own += rest.removeValue(forKey: nil) ?? []
-        if name == nil { (own, rest) = (groups, [:]) }
+        if name.map({ Placeholder.isUnknown($0.value) }) != false { (own, rest) = (groups, [:]) }
       }
       parts.append(part(of: cluster, named: name, own))
     }
@@ -56,13 +56,17 @@ struct KopsReader {
   }
 
   private static func label(of group: DataNode) -> Located<String>? {
-    group["metadata"]?["labels"]?.known("kops.k8s.io/cluster")
+    let label = group["metadata"]?["labels"]?.located("kops.k8s.io/cluster")
+    return label.flatMap {
+      !Placeholder.isUnknown($0.value) || $0.value.hasSubstring("$") ? $0 : nil
+    }
   }
 
-  /// Returns the identities that link a cluster across files, or none for a placeholder name.
-  private static func identities(of cluster: String?) -> [String] {
-    guard let cluster, !Placeholder.isUnknown(cluster) else { return [] }
-    return ["kops/Cluster/\(cluster)"]
+  /// Returns the identities that link a cluster across files. A variable has one value only within
+  /// a directory.
+  private func identities(of cluster: String?) -> [String] {
+    guard let cluster else { return [] }
+    return ["kops/Cluster/\(Placeholder.isUnknown(cluster) ? facts.input.directory : "")\(cluster)"]
   }
 
   /// Returns the fragment for a Cluster, or for InstanceGroups whose Cluster is in another file.
@@ -72,16 +76,24 @@ struct KopsReader {
     let first = cluster ?? groups.first
     let place = first.map { $0["kind"]?.valueSpan ?? $0.span } ?? facts.file.span
     var part = ClusterFragment(format: .kops, anchor: place, isWhole: true)
-    part.name = name
+    part.name = name.flatMap { Placeholder.isUnknown($0.value) ? nil : $0 }
     if let cluster {
-      part.identities = Self.identities(of: name?.value)
+      part.identities = identities(of: name?.value)
       KopsClusterReader.read(cluster, into: &part, facts: facts)
     } else {
-      part.refersTo = Self.identities(of: name?.value)
+      part.refersTo = identities(of: name?.value)
     }
     for group in groups { KopsGroupReader.read(group, into: &part, facts: facts) }
     facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
+}
+
+extension FactReader {
+  /// Returns a name, even if it has shell variables. envsubst gives each the same value everywhere, so
+  /// such a name still links the objects that use it.
+  func nameOrVariable(_ node: DataNode?, _ key: String) -> Located<String>? {
+    fact(node, key) ?? node?.located.flatMap { $0.value.hasSubstring("$") ? $0 : nil }
+  }
 }

@@ -21,6 +21,11 @@ struct TalosPatches {
     }
   }
 
+  /// Reads a list of JSON patch operations.
+  mutating func read(operations list: DataNode?) {
+    for item in list?.children ?? [] { settings.apply(operation: item) }
+  }
+
   private mutating func readFile(_ item: DataNode, into part: inout ClusterFragment) {
     let path = String(item.text.dropFirst())
     let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
@@ -52,7 +57,7 @@ struct TalosPatches {
         facts.addMissingFact(
           "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
       }
-      for item in root.items { settings.apply(operation: item) }
+      read(operations: root)
     }
     if !isWritable {
       part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.readOnlyCopy)
