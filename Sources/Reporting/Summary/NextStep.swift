@@ -8,7 +8,7 @@ package enum Listing: Hashable, Sendable {
 
 /// One action that settles a question of a summary. `NextStepLawTests` carries out every kind.
 package enum NextStep: Hashable, Sendable {
-  /// A fact for the user to state, with the values that the input suggests or else typical ones.
+  /// A fact for the user to state, with the values that the input shows, or else those that claim the least.
   package enum Setting: Hashable, Sendable {
     case nodeCount(Int)
     /// The control-plane nodes in the files are all there are, however their number changes.

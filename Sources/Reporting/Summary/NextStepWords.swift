@@ -109,7 +109,10 @@ extension NextStep.Setting {
   /// The setting as a key of an entry in `.haplan.yaml`, if it has one.
   fileprivate var entryKey: Key? {
     switch self {
-    case .nodeCount(let count): return Key("control-planes", "\(count)")
+    case .nodeCount(let count):
+      var key = Key("control-planes", "\(count)")
+      key.comment = "Raise this to the real number of control-plane nodes."
+      return key
     case .foundNodes:
       var key = Key("control-planes", "found")
       key.comment = "Use a number if the files do not have every node."
@@ -121,9 +124,12 @@ extension NextStep.Setting {
       return Key(
         "control-plane-group", names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]")
     case .endpoint(let address): return Key("endpoint", YAMLText.scalar(address))
-    case .balancers:
+    case .balancers(_, let count, _, _, let vip):
       var key = Key("load-balancers", balancerYAML)
-      key.comment = "Use [] if there is no load balancer or VIP."
+      key.comment =
+        count == 1 && vip == nil
+        ? "Use [] for none, or {count: 2, vip: IP} for a pair."
+        : "Use [] if there is no load balancer or VIP."
       return key
     case .allEtcdEndpoints: return nil
     }
@@ -134,7 +140,13 @@ extension NextStep.Setting {
     switch self {
     case .nodeCount, .foundNodes, .foundBalancers, .nodeZones, .inventoryGroups: nil
     case .endpoint(let address): (Key("endpoint", YAMLText.scalar(address)), true)
-    case .balancers: (Key("loadBalancers", balancerYAML), false)
+    case .balancers(_, let count, _, _, let vip):
+      (
+        Key(
+          "loadBalancers", balancerYAML,
+          comment: count == 1 && vip == nil ? "For a pair, raise the count and add `vip`." : nil),
+        false
+      )
     case .allEtcdEndpoints: (Key("etcdEndpoints", "all"), true)
     }
   }
@@ -182,7 +194,11 @@ private struct Key {
   let value: PastedYAML
   var comment: String?
 
-  init(_ name: String, _ value: PastedYAML) { (self.name, self.value) = (name, value) }
+  init(_ name: String, _ value: PastedYAML, comment: String? = nil) {
+    self.name = name
+    self.value = value
+    self.comment = comment
+  }
   init(_ name: String, _ text: String) { self.init(name, .value(text)) }
 }
 

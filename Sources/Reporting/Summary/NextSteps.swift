@@ -128,7 +128,9 @@ struct NextSteps {
       further.append(.passNodeCount(count))
     } else if entry != nil {
       if settings.isEmpty {
-        ask(cluster.controlPlaneBasis == .seen ? .foundNodes : .nodeCount(count))
+        ask(
+          cluster.controlPlaneBasis == .seen
+            ? .foundNodes : .nodeCount(max(1, cluster.controlPlaneNodes.count)))
       }
       further += [.passNodeCount(count), listing]
     } else {
@@ -163,9 +165,9 @@ struct NextSteps {
     let listener = sharedBalancers.flatMap(\.listenAddresses).firstResult {
       HostPort.parse($0.value)
     }
-    let vip = likelyVIP(listener: listener?.host) ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil { ask(.endpoint(Self.endpoint(at: vip, port: listener?.port))) }
-    ask(balancers(vip: vip))
+    let address = likelyVIP(listener: listener?.host) ?? SharedEndpoint.exampleHost
+    if cluster.endpoint == nil { ask(.endpoint(Self.endpoint(at: address, port: listener?.port))) }
+    ask(balancers(at: address))
   }
 
   /// Returns a VIP that was found, preferably the endpoint's, or else another address that clients use.
@@ -181,18 +183,21 @@ struct NextSteps {
     (host.hasSubstring(":") ? "[\(host)]" : host) + ":\(port ?? StandardPort.apiServer)"
   }
 
-  /// Returns load balancers like those that were found, or else a typical pair.
-  private func balancers(vip: String?) -> NextStep.Setting {
+  /// Returns the load balancers that were found, or else a single one. A step that is pasted unchanged
+  /// must not add redundancy.
+  private func balancers(at address: String) -> NextStep.Setting {
     let found = sharedBalancers.uniqued { $0.program?.name ?? $0.name }
     // An installer may bring its own kind.
     let kind = found.first?.kind ?? (entry == nil ? .haproxy : nil)
-    let count = max(2, found.count)
+    let count = max(1, found.count)
+    // The address of a single proxy may be its machine's own.
+    let vip = count > 1 || found.first?.vip != nil || kind == .kubeVIP ? address : nil
     let isOnNodes = !found.isEmpty && found.allSatisfy { $0.node != nil }
     let level = cluster.mainLevel ?? "zone"
-    let known = cluster.places.filter { $0.level == level }.flatMap(\.names).uniqued
+    let known = cluster.places.filter { $0.level == level }.flatMap(\.names)
     let zones =
       cluster.mentionsFailureDomains && !isOnNodes
-      ? (0..<count).map { known.isEmpty ? Self.exampleZone($0) : known[$0 % known.count] } : nil
+      ? Array(repeating: known.first ?? Self.exampleZone, count: count) : nil
     // A copy of their number would hide the removal of one.
     if entry != nil, found.count > 1, let vip,
       zones == nil || found.allSatisfy({ !$0.domains.isEmpty }),
@@ -208,7 +213,8 @@ struct NextSteps {
 
   // MARK: Failure domains
 
-  private static func exampleZone(_ index: Int) -> String { ["a", "b", "c"][index % 3] }
+  /// Machines whose zone is unknown are all put in one, which claims no redundancy.
+  private static let exampleZone = "a"
 
   private mutating func askPlacement() {
     for unknown in evidence.unknown {
@@ -242,9 +248,8 @@ struct NextSteps {
     let known = (cluster.places + cluster.machineGroups.flatMap(\.places)).filter {
       $0.level == level
     }.flatMap(\.names).uniqued
-    let zones = nodes.enumerated().map { index, node in
-      node.domains.first { $0.level == level }?.names.first
-        ?? (known.count > 1 ? known[index % known.count] : Self.exampleZone(index))
+    let zones = nodes.map { node in
+      node.domains.first { $0.level == level }?.names.first ?? known.first ?? Self.exampleZone
     }
     ask(.nodeZones(zones))
   }
