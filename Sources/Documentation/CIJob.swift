@@ -105,13 +105,14 @@ struct CIJob {
   /// needs no rules to run in those.
   private static func hasMergeRequestJob(_ pipeline: [DataNode]) -> Bool {
     guard pipeline.allSatisfy({ $0["workflow"]?["rules"] == nil }) else { return false }
-    return pipeline.flatMap(\.entries).contains { name, job in
-      guard !name.text.hasPrefix(".") else { return false }
-      let first = job["rules"]?.children.first
-      let condition = first?["if"]?.text.filter { !" \"'".contains($0) }
-      return job["only"]?.texts.contains { $0.value == "merge_requests" } == true
-        || condition == "$CI_PIPELINE_SOURCE==merge_request_event" && first?.count == 1
+    for (name, job) in pipeline.flatMap({ Array($0.entries) }) where !name.text.hasPrefix(".") {
+      if job["only"]?.items.contains(where: { $0.text == "merge_requests" }) == true { return true }
+      let rules = job["rules"].map { Array($0.items) } ?? []
+      guard let first = rules.first, Array(first.entries).count == 1 else { continue }
+      let condition = first["if"]?.text.filter { !" \"'".contains($0) }
+      if condition == "$CI_PIPELINE_SOURCE==merge_request_event" { return true }
     }
+    return false
   }
 
   /// Returns the GitLab CI job to add to a pipeline, which may be empty. It must not create a merge

@@ -84,8 +84,7 @@ extension ClusterBuilder {
       isNamed(member) || !(member.domains + (member.node.map { nodes[$0].domains } ?? [])).isEmpty
     }
     if open.count < free.count, areDistinct {
-      guesses.append(
-        Located(.endpointsInOrder, first.span))
+      guesses.append(Located(.endpointsInOrder, first.span))
     }
     var members = members
     for (index, endpoint) in zip(free, open) {

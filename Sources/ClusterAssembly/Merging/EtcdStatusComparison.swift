@@ -23,8 +23,7 @@ extension EtcdEndpointStatus {
   /// and have the default ID or logs that one member cannot have had in turn.
   private static func leaders(_ answers: [EtcdEndpointStatus]) -> [EtcdEndpointStatus] {
     let remote = answers.filter { EndpointURL.parse($0.endpoint.value)?.isLoopback != true }
-      .uniqued(
-        by: \.endpoint.value)
+      .uniqued(by: \.endpoint.value)
     let indexes = remote.compactMap(\.index)
     if remote.count > 1, answers.allSatisfy(\.isRaftLeader), Set(answers.map(\.id)).count == 1,
       answers[0].id == defaultID || indexes != indexes.sorted()

@@ -21,9 +21,7 @@ extension [Document] {
         guard part.stated.assumesStackedEtcd else { return }
         part.topology = Located(.stacked, part.anchor)
         part.memberList = .onEachNode
-        part.stated.guesses.append(
-          Located(.noEtcdRole, part.anchor)
-        )
+        part.stated.guesses.append(Located(.noEtcdRole, part.anchor))
       }
     }
   }

@@ -121,6 +121,7 @@ extension Cluster {
     // An endpoint that is a DNS name is assumed to resolve to the VIP.
     let isFrontVIP = endpointNode == nil && (front == vip || front.flatMap(IPAddress.parse) == nil)
     switch server.value {
+    case .service: return nil
     case .adminConf: return isFrontVIP ? server : nil
     case .address(let address, _):
       let host = HostName.addressKey(address)

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import Reliability
+internal import Syntax
 
 extension SystemModel {
   /// Builds the failure condition of each service, or records why it is unknown.

@@ -56,9 +56,8 @@ extension Assessment {
       vipInstances.map(\.masterDownTime) + vipHolders.compactMap(\.kubeVIP).map(\.takeover))
   }
 
-  /// The time until the VIP moves after only its holder's proxy has failed, or its API server if there is no proxy.
-  /// A track script has to notice
-  /// first. Without a weight, the holder then resigns at once.
+  /// The time until the VIP moves after only its holder's proxy has failed, or its API server if there
+  /// is no proxy. A track script has to notice first. Without a weight, the holder then resigns at once.
   var vipFailoverAfterProxy: Takeover {
     let scripts = vipInstances.flatMap(\.scripts)
     guard let slowest = scripts.compactMap(\.detection).max(),

@@ -122,10 +122,9 @@ extension Assessment {
         ?? Element(.machine, holder.machineName)
       return (host: host, process: Element(.loadBalancer, holder.name))
     }
-    let ownServers = vipHolders.filter(cluster.isBareVIP).flatMap(
-      cluster.apiServers(reachedThrough:)
-    )
-    .map { Element(.apiServer, cluster.apiServers[$0].name) }
+    let ownServers = vipHolders.filter(cluster.isBareVIP)
+      .flatMap(cluster.apiServers(reachedThrough:))
+      .map { Element(.apiServer, cluster.apiServers[$0].name) }
     let (adverts, leases) = (
       vipInstances.map(\.advertInterval), vipHolders.compactMap(\.kubeVIP?.lease)
     )

@@ -96,12 +96,11 @@ struct Acceptance {
     let files =
       inAllFiles ? side.reading.files : (cluster?.files ?? []).compactMap(side.reading.file)
     // Each rendering of a template repeats its comments.
-    return (files.filter { $0.origin == nil } + configurations).flatMap(
-      SuppressionScan.suppressions
-    )
-    .filter { !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) }) }
-    .flatMap { suppression in
-      suppression.names.map { ($0.rule, suppression.wording(of: $0), suppression.reason) }
-    }
+    return (files.filter { $0.origin == nil } + configurations)
+      .flatMap(SuppressionScan.suppressions)
+      .filter { !$0.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) }) }
+      .flatMap { suppression in
+        suppression.names.map { ($0.rule, suppression.wording(of: $0), suppression.reason) }
+      }
   }
 }

@@ -1,3 +1,4 @@
+internal import ClusterAssembly
 internal import ClusterModel
 internal import Discovery
 internal import FaultTolerance

@@ -34,7 +34,7 @@ extension FileReading {
       result.template == nil && parts.first?.format == .ansibleInventory
       && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
     // `kk create config` writes this name, and people fill the file in.
-    let hasDefaultName = parts.first?.format == .kubeKey && input.file.name == "config-sample.yaml"
+    let hasDefaultName = parts.first?.format == .kubekey && input.file.name == "config-sample.yaml"
     let path =
       hasDefaultName ? input.file.path.replacing("config-sample", with: "config") : input.file.path
     return isEmptyInventory || PathClassifier.isSample(path, below: root)

@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 package import FaultTolerance
 internal import Syntax
 

@@ -1,5 +1,4 @@
 package import ClusterModel
-package import FaultTolerance
 
 // The qualifications of a headline. Code decides from these cases, and only `SummaryWords.swift` turns
 // them into text.

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
 /// A reason to report a violation below its rule's severity.

@@ -4,6 +4,7 @@ import HaplanKit
 import Reporting
 import Settings
 import Syntax
+import SystemCalls
 
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(

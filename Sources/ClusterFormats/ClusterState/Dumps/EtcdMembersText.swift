@@ -135,9 +135,7 @@ struct EtcdMembersText {
     var known = Set(respondingEndpoints.map(\.value))
     let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
     // Unreachable members are reported on standard error, which a saved copy may lack.
-    let areAll =
-      queriedAllMembers
-      && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
+    let areAll = queriedAllMembers && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
     var answers = EtcdMembersReader.part(of: asked, isComplete: areAll)
     answers?.stated.respondingEndpoints = respondingEndpoints
     answers?.stated.versions = versions

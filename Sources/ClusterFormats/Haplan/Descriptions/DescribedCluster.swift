@@ -198,8 +198,7 @@ struct DescribedCluster {
       $0.machines.first?.label != nil || $0.machines.first?.domains.isEmpty == false
     }
     if !isMatched, areDistinct {
-      guesses.append(
-        Located(.sameOrder(base.key, other.key), other.span))
+      guesses.append(Located(.sameOrder(base.key, other.key), other.span))
     }
     var machines = other.machines
     // Counts per zone say nothing about the order of machines that have their zones already.
@@ -301,10 +300,7 @@ struct DescribedCluster {
       }
     }
     if let shared = settings.first(where: { $0.component == nil && $0.flag.text != "true" }) {
-      guesses.append(
-        Located(
-          .sharedLeaseFlags, shared.flag.nameSpan)
-      )
+      guesses.append(Located(.sharedLeaseFlags, shared.flag.nameSpan))
     }
   }
 }

@@ -1,4 +1,4 @@
-package import Syntax
+internal import Syntax
 
 /// Recognizes the files that configure a control plane in a way that haplan cannot evaluate, so that a
 /// scan can name them.
@@ -28,7 +28,7 @@ package enum UnsupportedConfig {
     guard input.isData, input.contains(oneOf: "_apiserver", "kube_vip_", "vip:") else { return nil }
     let steps = input.file.path.fields(at: "/")
     if let name = endpointVariables.first(where: input.outline.has(key:)),
-      !steps.contains(where: ["roles", "group_vars", "host_vars"].contains)
+      !steps.contains(where: { $0 == "roles" || $0.hasSuffix("_vars") })
     {
       return
         "sets \(name), but no inventory loads it; if you pass it with `-e`, move it to group_vars"
