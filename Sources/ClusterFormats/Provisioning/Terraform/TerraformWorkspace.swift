@@ -15,7 +15,7 @@ package struct TerraformWorkspace: Sendable {
   package init(inputs: [SourceFile], companions: (any Companions)?) {
     let own = inputs.filter { TerraformModule.FileKind(name: $0.name) != nil }
     guard !own.isEmpty else { return }
-    let loader = TerraformLoader(inputs: own, companions: companions)
+    let loader = TerraformLoader(inputs: own, besides: inputs, companions: companions)
     let modules = loader.directories.compactMap(loader.module)
     let called = Set(
       modules.flatMap { module in
@@ -115,8 +115,14 @@ final class TerraformLoader {
   private let inputsByDirectory: [String: [SourceFile]]
   private let companions: (any Companions)?
   private var modules: [String: TerraformModule?] = [:]
+  private let otherInputs: [SourceFile]
+  /// The addresses in the inventories of the run that mention Kubernetes.
+  private lazy var inventoryAddresses = Set(
+    otherInputs.filter { $0.bytes.contains("ansible_host") && TerraformWords.namesKubernetes([$0]) }
+      .flatMap(Self.addresses))
 
-  init(inputs: [SourceFile], companions: (any Companions)?) {
+  init(inputs: [SourceFile], besides others: [SourceFile] = [], companions: (any Companions)?) {
+    otherInputs = others
     directories = inputs.map(Self.directory).uniqued
     inputsByDirectory = Dictionary(grouping: inputs, by: Self.directory)
     self.companions = companions
@@ -124,6 +130,12 @@ final class TerraformLoader {
 
   static func directory(of file: SourceFile) -> String {
     TerraformModule.normalized(PathName.directory(of: file.path) ?? ".")
+  }
+
+  /// Returns the words of a file that have the form of an IPv4 address.
+  private static func addresses(in file: SourceFile) -> [ArraySlice<UInt8>] {
+    let dot = UInt8(ascii: ".")
+    return file.bytes.split { $0 != dot && !$0.isDigit }.filter { $0.count { $0 == dot } == 3 }
   }
 
   func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
@@ -136,7 +148,13 @@ final class TerraformLoader {
       .filter { !names.contains($0) && TerraformModule.FileKind(name: $0) != nil }
       .compactMap { companions?.file(directory == "." ? $0 : "\(directory)/\($0)") }
     let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }
-    let words = TerraformWords(files)
+    var words = TerraformWords(files)
+    // A module that only creates the machines need not mention what Ansible installs on them.
+    if !words.isAboutKubernetes, files.contains(where: { $0.bytes.contains("master") }) {
+      words.isAboutKubernetes = files.flatMap(Self.addresses).contains {
+        inventoryAddresses.contains($0)
+      }
+    }
     let isRelevant = words.mayHaveMachines || words.mayHaveBalancer || words.callsLocalModule
     let module =
       isRelevant ? TerraformModule(directory: directory, files: files, words: words) : nil
@@ -151,7 +169,7 @@ struct TerraformWords {
   private(set) var mayHaveBalancer = false
   private(set) var callsLocalModule = false
   /// Whether `master` means a Kubernetes machine.
-  private(set) var isAboutKubernetes = false
+  fileprivate(set) var isAboutKubernetes = false
   /// Whether the distribution's kubelets know every API server.
   private(set) var hasNodeLocalBalancing = false
   private(set) var usesAzure = false
@@ -176,13 +194,19 @@ struct TerraformWords {
     }
     callsLocalModule = has("\"./", "\"..") && has("module")
     guard mayHaveMachines || callsLocalModule else { return }
-    isAboutKubernetes = has("kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos")
+    isAboutKubernetes = Self.namesKubernetes(files)
     (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
     hasK3s = has("k3s")
     hasServers = hasK3s || has("rke2")
     hasNodeLocalBalancing = hasServers || has("talos")
     hasAgents = hasServers && has("agent_")
     hasDatastoreFlag = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
+  }
+
+  /// Returns whether any of the files mentions Kubernetes or one of its distributions.
+  static func namesKubernetes(_ files: [SourceFile]) -> Bool {
+    let words: [StaticString] = ["kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos"]
+    return words.contains { word in files.contains { $0.bytes.contains(word) } }
   }
 
   /// Whether `server` means a control-plane node, as it does in k3s and RKE2.
