@@ -33,6 +33,10 @@ enum CandidateFilter {
     guard cluster.nodes.count < 2, cluster.etcd.members.count < 2 else { return nil }
     if configs.allSatisfy({ $0.part.authority == .template }) { return .template }
     if configs.allSatisfy({ $0.part.authority == .documentation }) { return .documentation }
+    // Many other products ship a sample config for their own etcd.
+    if configs.allSatisfy({ $0.part.authority == .sample && $0.part.roles == ["etcd"] }) {
+      return .unrelatedEtcd
+    }
     return hasCompleteCluster && configs.allSatisfy(\.isScript) ? .script : nil
   }
 

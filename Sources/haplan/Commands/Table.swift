@@ -107,6 +107,9 @@ struct Table: ParsableCommand {
     var report = TableReporter.report(
       of: reading, jobs: request.options.jobs, advises: check == nil && format == .json)
     report.isDetailed = request.isVerbose
+    if report.clusters.isEmpty, !reading.fragments.isEmpty {
+      Output.notice("the files describe no control plane, so there is no table")
+    }
     let isForReview =
       update != nil || check == nil && !summary && [.text, .markdown, .html].contains(format)
     if isForReview || exact { report = designReview.added(to: report) }

@@ -18,7 +18,7 @@ struct ClusterAPIReader {
     let objects = ClusterAPIObjects(own)
     let isComplete =
       objects.clusters.isEmpty
-      ? objects.controlPlanes.isEmpty
+      ? objects.controlPlanes.isEmpty && objects.classes.isEmpty
       : objects.clusters.allSatisfy { cluster in
         cluster.spec?["infrastructureRef"].map { objects.object(namedBy: $0, in: cluster) != nil }
           ?? true
@@ -219,7 +219,10 @@ struct ClusterAPIReader {
   /// Returns the control-plane template of a ClusterClass.
   private func template(of definition: ClusterAPIObject) -> ClusterAPIObject? {
     let plane = definition.spec?["controlPlane"]
-    let template = objects.object(namedBy: plane?["templateRef"] ?? plane?["ref"], in: definition)
+    let reference = plane?["templateRef"] ?? plane?["ref"]
+    let template =
+      objects.object(namedBy: reference, in: definition)
+      ?? nearby.object(namedBy: reference, in: definition)
     return template?.kind.hasSuffix("ControlPlaneTemplate") == true ? template : nil
   }
 
@@ -228,6 +231,7 @@ struct ClusterAPIReader {
     guard let template = template(of: definition) else { return nil }
     var part = ClusterFragment(format: .clusterAPI, anchor: definition.place, isWhole: false)
     part.identities = definition.identity
+    if template.place.file != facts.file.id { part.includedFiles.append(template.place.file) }
     reader(of: template, template.place, base: template.rawName)
       .readSettings(template.spec?["template"]?["spec"], into: &part)
     facts.moveMarksAndMissingFacts(to: &part)

@@ -88,13 +88,15 @@ struct KopsInstanceGroupMultiZone: Rule {
   }
 
   /// Reports a member whose instance group has the wrong role or does not exist. A group counts as
-  /// missing only if the Cluster's file also defines instance groups.
+  /// missing only if the Cluster's file also defines instance groups, or if there is one for each member.
   private func invalidGroup(
     _ name: String, _ member: Member, _ etcd: EtcdCluster, _ cluster: Cluster
   ) -> Violation? {
     let groups = cluster.machineGroups.filter { $0.format == .kops }
     let group = groups.first { $0.name.value == name }
-    let areAllHere = groups.contains { $0.span.file == member.span.file }
+    let areAllHere =
+      groups.contains { $0.span.file == member.span.file }
+      || groups.count { $0.role == .controlPlane } >= etcd.members.count
     guard group.map({ $0.role != .controlPlane }) ?? areAllHere else { return nil }
     let what = group == nil ? "which does not exist" : "which is not a control-plane group"
     var violation = Violation(
