@@ -94,7 +94,8 @@ struct Acceptance {
       ?? Array(side.reading.configurations.values).uniqued(by: \.path)
     let configurations = applied.map { SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes) }
     let files =
-      inAllFiles ? side.reading.files : (cluster?.files ?? []).compactMap(side.reading.file)
+      inAllFiles
+      ? side.reading.files : (cluster.map(side.files) ?? []).compactMap(side.reading.file)
     // Each rendering of a template repeats its comments.
     return (files.filter { $0.origin == nil } + configurations)
       .flatMap(SuppressionScan.suppressions)

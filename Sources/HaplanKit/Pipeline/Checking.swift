@@ -64,6 +64,10 @@ package enum Checking {
     for (cluster, judged) in zip(models, judged) {
       for file in cluster.files { profiles[file] = judged.profile }
     }
+    let allFiles = reading.filesWithCompanions()
+    for (cluster, judged) in zip(models, judged) {
+      for file in allFiles(cluster) where profiles[file] == nil { profiles[file] = judged.profile }
+    }
     for model in reading.templates.models {
       // A template that may not be deployed gets at most a warning, as an example does.
       let checked = checkCluster(

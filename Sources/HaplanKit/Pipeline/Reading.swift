@@ -68,6 +68,18 @@ package struct Reading: Sendable {
   /// The paths of the files that have a supported format.
   package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognized).map(\.file.path)) }
 
+  /// Returns a function that lists a cluster's files and those that were read with them, such as
+  /// group_vars. Any of them can have a finding or a suppression.
+  func filesWithCompanions() -> (Cluster) -> [FileID] {
+    let companions = Dictionary(
+      inputs.lazy.filter { !$0.readWith.isEmpty }.map { ($0.file.id, $0.readWith.sorted()) }
+    ) { first, _ in first }
+    return { cluster in
+      companions.isEmpty
+        ? cluster.files : (cluster.files + cluster.files.flatMap { companions[$0] ?? [] }).uniqued
+    }
+  }
+
   /// The paths of the files that the result rests on. A scan also loads others, such as an earlier report.
   package var usedPaths: [String] {
     let used = inputs.filter { $0.origin == .named || $0.isRecognized && $0.isInUse }

@@ -57,7 +57,10 @@ struct CheckedStartup: Sendable {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
       namedFiles: named)
-    lazy var comments = SuppressionReview(files: cluster.files.compactMap { files[$0] }) {
+    // An inventory's flags are in group_vars, which are not among the cluster's own files.
+    lazy var flagFiles =
+      (cluster.files + cluster.flagSets.flatMap(\.flags).map(\.nameSpan.file)).uniqued
+    lazy var comments = SuppressionReview(files: flagFiles.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
     return StartupFailures.check(view) { rule, risk, place in
