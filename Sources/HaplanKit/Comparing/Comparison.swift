@@ -22,6 +22,8 @@ package struct Comparison {
     /// For the head, the wordings of the baseline entries that were there before the change.
     fileprivate(set) var oldBaseline: Set<String> = []
     fileprivate let baseline: Baseline?
+    /// Returns the files of a cluster that can have suppressions.
+    let files: (Cluster) -> [FileID]
 
     package init(_ reading: Reading, options: Options, root: String) {
       var options = options
@@ -32,6 +34,7 @@ package struct Comparison {
       self.root = InputGatherer.trimmed(root)
       settings = RuleSettings(options, reading)
       baseline = options.baseline
+      files = reading.filesWithCompanions()
       for cluster in reading.clusters {
         for file in cluster.files { clustersByFile[file, default: []].append(cluster) }
       }
@@ -141,11 +144,13 @@ package struct Comparison {
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
       facts += Self.lossesOnceStarted(before, after, besides: facts)
-      if !before.isObserved, !after.isObserved, old.hasVerdict, !new.hasVerdict {
-        facts.append(Self.lossOfCheck("fault tolerance", becoming: "unknown"))
+      if !before.isObserved, !after.isObserved {
+        facts += Self.lossesOfEvidence(from: (before, old), to: (after, new))
       }
       if !facts.contains(where: { $0.direction == .worse }) {
-        hidden = HiddenFindings(base, before, head, after)
+        hidden = HiddenFindings(
+          before: before, in: base, after: head.assessment(of: after),
+          hasOtherFigures: !facts.isEmpty)
       }
       facts = Self.excusingSpares(facts) + Self.unreadChanges(before, after)
     } else if let before {
@@ -180,6 +185,29 @@ package struct Comparison {
   private static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
     .init(
       .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
+  }
+
+  /// Returns the fact that a verdict, or the load balancers behind it, can no longer be seen. The
+  /// figures would hide that, because they only count what is known.
+  private static func lossesOfEvidence(
+    from old: (cluster: Cluster, figures: ClusterFigures),
+    to new: (cluster: Cluster, figures: ClusterFigures)
+  ) -> [DiffReport.Fact] {
+    if old.figures.hasVerdict, !new.figures.hasVerdict {
+      return [lossOfCheck("fault tolerance", becoming: "unknown")]
+    }
+    let counts = [old, new].map { $0.cluster.balancers.count { $0.kind != .nodeLocal } }
+    let access = [old, new].map(\.figures.clientAccess)
+    func fact(_ subject: String, _ values: [String]) -> DiffReport.Fact {
+      .init(
+        .balancersFound, subject: subject, before: .init(values[0]), after: .init(values[1]),
+        direction: .worse)
+    }
+    if counts[0] > 0, access[1] < access[0] {
+      return [fact("how clients reach the API", access.map { "\($0)" })]
+    }
+    guard access[1] == .unknown, counts[1] < min(counts[0], 2) else { return [] }
+    return [fact("load balancers and VIP holders found", counts.map { "\($0)" })]
   }
 
   /// Returns the other figures that get worse in a cluster whose components do not start. Its services

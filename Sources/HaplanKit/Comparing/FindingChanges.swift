@@ -50,10 +50,11 @@ struct FindingChanges {
     let unaccepted = suppressed.filter {
       !acceptance.isNew($0) && !acceptance.acceptsAllRegressions
     }
-    let open = reported.map { ($0, false) } + unaccepted.map { ($0.finding, true) }
-    for (finding, isSuppressed) in open {
+    let open: [(Finding, SuppressedFinding?)] =
+      reported.map { ($0, nil) } + unaccepted.map { ($0.finding, $0) }
+    for (finding, suppression) in open {
       var located = head.located(finding)
-      located.hasOldSuppression = isSuppressed
+      located.oldSuppression = suppression
       located.isWorsened =
         Self.take(from: &old, matching: finding) { $0.hasSubject(of: $1) }
         || Self.take(from: &oldSuppressed, matching: finding) {

@@ -9,11 +9,14 @@ struct HiddenFindings {
   private let base: Comparison.Side
   private let before: Assessment
   private let after: Assessment
+  /// Whether the change alters any figure. If not, it has removed no larger weakness.
+  private let hasOtherFigures: Bool
 
-  init(_ base: Comparison.Side, _ before: Cluster, _ head: Comparison.Side, _ after: Cluster) {
-    (self.base, self.before, self.after) = (
-      base, base.assessment(of: before), head.assessment(of: after)
-    )
+  init(before: Cluster, in base: Comparison.Side, after: Assessment, hasOtherFigures: Bool) {
+    self.base = base
+    self.before = base.assessment(of: before)
+    self.after = after
+    self.hasOtherFigures = hasOtherFigures
   }
 
   /// Returns whether the base had the fault behind a finding that only the head reports.
@@ -23,7 +26,8 @@ struct HiddenFindings {
       $0.finding.rule == finding.rule && $0.finding.cluster == before.cluster.name
     }
     return !wasSuppressed
-      && (reportsOldWeakness(rule.about) || wasSuperseded(rule, finding.severity))
+      && (hasOtherFigures && reportsOldWeakness(rule.about)
+        || wasSuperseded(rule, finding.severity))
   }
 
   /// Returns whether a rule reports single points of failure, all of which the base had too.

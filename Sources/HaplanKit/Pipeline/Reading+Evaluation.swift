@@ -33,7 +33,7 @@ extension Reading {
   func ruleCheck(_ settings: RuleSettings) -> RuleCheck {
     let usedNames = UsedNames { [files] id in files[id].map(Self.words) ?? [] }
     let examples = examples
-    let unreadable = Set(problems.compactMap(\.problem.span?.file))
+    let hasProblems = !problems.isEmpty
     @Sendable func view(of assessment: Assessment) -> ClusterView {
       ClusterView(
         cluster: assessment.cluster, assessment: assessment,
@@ -45,7 +45,8 @@ extension Reading {
       provesOutage: { assessment in
         let view = view(of: assessment)
         view.examples = examples
-        return !unreadable.isDisjoint(with: assessment.cluster.files)
+        // An input problem fails the run by itself.
+        return hasProblems
           || RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
       },
       run: { assessment in

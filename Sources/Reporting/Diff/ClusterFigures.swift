@@ -17,10 +17,15 @@ package struct ClusterFigures {
     package let meaning: Meaning
   }
 
+  /// The evidence for the way from clients to the API, from the weakest to the strongest.
+  package enum ClientAccess: Comparable { case unknown, assumed, known }
+
   package let figures: [Figure]
   package let summary: Summary
   /// Whether the input shows if the control plane survives a failure.
   package let hasVerdict: Bool
+  /// How well the input shows the way from clients to the API.
+  package let clientAccess: ClientAccess
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
 
@@ -30,6 +35,10 @@ package struct ClusterFigures {
       assessment.cluster.isControlPlaneComplete
       ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
     hasVerdict = evaluated.status(of: .controlPlane) == .down || evaluated.machineTolerance != nil
+    let working = evaluated.onceStarted ?? evaluated
+    clientAccess =
+      !working.coversClientAccess
+      ? .unknown : working.missingClientAccessFact == nil ? .known : .assumed
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     figures = Self.figures(of: assessment, besides: other)
   }

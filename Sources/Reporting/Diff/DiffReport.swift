@@ -90,8 +90,8 @@ package struct DiffReport {
     package let place: String
     /// Whether the base had the finding, with a lower severity or a smaller extent.
     package var isWorsened = false
-    /// Whether a comment or baseline entry from before the change hides the finding from `check`.
-    package var hasOldSuppression = false
+    /// The comment or baseline entry from before the change that hides the finding from `check`.
+    package var oldSuppression: SuppressedFinding?
 
     package init(_ finding: Finding, place: String) {
       rule = finding.rule
@@ -101,7 +101,12 @@ package struct DiffReport {
     }
 
     /// The words that follow the message.
-    var remark: String { hasOldSuppression ? " (hidden by an earlier suppression)" : "" }
+    var remark: String {
+      oldSuppression.map {
+        " (hidden by an earlier \($0.isInSource ? "suppression" : "baseline entry"))"
+      }
+        ?? ""
+    }
   }
 
   /// The changes to one cluster, or to the file-level findings.
@@ -246,21 +251,25 @@ package struct DiffReport {
 
   /// How to accept a deliberate regression; `nil` if there is none to accept.
   var help: String? {
-    if entries.flatMap(\.newFindings).contains(where: {
-      $0.hasOldSuppression && $0.severity >= .warning
-    }) {
-      return "An earlier suppression does not accept a new risk. If this is deliberate, update its "
-        + "reason in the same change."
+    let failing = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }
+    if let old = failing.firstResult(\.oldSuppression) {
+      return old.isInSource
+        ? "An earlier suppression does not accept a new risk. If this is deliberate, update its reason."
+        : "If this is deliberate, update the baseline: `haplan check --write-baseline`."
     }
     guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
-    let rules = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }.map(\.rule)
+    let rules = failing.map(\.rule)
     if rules.contains(Catalog.unmetRequirement.name) {
       return "A requirement is no longer met. Undo the change, or agree on another requirement."
     }
     guard rules.isEmpty else {
       return "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
     }
-    let isRemoval = entries.contains { $0.change == .removed && $0.isWorse }
+    // A file that is gone or superseded cannot hold the comment.
+    let isRemoval = entries.contains { entry in
+      entry.isWorse
+        && (entry.change == .removed || entry.facts.contains { $0.metric == .nodesFound })
+    }
     return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
       + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
   }

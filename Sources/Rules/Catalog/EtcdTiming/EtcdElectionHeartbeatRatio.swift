@@ -56,6 +56,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
       "election timeout \(election) ms is less than \(isRefused ? 5 : 10) times the "
         + "\(heartbeat) ms heartbeat, so \(effect)",
       of: process.title, at: span)
+    violation.risk = Risk(extent: Int(heartbeat.saturatingMultiply(1000) / max(1, election)))
     violation.grade = isRefused ? nil : Self.lowRatioGrade
     violation.related = process.related(besides: span)
     violation.subject = process.subject
