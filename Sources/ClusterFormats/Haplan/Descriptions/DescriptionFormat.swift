@@ -55,11 +55,10 @@ package enum DescriptionFormat: Format {
     }
     return input.outline.documents.contains { document in
       document.keys.contains { key in
-        KeyTerms.words(of: key).contains { word in
-          ["master", "masters", "plane", "planes", "controlplane"].contains {
-            Spelling.isWithin(1, word.inLowercase, $0)
+        KeyTerms.correctedControlPlaneKey(key) != nil
+          || KeyTerms.words(of: key).contains { word in
+            ["master", "masters"].contains { Spelling.isWithin(1, word.inLowercase, $0) }
           }
-        }
       }
     }
   }

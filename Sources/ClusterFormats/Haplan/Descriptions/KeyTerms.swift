@@ -149,6 +149,7 @@ struct KeyTerms {
 
   /// Returns the key with its misspelled words corrected, or `nil` if a word resembles no known one.
   static func corrected(_ key: String) -> String? {
+    if let meant = correctedControlPlaneKey(key) { return meant }
     var corrected = key
     for word in words(of: key) where KeyTerms(word) == nil {
       let known = word.utf8.count > 3 ? correctable : []
@@ -159,6 +160,21 @@ struct KeyTerms {
         word, with: isCapital ? meant.prefix(1).uppercased() + meant.dropFirst() : meant)
     }
     return corrected == key ? nil : corrected
+  }
+
+  /// Returns the key for the control-plane nodes that is one typo away, in the style of `key`. "control"
+  /// and "plane" are no terms by themselves, and a typo can move the boundary between them.
+  static func correctedControlPlaneKey(_ key: String) -> String? {
+    guard (11...24).contains(key.utf8.count), KeyTerms(key) == nil else { return nil }
+    let letters = key.inLowercase.filter(\.isLetter)
+    let ending = ["", "nodes", "count", "hosts", "machines", "replicas"].first {
+      Spelling.isWithin(1, letters, "controlplane" + $0)
+    }
+    guard let ending else { return nil }
+    guard let separator = key.first(where: { !$0.isLetter }) else {
+      return "controlPlane" + ending.prefix(1).uppercased() + ending.dropFirst()
+    }
+    return ["control", "plane", ending].filter { !$0.isEmpty }.joined(separator: String(separator))
   }
 
   // MARK: Vocabulary
