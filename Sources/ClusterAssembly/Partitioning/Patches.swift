@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 /// Applies kustomize patches to their base objects. Each overlay directory yields one cluster with
-/// the patched machines, flags, endpoint and version, and the unpatched base is dropped.
+/// the patched machines, flags, endpoint and version, and the base is dropped unless an overlay uses it as it is.
 enum Patches {
   private struct Overlay: Hashable {
     let base: Int
@@ -25,7 +25,7 @@ enum Patches {
             : part.identities.contains(where: patch.identities.contains))
       }
       guard let base = bases.first, bases.count == 1 || !patch.identities.isEmpty else { continue }
-      used.insert(base)
+      if !patch.keepsBase { used.insert(base) }
       let overlay = Overlay(base: base, directory: documents[index].directory)
       if let first = overlays[overlay] {
         used.insert(index)

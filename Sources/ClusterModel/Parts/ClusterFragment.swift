@@ -25,6 +25,8 @@ public struct ClusterFragment: Sendable {
   public var provenance = Provenance()
   /// Whether the document only patches an object in another file, as in kustomize.
   public var isPatch = false
+  /// For a patch, whether another overlay uses the same base without a patch.
+  public var keepsBase = false
   public var name: Located<String>?
   /// The IDs by which other documents of the same tool refer to this one, such as
   /// `kops/Cluster/prod`.

@@ -10,6 +10,9 @@ struct ClusterAPIReader {
   private let nearby: ClusterAPIObjects
   /// Whether a kustomization lists the file as a patch, whatever fields its objects have.
   private let isListedPatch: Bool
+  private let hasPlainSibling: Bool
+  /// Whether the file has only patches, and the kustomization beside it does not list it.
+  private let isUnlistedPatch: Bool
   /// The most files of a directory that are searched for referenced objects.
   private static let maxNeighbors = 64
 
@@ -25,7 +28,11 @@ struct ClusterAPIReader {
       }
     facts = FactReader(FormatInput(input.file), isRunnable: false)
     self.objects = objects
-    isListedPatch = !own.isEmpty && Kustomization.listsAsPatch(input)
+    let clusterObjects = objects.clusters + objects.controlPlanes
+    let overlay = clusterObjects.isEmpty ? nil : Overlay.containing(input)
+    isListedPatch = overlay?.patches.contains(input.file.path) == true
+    hasPlainSibling = overlay?.hasPlainSibling(input) == true
+    isUnlistedPatch = overlay?.omits(input.file) == true && clusterObjects.allSatisfy(\.isPatch)
     nearby =
       isComplete && !isListedPatch ? objects : ClusterAPIObjects(own + Self.objects(beside: input))
   }
@@ -60,9 +67,14 @@ struct ClusterAPIReader {
     let used = Set(planes.compactMap { $0?.place })
     var result = ReadResult()
     result.isRecognized = !objects.isEmpty
+    guard !isUnlistedPatch else {
+      result.notes = ["ignored this patch, because the kustomization beside it does not list it"]
+      return result
+    }
     result.parts =
       zip(objects.clusters, planes).map { part(of: $0, $1) }
       + objects.controlPlanes.filter { !used.contains($0.place) }.map(part(ofSeparate:))
+    for index in result.parts.indices { result.parts[index].keepsBase = hasPlainSibling }
     // A patch of the infrastructure object may give the overlay its own endpoint.
     for index in result.parts.indices
     where result.parts[index].isPatch && result.parts[index].endpoint == nil

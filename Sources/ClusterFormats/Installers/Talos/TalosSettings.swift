@@ -82,6 +82,11 @@ struct TalosSettings {
     case "/machine/features/kubePrism/enabled": hasKubePrism = operation["value"]?.bool() ?? false
     case "/machine/features/kubePrism":
       hasKubePrism = operation["value"]?["enabled"]?.bool() ?? false
+    case let path? where path.hasPrefix("/machine/network"):
+      // The value is the network, its interfaces, one interface, or a `vip`.
+      guard let value = operation["value"] else { return }
+      let interfaces = [value] + (value["interfaces"] ?? value).children
+      vip = interfaces.firstResult(Self.vip) ?? (path.hasSuffix("/vip") ? value.known("ip") : vip)
     default: break
     }
   }
