@@ -173,7 +173,7 @@ struct KopsClusterReader {
       members.append(
         MemberFact(
           name: facts.fact(settings["name"], "\(path).name"),
-          node: facts.nameOrVariable(settings["instanceGroup"], "\(path).instanceGroup"),
+          node: facts.groupReference(settings["instanceGroup"], "\(path).instanceGroup"),
           at: item.span))
     }
     return (members, true)

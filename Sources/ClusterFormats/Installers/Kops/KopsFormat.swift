@@ -96,4 +96,20 @@ extension FactReader {
   func nameOrVariable(_ node: DataNode?, _ key: String) -> Located<String>? {
     fact(node, key) ?? node?.located.flatMap { $0.value.hasSubstring("$") ? $0 : nil }
   }
+
+  /// Returns the name of an instance group, with each variable's name in place of its value.
+  func groupName(_ node: DataNode?, _ key: String) -> Located<String>? {
+    nameOrVariable(node, key)?.map { $0.filter { !"${}".contains($0) } }
+  }
+
+  /// Returns the group that a member names. A variable counts only if a group in the directory has it too.
+  func groupReference(_ node: DataNode?, _ key: String) -> Located<String>? {
+    guard let node, node.text.hasSubstring("$") else { return fact(node, key) }
+    let names = input.companionNames(inDirectory: PathName.directory(of: file.path) ?? ".").files
+    let others = names.filter(PlaybookFiles.isYAML).compactMap { input.peek(input.directory + $0) }
+    let isDefined = ([file] + others).lazy.filter { $0.bytes.contains("InstanceGroup") }
+      .flatMap { YAMLParser.parse($0).documents }
+      .contains { $0.root["metadata"]?["name"]?.text == node.text }
+    return isDefined ? groupName(node, key) : fact(node, key)
+  }
 }

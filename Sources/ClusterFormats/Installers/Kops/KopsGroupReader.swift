@@ -17,7 +17,7 @@ enum KopsGroupReader {
     guard let spec = facts.mapping(document["spec"], "spec"),
       let role = role(of: spec, facts: facts)
     else { return }
-    let name = facts.nameOrVariable(metadata?["name"], "metadata.name") ?? Located("unnamed", place)
+    let name = facts.groupName(metadata?["name"], "metadata.name") ?? Located("unnamed", place)
     var group = MachineGroup(
       name: name, role: role, format: .kops, kind: "InstanceGroup", span: place)
     group.minimumSize = facts.number(spec["minSize"], "minSize")

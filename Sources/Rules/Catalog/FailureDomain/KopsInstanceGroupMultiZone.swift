@@ -8,7 +8,7 @@ struct KopsInstanceGroupMultiZone: Rule {
   static let about = RuleMetadata(
     name: "kops-instance-group-multi-zone", category: .failureDomain,
     grades: [.warning, invalidGroup],
-    summary: "An etcd member's instance group spans several zones, is shared, or is invalid.",
+    summary: "An etcd member's instance group spans several zones, or is shared, empty or invalid.",
     rationale: """
       A member's volume is tied to one zone. If a replacement machine starts in another zone, it \
       cannot attach the volume and the member stays down. If two members share an instance group, \
@@ -73,6 +73,15 @@ struct KopsInstanceGroupMultiZone: Rule {
       else { return nil }
       let name = member.statedNode?.value ?? cluster.nodes[node].name
       if let violation = invalidGroup(name, member, etcd, cluster) { return violation }
+      if let size = cluster.machineGroups.first(where: { $0.name.value == name })?.maximumSize,
+        size.value == 0, shared.insert(node).inserted
+      {
+        var violation = Violation(
+          "instance group \(name) has no machine, so member \(member.name) does not run",
+          of: etcd.title, at: size.span)
+        violation.help = "set `minSize` and `maxSize` to 1"
+        return violation
+      }
       guard own.count > 1, shared.insert(node).inserted else { return nil }
       var violation = Violation(
         "members \(Words.listed(own.map(\.name))) share instance group \(name), so only one of "
