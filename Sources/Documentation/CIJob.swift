@@ -159,6 +159,8 @@ struct CIJob {
             elif [ "${CI_COMMIT_BRANCH:-$CI_DEFAULT_BRANCH}" != "$CI_DEFAULT_BRANCH" ]; then
               haplan diff --rev "origin/$CI_DEFAULT_BRANCH...HEAD"
             fi
+        # Your pipeline's default may need tools that this image lacks.
+        after_script: []
         artifacts:
           when: always
           reports:

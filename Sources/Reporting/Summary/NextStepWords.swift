@@ -118,7 +118,10 @@ extension NextStep.Setting {
       key.comment = "Use a number if the files do not have every node."
       return key
     case .foundBalancers(let vip): return Key("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
-    case .nodeZones(let zones): return Key("control-planes", Self.counts(zones))
+    case .nodeZones(let zones):
+      var key = Key("control-planes", Self.counts(zones))
+      key.comment = "Replace this with the number of nodes in each of your zones."
+      return key
     case .inventoryGroups(let groups):
       let names = groups.map { YAMLText.scalar($0) }
       return Key(
