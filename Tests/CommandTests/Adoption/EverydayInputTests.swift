@@ -36,6 +36,16 @@ import Testing
     #expect(try run("init --ci gitlab --print").contains("\n  stage: \(stage)\n"))
   }
 
+  @Test(arguments: [
+    ("unit: {script: [make]}\n", false), ("unit: {script: [make], only: [merge_requests]}\n", true),
+    ("unit:\n  rules:\n  - if: $CI_PIPELINE_SOURCE == 'merge_request_event'\n", true),
+    (".base: {only: [merge_requests]}\nunit: {script: [make]}\n", false),
+  ])
+  func `the GitLab job creates no pipeline of its own`(pipeline: String, hasRules: Bool) throws {
+    try directory.write(".gitlab-ci.yml", pipeline)
+    #expect(try run("init --ci gitlab --print").contains("\n  rules:\n") == hasRules)
+  }
+
   @Test func `kubespray's eviction variable sets the toleration`() throws {
     try directory.write(
       "hosts.ini", "[kube_control_plane]\na\nb\nc\n[etcd]\na\nb\nc\n[kube_node]\nw\n")

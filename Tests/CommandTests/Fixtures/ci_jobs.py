@@ -114,12 +114,16 @@ def run(job, variable=None, release=url):
         job = job["jobs"]["haplan"]
         return run_github(job["steps"], job["env"], {"vars.HAPLAN_RELEASE": variable})
     job = job["haplan"]
-    assert any("merge_request_event" in rule["if"] for rule in job["rules"])
-    env = {**job["variables"], "CI_PROJECT_DIR": str(work), "TMPDIR": str(temp),
-           "CI_MERGE_REQUEST_DIFF_BASE_SHA": git("rev-parse", "origin/main").strip()}
-    result = shell("\n".join(job["before_script"] + job["script"]),
-                   {**env, **({"HAPLAN_RELEASE": variable} if variable else {})})
-    return result.returncode, result.stdout
+    # With rules, the job would create a merge request pipeline that lacks the other jobs.
+    assert "rules" not in job
+    env = {**job["variables"], "CI_PROJECT_DIR": str(work), "TMPDIR": str(temp), "CI_DEFAULT_BRANCH": "main",
+           **({"HAPLAN_RELEASE": variable} if variable else {})}
+    branch, merge_request = (
+        shell("\n".join(job["before_script"] + job["script"]), {**env, **pipeline})
+        for pipeline in ({"CI_COMMIT_BRANCH": "topic"},
+                         {"CI_MERGE_REQUEST_DIFF_BASE_SHA": git("rev-parse", "origin/main").strip()}))
+    assert branch.returncode == merge_request.returncode, (branch, merge_request)
+    return branch.returncode, branch.stdout
 
 
 def expect(result, status, text=""):

@@ -31,6 +31,9 @@ struct CommandRunner {
     write(.fix(unsafe: unsafe), to: [repository.path])
   }
 
+  /// Runs `check --add-ignore`, and writes the files.
+  func accept(reason: String) { _ = write(.accept(reason: reason), to: [repository.path]) }
+
   /// Runs `improve --write` with the arguments from a `Next` step, and writes the files.
   @discardableResult func improve(_ arguments: [String]) -> FixResult {
     write(
