@@ -99,6 +99,8 @@ struct Simulator {
 
   private func leads(_ balancer: Sketch.Balancer) -> Bool {
     guard isUp(balancer) else { return false }
+    // The kernel delivers packets for a local address to a local socket.
+    if balancer.isBareVIP, let machine = balancer.machine { return serves(machine) }
     let backends = balancer.backends ?? Array(0..<sketch.masters)
     return backends.contains { $0 >= 0 && serves($0) }
   }

@@ -28,6 +28,9 @@ struct Sketch {
     /// The indices of the backend API servers, or `nil` for all. -1 is a backend that matches no
     /// server.
     var backends: [Int]?
+
+    /// Whether it only holds a VIP on a control-plane node.
+    var isBareVIP: Bool { ["keepalived", "kube-vip"].contains(kind) }
   }
 
   enum Endpoint {

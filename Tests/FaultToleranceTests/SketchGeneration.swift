@@ -24,6 +24,16 @@ extension Sketch {
     managersUseEndpoint = random.chance(0.3)
     schedulersUseEndpoint = random.chance(0.3)
     if random.chance(0.1) { endpoint = .machine(random.number(0...(masters - 1))) }
+    if balancers.isEmpty, random.chance(0.5) { drawBareVIP(&random) }
+  }
+
+  /// Lets some of the control-plane nodes hold a VIP without a proxy.
+  private mutating func drawBareVIP(_ random: inout SeededRandom) {
+    let kind = random.pick(["keepalived", "kube-vip"])
+    balancers = (0..<masters).filter { $0 == 0 || random.chance(0.7) }.map {
+      Balancer(name: "vip-\($0 + 1)", kind: kind, machine: $0, vip: "10.9.0.1")
+    }
+    endpoint = .host("10.9.0.1")
   }
 
   private static func places(_ mode: Int, _ random: inout SeededRandom) -> [Place] {

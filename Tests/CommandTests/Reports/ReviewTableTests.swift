@@ -30,7 +30,7 @@ import Testing
       kubeVIP, "table -v", ["| API writes |", "takes over after 13–24 s", "Notes for the author"],
       ["lb-1"]
     ),
-    (kubeVIP, "what-if --fail cp1", ["through kube-vip on cp2"], ["lb-1"]),
+    (kubeVIP, "what-if --fail cp1", ["cp2 is serving and can hold the VIP"], ["lb-1"]),
     (kubeVIP, "what-if --fail load-balancer=lb-1-cp1", ["without kube-vip on cp1"], ["lb-1"]),
     (stacked + "endpoint: 10.0.0.9:6443\nvip: kube-vip\n", "check", ["survives"], ["share no VIP"]),
     (stacked + "loadBalancers: 1\n", "check", ["the load balancer is a single point"], ["lb-1"]),

@@ -35,6 +35,10 @@ import Testing
     var seen = cluster
     if Self.blindSpots.contains("cut-link") { seen.cutLink = [] }
     if Self.blindSpots.contains("load-balancer-host") { seen.balancerHost = nil }
+    if Self.blindSpots.contains("load-balancer-host"), !evidence.hasHosts, !seen.vipNodes.isEmpty {
+      seen.vipNodes = []
+      seen.backends = seen.nodes.map(\.name)
+    }
     if Self.blindSpots.contains("no-room") { seen.hasSpareNode = true }
     if Self.blindSpots.contains("standby-routes") {
       let holder = cluster.holder()?.name
@@ -157,11 +161,11 @@ import Testing
     if cluster.hasFormerMember { try expectNoFormerMember(in: cluster, seed: seed, status: status) }
     // The lag of a member is the one fault that only etcdctl shows.
     let hidesLag = !less.hasEndpointStatus && cluster.members.contains(.lagging)
-    // Only the hosts show kubeconfigs and certificates.
+    // Only the hosts show kubeconfigs, certificates and keepalived's config.
     let hidesFiles =
       !less.hasHosts
       && (cluster.controllerTarget ?? cluster.workerTarget != nil
-        || !cluster.expiredControllers.isEmpty)
+        || !cluster.expiredControllers.isEmpty || !cluster.vipNodes.isEmpty)
     for (full, report) in zip(complete, partial)
     where report.status == .yes && !hidesLag && !hidesFiles {
       #expect(

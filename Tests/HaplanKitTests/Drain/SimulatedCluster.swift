@@ -68,6 +68,9 @@ struct SimulatedCluster {
   var backends: [String]
   /// The load balancers in order of priority; none if the load balancer is managed.
   var balancers: [Balancer] = []
+  /// The nodes that run keepalived without a proxy, in order of priority. A track script puts a node
+  /// whose API server fails into the FAULT state, in which it cannot hold the VIP.
+  var vipNodes: [Int] = []
   /// The node whose API server all schedulers and controller managers use, instead of their own.
   var controllerTarget: Int?
   /// The node whose API server the workers use, instead of the load balancer.
@@ -117,6 +120,9 @@ struct SimulatedCluster {
     }
     for node in nodes.indices where hasLocalKubelets && layout != .k3s && !isServing(node) {
       nodes[node].secondsSilent = nodes[node].secondsSilent ?? random.pick([30, 300])
+    }
+    if balancers.isEmpty, balancerHost == nil, layout != .k3s, random.oneIn(2) {
+      vipNodes = random.pick([[0, 1], [1, 2], Array(nodes.indices)])
     }
   }
 
@@ -195,6 +201,11 @@ struct SimulatedCluster {
 
   /// Returns the nodes whose API server clients can reach.
   func routes(without drained: Set<String> = []) -> [Int] {
+    guard vipNodes.isEmpty else {
+      return vipNodes.filter { isServing($0, without: drained) }.prefix(1).filter {
+        !uncertified.contains($0)
+      }
+    }
     let holder = holder(without: drained)
     guard balancerHost.map({ isOn($0, without: drained) }) ?? true,
       balancers.isEmpty || holder != nil

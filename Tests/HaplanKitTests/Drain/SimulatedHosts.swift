@@ -11,6 +11,15 @@ extension SimulatedCluster {
     var files: [(path: String, text: String)] = []
     if let index = nodes.firstIndex(where: { $0.name == name }) {
       files = self.files(ofNode: index)
+      if let rank = vipNodes.firstIndex(of: index) {
+        let config = SampleFile.keepalived(priority: 110 - 10 * rank).replacing(
+          "/usr/bin/killall -0 haproxy", with: "/usr/bin/curl -skf https://127.0.0.1:6443/readyz")
+        files.append(("/etc/keepalived/keepalived.conf", config))
+        lines.append("#haplan running keepalived")
+        if vipNodes.first(where: { isServing($0) }) == index {
+          lines.append("#haplan address 10.0.0.100")
+        }
+      }
     } else if let index = balancers.firstIndex(where: { $0.name == name }) {
       // k3s rejects anonymous requests, so its load balancers can only check the connection.
       let check = layout == .k3s ? "tcp-check" : "httpchk GET /readyz"
