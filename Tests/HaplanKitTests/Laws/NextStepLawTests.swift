@@ -63,7 +63,8 @@ import Testing
         while !state.summary.next.isEmpty, round < Self.maxRounds {
           #expect(state.summary.next.count <= 2, item.comment)
           var taker = StepTaker(state.item, state.cluster, options: state.options)
-          guard state.summary.next.allSatisfy({ taker.take($0) }) else {
+          let steps = state.summary.next.map { $0.withTypicalValues(for: state.cluster) }
+          guard steps.allSatisfy({ taker.take($0) }) else {
             declined += 1
             break
           }
@@ -101,9 +102,9 @@ import Testing
     guard let after = counterpart(of: before, in: item, options: options) else {
       return ["the cluster is gone"]
     }
-    var faults = before.summary.next.filter { !isSettled($0, from: before, to: after) }.map { _ in
-      "not settled"
-    }
+    var faults = before.summary.next.filter {
+      !isSettled($0.withTypicalValues(for: before.cluster), from: before, to: after)
+    }.map { _ in "not settled" }
     if item.reading.describedClusters.count > before.item.reading.describedClusters.count {
       faults.append("another cluster appeared")
     }

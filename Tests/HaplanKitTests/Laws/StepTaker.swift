@@ -259,3 +259,34 @@ struct StepTaker {
     }
   }
 }
+
+extension NextStep {
+  /// Returns the step with the counts of a highly available cluster, where it suggests only one machine.
+  func withTypicalValues(for cluster: Cluster) -> NextStep {
+    func typical(_ settings: [Setting]) -> [Setting] {
+      let endpoints =
+        settings.compactMap { if case .endpoint(let address) = $0 { address } else { nil } }
+        + [cluster.stated.endpointAddress?.value, cluster.endpoint?.value].compactMap(\.self)
+      let address = endpoints.compactMap { HostPort.parse($0)?.host }.first {
+        IPAddress.parse($0) != nil
+      }
+      return settings.map { setting in
+        switch setting {
+        case .nodeCount(let count): return .nodeCount(max(3, count))
+        case .balancers(let kind, 1, let level, let domains, let vip):
+          return .balancers(
+            kind, count: 2, level: level, domains: domains.map { $0 + ["other"] },
+            vip: kind?.isSelfHosted == false ? nil : vip ?? address ?? "192.0.2.10")
+        default: return setting
+        }
+      }
+    }
+    switch self {
+    case .declare(let settings, let entry): return .declare(typical(settings), entry)
+    case .editSpec(let settings, let path, let isDescription):
+      return .editSpec(typical(settings), path: path, isDescription: isDescription)
+    case .mergeSpec(let settings): return .mergeSpec(typical(settings))
+    default: return self
+    }
+  }
+}

@@ -60,8 +60,23 @@ import Testing
     Sample.expectCases(noticed, atLeast: 30)
   }
 
+  @Test func `the advice for a file that a typo hides is the right key`() throws {
+    let item = try LawCase("typo", [("prod.yaml", "masters: 2\nectd: stacked\n")])
+    #expect(item.reading.unchecked.contains { $0.1.contains("correct `ectd` to `etcd`") })
+  }
+
   @Test(arguments: [
-    ("prod.yaml", "masters: 2\n"), ("prod.yaml", "masters: 2\nectd: stacked\n"),
+    ("Vagrantfile", "config.vm.provision 'shell', inline: 'curl -sfL https://get.k3s.io | sh -'\n"),
+    ("extra.yml", "loadbalancer_apiserver: {address: 10.6.0.9, port: 6443}\n"),
+    ("patches/vip.yaml", "machine:\n  network:\n    interfaces:\n    - vip: {ip: 10.6.0.9}\n"),
+  ])
+  func `a scan names the config that it cannot evaluate`(path: String, text: String) throws {
+    let item = try LawCase(path, [(path, text)])
+    #expect(item.reading.models.isEmpty && item.check.uncheckedPaths.count == 1)
+  }
+
+  @Test(arguments: [
+    ("prod.yaml", "masters: 2\n"),
     ("chart/values.yaml", "masters: 2\netcd: stacked\nimage: {repository: shop}\n"),
     ("group_vars/all.yml", "masters: 2\netcd: stacked\n"),
     ("prod.yaml", "kind: Tenant\nmasters: 2\netcd: stacked\n"),

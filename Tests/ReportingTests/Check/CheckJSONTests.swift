@@ -68,7 +68,7 @@ import Testing
             "notChecked": null,
             "fix": null,
             "next": [
-              "merge into the spec, with your own values: `{spec: {controlPlane: {endpoint: 192.0.2.10:6443}, loadBalancers: {count: 2, kind: haproxy, vip: 192.0.2.10}}}`"
+              "merge into the spec, with your own values: `{spec: {controlPlane: {endpoint: 192.0.2.10:6443}, loadBalancers: {count: 1, kind: haproxy}}}`"
             ]
           },
           "conditions": []

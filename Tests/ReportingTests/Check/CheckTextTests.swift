@@ -40,7 +40,8 @@ import Testing
                           spec:
                             controlPlane:
                               endpoint: 192.0.2.10:6443
-                            loadBalancers: {count: 2, kind: haproxy, vip: 192.0.2.10}
+                            # For a pair, raise the count and add `vip`.
+                            loadBalancers: {count: 1, kind: haproxy}
 
         failed: 1 error in 1 file
 
