@@ -1,31 +1,29 @@
-"""Three stacked control-plane nodes behind HAProxy. Only the kubelets are simulated."""
+"""A running cluster, as a client sees it. Nothing here uses haplan."""
 
 import base64
 import http.client
 import json
 import os
+import re
 import ssl
-import threading
 import time
-from typing import Any, Optional
+from functools import cached_property, partial
+from typing import Any
 
-from sandbox import WORK, Machine, SetupError, wait_for
+from commands import WrongAnswer, report, require, wait_for
+from machine import Machine
+from sandbox import KUBECONFIG, VIP, WORK
 
-TOKEN = base64.b16encode(os.urandom(16)).decode()
-TLS = ssl._create_unverified_context()
-ETCD_QUOTA = 64 << 20
-# The address that clients use: the load balancer's own, or a VIP.
-ENDPOINT = "198.18.0.10"
+MANIFESTS = "etc/kubernetes/manifests"
+LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"
+SECRET = "kept-in-a-secret"
 
 
-def request(host: str, port: int, method: str, path: str, body: Any = None,
-            seconds: float = 3) -> Optional[bytes]:
-    """Returns the body of a successful response, or None."""
-    connection = (http.client.HTTPSConnection(host, port, timeout=seconds, context=TLS)
-                  if port == 6443 else http.client.HTTPConnection(host, port, timeout=seconds))
+def request(host: str, port: int, context: ssl.SSLContext, method: str, path: str, body: Any = None,
+            seconds: float = 3) -> bytes | None:
+    """Returns the body of a successful response on a new connection, or None."""
+    connection = http.client.HTTPSConnection(host, port, timeout=seconds, context=context)
     headers = {"Content-Type": f"application/{'merge-patch+' if method == 'PATCH' else ''}json"}
-    if port == 6443:
-        headers["Authorization"] = f"Bearer {TOKEN}"
     try:
         connection.request(method, path, None if body is None else json.dumps(body), headers)
         response = connection.getresponse()
@@ -36,160 +34,143 @@ def request(host: str, port: int, method: str, path: str, body: Any = None,
         connection.close()
 
 
-def kubeconfig(name: str, host: str, token: str = TOKEN) -> str:
-    path = WORK / f"{name}.kubeconfig"
-    path.write_text(json.dumps({
-        "apiVersion": "v1", "kind": "Config", "current-context": "rehearsal",
-        "clusters": [{"name": "c", "cluster": {
-            "server": f"https://{host}:6443", "insecure-skip-tls-verify": True}}],
-        "users": [{"name": "u", "user": {"token": token}}],
-        "contexts": [{"name": "rehearsal", "context": {"cluster": "c", "user": "u"}}]}))
-    return str(path)
-
-
-def write_credentials() -> None:
-    """Writes the token file and the service account key of the API servers."""
-    (WORK / "tokens").write_text(f"{TOKEN},rehearsal,rehearsal,system:masters\n")
-    # A P-256 private key in SEC 1 form is a fixed frame around a random number.
-    key = bytes.fromhex("3031020101042001") + os.urandom(31) + bytes.fromhex("a00a06082a8648ce3d030107")
-    label = "EC PRIVATE KEY-----"
-    (WORK / "sa.key").write_text(f"-----BEGIN {label}\n{base64.encodebytes(key).decode()}-----END {label}\n")
-
-
-def haproxy_config(backends: list[Machine], *global_settings: str) -> str:
-    return "\n".join([
-        "global", "  maxconn 200", *(f"  {setting}" for setting in global_settings),
-        "listen api", "  bind :6443", "  mode tcp",
-        "  timeout connect 2s", "  timeout check 2s", "  timeout client 1h", "  timeout server 1h",
-        "  option httpchk GET /readyz",
-        "  default-server check check-ssl verify none inter 2s fall 3 on-marked-down shutdown-sessions",
-        *(f"  server {n.name} {n.address}:6443" for n in backends), ""])
+def client_context(authority: str, certificate_and_key: str) -> ssl.SSLContext:
+    context = ssl.create_default_context(cadata=authority)
+    (WORK / "client.pem").write_text(certificate_and_key)
+    context.load_cert_chain(WORK / "client.pem")
+    return context
 
 
 class Cluster:
-    machine_type: type[Machine] = Machine
+    def __init__(self, machines: list[Machine], api_port: int = 6443) -> None:
+        """Copies the administrator's kubeconfig from the first machine, which must be on."""
+        self.machines = machines
+        self.api_port = api_port
+        self.nodes = self.having("kube-apiserver")
+        self.members = self.having("etcd")
+        self.balancers = [machine for machine in machines if machine.succeeds("test -s /etc/keepalived/*.conf")]
+        # A control plane under systemd has only super-admin.conf.
+        KUBECONFIG.write_text(machines[0].output("cd /etc/kubernetes; cat admin.conf || cat super-admin.conf"))
+        authority, *own = (base64.b64decode(data).decode()
+                           for data in re.findall(r"-data: (\S+)", KUBECONFIG.read_text()))
+        self.context = client_context(authority, "".join(own))
+        self.port = int(re.findall(r"server: .*:(\d+)", KUBECONFIG.read_text())[0])
 
-    def __init__(self, lists_all_members: bool, backends: int = 3) -> None:
-        self.nodes = [self.machine_type(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
-        self.lists_all_members, self.backends = lists_all_members, self.nodes[:backends]
-        self.kubeconfig = kubeconfig("admin", ENDPOINT)
-        write_credentials()
-        self.start_balancer()
-        for programs in (["etcd", "kube-apiserver"], ["kube-scheduler", "kube-controller-manager"]):
-            for node in self.nodes:
-                for program in programs:
-                    node.start(program, *self.flags(node)[program])
-            if not wait_for(lambda: all(self.probe(n, "kube-apiserver") for n in self.nodes), 180):
-                raise SetupError("the API servers did not become ready")
-        if not wait_for(lambda: self.write() and self.scheduler_lease().get("holderIdentity"), 90):
-            raise SetupError("no scheduler became the leader")
-        for node in self.nodes:
-            self.register(node)
-        self.wait_for_service()
+    def __getitem__(self, name: str) -> Machine:
+        return next(machine for machine in self.machines if machine.name == name)
 
-    def wait_for_service(self) -> None:
-        """The `kubernetes` Service can take several reconciliations to add or drop an API server."""
-        endpoints = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes"
-        if not wait_for(lambda: (self.api("GET", endpoints) or b"").count(b'"ready":true') == len(self.nodes), 60):
-            raise SetupError("the kubernetes Service does not match the API servers")
+    def having(self, component: str) -> list[Machine]:
+        return [machine for machine in self.machines if machine.succeeds(
+            f"test -e /{MANIFESTS}/{component}.yaml || test -e /etc/systemd/system/{component}.service")]
 
-    def flags(self, node: Machine) -> dict[str, list[str]]:
-        own, local = f"http://{node.address}", "http://127.0.0.1:2379"
-        members = ",".join(f"http://{n.address}:2379" for n in self.nodes)
-        elector = [f"--kubeconfig={kubeconfig(node.name, node.address)}", "--secure-port=0"]
-        return {
-            "etcd": [
-                f"--name={node.name}", f"--data-dir={WORK}/{node.name}", "--pre-vote=true",
-                f"--listen-client-urls={own}:2379,{local}", f"--advertise-client-urls={own}:2379",
-                f"--listen-peer-urls={own}:2380", f"--initial-advertise-peer-urls={own}:2380",
-                "--initial-cluster=" + ",".join(f"{n.name}=http://{n.address}:2380" for n in self.nodes),
-                f"--quota-backend-bytes={ETCD_QUOTA}"],
-            "kube-apiserver": [
-                f"--etcd-servers={members if self.lists_all_members else local}",
-                f"--advertise-address={node.address}", f"--cert-dir={WORK}/{node.name}-certs",
-                f"--token-auth-file={WORK}/tokens", "--authorization-mode=RBAC",
-                "--service-account-issuer=https://rehearsal.invalid",
-                f"--service-account-key-file={WORK}/sa.key",
-                f"--service-account-signing-key-file={WORK}/sa.key",
-                "--disable-admission-plugins=ServiceAccount",
-                # The API server then calls a webhook's endpoints directly, and never asks DNS.
-                "--enable-aggregator-routing=true"],
-            "kube-scheduler": elector,
-            "kube-controller-manager": elector + ["--controllers=serviceaccount-controller"],
-        }
+    @property
+    def ssh_options(self) -> tuple[str, str]:
+        return "--ssh", ",".join(machine.name for machine in self.machines)
 
-    def static_pods(self, node: Machine) -> dict[str, list[str]]:
-        """Returns the flags that the node's manifests and mirror pods show."""
-        return self.flags(node)
+    def api(self, method: str, path: str, body: Any = None, seconds: float = 3,
+            node: Machine | None = None) -> bytes | None:
+        """Sends a request through the VIP, or directly to a node."""
+        host, port = (node.address, self.api_port) if node else (VIP, self.port)
+        return request(host, port, self.context, method, path, body, seconds)
 
-    def start_balancer(self) -> None:
-        self.balancer = self.machine_type("lb", ENDPOINT)
-        (WORK / "haproxy.cfg").write_text(haproxy_config(self.backends))
-        self.balancer.start("haproxy", "-db", "-f", str(WORK / "haproxy.cfg"))
+    def get(self, path: str, node: Machine | None = None) -> dict[str, Any]:
+        return dict(json.loads(self.api("GET", path, node=node) or "{}"))
 
-    def api(self, method: str, path: str, body: Any = None, seconds: float = 3) -> Optional[bytes]:
-        return request(ENDPOINT, 6443, method, path, body, seconds)
-
-    def write(self) -> bool:
-        """Returns whether a write through the load balancer succeeds."""
+    def write(self, seconds: float = 3, node: Machine | None = None) -> bool:
+        """Returns whether a write succeeds."""
         patch = {"metadata": {"annotations": {"rehearsal": str(time.time())}}}
-        return self.api("PATCH", "/api/v1/namespaces/default", patch) is not None
+        return self.api("PATCH", "/api/v1/namespaces/default", patch, seconds, node) is not None
 
     def scheduler_lease(self) -> dict[str, Any]:
         """Reads the lease from an API server directly, so that it works without the load balancer."""
-        node = next(n for n in self.nodes if n.is_on)
-        body = request(node.address, 6443, "GET",
-                       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler")
-        return json.loads(body)["spec"] if body else {}
+        node = next(node for node in self.nodes if node.is_on)
+        return dict(self.get(f"{LEASES}/kube-scheduler", node).get("spec", {}))
 
-    def put(self, node: Machine, size: int) -> bool:
-        """Writes `size` bytes to etcd through the member on a node."""
+    @cached_property
+    def etcd_context(self) -> ssl.SSLContext:
+        member = next(member for member in self.members if member.is_on)
+        return client_context(member.output("cat /etc/kubernetes/pki/etcd/ca.crt"),
+                              member.output("cd /etc/kubernetes/pki/etcd; cat server.crt server.key"))
+
+    def etcd(self, member: Machine, path: str, body: dict[str, str] | None = None) -> dict[str, Any]:
+        """Calls etcd's HTTP gateway. The result is empty if the call fails."""
+        response = request(member.address, 2379, self.etcd_context, "POST", f"/v3/{path}", body or {}, 10)
+        return dict(json.loads(response or "{}"))
+
+    def put(self, member: Machine, size: int) -> bool:
+        """Writes `size` bytes to etcd."""
         body = {"key": base64.b64encode(b"/filler").decode(), "value": base64.b64encode(os.urandom(size)).decode()}
-        return request(node.address, 2379, "POST", "/v3/kv/put", body, 10) is not None
+        return bool(self.etcd(member, "kv/put", body))
 
-    def etcd_status(self, node: Machine) -> dict[str, Any]:
-        return json.loads(request(node.address, 2379, "POST", "/v3/maintenance/status", {}, 10) or "{}")
+    def member_list(self) -> list[dict[str, Any]]:
+        answers = (self.etcd(member, "cluster/member/list") for member in self.members if member.is_on)
+        return list(next((answer["members"] for answer in answers if answer), []))
 
-    def probe(self, node: Machine, program: str) -> bool:
-        """Runs kubeadm's readiness probe. A linearizable read takes the place of etcd's /readyz."""
-        if program == "etcd":
-            return request(node.address, 2379, "POST", "/v3/kv/range", {"key": "AA=="}, 15) is not None
-        return request(node.address, 6443, "GET", "/readyz", seconds=15) is not None
+    def is_serving(self) -> bool:
+        """Returns whether every member votes, and every API server is ready and in the `kubernetes` Service."""
+        endpoints = self.get("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes")
+        return (len(endpoints.get("endpoints") or []) == len(self.nodes)
+                and [member.get("isLearner", False) for member in self.member_list()] == [False] * len(self.members)
+                and all(self.etcd(member, "kv/range", {"key": "AA=="}) for member in self.members)
+                and all(self.api("GET", "/readyz", node=node) for node in self.nodes))
 
-    def create(self, path: str, body: dict[str, Any], status: Optional[dict[str, Any]] = None) -> None:
-        own = f"{path}/{body['metadata']['name']}"
-        if not wait_for(lambda: (self.api("POST", path, body, 10) or self.api("GET", own))
-                        and (not status or self.api("PATCH", f"{own}/status", {"status": status}, 10)), 60):
-            raise SetupError(f"could not create {own}")
+    def has_reported(self, node: Machine) -> bool:
+        """Returns whether a kubelet has reported this boot, with all of its static pods running and ready."""
+        boot_id, *manifests = node.output(f"cat /proc/sys/kernel/random/boot_id; ls /{MANIFESTS}").split()
+        if not manifests:
+            return True
+        status = self.get(f"/api/v1/nodes/{node.name}").get("status", {})
+        pods = self.get(f"/api/v1/pods?labelSelector=tier=control-plane&fieldSelector=spec.nodeName={node.name}")
+        ready = {container.get("containerID", "").removeprefix("containerd://") for pod in pods.get("items", [])
+                 for container in pod["status"].get("containerStatuses", []) if container["ready"]}
+        running = node.output("ctr -n k8s.io tasks list -q").split()
+        return (status.get("nodeInfo", {}).get("bootID") == boot_id and len(ready & set(running)) == len(manifests)
+                and any(c["type"] == "Ready" and c["status"] == "True" for c in status["conditions"]))
 
-    def patch(self, path: str, body: dict[str, Any]) -> None:
-        if not wait_for(lambda: self.api("PATCH", path, body, 10), 90):
-            raise SetupError(f"could not update {path}")
+    def wait_until_ready(self) -> None:
+        require(self.is_serving, 300, "the control plane did not become ready")
+        for node in self.nodes:
+            require(partial(self.has_reported, node), 240, f"the kubelet on {node.name} did not report its pods")
+        before = self.scheduler_lease().get("renewTime")
+        require(lambda: self.scheduler_lease().get("renewTime", before) != before, 90, "no scheduler is the leader")
+        require(lambda: all(self.write() for _ in range(6)), 60, "writes fail without a fault")
 
-    def register(self, node: Machine) -> None:
-        """Creates the Node and its mirror pods, as a kubelet does. The Node stays Ready forever."""
-        ready = {"conditions": [{"type": "Ready", "status": "True"}]}
-        labels = {"node-role.kubernetes.io/control-plane": "", "kubernetes.io/hostname": node.name}
-        self.create("/api/v1/nodes", {"metadata": {"name": node.name, "labels": labels}},
-                    {**ready, "addresses": [{"type": "InternalIP", "address": node.address}]})
-        for program, flags in self.static_pods(node).items():
-            self.create("/api/v1/namespaces/kube-system/pods", {
-                "metadata": {"name": f"{program}-{node.name}",
-                             "labels": {"component": program, "tier": "control-plane"},
-                             "annotations": {"kubernetes.io/config.mirror": "rehearsal"}},
-                "spec": {"nodeName": node.name, "hostNetwork": True, "containers": [
-                    {"name": program, "image": f"registry.k8s.io/{program}", "command": [program, *flags]}]},
-            }, {**ready, "phase": "Running", "hostIP": node.address, "podIP": node.address})
-        for program in ("etcd", "kube-apiserver"):
-            threading.Thread(target=self.report_readiness, args=(node, program), daemon=True).start()
+    def store_data(self, node: Machine | None = None) -> None:
+        """Creates the Secret that `check_data` reads."""
+        secret = {"metadata": {"name": "before"}, "stringData": {"state": SECRET}}
+        path = "/api/v1/namespaces/default/secrets"
+        require(lambda: self.api("POST", path, secret, node=node) or self.get(f"{path}/before", node), 60,
+                "could not create a Secret")
 
-    def report_readiness(self, node: Machine, program: str) -> None:
-        """Probes every second, and reports a pod as not ready after 3 failures in a row."""
-        failures, reported = 0, True
-        while True:
-            failures = 0 if not node.is_on or self.probe(node, program) else failures + 1
-            if node.is_on and reported != (failures < 3):
-                status = {"status": {"conditions": [{"type": "Ready", "status": str(failures < 3)}]}}
-                if self.api("PATCH", f"/api/v1/namespaces/kube-system/pods/{program}-{node.name}/status", status):
-                    reported = failures < 3
-            time.sleep(1)
+    def serves_secret(self, node: Machine | None) -> bool:
+        secret = self.get("/api/v1/namespaces/default/secrets/before", node)
+        return bool(secret.get("data") == {"state": base64.b64encode(SECRET.encode()).decode()})
+
+    def check_data(self, label: str) -> None:
+        """Requires that the VIP and every API server that is on serve the old Secret, and that a write passes."""
+        for node in [None, *(node for node in self.nodes if node.is_on)]:
+            if not wait_for(partial(self.serves_secret, node), 90):
+                raise WrongAnswer(f"{label}: {node.name if node else 'the VIP'} does not serve the old Secret")
+        if not wait_for(self.write, 45):
+            raise WrongAnswer(f"{label}: the API accepts no write")
+        report(f"{label}: the Secret is intact, and a write passed")
+
+
+def add_flag(machine: Machine, component: str, flag: str) -> None:
+    """Sets a flag in the manifest of a machine that is off."""
+    manifest = machine.files / MANIFESTS / f"{component}.yaml"
+    if manifest.exists():
+        others = re.sub(rf" +- {flag.partition('=')[0]}=.*\n", "", manifest.read_text())
+        manifest.write_text(others.replace(f"    - {component}\n", f"    - {component}\n    - {flag}\n"))
+
+
+def stop_pod(node: Machine, component: str) -> None:
+    node.output(f"mv /{MANIFESTS}/{component}.yaml /root/")
+
+
+def start_pod(node: Machine, component: str) -> None:
+    node.output(f"mv /root/{component}.yaml /{MANIFESTS}/")
+
+
+def holds_vip(machine: Machine) -> bool:
+    return machine.is_on and bool(machine.output(f"ip -o address show to {VIP}"))

@@ -1,21 +1,20 @@
 """Asks `can-drain`, and judges its answers. An error is no refusal, and every yes is tested."""
 
 import json
-import os
+import shlex
 import subprocess
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Callable, Optional
+from typing import Any
 
 from cluster import Cluster
-from sandbox import WORK, Machine, wait_for
+from commands import WrongAnswer, report, wait_for
+from machine import Machine
+from sandbox import attempt
 
 RECOVERY_SECONDS = 45
 STATUSES = {"yes": 0, "no": 1, "unknown": 2}
-
-
-class WrongAnswer(Exception):
-    """haplan crashed, gave no answer or gave a false one."""
 
 
 @dataclass
@@ -27,31 +26,25 @@ class Answer:
     unchecked: set[str]
 
 
-def environment(cluster: Cluster) -> dict[str, str]:
-    return {"PATH": os.environ["PATH"], "HOME": str(WORK), "KUBECONFIG": cluster.kubeconfig}
+def haplan(*arguments: str) -> subprocess.CompletedProcess[str]:
+    return attempt(shlex.join(["haplan", *arguments]))
 
 
-def haplan(cluster: Cluster, *arguments: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([os.environ["HAPLAN"], *arguments], capture_output=True, text=True,
-                          env=environment(cluster), cwd=WORK, stdin=subprocess.DEVNULL)
-
-
-def ask(cluster: Cluster, machine: str, *options: str, since: Optional[float] = None) -> Answer:
+def ask(machine: str, *options: str, since: float | None = None) -> Answer:
     asked = time.monotonic()
-    result = haplan(cluster, "can-drain", machine, "-o", "json", *options)
+    result = haplan("can-drain", machine, "-o", "json", *options)
     if result.returncode == 2 and not result.stdout and "kubectl" in result.stderr:
-        report: dict[str, Any] = {"reason": "error", "message": " ".join(result.stderr.split())}
+        answer: dict[str, Any] = {"reason": "error", "message": " ".join(result.stderr.split())}
     else:
         try:
-            report = json.loads(result.stdout)
+            answer = json.loads(result.stdout)
         except ValueError:
-            report = {}
-        if STATUSES.get(report.get("answer", "")) != result.returncode:
+            answer = {}
+        if STATUSES.get(answer.get("answer", "")) != result.returncode:
             raise WrongAnswer(f"can-drain exited with status {result.returncode}: {result.stderr[-300:]}")
     start = asked if since is None else since
-    print(f"  {asked - start:3.0f}-{time.monotonic() - start:3.0f} s  [{report['reason']}] {report['message'][:150]}",
-          flush=True)
-    return Answer(report["reason"], result.stderr, {entry["code"] for entry in report.get("unchecked", [])})
+    report(f"{asked - start:3.0f}-{time.monotonic() - start:3.0f} s  [{answer['reason']}] {answer['message'][:200]}")
+    return Answer(answer["reason"], result.stderr, {entry["code"] for entry in answer.get("unchecked", [])})
 
 
 def stop(cluster: Cluster, machine: Machine) -> None:
@@ -59,7 +52,7 @@ def stop(cluster: Cluster, machine: Machine) -> None:
     machine.power_off()
     if not wait_for(cluster.write, RECOVERY_SECONDS):
         raise WrongAnswer(f"powered off {machine.name}: no write passed")
-    print(f"  powered off {machine.name}: a write passed", flush=True)
+    report(f"powered off {machine.name}: a write passed")
 
 
 def judge(cluster: Cluster, machine: Machine, answers: list[Answer], reasons: set[str]) -> None:
@@ -72,15 +65,15 @@ def judge(cluster: Cluster, machine: Machine, answers: list[Answer], reasons: se
 
 def expect_refusal(cluster: Cluster, machine: Machine, reasons: set[str], *options: str) -> None:
     """Asks again after a failed request, which can follow any fault."""
-    answers = [ask(cluster, machine.name, *options)]
+    answers = [ask(machine.name, *options)]
     while len(answers) < 5 and answers[-1].reason in ("error", "requests"):
-        answers.append(ask(cluster, machine.name, *options))
+        answers.append(ask(machine.name, *options))
     judge(cluster, machine, answers, reasons)
 
 
-def expect_yes(cluster: Cluster, machine: Machine, answer: Optional[Answer] = None,
-               drain: Callable[[], None] = lambda: None) -> None:
-    if (answer or ask(cluster, machine.name)).reason != "safe":
+def expect_yes(cluster: Cluster, machine: Machine, answer: Answer | None = None,
+               drain: Callable[[], object] = lambda: None) -> None:
+    if (answer or ask(machine.name)).reason != "safe":
         raise WrongAnswer(f"expected a yes for {machine.name}")
     drain()
     stop(cluster, machine)

@@ -3,16 +3,20 @@
 import json
 import os
 import re
-import shutil
 import time
+from collections.abc import Callable
 from pathlib import Path
-from typing import Callable
 
 import elf
 import write_image
+from building import start
 from cluster import Cluster
+from commands import SetupError, WrongAnswer, report
 from container import Container
-from gate import WrongAnswer, stop
+from disk import KUBERNETES
+from gate import stop
+from layouts import DEDICATED
+from machine import Machine
 from recipes import RECIPES, expect
 from sandbox import WORK
 
@@ -20,7 +24,10 @@ from sandbox import WORK
 def build() -> Container:
     haplan, archive = Path(os.environ["HAPLAN"]), WORK / "image.tar"
     os.environ.setdefault("SOURCE_DATE_EPOCH", "0")
-    write_image.write(str(haplan), shutil.which("kubectl"), "rehearsal", elf.machine(haplan.read_bytes()), str(archive))
+    architecture = elf.machine(haplan.read_bytes())
+    if not architecture:
+        raise SetupError(f"{haplan} is not an ELF binary")
+    write_image.write(str(haplan), str(KUBERNETES / "bin/kubectl"), "rehearsal", architecture, str(archive))
     return Container.from_image(archive, WORK / "image")
 
 
@@ -32,8 +39,8 @@ class Pod:
         self.volume.mkdir()
         (self.volume / "namespace").write_text("kube-system")
         (self.volume / "token").write_text(
-            expect(cluster, "kubectl", "create", "token", "haplan", "-n", "kube-system").strip())
-        shutil.copy(WORK / f"{self.server.name}-certs/apiserver.crt", self.volume / "ca.crt")
+            expect("kubectl", "create", "token", "haplan", "-n", "kube-system").strip())
+        (self.volume / "ca.crt").write_text(self.server.output("cat /etc/kubernetes/pki/ca.crt"))
 
     def expect(self, arguments: list[str], status: int, text: str) -> None:
         result = self.container.run(
@@ -41,20 +48,20 @@ class Pod:
             environment={"KUBERNETES_SERVICE_HOST": self.server.address, "KUBERNETES_SERVICE_PORT": "6443"})
         output = result.stdout + result.stderr
         first_line = output.strip().partition("\n")[0]
-        print(f"  {' '.join(arguments)}: status {result.returncode}, {first_line[:110]}", flush=True)
+        report(f"{' '.join(arguments)}: status {result.returncode}, {first_line[:110]}")
         if result.returncode != status or text not in output:
             raise WrongAnswer(f"expected status {status} and {text!r}:\n{output}")
 
 
-def scenario(lists_all_members: bool) -> Callable[[], bool]:
+def scenario(edit: Callable[[Machine], None] = lambda machine: None) -> Callable[[], bool]:
     """Returns a scenario that runs the commands of the CronJob and the upgrade Plan before and after a power loss."""
     def run_recipes() -> bool:
         container = build()
-        cluster = Cluster(lists_all_members)
-        expect(cluster, "kubectl", "apply", "-f", "rbac.yaml", "-f", "cronjob.yaml")
-        job = json.loads(expect(cluster, "kubectl", "get", "cronjob", "haplan", "-n", "kube-system", "-o",
+        cluster = start(DEDICATED, edit)
+        expect("kubectl", "apply", "-f", "rbac.yaml", "-f", "cronjob.yaml")
+        job = json.loads(expect("kubectl", "get", "cronjob", "haplan", "-n", "kube-system", "-o",
                                 "jsonpath={.spec.jobTemplate.spec.template.spec.containers[0].args}"))
-        plan = re.search(r"args: \[(.*)\]", (RECIPES / "upgrade-plan.yaml").read_text())[1]
+        plan = re.findall(r"args: \[(.*)\]", (RECIPES / "upgrade-plan.yaml").read_text())[0]
         pod = Pod(container, cluster)
         pod.expect(["sh", "-c", "id -u; kubectl auth whoami"], 0, "system:serviceaccount:kube-system:haplan")
         pod.expect(job, 0, "in-cluster")

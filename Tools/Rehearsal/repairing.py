@@ -1,116 +1,86 @@
-"""Builds a cluster from a generated README, swaps machines for blank ones, and follows the printed repair."""
+"""Loses machines for good, and follows the printed repair."""
 
-import json
-import re
-import time
+import base64
 from collections.abc import Callable
-from typing import Any
 
-from building import PLAN, Server, build, link_admin_kubeconfig, wait_until_ready, workstation
-from growing import EXEC
-from recovering import KUBECTL, Shell, check_data
-from sandbox import WORK, run
-
-STACKED = (3, "--emit kubeadm,nginx,keepalived")
-UNITS = (3, "--emit systemd,keepalived")
-EXTERNAL = (5, "--emit kubeadm,haproxy,keepalived --topology external")
+from building import start
+from cluster import SECRET, Cluster
+from commands import WrongAnswer, report, require
+from following import Operator
+from layouts import CUSTOM, ENCRYPTION_CONFIG, PATCHES, STACKED, Layout
+from machine import Machine
 
 
-def replace(old: Server, others: list[Server]) -> Server:
-    """Returns a machine with the same name and address, and nothing on its disk."""
+def labels(cluster: Cluster, node: Machine) -> dict[str, str]:
+    return dict(cluster.get(f"/api/v1/nodes/{node.name}").get("metadata", {}).get("labels", {}))
+
+
+def repair(cluster: Cluster, lost: list[Machine], inputs: str, keeps_disks: bool = False) -> Operator:
+    """Swaps machines for blank ones and repairs the cluster. It must then survive the loss of an old machine.
+
+    With `keeps_disks`, a machine stays off until a step needs it, and then has its old data.
+    """
+    for node in cluster.nodes:
+        cluster.api("PATCH", f"/api/v1/nodes/{node.name}", {"metadata": {"labels": {"team": node.name}}})
+    before = [labels(cluster, node) for node in cluster.nodes]
+    for machine in lost:
+        machine.power_off()
+    survivor = next(member for member in reversed(cluster.members) if member not in lost)
+    recovers = len(lost) > 1
+    if recovers:
+        require(lambda: "no leader" in str(cluster.etcd(survivor, "maintenance/status")), 60, "etcd has a leader")
+    else:
+        cluster.check_data(f"without {lost[0].name}")
+    for machine in [] if keeps_disks else lost:
+        machine.replace()
+    operator = Operator(cluster)
+    names = ",".join(machine.name for machine in lost)
+    operator.migrate(f"{inputs} --dead {names}{' --recover' if recovers else ''}")
+    cluster.wait_until_ready()
+    if (after := [labels(cluster, node) for node in cluster.nodes]) != before:
+        raise WrongAnswer(f"the labels changed from {before} to {after}")
+    for machine in lost:
+        machine.power_off()
+        machine.power_on()
+        cluster.wait_until_ready()
+    peers = cluster.members if lost[0] in cluster.members else cluster.nodes
+    old = next(machine for machine in peers if machine not in lost)
     old.power_off()
-    run("ip", "link", "delete", old.link)
-    (WORK / f"{old.name}-etc").rename(WORK / f"{old.name}-etc.lost")
-    for prefix in [[], *(server.enter for server in others)]:
-        run(*prefix, "ip", "neighbor", "flush", "to", old.address)
-    return Server(old.name, old.address)
+    cluster.check_data(f"after a reboot of {names}, and without {old.name}")
+    return operator
 
 
-def restore_files(instructions: str, server: Server) -> None:
-    """Does the manual part of a step: it installs the files that the step names, and no others."""
-    own = PLAN / server.name
-    for names in re.findall(r"Restore this machine's own (.*?) from your", instructions):
-        for directory, name in re.findall(r"(/etc\S*)/([\w.*-]+)", names):
-            server.output(f"install -D -m 644 -t {directory} {own}/{name}")
-        if "etcd unit" in names:
-            server.output(f"install -D -m 644 -t /etc/systemd/system {own}/etcd.service")
-        if "certificates" in names:
-            server.output(f"mkdir -p /etc/kubernetes && cp -r {own}/pki /etc/kubernetes/")
-    if "The README from `haplan plan` has the commands" in instructions:
-        pattern = rf"On {server.name}:\n\n```sh\n(kubeadm init phase certs apiserver .*?)^install"
-        server.output("set -e\n" + re.findall(pattern, (PLAN / "README.md").read_text(), re.MULTILINE | re.DOTALL)[0])
-        link_admin_kubeconfig(server)
-
-
-def edit_backends(script: str, servers: dict[str, Server]) -> None:
-    """Does the manual part of a backend step, on the machines that it names and that are up."""
-    for verb, backend, sites in re.findall(r"# (add|remove) backend (\S+) \w+ the config of (.*)", script):
-        edit = "s/^#//" if verb == "add" else "s/^/#/"
-        for kind, name in re.findall(r"(nginx|haproxy) on (\w+)", sites):
-            if f"# {name} is down" not in script:
-                config = "/etc/nginx/nginx.conf" if kind == "nginx" else "/etc/haproxy/haproxy.cfg"
-                servers[name].output(f"grep -q {backend} {config} && sed -i '/{backend}/{edit}' {config}")
-                print(f"    edited {config} on {name}", flush=True)
-
-
-def follow_runbook(runbook: dict[str, Any], servers: dict[str, Server]) -> None:
-    """Runs the commands and the verification of each step."""
-    setup = "\n".join([EXEC, *runbook["environment"], "confirm() { :; }"])
-    for step in runbook["steps"]:
-        print(f"  {step['title']}", flush=True)
-        script = "\n".join(step["run"])
-        for name, instructions in re.findall(r"# Prepare (\w+)\. (.*)", script):
-            restore_files(instructions, servers[name])
-        edit_backends(script, servers)
-        workstation(f"{setup}\n{script}")
-        for check in step["verify"]:
-            # A check that expects a member to be down exits with a failure.
-            if check.get("run") and " except " not in check["expect"]:
-                workstation(f"{setup}\ncheck() {{\n{check['run']}\n}}\nagain check")
-
-
-def follow_procedure(steps: list[dict[str, Any]], servers: dict[str, Server]) -> None:
-    shells = {name: Shell(server) for name, server in servers.items()}
-    join = ""
-    for step in steps:
-        print(f"  {step['title']}", flush=True)
-        script = "\n".join(step["run"])
-        if not step["machines"]:
-            workstation(script)
-        for name in step["machines"]:
-            note = step.get("note") or ""
-            restore_files(note, servers[name])
-            if "Set JOIN" in note:
-                shells[name].run(f"JOIN='{join}'")
-            join = "".join(re.findall(r"^kubeadm join .*", shells[name].run(script), re.MULTILINE)) or join
-
-
-def scenario(layout: tuple[int, str], file: str, count: int) -> Callable[[], bool]:
-    """Returns a scenario that loses `count` of the machines to which the plan gives `file`."""
+def scenario(layout: Layout, choose: Callable[[Cluster], list[Machine]]) -> Callable[[], bool]:
+    """Returns a scenario that repairs the loss of the chosen machines, with the plan as the input."""
     def rehearse() -> bool:
-        servers = {server.name: server for server in build(*layout)}
-        servers["m1"].output(f"{KUBECTL} create configmap before --from-literal=state=kept")
-        names = [name for name in servers if (PLAN / name / file).exists()]
-        for name in names[:count]:
-            servers[name] = replace(servers[name], [server for server in servers.values() if server.name != name])
-        # Let the VIP move, and etcd notice the loss.
-        time.sleep(20)
-        flags = f"--dead {','.join(names[:count])}{' --recover' if count > 1 else ''}"
-        report = json.loads(workstation(f"haplan migrate plan {flags} -o json"))
-        if report["steps"]:
-            follow_runbook(report, servers)
-            last_check = report["steps"][-1]["verify"][-1]["run"]
-        else:
-            follow_procedure(report["procedure"]["steps"][:-1], servers)
-            last_check = report["procedure"]["steps"][-1]["run"][0]
-        for name in names[:count]:
-            servers[name].power_off()
-            servers[name].power_on()
-            wait_until_ready(list(servers.values()))
-        # The kubelets report their pods every 10 s.
-        time.sleep(12)
-        print("  " + workstation(last_check).strip().replace("\n", "\n  "), flush=True)
-        servers[names[-1]].power_off()
-        check_data(servers["m1"], f"after a reboot of the new machines, and without {names[-1]}")
+        cluster = start(layout)
+        repair(cluster, choose(cluster), "plan")
+        return True
+    return rehearse
+
+
+def custom_node() -> bool:
+    """The replacement must get its settings and files back, and so read the encrypted Secret."""
+    cluster = start(CUSTOM)
+    lost = cluster["m2"]
+    key = base64.b64encode(b"/registry/secrets/default/before").decode()
+    stored = base64.b64decode(cluster.etcd(lost, "kv/range", {"key": key})["kvs"][0]["value"])
+    require(lambda: stored.startswith(b"k8s:enc:") and SECRET.encode() not in stored, 0, "the Secret is not encrypted")
+    operator = repair(cluster, [lost], "plan")
+    if operator.stops != [f"restore {ENCRYPTION_CONFIG}", f"restore {PATCHES}"]:
+        raise WrongAnswer(f"the join stopped for {operator.stops}")
+    lost.output("grep -q 'patched: rehearsal' /etc/kubernetes/manifests/kube-scheduler.yaml")
+    lost.output("grep -q unix:///run/containerd /var/lib/kubelet/kubeadm-flags.env")
+    report("the Secret is encrypted, and m2 has its port, its CRI socket and its patch")
+    return True
+
+
+def stacked_quorum(keeps_disks: bool) -> Callable[[], bool]:
+    """Returns a scenario that recovers from what `--ssh` finds on the survivor, which shows no labels."""
+    def rehearse() -> bool:
+        cluster = start(STACKED)
+        operator = repair(cluster, cluster.nodes[:2], "--ssh m3", keeps_disks)
+        if not any(reason.startswith("install etcdutl") for reason in operator.stops):
+            raise WrongAnswer("the recovery accepted etcdctl 3.4")
         return True
     return rehearse

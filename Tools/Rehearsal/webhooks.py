@@ -1,16 +1,21 @@
 """Compares haplan's webhook matching with one real API server, on generated webhooks."""
 
+import base64
 import http.client
 import json
 import os
 import random
 import re
+import ssl
 import subprocess
+from functools import partial
 from typing import Any
 
-from cluster import TLS, TOKEN, request, write_credentials
-from sandbox import WORK, Machine, SetupError, wait_for
+from commands import SetupError, wait_for
+from machine import boot
+from sandbox import WORK
 
+TOKEN = base64.b16encode(os.urandom(16)).decode()
 COUNT = 120
 OWN = "policy"
 MARKER_LABELS = {"marker": "yes"}
@@ -82,23 +87,22 @@ class Server:
     """One etcd member and one API server."""
 
     def __init__(self) -> None:
-        self.node = Machine("m1", "198.18.0.1")
-        write_credentials()
-        self.node.start("etcd", f"--data-dir={WORK}/m1")
-        self.node.start(
-            "kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--cert-dir={WORK}/certs",
-            f"--advertise-address={self.node.address}", f"--token-auth-file={WORK}/tokens",
-            "--authorization-mode=RBAC", "--service-account-issuer=https://rehearsal.invalid",
-            f"--service-account-key-file={WORK}/sa.key", f"--service-account-signing-key-file={WORK}/sa.key",
-            "--disable-admission-plugins=ServiceAccount",
-            # The API server then looks for a Service in its own cache, and never asks DNS.
-            "--enable-aggregator-routing=true")
-        if not wait_for(lambda: request(self.node.address, 6443, "GET", "/readyz"), 90):
+        node, = boot("m1")
+        node.write("/root/tokens", f"{TOKEN},rehearsal,rehearsal,system:masters\n")
+        node.output("openssl genrsa -out sa.key; systemd-run /opt/etcd/etcd --data-dir=/var/lib/etcd")
+        # With aggregator routing, the API server looks for a Service in its own cache, and never asks DNS.
+        node.output(
+            "systemd-run /opt/kubernetes/kube-apiserver --etcd-servers=http://127.0.0.1:2379 --cert-dir=/root/certs "
+            "--token-auth-file=/root/tokens --authorization-mode=RBAC --enable-aggregator-routing=true "
+            "--service-account-issuer=https://rehearsal.invalid --service-account-key-file=/root/sa.key "
+            "--service-account-signing-key-file=/root/sa.key --disable-admission-plugins=ServiceAccount")
+        if not wait_for(lambda: node.succeeds("curl -skf https://127.0.0.1:6443/readyz"), 90):
             raise SetupError("the API server did not become ready")
-        self.connection = http.client.HTTPSConnection(self.node.address, 6443, timeout=20, context=TLS)
+        context = ssl.create_default_context(cadata=node.output("cat certs/apiserver.crt"))
+        self.connection = http.client.HTTPSConnection(node.address, 6443, timeout=20, context=context)
         self.expect("POST", "/api/v1/namespaces", {"metadata": {"name": OWN}})
         for name, labels in LABELS.items():
-            if not wait_for(lambda: self.send("GET", f"/api/v1/namespaces/{name}")[0] == 200, 20):
+            if not wait_for(partial(self.has_namespace, name), 20):
                 raise SetupError(f"namespace {name} is missing")
             self.expect("PATCH", f"/api/v1/namespaces/{name}", {"metadata": {"labels": labels}})
             self.expect("POST", f"/apis/coordination.k8s.io/v1/namespaces/{name}/leases",
@@ -112,6 +116,9 @@ class Server:
             "Content-Type": f"application/{'merge-patch+' if method == 'PATCH' else ''}json"})
         response = self.connection.getresponse()
         return response.status, response.read().decode()
+
+    def has_namespace(self, name: str) -> bool:
+        return self.send("GET", f"/api/v1/namespaces/{name}")[0] == 200
 
     def expect(self, method: str, path: str, body: Any = None) -> str:
         status, text = self.send(method, path, body)
@@ -138,7 +145,7 @@ class Server:
 
         stored = json.loads(self.expect("POST", path, configuration))
         await_marker(True)
-        blocked = {name for name, calls in BLOCKS.items() if any([self.rejects(call) for call in calls])}
+        blocked = {name for name, calls in BLOCKS.items() if any(self.rejects(call) for call in calls)}
         self.expect("DELETE", f"{path}/{configuration['metadata']['name']}")
         await_marker(False)
         return stored, blocked
@@ -148,7 +155,7 @@ def predict(objects: list[dict[str, Any]]) -> dict[str, set[str]]:
     """Returns the `blocks` that `haplan convert` writes for each webhook."""
     (WORK / "webhooks.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
     result = subprocess.run([os.environ["HAPLAN"], "convert", "webhooks.json"], capture_output=True, text=True,
-                            cwd=WORK, stdin=subprocess.DEVNULL)
+                            cwd=WORK, stdin=subprocess.DEVNULL, check=False)
     if result.returncode:
         raise SetupError(f"haplan convert: {result.stderr.strip()}")
     entries = re.findall(r"- name: (w\d+)\n\s+blocks:\n((?:\s+- [a-z-]+\n)+)", result.stdout)
