@@ -35,7 +35,7 @@ extension Topics {
       """)
 
   private static func entry(_ error: KnownError) -> String {
-    let lines = [error.meaning, "next: " + error.next].flatMap {
+    let lines = [error.meaning, "next: " + error.next()].flatMap {
       Explanation.wrap($0, width: 72).split(separator: "\n")
     }
     return (error.messages.map { "  " + $0 } + lines.map { "      " + $0 }).joined(separator: "\n")

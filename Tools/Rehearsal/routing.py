@@ -20,7 +20,8 @@ print(connection.makefile().read())'"""
 
 def add_runtime_api(machine: Machine) -> None:
     if (config := machine.files / CONFIG).exists():
-        config.write_text(config.read_text().replace("global\n", "global\n    stats socket /run/haproxy.socket level admin\n"))
+        setting = "stats socket /run/haproxy.socket level admin"
+        config.write_text(config.read_text().replace("global\n", f"global\n    {setting}\n"))
 
 
 def wait_for_backends(cluster: Cluster, **states: str) -> None:

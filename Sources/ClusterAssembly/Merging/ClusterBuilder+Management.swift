@@ -26,9 +26,7 @@ extension ClusterBuilder {
       for (name, setup) in document.part.stated.setups {
         let isOwn = name == MachineSetup.unnamed && !document.part.isWhole
         let machine = isOwn ? node(of: document) ?? name : name
-        setups[machine] = MachineSetup(
-          dataDirectory: setups[machine]?.dataDirectory ?? setup.dataDirectory,
-          flags: ((setups[machine]?.flags ?? []) + setup.flags).uniqued)
+        setups[machine, default: MachineSetup()].merge(setup)
       }
     }
     return setups

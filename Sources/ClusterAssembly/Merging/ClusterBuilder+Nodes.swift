@@ -2,12 +2,21 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// The nodes, with a mark on those that have neither a name, a group nor an address in the input.
+  /// The nodes, with marks on those that the input does not name.
   var nodesMarkingUnnamed: [Node] {
     // kind derives the names of its containers in the same way as haplan.
     if documents.indices.contains(where: { documents[$0].part.format == .kind }) { return nodes }
+    // Only a running cluster can show that a node is named after its address.
+    let stated = Set(
+      documents.flatMap { document in
+        document.part.nodes.filter {
+          !$0.hasGeneratedName && !$0.hasPlaceholderName
+            && (document.part.isLive || IPAddress.parse($0.name) == nil)
+        }.map(\.name)
+      })
     return nodes.map { node in
       var node = node
+      node.isNameInferred = !stated.contains(node.name)
       let fact = nodeFacts[node.name]
       node.isUnnamed =
         fact?.hasPlaceholderName == true && fact?.group == nil && node.addresses.isEmpty

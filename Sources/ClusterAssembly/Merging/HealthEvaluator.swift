@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 /// Decides whether each API server and etcd member is up, down or unconfirmed.
 ///
@@ -16,14 +17,15 @@ struct HealthEvaluator {
 
   private static let podListHint =
     "add the output of `kubectl get pods,leases -n kube-system -o yaml`"
-  private static let etcdctlCommand = "etcdctl endpoint status --cluster"
   private static let notRenewed = State.unconfirmed(
     reason: "no lease renewal was seen", remedy: "run the check again")
 
   private var etcdctlHint: String {
-    stated.presence.query == nil
-      ? "add the output of `\(Self.etcdctlCommand)`"
-      : "pass --from-command '\(Self.etcdctlCommand)'"
+    let addresses = nodes.compactMap(\.address?.value).filter { IPAddress.parse($0) != nil }
+    let command = EtcdQuery.clusterStatus.command(
+      for: stated.management?.tool, nodes: addresses.count == nodes.count ? addresses : [])
+    return stated.presence.query == nil
+      ? "add the output of `\(command)`" : "pass --from-command '\(command)'"
   }
 
   /// Returns the states of the members of `etcd`, then of `overrides`, then of the API servers.

@@ -51,6 +51,8 @@ public struct ClusterSite: Sendable, Hashable {
   public var destinations: [String: String] = [:]
   /// Whether the run read the output of `--from-command`.
   public var hasCommands = false
+  /// The reason why `live:` could not be read, if it is a known error.
+  public var queryError: KnownError?
 
   public init(home: Home, isScanned: Bool, hasHosts: Bool) {
     (self.home, self.isScanned, self.hasHosts) = (home, isScanned, hasHosts)

@@ -96,22 +96,6 @@ public struct Management: Sendable, Hashable {
   }
 }
 
-/// The settings of one machine that a repair has to keep.
-public struct MachineSetup: Sendable, Hashable {
-  /// The data directory of etcd or the distribution, as a path on the host.
-  public var dataDirectory: String?
-  /// The flags that the distribution's reset or install command needs. None has a secret.
-  public var flags: [String]
-
-  /// The key for a file's own machine in a fragment, and for every machine in a cluster.
-  public static let unnamed = ""
-
-  public init(dataDirectory: String?, flags: [String] = []) {
-    self.dataDirectory = dataDirectory
-    self.flags = flags
-  }
-}
-
 extension Cluster {
   /// The tool that manages the cluster; `nil` if no input shows it.
   public var managingTool: ManagingTool? { stated.management?.tool }

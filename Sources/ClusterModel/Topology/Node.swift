@@ -12,6 +12,8 @@ public struct Node: Sendable {
   public let span: Span
   /// Whether the input only counts the node, so that haplan made up its name.
   public var isUnnamed = false
+  /// Whether no input gives `name` as the name of the node. It is then an address, a directory or made up.
+  public var isNameInferred = false
 
   public init(
     name: String, address: Located<String>?, otherAddresses: [Located<String>] = [],

@@ -1,5 +1,6 @@
 internal import ClusterAssembly
 internal import ClusterFormats
+internal import ClusterModel
 package import Settings
 internal import Syntax
 internal import SystemCalls
@@ -41,6 +42,8 @@ package struct InputGatherer {
     configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions(),
     collectors: Collectors = Collectors()
   ) -> InputList {
+    var live = live
+    live.hasHosts = !collectors.hosts.isEmpty
     var gatherer = InputGatherer(configuration, live)
     for path in paths.isEmpty && collectors.isEmpty ? ["."] : paths {
       gatherer.add(path, standardInputName: standardInputName ?? Self.standardInputName)
@@ -106,6 +109,8 @@ package struct InputGatherer {
       list.notices += cluster.notices
     } catch {
       list.sources[path] = .cluster(context: context)
+      list.queryError =
+        KnownError.first(in: error.message) ?? (Kubectl.isTimeout(error) ? .unanswered : nil)
       list.unreadable.append((path, error.message))
     }
   }

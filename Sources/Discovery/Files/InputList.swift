@@ -93,6 +93,8 @@ package struct InputList: Sendable {
   package var sources = Sources()
   /// The inputs that could not be read, with the reason.
   package var unreadable: [(path: String, message: String)] = []
+  /// The reason why a running cluster could not be read, if it is a known error.
+  package var queryError: KnownError?
 
   /// The files, in the order of the inputs.
   package var files: [SourceFile] { inputs.map(\.file) }

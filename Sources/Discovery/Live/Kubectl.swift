@@ -45,7 +45,7 @@ struct Kubectl {
     let seconds = timeout(limit)
     let results = options.host.run(requests.map { prefix + $0.kubectlArguments }, seconds)
     return zip(results, requests).map {
-      Self.response($0, to: $1, seconds: seconds, isAtDeadline: seconds < limit)
+      response($0, to: $1, seconds: seconds, isAtDeadline: seconds < limit)
     }
   }
 
@@ -61,7 +61,7 @@ struct Kubectl {
       ?? seconds
   }
 
-  private static func response(
+  private func response(
     _ result: System.TimedResult, to request: LiveRequest, seconds: Int, isAtDeadline: Bool
   )
     -> Response
@@ -74,13 +74,16 @@ struct Kubectl {
     case .ended(let result):
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
       let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
-      let advice = KnownError.first(in: String(error)).map { " (\($0.meaning); \($0.next))" }
+      let advice = KnownError.first(in: String(error)).map {
+        " (\($0.meaning); \($0.next(hasHosts: options.hasHosts)))"
+      }
       return failure("kubectl: \(error)\(advice ?? "")")
     case .timedOut where isAtDeadline:
       return failure("kubectl timed out after \(seconds) s, at the end of --wait")
     case .timedOut:
       return failure(
-        "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first; if the API is down, pass --ssh)"
+        "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first"
+          + (options.hasHosts ? ")" : "; if the API is down, pass --ssh)")
       )
     case .failed: return failure(LiveOptions.kubectlMissing)
     }

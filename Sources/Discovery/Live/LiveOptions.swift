@@ -13,6 +13,8 @@ package struct LiveOptions: Sendable {
   package var machines: [String] = []
   /// Whether to list the workers, whose versions and labels some rules need. It has no effect with `machines`.
   package var listsWorkers = true
+  /// Whether `--ssh` reads the machines too, so that no error has to suggest it.
+  var hasHosts = false
   /// The timeout of each request.
   package var seconds = 20
   /// The value of `System.milliseconds` at which requests and the lease watch are cut short.

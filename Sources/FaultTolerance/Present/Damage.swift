@@ -11,8 +11,8 @@ package enum Damage: Hashable, Sendable {
   /// No member is known to be up. Without quorum, those that are running fail health checks too.
   case noHealthyMember
   case moved(MovedNode)
-  /// A pasted error is the only sign of a fault.
-  case reported(KnownError)
+  /// An error that was pasted, or that `live:` returned, is the only sign of a fault.
+  case reported(KnownError, next: String)
   /// Quorum holds. `stale` are the members that have no machine or never started, and `replaceable`
   /// the machines or members that `migrate --dead` can replace or remove.
   case down([Outage], stale: [String], replaceable: [String])
@@ -119,7 +119,11 @@ extension Assessment {
     let (etcd, failures) = (cluster.etcd, cluster.failures)
     let stale = etcd.members.filter { !$0.canVote }.map(\.name)
     guard !failures.isEmpty || !stale.isEmpty else {
-      return cluster.stated.presence.pastedError.map { .reported($0.value) }
+      let error = cluster.stated.presence.pastedError?.value ?? cluster.stated.site?.queryError
+      let hasHosts = cluster.stated.site?.destinations.isEmpty == false
+      return error.map {
+        .reported($0, next: $0.next(for: cluster.managingTool, hasHosts: hasHosts))
+      }
     }
     let silent = cluster.silentMembers
     func names(_ members: [Member]) -> [String] {

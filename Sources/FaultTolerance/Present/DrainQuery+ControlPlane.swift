@@ -107,7 +107,7 @@ extension DrainQuery {
     return .unknown(
       .memberList,
       "\(outage.name) has no etcd pod, but etcd may still count it as a member; to confirm, add the "
-        + "output of `etcdctl member list`")
+        + "output of `\(EtcdQuery.members.command(for: cluster.managingTool))`")
   }
 
   /// Returns the verdict if everything is up that is not down in `present`. Cordoned machines count

@@ -66,9 +66,12 @@ extension Assessment {
       kinds.contains(.nginx)
       ? "NGINX Plus's `health_check` or HAProxy's `option httpchk`"
       : kinds.contains(.haproxy) ? "`check` and `option httpchk`" : "an HTTPS health check"
+    let credentials =
+      cluster.anonymousAccess() == .open
+      ? "" : ", but only with a client certificate, because anonymous requests can get a 401"
     return TimelineEvent(
       kind: .backendKept, time: .unbounded,
-      setting: "\(cause); for a limit, probe /readyz with \(setting)",
+      setting: "\(cause); for a limit, probe /readyz with \(setting)\(credentials)",
       isDefault: false, triggers: triggers)
   }
 }

@@ -85,8 +85,8 @@ package enum Improving {
       return entry
     }
     if case .moved = described.damage { return entry(.kept(open: nil), nil) }
-    if case .reported(let error) = described.damage {
-      return entry(.unknown("\(error.meaning). First \(error.next)."), nil)
+    if case .reported(let error, let next) = described.damage {
+      return entry(.unknown("\(error.meaning). First \(next)."), nil)
     }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):

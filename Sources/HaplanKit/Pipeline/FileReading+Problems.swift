@@ -1,4 +1,5 @@
 internal import ClusterFormats
+internal import ClusterModel
 internal import Discovery
 internal import Settings
 internal import Syntax
@@ -66,6 +67,25 @@ extension FileReading {
     return problem.span.flatMap { TemplateScan.expression(in: input.file, before: $0) }.map {
       InputProblem("this file is a template; render it first", $0)
     } ?? problem
+  }
+
+  /// Returns the next step for a file that has an error message instead of config.
+  static func problemOfPastedError(_ input: FormatInput) -> InputProblem? {
+    let name = input.file.name.inLowercase
+    if [".yaml", ".yml", ".json"].contains(where: name.hasSuffix) { return nil }
+    if let error = input.file.knownError() {
+      return InputProblem(
+        "this error means that \(error.value.meaning); \(error.value.next())", error.span)
+    }
+    let isPaste =
+      !name.hasSubstring(".") || [".txt", ".log", ".out"].contains(where: name.hasSuffix)
+    guard isPaste, !input.outline.hasObjects, let place = input.file.unknownError else {
+      return nil
+    }
+    return InputProblem(
+      "this error is not one that haplan recognizes; pass the output of `kubectl get nodes -o wide` and "
+        + "`\(EtcdQuery.clusterStatus.rawValue)`, or run `haplan status --ssh NODE,NODE,NODE`",
+      place)
   }
 
   /// Returns the location of `kind` in a spec or plan request that has no `apiVersion`.

@@ -270,16 +270,12 @@ struct FileReading: Sendable {
         problems = []
       }
     } else if !result.isRecognized, isNamed {
-      let problem = Self.problemOfUnsupported(input)
+      let error = Self.problemOfPastedError(input)
+      let problem = error == nil ? Self.problemOfUnsupported(input) : nil
       status = .unsupported(isWellFormed: problem == nil)
       let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil
-      let error =
-        [".yaml", ".yml", ".json"].contains(where: file.name.hasSuffix)
-        ? nil
-        : file.knownError().map {
-          InputProblem("this error means that \($0.value.meaning); \($0.value.next)", $0.span)
-        }
       hasNextStep = hint != nil || error != nil
+      if error != nil { problems = [] }
       problems.append(
         error ?? problem ?? hint
           ?? InputProblem(

@@ -17,7 +17,8 @@ struct MachineRebuild {
   func stage(_ part: Part) -> MachineStage? {
     let version = cluster?.kubernetesVersion?.value
     switch part {
-    case .kubeadm: return kubeadm(version: version.flatMap { KubernetesVersion.parse($0) })
+    case .kubeadm:
+      return KubeadmJoin(machine: machine, clusters: cluster.map { [$0] } ?? []).stage(resets: true)
     case .etcd: return etcdPreparation
     case .controlPlaneUnits: return controlPlaneUnits
     case .stackedControlPlane: return stackedControlPlane
@@ -32,43 +33,42 @@ struct MachineRebuild {
     case .rancher(let tool):
       var stage = MachineStage.rancher(tool, version: version ?? "vX.Y.Z")
       if version == nil { stage.start[0] += "  # replace: your version" }
-      let directory = "/etc/rancher/\(tool.option)"
-      let tokenFile = "$(sed -n 's/^token-file://p' \(directory)/config.yaml | xargs)"
-      stage.checks = [
-        RepairProcedure.check(
-          "grep -rqs ^token: \(directory) || [ -s \"\(tokenFile)\" ]",
-          else: "the config has no token or token file")
-      ]
+      stage.checks = RepairProcedure.hasTools("curl") + Self.rancherChecks(tool)
       return stage
     }
   }
 
-  func kubeadm(version: KubernetesVersion?) -> MachineStage {
-    KubeadmNode(
-      name: machine.machine, address: address, domains: machine.domains, version: version
-    ).joining
-  }
-
-  /// The command lines of the Kubernetes servers on this machine.
-  private var servers: [Invocation] {
-    cluster?.invocations.filter {
-      $0.component != .etcd && [nil, machine.machine].contains($0.machine)
-    } ?? []
-  }
-
-  /// The three units, which wait for the credentials that their flags name.
-  private var controlPlaneUnits: MachineStage {
-    let flags = [
-      "tls-cert-file", "service-account-signing-key-file", "etcd-certfile", "kubeconfig",
+  /// Returns the checks of config.yaml and config.yaml.d, which is JSON if Rancher has written it.
+  private static func rancherChecks(_ tool: ManagingTool) -> [String] {
+    let files = "/etc/rancher/\(tool.option)/config.yaml*"
+    func has(_ key: String, _ value: String = "") -> String {
+      "grep -rqsE '(^|\")\(key)\"?:\(value)' \(files)"
+    }
+    let tokenFile =
+      "$(grep -rhsoE 'token-file\"?:[^,]*' \(files) | grep -o '/[^\"]*' | tail -n 1 | xargs)"
+    let checks = [
+      (has("server"), "restore the config, and set server in it"),
+      ("\(has("token")) || [ -s \"\(tokenFile)\" ]", "the config has no token or token file"),
     ]
-    let paths = servers.flatMap { server in flags.compactMap { server.flag($0)?.flag.text } }
+    let hardening = (
+      "! \(has("profile", " *.?cis")) || id etcd >/dev/null",
+      "the CIS profile needs the user etcd and the sysctls of the hardening guide"
+    )
+    return (checks + (tool == .rke2 ? [hardening] : [])).map { RepairProcedure.check($0, else: $1) }
+  }
+
+  /// The three units, which wait for the files that their flags name.
+  private var controlPlaneUnits: MachineStage {
+    let servers = cluster?.invocations.filter {
+      $0.component != .etcd && [nil, machine.machine].contains($0.machine)
+    }
+    let paths = (servers ?? []).flatMap(\.flags).compactMap(\.inputFile)
     var stage = MachineStage.controlPlaneUnits
     stage.prerequisites +=
       " Give the machine its own certificates and kubeconfigs, and the cluster's CAs and service account keys."
       + " The README from `haplan plan` has the commands that create them."
-    stage.checks = paths.filter { $0.hasPrefix("/") }.uniqued.map { Visible.text($0) }.map {
-      RepairProcedure.check(
-        "[ -s \(ShellWord.quoted($0)) ]", else: "restore the certificates and kubeconfigs")
+    stage.checks = paths.uniqued.map { Visible.text($0) }.map {
+      RepairProcedure.check("[ -s \(ShellWord.quoted($0)) ]", else: "restore \($0)")
     }
     return stage
   }
@@ -87,20 +87,18 @@ struct MachineRebuild {
         + "the same way as on the other nodes, with its own certificates and kubeconfigs.")
   }
 
-  /// The machine's address, which only the load balancers' backends may have.
-  private var address: String {
-    guard let cluster, !machine.hasAddress else { return machine.host }
-    let addresses = cluster.balancers.flatMap(\.listedBackends).filter { backend in
-      let node = backend.apiServer.flatMap { cluster.apiServers[$0].node }
-      return backend.isAddress && !backend.isInferred
-        && node.map { cluster.nodes[$0].name } == machine.machine
-    }.map(\.fact.host).uniqued
-    return addresses.count == 1 ? addresses[0] : machine.host
-  }
-
   /// The load balancers on this machine. If `--ssh` has read only other nodes, it is assumed to match those.
   private var balancer: MachineStage? {
     guard let cluster, machine.isStacked else { return nil }
+    if cluster.stated.balancersStatedAt == nil, cluster.endpointNode == nil,
+      cluster.balancers.allSatisfy({ $0.kind == .other && $0.node == nil })
+    {
+      return MachineStage(
+        prerequisites:
+          "The input does not show what serves \(cluster.endpoint.map { Visible.text($0.value) } ?? "the API endpoint"). "
+          + "If this machine ran a load balancer or could hold the VIP, restore that too; `--ssh` with the other nodes adds those commands."
+      )
+    }
     let hosted = cluster.balancers.compactMap { balancer in
       balancer.node.map { (balancer: balancer, node: cluster.nodes[$0]) }
     }
@@ -152,7 +150,43 @@ struct MachineRebuild {
   }
 }
 
+extension [Cluster] {
+  /// Returns the port of a machine's API server, from its flags or the backends, or else from the other machines.
+  func apiServerPort(on machine: MigrationElement) -> Int {
+    firstResult { cluster in
+      let flags = cluster.invocations(of: .apiServer, like: machine).compactMap {
+        $0.flag("secure-port")?.flag.text.flatMap { Int($0) }
+      }
+      let own = cluster.backends(on: machine)
+      let backends = (own.isEmpty ? cluster.balancers.flatMap(\.listedBackends) : own)
+        .filter { $0.apiServer != nil }.compactMap { HostPort.parse($0.text.value)?.port }
+      return [flags, backends].first { Set($0).count == 1 }?.first
+    } ?? StandardPort.apiServer
+  }
+}
+
 extension Cluster {
+  /// Returns the command lines of a component on a machine, or on all machines if its own has no flags.
+  func invocations(of component: Component, like machine: MigrationElement) -> [Invocation] {
+    let all = invocations(of: component)
+    let own = all.filter { $0.machine == machine.machine }
+    let shared = Set(all.filter { $0.machine != machine.machine }.flatMap(\.layers))
+    return own.contains { !shared.isSuperset(of: $0.layers) } ? own : all
+  }
+
+  fileprivate func backends(on machine: MigrationElement) -> [Backend] {
+    balancers.flatMap(\.listedBackends).filter { backend in
+      let node = backend.apiServer.flatMap { apiServers[$0].node }
+      return !backend.isInferred && node.map { nodes[$0].name } == machine.machine
+    }
+  }
+
+  /// Returns a machine's address, which only the load balancers' backends may have.
+  func address(of machine: MigrationElement) -> String {
+    let addresses = backends(on: machine).filter(\.isAddress).map(\.fact.host).uniqued
+    return !machine.hasAddress && addresses.count == 1 ? addresses[0] : machine.host
+  }
+
   /// Returns whether the input has a systemd unit for a component.
   func hasUnit(of component: Component) -> Bool {
     invocations(of: component).flatMap(\.layers).contains { flagSets[$0].format == .systemdUnit }
@@ -168,7 +202,7 @@ extension Cluster {
       }
     let ssh =
       hosts.isEmpty || managingTool == .talos
-      ? "" : " --ssh \(ShellWord.quoted(hosts.uniqued.joined(separator: ",")))"
+      ? "" : " --ssh \(ShellWord.quoted(hosts.map(sshHost).uniqued.joined(separator: ",")))"
     return .init(
       "haplan status live:\(ssh)",
       expect: "nothing is down, and the cluster tolerates as many machine failures as before")

@@ -10,10 +10,9 @@ package struct MachineStage: Sendable {
     let source: String
     let directory: String
     var mode = "644"
-    /// A pattern that the file must contain, which tells it from a package's default.
-    var pattern = "."
-    /// The words for that pattern, if the old machine's file may lack it too.
-    var addition = ""
+    /// A pattern that the file must contain, which tells it from a package's default; `nil` if the stage's
+    /// checks cover the file.
+    var pattern: String? = "."
 
     var path: String { "\(directory)/\(PathName.base(source))" }
   }
@@ -32,15 +31,17 @@ package struct MachineStage: Sendable {
   }
 
   /// The commands for a running cluster.
-  var restoreCommands: [String] { checks + fileChecks + start }
+  var restoreCommands: [String] { allChecks + start }
 
-  /// The commands that stop until the machine has its own files, which haplan does not have.
-  var fileChecks: [String] {
-    files.map {
-      RepairProcedure.check(
-        "grep -qs \(ShellWord.quoted($0.pattern)) \($0.path)",
-        else: "restore \($0.path)\($0.addition)")
-    }
+  /// The checks, and the commands that stop until the machine has its own files, which haplan does not have.
+  var allChecks: [String] {
+    checks
+      + files.compactMap { file in
+        file.pattern.map {
+          RepairProcedure.check(
+            "grep -qs \(ShellWord.quoted($0)) \(file.path)", else: "restore \(file.path)")
+        }
+      }
   }
 
   /// The instructions that go with `restoreCommands`.
@@ -79,12 +80,14 @@ extension MachineStage {
     let units = own.map(\.kind.rawValue).joined(separator: " ")
     let programs = own.map { $0.kind == .nginx ? "nginx with its stream module" : $0.kind.rawValue }
     let hasVRRP = kinds.contains(.keepalived)
+    let booleans = own.filter { $0.kind != .nginx }.map { "\($0.kind.rawValue)_connect_any=1" }
     return MachineStage(
       prerequisites:
         "Install \(Words.listed(programs + (hasVRRP ? ["curl"] : []))), and open the endpoint's port"
         + (hasVRRP ? " and VRRP (IP protocol 112)" : "") + " in the firewall."
-        + (kinds.contains(.haproxy)
-          ? " With SELinux, run `setsebool -P haproxy_connect_any 1`." : ""),
+        + (booleans.isEmpty
+          ? "" : " With SELinux, run `setsebool -P \(booleans.joined(separator: " "))`."),
+      checks: own.flatMap { RepairProcedure.hasTools($0.kind.rawValue) },
       files: own.map(\.file), start: ["systemctl enable \(units)", "systemctl restart \(units)"])
   }
 
@@ -128,7 +131,7 @@ extension MachineStage {
       files: [
         File(
           source: "\(name)/config.yaml", directory: "/etc/rancher/\(name)", mode: "600",
-          pattern: "^server:", addition: ", and set server in it")
+          pattern: nil)
       ],
       start: ["curl -sfL https://get.\(name).io | \(release ?? "")sh -"]
         + (tool == .rke2 ? ["systemctl enable --now rke2-server"] : []))
@@ -149,6 +152,20 @@ extension MachineStage {
           + " --limit=etcd,kube_control_plane -e ignore_assert_errors=yes -e etcd_retries=10",
       ]
     )
+  }
+
+  /// Returns the playbook run that removes one host. Every playbook rejects an even number of etcd hosts.
+  /// A dead host has no facts, from which the playbook would take the address in its member's peer URL.
+  static func kubespray(removing host: String, isAlive: Bool, peerAddress: String? = nil) -> String
+  {
+    let offline = " -e reset_nodes=false -e allow_ungraceful_removal=true"
+    let address = peerAddress.map {
+      " -e main_access_ip="
+        + (IPAddress.parse($0) == nil ? "ADDRESS  # replace: the address in the peer URL" : $0)
+    }
+    return
+      "ansible-playbook -i \"$INVENTORY\" -b remove-node.yml -e node=\(host) -e ignore_assert_errors=yes"
+      + (isAlive ? "" : offline + (address ?? ""))
   }
 
   /// Returns the command that configures a Talos machine. Its patch has the hostname, labels and VIP.

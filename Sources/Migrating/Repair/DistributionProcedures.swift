@@ -14,23 +14,24 @@ extension RepairProcedure {
     let runsHere = [
       hasUnit(unit), check("[ -d \(db)/etcd/member ]", else: "no etcd data in this directory"),
     ]
-    let kubectl =
-      isRKE2 ? "{data}/bin/kubectl --kubeconfig=/etc/rancher/rke2/rke2.yaml" : "k3s kubectl"
     let hasLostQuorum =
-      [hasUnit(unit)] + holdsData(in: "\(db)/etcd", if: "systemctl is-active -q \(unit)") + [
-        isAPIDown(kubectl)
-      ] + metricsShowNoLeader(at: "http://127.0.0.1:2381")
+      [hasUnit(unit)] + holdsData(in: "\(db)/etcd", if: "systemctl is-active -q \(unit)")
+      + isAPIDown("{kubectl}") + metricsShowNoLeader(at: "http://127.0.0.1:2381")
+    let stop =
+      ["systemctl stop \(unit)"] + (isRKE2 ? ["RKE2_DATA_DIR={data} rke2-killall.sh"] : [])
+      + [hasStopped(in: "\(db)/etcd")]
+    let restartEmpty = ["mv \(db) \(db).removed-$(date +%s)", "systemctl start \(unit)"]
     let isSafeToChange = [hasCopy, hasStopped(in: "\(db)/etcd")]
     let replace: [Step] = [
       .init(
-        "Delete node {node}", on: .survivor, note: "This also removes any etcd member on it.",
-        ["\(kubectl) delete node {node}"], isIrreversible: true),
+        deleteNode.title, on: .survivor, note: "This also removes any etcd member on it.",
+        deleteNode.commands, isIrreversible: true),
       .init(
         "Join a clean machine in place of {node}", on: .node,
         note:
           "Its config needs the same settings, but with \(server) and without cluster-init. Unless it has the `token`, "
           + "copy {data}/server/token from {survivor} to /etc/rancher/\(program)/token, and set `token-file` to that path.",
-        building: .rancher(isRKE2 ? .rke2 : .k3s)), restoreBalancer,
+        building: .rancher(isRKE2 ? .rke2 : .k3s)), restoreBalancer, restoreLabels,
     ]
     let reset: [Step] = [
       .init(
@@ -40,9 +41,7 @@ extension RepairProcedure {
       .init(
         "Stop \(program), and copy its database", on: .live,
         note: isRKE2 ? "Stopping the unit alone leaves the etcd container running." : "",
-        ["systemctl stop \(unit)"] + (isRKE2 ? ["RKE2_DATA_DIR={data} rke2-killall.sh"] : []) + [
-          hasStopped(in: "\(db)/etcd")
-        ] + copy(db)),
+        stop + copy(db)),
       .init(
         "Reset the cluster to one member", on: .survivor,
         note:
@@ -54,7 +53,12 @@ extension RepairProcedure {
     let rejoin = Step(
       "Join {node} again", on: .node,
       note: "First set \(server) in its config, or it starts a new cluster.",
-      isSafeToChange + ["mv \(db) \(db).removed-$(date +%s)", "systemctl start \(unit)"])
+      isSafeToChange + restartEmpty)
+    let rejoinMoved = Step(
+      "Join {node} again at {address}", on: .node,
+      note:
+        "First set \(server) in its config, or it starts a new cluster. Also update any node-ip.",
+      [Shell.stop] + runsHere + hasTools("flock") + stop + restartEmpty)
     let restart = Step(
       "Restart {node}", on: .node, note: "Wait until it is Ready.", ["systemctl restart \(unit)"])
     return [
@@ -72,12 +76,12 @@ extension RepairProcedure {
             + [
               .init(
                 "Remove member {member}", on: .survivor,
-                note: "Install etcdctl, which \(program) does not include.",
                 [
                   "etcdctl --cacert=\(tls)/server-ca.crt --cert=\(tls)/client.crt --key=\(tls)/client.key "
                     + "--endpoints=https://127.0.0.1:2379 member remove {id}"
                 ], isIrreversible: true)
-            ].repeated(for: .dead), on: .survivor, by: runsHere), link: site + "/advanced"),
+            ].repeated(for: .dead) + [rejoinMoved].repeated(for: .moved), on: .survivor,
+          by: runsHere + hasTools("etcdctl")), link: site + "/advanced"),
       .lostQuorum: .init(
         steps: guarded(
           reset + [rejoin].repeated(for: .others) + replace.repeated(for: .dead), on: .live,
@@ -107,7 +111,7 @@ extension RepairProcedure {
     [
       "talosctl -n {survivor-address} etcd members",
       "talosctl -n {survivor-address} etcd remove-member {id}",
-      "kubectl delete node {node} --ignore-not-found",
+      "kubectl delete node {node-name} --ignore-not-found",
     ], isIrreversible: true)
 
   private static let talosReplacement = Step(
@@ -123,38 +127,41 @@ extension RepairProcedure {
     "Save a snapshot", on: .workstation,
     ["umask 077", "talosctl -n {survivor-address} etcd snapshot db.snapshot"])
 
-  private static let runsTalos = check(
-    "talosctl -n {survivor-address} service etcd",
-    else: "talosctl finds no etcd service; check --tool")
+  private static let runsTalos =
+    hasTools("talosctl", "kubectl") + [
+      check(
+        "talosctl -n {survivor-address} service etcd",
+        else: "talosctl cannot reach the etcd service; check TALOSCONFIG and --tool")
+    ]
 
   private static let talosWipe =
     "talosctl -n {address} reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL"
 
+  private static let talosRejoin = Step(
+    "Wipe {node}, so that it joins etcd again", on: .workstation,
+    note:
+      "This destroys its EPHEMERAL partition, so back up any workload data there first. If the machine is gone, apply its config to a clean one instead.",
+    [
+      "MEMBERS=$(talosctl -n {survivor-address} etcd members)",
+      check(
+        "! echo \"$MEMBERS\" | grep -wF -e {node} -e {address}",
+        else: "this node is an etcd member"), talosWipe,
+    ], isIrreversible: true)
+
   static let talos: [State: RepairProcedure] = [
     .deadNode: .init(
       steps: guarded(
-        [talosSnapshot]
-          + [
-            .init(
-              "Wipe {node}, so that it joins etcd again", on: .workstation,
-              note:
-                "This destroys its EPHEMERAL partition, so back up any workload data there first. If the machine is gone, apply its config to a clean one instead.",
-              [
-                "MEMBERS=$(talosctl -n {survivor-address} etcd members)",
-                check(
-                  "! echo \"$MEMBERS\" | grep -wF -e {node} -e {address}",
-                  else: "this node is an etcd member"), talosWipe,
-              ], isIrreversible: true)
-          ].repeated(for: .dead), on: .workstation, by: [runsTalos]),
+        [talosSnapshot] + [talosRejoin].repeated(for: .dead), on: .workstation, by: runsTalos),
       link: talosPages + "etcd-maintenance"),
     .deadMember: .init(
       steps: guarded(
         [talosSnapshot] + [talosRemoval, talosReplacement].repeated(for: .dead), on: .workstation,
-        by: [runsTalos]),
+        by: runsTalos),
       link: talosPages + "etcd-maintenance"),
     .staleMember: .init(
       steps: guarded(
-        [talosSnapshot] + [talosRemoval].repeated(for: .dead), on: .workstation, by: [runsTalos]),
+        [talosSnapshot] + [talosRemoval].repeated(for: .dead) + [talosRejoin].repeated(for: .moved),
+        on: .workstation, by: runsTalos),
       link: talosPages + "etcd-maintenance"),
     .lostQuorum: .init(
       steps: guarded(
@@ -189,7 +196,7 @@ extension RepairProcedure {
                 + "the other nodes join by themselves.",
               ["talosctl -n {survivor-address} bootstrap --recover-from=db.snapshot"])
           ] + [talosReplacement].repeated(for: .dead), on: .workstation,
-        by: [runsTalos, isAPIDown("kubectl")]
+        by: runsTalos + isAPIDown("kubectl")
           + reportsNoLeader("talosctl -n {survivor-address} etcd status")),
       link: talosPages + "disaster-recovery"),
     .noSpace: .init(
@@ -201,7 +208,7 @@ extension RepairProcedure {
               note:
                 "If the alarm returns, raise quota-backend-bytes in cluster.etcd.extraArgs, and reboot the nodes in turn.",
               ["talosctl -n {survivor-address} etcd alarm disarm"])
-          ], on: .workstation, by: [runsTalos]), link: talosPages + "etcd-maintenance"),
+          ], on: .workstation, by: runsTalos), link: talosPages + "etcd-maintenance"),
     .expiredCertificates: .init(
       steps: [], link: "https://docs.siderolabs.com/talos/v1.13/security/cert-management",
       owner: "Talos rotates its server certificates itself"),
@@ -214,7 +221,7 @@ extension RepairProcedure {
     note: "Without --peer-address, `k0s etcd leave` removes the controller that it runs on.",
     [
       "k0s etcd member-list", "k0s etcd leave --peer-address {peer-address}",
-      "k0s kubectl delete controlnode,node {node} --ignore-not-found",
+      "k0s kubectl delete controlnode,node {node-name} --ignore-not-found",
     ], isIrreversible: true)
 
   private static let k0sToken = Step(
@@ -290,7 +297,7 @@ extension RepairProcedure {
               ] + k0sJoin, isIrreversible: true),
           ].repeated(for: .others)
           + [k0sToken, k0sReplacement].repeated(for: .dead), on: .live,
-        by: [runsK0s] + holdsData(in: "{data}/etcd") + [isAPIDown("k0s kubectl{data-flag}")]
+        by: [runsK0s] + holdsData(in: "{data}/etcd") + isAPIDown("k0s kubectl{data-flag}")
           + metricsShowNoLeader(
             at:
               "--cacert {data}/pki/etcd/ca.crt --cert {data}/pki/apiserver-etcd-client.crt --key {data}/pki/apiserver-etcd-client.key https://127.0.0.1:2379"

@@ -19,12 +19,7 @@ extension RepairProcedure {
 
   static let kubeadm: [State: RepairProcedure] = [
     .lostQuorum: .init(
-      steps: staticPodRecovery(
-        then: [
-          .init(
-            "Print a join command", on: .survivor, note: "It is valid for two hours.",
-            KubeadmNode.printJoinCommand(flags: ""))
-        ] + kubeadmJoin.repeated(for: .rejoining)),
+      steps: staticPodRecovery(then: [printJoinCommand] + kubeadmJoin.repeated(for: .rejoining)),
       link: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/",
       isTested: true),
     .deadNode: kubeadmNode, .noSpace: freeSpace, .expiredCertificates: renewal,
@@ -34,7 +29,7 @@ extension RepairProcedure {
   /// that etcd 3.6 lacks.
   static let kubespray: [State: RepairProcedure] = [
     .lostQuorum: .init(
-      steps: recovery(then: rejoin.repeated(for: .others) + [kubesprayInstall]), link: recoveryPage),
+      steps: recovery(then: rejoin.repeated(for: .others) + kubesprayInstall), link: recoveryPage),
     .deadNode: kubesprayNode,
     .staleMember: .init(
       steps: guarded(
@@ -44,10 +39,7 @@ extension RepairProcedure {
             note: "remove-node.yml skips a member that matches no host.",
             ["etcdctl member remove {id}"], isIrreversible: true)
         ].repeated(for: .dead), on: .survivor,
-        by: [
-          "{etcdctl-setup}",
-          check("etcdctl member list", else: "etcdctl cannot reach etcd; check --tool"),
-        ]), link: "https://etcd.io/docs/v3.6/op-guide/runtime-configuration/"),
+        by: reachesEtcd), link: "https://etcd.io/docs/v3.6/op-guide/runtime-configuration/"),
     .noSpace: freeSpace, .expiredCertificates: renewal,
   ]
 
@@ -87,8 +79,7 @@ extension RepairProcedure {
           [
             "mkdir -p \(stopped)",
             "(cd \(manifests) && mv etcd.yaml \(controlPlanePods) \(stopped)/)",
-            "while pgrep -x etcd >/dev/null || pgrep -x kube-apiserver >/dev/null; do sleep 1; done",
-          ] + copy("{data}")), restore,
+          ] + ["kube-apiserver", "etcd"].flatMap(waitUntilStopped) + copy("{data}")), restore,
         .init(
           "Start the control plane", on: .survivor,
           note:
@@ -100,20 +91,29 @@ extension RepairProcedure {
         .init(
           "Restart the kubelets", on: .workstation,
           note: "Run `systemctl restart kubelet` on {survivor} and on every worker."),
-        .init(
-          "Delete the other control-plane nodes", on: .survivor,
-          ["kubectl delete node {rejoining} --ignore-not-found"]),
-      ] + rejoining, on: .live,
-      by: ["etcd", "kube-apiserver"].map(hasStaticPod) + holdsData(in: "{data}") + lacksQuorum
-        + [isAPIDown("kubectl --kubeconfig=/etc/kubernetes/admin.conf")])
+      ] + [deleteNode].repeated(for: .rejoining) + rejoining, on: .live,
+      by: ["etcd", "kube-apiserver"].map(hasStaticPod) + hasTools("kubeadm")
+        + holdsData(in: "{data}")
+        + lacksQuorum + isAPIDown("kubectl --kubeconfig=/etc/kubernetes/admin.conf"))
   }
 
   /// kubespray writes files of its own on each node, so it has to do the joining even if kubeadm runs etcd.
   static let kubesprayStaticPodRecovery = RepairProcedure(
     steps: staticPodRecovery(
       then: [Step("Reset {node}", on: .node, [hasCopy, "kubeadm reset -f"], isIrreversible: true)]
-        .repeated(for: .others) + [kubesprayInstall]),
+        .repeated(for: .others) + kubesprayInstall + [restoreLabels].repeated(for: .rejoining)),
     link: kubesprayPage)
+
+  static let printJoinCommand = Step(
+    "Print a join command", on: .survivor, note: "It is valid for two hours.",
+    KubeadmNode.printJoinCommand())
+
+  static let deleteNode = Step(
+    "Save the labels of {node}, and delete the node", on: .survivor, ["{delete-node}"],
+    isIrreversible: true)
+
+  static let restoreLabels = Step(
+    "Restore the labels of {node}", on: .survivor, ["{restore-labels}"])
 
   static let kubeadmJoin: [Step] = [
     .init(
@@ -121,11 +121,10 @@ extension RepairProcedure {
       note:
         "Set JOIN to the join command, in quotes. Bring up one machine at a time, and wait until its node "
         + "is Ready. The reset deletes its etcd data and static pod manifests.",
-      [
-        check("echo \"${JOIN:-}\" | grep -q '^kubeadm join'", else: "set JOIN"), "kubeadm reset -f",
-      ],
+      [check("echo \"${JOIN:-}\" | grep -q '^kubeadm join'", else: "set JOIN")],
       building: .kubeadm, isIrreversible: true),
     restoreBalancer, .init("Restore kube-vip on {node}", on: .node, building: .kubeVIP),
+    restoreLabels,
   ]
 
   private static let restoreControlPlane = Step(
@@ -136,15 +135,23 @@ extension RepairProcedure {
 
   private static let kubesprayJoin = MachineStage.kubespray(joining: "the new machines")
 
-  /// The last run has no limit, so that the workers' proxies learn of the new machines.
-  static let kubesprayInstall = Step(
-    "Install clean machines in place of {dead}", on: .workstation,
-    note:
-      "Delete their old Node objects, and set INVENTORY to the inventory's path. Then \(kubesprayJoin.change).",
-    [Shell.stop, check("[ -e \"${INVENTORY:-}\" ]", else: "set INVENTORY")] + kubesprayJoin.commands
-      + [
-        MachineStage.kubesprayCommand
-      ])
+  /// The last run has no limit, so that the workers' proxies learn of the new machines. If the first host
+  /// has no kubelet config, the playbook runs `kubeadm init` on it (kubeadm-setup.yml).
+  static let kubesprayInstall =
+    [restoreBalancer].repeated(for: .dead) + [
+      Step(
+        "Install clean machines in place of {dead}", on: .workstation,
+        note:
+          "Delete their old Node objects, and set INVENTORY to the inventory's path. Make {survivor} the first host of "
+          + "its groups, or the playbook may start a second cluster. Then \(kubesprayJoin.change).",
+        [Shell.stop, Shell.requireNotFirst] + hasInventory + ["require_not_first {rejoining}"]
+          + kubesprayJoin.commands + [MachineStage.kubesprayCommand])
+    ]
+
+  static let hasInventory =
+    hasTools("ansible", "ansible-playbook") + [
+      check("[ -e \"${INVENTORY:-}\" ]", else: "set INVENTORY to the path of the inventory")
+    ]
 
   static let powerOff = Step(
     "Power off {dead}", on: .workstation,
@@ -156,10 +163,9 @@ extension RepairProcedure {
   private static let snapshot = Step(
     "Save a snapshot before anything restarts", on: .survivor,
     note:
-      "The restore needs etcdutl of the cluster's etcd version. If the snapshot "
-      + "times out, go on: the restore then uses the database file.",
+      "If the snapshot times out, go on: the restore then uses the database file.",
     [
-      Shell.again, "SNAPSHOT={data}.snapshot-$(date +%s)",
+      "SNAPSHOT={data}.snapshot-$(date +%s)",
       "etcdctl snapshot save \"$SNAPSHOT\" --command-timeout=2m",
     ])
 
@@ -175,7 +181,6 @@ extension RepairProcedure {
     [
       hasCopy, hasStopped(in: "{data}"),
       "if [ -s \"${SNAPSHOT:?}\" ]; then set -- \"$SNAPSHOT\"; else set -- {data}/member/snap/db --skip-hash-check; fi",
-      "TOOL=$(command -v etcdutl || command -v etcdctl)",
       "if \"$TOOL\" snapshot restore --help | grep -q bump-revision; then set -- \"$@\" --bump-revision=1000000000 --mark-compacted; else echo 'WARNING: this etcd cannot bump the revision, so restart every controller afterwards'; fi",
       "\"$TOOL\" snapshot restore \"$@\" --data-dir=\"$SNAPSHOT.restored\" --name={survivor-member} "
         + "--initial-cluster={survivor-member}={survivor-peer-url} --initial-advertise-peer-urls={survivor-peer-url} "
@@ -244,9 +249,16 @@ extension RepairProcedure {
         "Renew the certificates, and restart the static pods", on: .controlPlane,
         note: "The kubelet checks its manifests every 20 seconds.",
         [
-          Shell.stop, hasStaticPod("kube-apiserver"), "kubeadm certs renew all",
-          "mkdir -p \(stopped)", "mv \(manifests)/*.yaml \(stopped)/",
-          "sleep 20", "mv \(stopped)/*.yaml \(manifests)/",
-        ])
+          Shell.stop, hasStaticPod("kube-apiserver"),
+        ] + hasTools("kubeadm", "pgrep") + [
+          "kubeadm certs renew all", "mkdir -p \(stopped)", "mv \(manifests)/*.yaml \(stopped)/",
+        ] + ["sleep 20"] + waitUntilStopped("kube-apiserver") + [
+          "mv \(stopped)/*.yaml \(manifests)/"
+        ]),
+      .init(
+        "Copy the renewed admin.conf", on: .workstation,
+        note:
+          "Replace every copy of /etc/kubernetes/admin.conf, such as ~/.kube/config. kubectl reports Unauthorized "
+          + "with the old one."),
     ], link: "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/")
 }

@@ -37,7 +37,8 @@ extension Migrator {
     if let report = repair.replacement { return report }
     let stale = gone.filter { !$0.canVote && $0.node == nil }.map(\.name)
     var runbook = try self.report(from: source, to: ([cluster.forgetting(stale)], parts: []))
-    (runbook.purpose, runbook.warnings) = (repair.purpose, repair.replacementWarnings)
+    runbook.purpose = repair.purpose
+    runbook.warnings = repair.replacementWarnings + runbook.warnings
     // Only the etcdctl steps touch a data directory.
     if tool == .etcd || tool == .kubeadm && cluster.hasExternalMembers {
       runbook.warnings += repair.assumedDataDirectories(
@@ -95,7 +96,7 @@ private struct Repair {
         survivor: survivor, live: live.map(element),
         dead: dead.map(element),
         controlPlane: ["every control-plane node"],
-        tool: tool, cluster: cluster)
+        tool: tool, moved: moved, cluster: cluster)
     }
     if !cluster.controlPlaneNodes.isEmpty {
       subjects.controlPlane = cluster.controlPlaneNodes.map(\.name).filter {
@@ -113,15 +114,29 @@ private struct Repair {
     state == .lostQuorum && tool == .kubeadm && cluster.hasExternalMembers ? .etcd : tool
   }
 
-  /// kubeadm names a member after its Node, so a member list knows that name better than a proxy's config.
   private func element(_ member: Member) -> MigrationElement {
-    var element = MigrationElement(member, in: cluster)
-    if tool == .kubeadm, element.isStacked, member.id != nil, member.isNameStated,
-      !cluster.formats.contains(.nodeDump)
-    {
-      element.node = element.name
+    MigrationElement(member, in: cluster, tool: tool)
+  }
+
+  private func element(_ node: Node) -> MigrationElement {
+    MigrationElement(node, in: cluster, tool: tool)
+  }
+
+  /// The nodes that have left a dead member behind at their old address.
+  private var moved: [MigrationElement] {
+    let names = cluster.movedNodes.filter { dead.map(\.name).contains($0.member) }.map(\.node)
+    return cluster.nodes.filter { names.contains($0.name) }.map(element)
+  }
+
+  /// Returns the warning that ssh will reject the replacements of these machines.
+  private func hostKeyWarning(_ machines: [MigrationElement]) -> [String] {
+    guard tool != .talos, tool.procedures[.lostQuorum]?.owner == nil else { return [] }
+    let commands = machines.map {
+      "`ssh-keygen -R \(ShellWord.quoted(cluster.sshHost(for: $0.host)))`"
     }
-    return element
+    return [
+      "A reinstalled machine has a new SSH host key. Run \(Words.listed(commands)), and verify the new key when you log in."
+    ]
   }
 
   private func refusing(_ objection: RecoveryEvidence.Objection, to purpose: String)
@@ -181,7 +196,7 @@ private struct Repair {
       throw Refusal(
         "--dead \(name): FROM shows that this node is up; to remove it, omit it from TO")
     }
-    guard let survivor = others.first.map({ MigrationElement($0) }) else {
+    guard let survivor = others.first.map(element) else {
       throw Refusal(
         "no control-plane node is left to join; restore one from a backup of its certificates")
     }
@@ -189,7 +204,7 @@ private struct Repair {
       throw Refusal("\(Words.listed(lost)) has no etcd member in FROM; add the current member list")
     }
     let subjects = RepairSubjects(
-      survivor: survivor, live: [survivor], dead: deadNodes.map { MigrationElement($0) },
+      survivor: survivor, live: [survivor], dead: deadNodes.map(element),
       controlPlane: others.map(\.name), tool: tool, cluster: cluster)
     var report = report
     report.outcome = .procedure(subjects.script(procedure, for: .deadNode))
@@ -198,7 +213,7 @@ private struct Repair {
       [
         "First try to bring \(Words.listed(lost)) back. If a replacement has another address, update the load balancers."
       ]
-      + cluster.traps(emptied: lost, survivor: nil, tool)
+      + hostKeyWarning(subjects.dead) + cluster.traps(emptied: lost, survivor: nil, tool)
     return report
   }
 
@@ -225,7 +240,10 @@ private struct Repair {
 
   /// The installer's own procedure; `nil` if `migrate` plans a full runbook for it.
   var replacement: MigrationReport? {
-    var report = report(isStale ? .staleMember : .deadMember, from: healthy.first, purpose)
+    // These tools' steps for a stale member also let a moved node join again.
+    let rejoins = [.k3s, .rke2, .talos].contains(tool) && moved.count == dead.count
+    var report = report(
+      isStale || rejoins ? .staleMember : .deadMember, from: healthy.first, purpose)
     report?.warnings = replacementWarnings
     return report
   }
@@ -238,7 +256,8 @@ private struct Repair {
       "First try to bring \(subject) back. These steps are for a machine or disk that is gone for good."
     ]
       + (alsoDown.isEmpty || isStale ? [] : [waiting])
-      + cluster.traps(emptied: names(dead), survivor: nil, tool)
+      + (isStale || !moved.isEmpty ? [] : hostKeyWarning(dead.map(element)))
+      + cluster.traps(emptied: names(dead) + moved.map(\.machine), survivor: nil, tool)
   }
 
   // MARK: Without quorum
@@ -255,9 +274,15 @@ private struct Repair {
       [
         "First try to bring back \(Words.counted(needed, "voting member")), which restores quorum without any loss. "
           + "Go on only if you know that \(Words.listed(names(dead))) \(dead.count == 1 ? "is" : "are") gone for good, and not just unreachable."
-      ] + evidence.warnings(for: best)
+      ] + evidence.warnings(for: best) + hostKeyWarning(dead.map(element))
       + cluster.traps(emptied: emptied, survivor: names([best])[0], tool)
-    let survivor = MigrationElement(best, in: cluster)
+    let survivor = element(best)
+    // kubeadm names the members that join, and the distributions name all of theirs.
+    switch table(for: .lostQuorum) {
+    case .etcd, .kubespray: report.warnings += cluster.etcd.members.map(element).nameRequest
+    case .kubeadm: report.warnings += [survivor].nameRequest
+    default: break
+    }
     // Talos has a fixed data directory.
     if tool != .talos, report.script?.owner == nil {
       report.warnings += assumedDataDirectories(of: cluster.etcd.members.filter(\.canVote))

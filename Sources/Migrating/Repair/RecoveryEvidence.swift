@@ -118,7 +118,7 @@ struct RecoveryEvidence {
     }
     return (
       "nothing shows which of \(Words.listed(survivors.map(name))) has the newest data",
-      "add the output of `etcdctl endpoint status -w json` for each. If they do not answer, compare `commit:` "
+      "add the output of `\(EtcdQuery.memberStatus.command(for: cluster.managingTool))` for each. If they do not answer, compare `commit:` "
         + "in their last `newRaft` log lines, and name those that are behind in --dead too"
     )
   }

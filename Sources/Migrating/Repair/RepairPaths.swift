@@ -7,8 +7,10 @@ struct RepairPaths {
   let commands: [String: [String]]
 
   /// `initialCluster` lists the members at the time when this one joins.
-  init(_ tool: ManagingTool, of cluster: Cluster?, member: MigrationElement, initialCluster: String)
-  {
+  init(
+    _ tool: ManagingTool, of cluster: Cluster?, member: MigrationElement, isSurvivor: Bool,
+    initialCluster: String
+  ) {
     let setup = MemberSetup(of: member, in: cluster, tool: tool)
     let isPod = setup.source == .staticPod
     let file = tool == .kubespray ? "/etc/etcd.env" : "/etc/default/etcd"
@@ -32,6 +34,7 @@ struct RepairPaths {
     let units = "kube-apiserver kube-controller-manager kube-scheduler"
     commands = [
       "{etcdctl-setup}": Self.setup(tool, cluster, member, dataDirectory: setup.dataDirectory),
+      "{restore-tool}": isSurvivor ? RepairProcedure.hasRestoreTool : [],
       "{runs-etcd}": [
         isPod ? RepairProcedure.hasStaticPod("etcd") : RepairProcedure.hasUnit("etcd")
       ],
@@ -41,14 +44,24 @@ struct RepairPaths {
       "{join-config}": joinConfig,
       "{stop-api}": hasUnits
         ? ["systemctl stop \(units)"]
-        : [
+        : [Shell.stop] + RepairProcedure.hasTools("pgrep") + [
           "mkdir -p \(stopped)",
           "(cd \(manifests) && mv \(RepairProcedure.controlPlanePods) \(stopped)/)",
-        ],
+        ] + RepairProcedure.waitUntilStopped("kube-apiserver"),
       "{start-api}": [
         hasUnits ? "systemctl start \(units)" : "mv \(stopped)/*.yaml \(manifests)/"
       ],
     ]
+  }
+
+  /// Returns the command that runs kubectl as the administrator on one of a tool's servers.
+  static func kubectl(_ tool: ManagingTool, dataDirectory: String) -> String {
+    switch tool {
+    case .k3s, .k0s: "\(tool.option) kubectl"
+    case .rke2:
+      "\(ShellWord.quoted(dataDirectory))/bin/kubectl --kubeconfig=/etc/rancher/rke2/rke2.yaml"
+    default: "kubectl"
+    }
   }
 
   /// Returns the lines that point etcdctl on a machine at its own member.

@@ -1,10 +1,24 @@
 internal import ClusterModel
+internal import Syntax
 
 /// The checks that open a procedure, because the input may not describe the machines as they are.
 extension RepairProcedure {
   /// Returns a command that prints the reason and fails unless a condition holds.
   static func check(_ condition: String, else reason: String) -> String {
-    "{ \(condition) || stop '\(reason)'; }"
+    "{ \(condition) || stop \(ShellWord.quoted(reason)); }"
+  }
+
+  /// Returns the checks that programs are installed. Without them, a missing one would look like a negative answer.
+  static func hasTools(_ names: String...) -> [String] {
+    names.map { check("command -v \($0) >/dev/null", else: "install \($0)") }
+  }
+
+  /// Returns the commands that wait for static pods, whose processes a kubelet may take 50 s to stop.
+  static func waitUntilStopped(_ program: String) -> [String] {
+    [
+      "for try in $(seq 120); do pgrep -x \(program) >/dev/null || break; sleep 1; done",
+      check("! pgrep -x \(program) >/dev/null", else: "\(program) is still running"),
+    ]
   }
 
   /// Returns the steps, preceded by a check of their premises. Later steps on the same machines
@@ -14,7 +28,7 @@ extension RepairProcedure {
       "Check that these steps apply", on: place,
       note: "This changes nothing. Do not go on if it prints STOP. Keep this shell open.",
       [
-        Shell.stop, "CHECKED=",
+        Shell.stop, Shell.again, "CHECKED=",
         "checked() \(check("[ -n \"$CHECKED\" ]", else: "the first check has not passed here"))",
       ]
         + premises + ["CHECKED=yes"])
@@ -45,7 +59,7 @@ extension RepairProcedure {
     -> [String]
   {
     let database = "\(directory)/member/snap/db"
-    return [
+    return hasTools("flock", "pgrep") + [
       check("[ -f \(database) ]", else: "no etcd data in this directory"),
       check(
         "! \(isRunning) || ! flock -n \(database) true", else: "etcd uses another data directory"),
@@ -76,25 +90,47 @@ extension RepairProcedure {
 
   /// Returns `reportsNoLeader` for a machine without etcdctl. `target` has curl's flags and the server's URL.
   static func metricsShowNoLeader(at target: String) -> [String] {
-    reportsNoLeader("curl -sS -m 10 \(target)/metrics", as: "^etcd_server_has_leader 0")
+    hasTools("curl")
+      + reportsNoLeader("curl -sS -m 10 \(target)/metrics", as: "^etcd_server_has_leader 0")
   }
 
   /// Reading one object takes a quorum. kubectl can fail for many reasons, so this only rules a recovery out.
-  static func isAPIDown(_ kubectl: String) -> String {
-    check(
-      "! \(kubectl) get namespace default --request-timeout=10s >/dev/null 2>&1",
-      else: "kubectl works, so etcd has quorum")
+  static func isAPIDown(_ kubectl: String) -> [String] {
+    [
+      check("\(kubectl) version --client >/dev/null", else: "install kubectl"),
+      check(
+        "! \(kubectl) get namespace default --request-timeout=10s >/dev/null 2>&1",
+        else: "kubectl works, so etcd has quorum"),
+    ]
   }
 
-  static let hasNoSpace = [
-    "{etcdctl-setup}",
-    check("etcdctl alarm list | grep NOSPACE", else: "etcd reports no NOSPACE alarm"),
+  /// The checks that etcdctl is installed and reaches the machine's own member.
+  static let reachesEtcd =
+    hasTools("etcdctl") + [
+      "{etcdctl-setup}",
+      check("etcdctl member list", else: "etcdctl cannot reach etcd; check --tool"),
+    ]
+
+  static let hasNoSpace =
+    reachesEtcd + [
+      "ALARMS=$(etcdctl alarm list)",
+      check("echo \"$ALARMS\" | grep NOSPACE", else: "etcd reports no NOSPACE alarm"),
+    ]
+
+  /// Sets `$TOOL` to the program that restores a snapshot. etcd 3.6 panics on data that etcdctl 3.4 has restored,
+  /// so the tool must be as new as etcd, or as 3.6 if nothing shows etcd's version.
+  static let hasRestoreTool = [
+    "minor() { grep -oE '(ersion[\": ]*|etcd:v?)3[.][0-9]+' | sed -n '1s/.*[.]//p'; }",
+    "NEEDED=$({ etcdctl endpoint status -w json; grep image: \(manifests)/etcd.yaml; etcd --version; } 2>/dev/null | minor)",
+    "TOOL=$(command -v etcdutl || command -v etcdctl)",
+    "{ [ \"$(\"$TOOL\" version | minor)\" -ge \"${NEEDED:=6}\" ] && \"$TOOL\" snapshot restore --help | grep -q data-dir "
+      + "|| stop \"install etcdutl 3.$NEEDED or later, because $TOOL cannot restore this etcd\"; }",
   ]
 
   /// An alarm fails the health check too, but leaves a leader.
   static let lacksQuorum =
-    [
-      check("etcdctl version >/dev/null", else: "install etcdctl"), "{etcdctl-setup}",
+    hasTools("etcdctl") + [
+      "{etcdctl-setup}",
       check("[ -r \"${ETCDCTL_KEY:-/}\" ]", else: "correct the certificate paths"),
       check(
         "! ETCDCTL_ENDPOINTS={client-urls} etcdctl endpoint health 2>&1 | grep 'is healthy'",
@@ -102,5 +138,5 @@ extension RepairProcedure {
       check(
         "! etcdctl endpoint status -w json 2>&1 | grep -q '\"leader\":[1-9]'",
         else: "etcd has a leader"),
-    ] + reportsNoLeader("etcdctl endpoint status -w json")
+    ] + reportsNoLeader("etcdctl endpoint status -w json") + ["{restore-tool}"]
 }

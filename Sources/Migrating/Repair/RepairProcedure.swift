@@ -35,6 +35,8 @@ package struct RepairProcedure: Sendable {
     case others
     /// The live members besides the survivor, and then the dead ones.
     case rejoining
+    /// The nodes that are up at a new address, and whose members have the old one.
+    case moved
   }
 
   struct Step: Sendable {

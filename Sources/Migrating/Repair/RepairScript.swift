@@ -40,6 +40,7 @@ struct RepairSubjects {
   /// The names of the control-plane nodes that are still there.
   var controlPlane: [String]
   let tool: ManagingTool
+  var moved: [MigrationElement] = []
   /// The cluster; `nil` in the manual.
   var cluster: Cluster?
 
@@ -48,7 +49,7 @@ struct RepairSubjects {
     func machine(_ name: String) -> MigrationElement {
       MigrationElement(
         name: name, host: "\(name)_IP", clientURL: "https://\(name)_IP:2379",
-        peerURL: "https://\(name)_IP:2380")
+        peerURL: "https://\(name)_IP:2380", nodeName: name)
     }
     let survivor = machine("SURVIVOR")
     return RepairSubjects(
@@ -90,6 +91,7 @@ struct RepairSubjects {
     case .live: live
     case .others: others
     case .rejoining: others + dead
+    case .moved: moved
     }
   }
 
@@ -133,21 +135,29 @@ struct RepairSubjects {
     let setup = MemberSetup(of: host, in: cluster, tool: tool)
     let joined = [survivor] + members(of: .rejoining).prefix { $0.name != node.name } + [node]
     let paths = RepairPaths(
-      tool, of: cluster, member: host,
-      initialCluster: joined.map { "\($0.label)=\($0.peerURL)" }.joined(separator: ","))
+      tool, of: cluster, member: host, isSurvivor: host.name == survivor.name,
+      initialCluster: joined.map { "\($0.etcdName)=\($0.peerURL)" }.joined(separator: ","))
     func spaced(_ flags: [String]) -> String { flags.map { " " + ShellWord.quoted($0) }.joined() }
     let names = names(node).merging(["data": setup.dataDirectory]) { $1 }
     let prose = names.merging(["dead": Words.listed(dead.map(\.machine))]) { $1 }
+    let kubectl = RepairPaths.kubectl(tool, dataDirectory: setup.dataDirectory)
+    let labels = NodeLabels(machine: node, kubectl: kubectl)
+    let lines = paths.commands.merging([
+      "{delete-node}": labels.deletion, "{restore-labels}": [labels.restoration],
+    ]) { $1 }
     let words = names.mapValues(ShellWord.quoted).merging([
+      "kubectl": kubectl, "node-name": node.nodeWord(kubectl: kubectl),
+      "member": ShellWord.quoted(node.etcdName),
+      "survivor-member": ShellWord.quoted(survivor.etcdName),
       "rejoining": members(of: .rejoining).map { ShellWord.quoted($0.machine) }.joined(
         separator: " "),
       "data-flag": spaced(setup.flags.filter { $0.hasPrefix("--data-dir=") }),
       "flags": spaced(setup.flags),
     ]) { $1 }
-    var commands = step.commands.flatMap { paths.commands[$0] ?? [Self.filled($0, words)] }
+    var commands = step.commands.flatMap { lines[$0] ?? [Self.filled($0, words)] }
     // A blank machine's shell has none of the functions yet.
     if let stage, !stage.restoreCommands.isEmpty {
-      commands = [Shell.stop] + stage.checks + commands + stage.fileChecks + stage.start
+      commands = [Shell.stop] + stage.allChecks + commands + stage.start
     }
     let needsID = node.id == nil && step.commands.contains { $0.hasSubstring("{id}") }
     let idNote =
@@ -164,7 +174,7 @@ struct RepairSubjects {
   private func names(_ node: MigrationElement) -> [String: String] {
     [
       "survivor": survivor.machine, "survivor-address": survivor.host,
-      "survivor-member": survivor.label, "survivor-peer-url": survivor.peerURL,
+      "survivor-peer-url": survivor.peerURL,
       "node": node.machine, "member": node.label, "id": node.id ?? "MEMBER_ID",
       "address": node.host,
       "peer-url": node.peerURL, "client-url": node.clientURL,

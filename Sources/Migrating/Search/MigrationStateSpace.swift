@@ -65,10 +65,16 @@ struct MigrationStateSpace {
     return isNew ? endpointsAfter[server] : endpointsBefore[server]
   }
 
-  /// Returns the present API servers that list a live voting member.
+  /// Returns the present API servers that list a live voting member. One whose companion is dead has died
+  /// with its machine.
   func serving(_ state: MigrationState) -> UInt32 {
     let live = liveVoters(state)
-    return .mask(state.servers.bits.filter { list(of: $0, state) & live != 0 })
+    let dead = (state.voters | state.learners) & ~liveMembers(state)
+    return .mask(
+      state.servers.bits.filter { server in
+        list(of: server, state) & live != 0
+          && problem.servers[server].companion.map(dead.hasBit) != true
+      })
   }
 
   /// Returns the learners that still need to be promoted.

@@ -161,8 +161,8 @@ extension MigrationContext {
     var step = step(action, server.name, state, state)
     let change =
       action == .addBackend
-      ? "add backend \(server.host):\(StandardPort.apiServer) to"
-      : "remove backend \(server.host):\(StandardPort.apiServer) from"
+      ? "add backend \(server.host):\(port(of: server)) to"
+      : "remove backend \(server.host):\(port(of: server)) from"
     step.run = Shell.manual(
       "\(change) the config of \(Words.listed(sites.map(\.title)))",
       until: "every config is changed")

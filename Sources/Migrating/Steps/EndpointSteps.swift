@@ -75,8 +75,9 @@ extension MigrationContext {
       rm -r "$new"
       EOF
       """
+    let port = sides.servers.first.map(self.port) ?? StandardPort.apiServer
     let probe =
-      "sudo curl -gsS --cacert /etc/kubernetes/pki/ca.crt --connect-to ::127.0.0.1:\(StandardPort.apiServer) \"https://$ENDPOINT/readyz\""
+      "sudo curl -gsS --cacert /etc/kubernetes/pki/ca.crt --connect-to ::127.0.0.1:\(port) \"https://$ENDPOINT/readyz\""
     var step = endpointStep(
       "Add \(endpoint.host ?? endpoint.title) to the API server certificates",
       hosts.flatMap { [on($0, script), "again " + on($0, probe)] },

@@ -72,7 +72,7 @@ extension MigrationContext {
       "a learner does not vote, so quorum stays at \(add.after.quorum); no member restarts"
     add.precheck = [health(before), memberList(before)]
     add.run = [
-      "again etcdctl member add \(ShellWord.quoted(member.label)) --learner "
+      "again etcdctl member add \(ShellWord.quoted(member.etcdName)) --learner "
         + "--peer-urls=\(ShellWord.quoted(member.peerURL))"
     ]
     add.waitUntil = "etcd lists an unstarted learner at \(member.peerURL)"
@@ -143,14 +143,14 @@ extension MigrationContext {
   }
 
   private func initialCluster(_ state: MigrationState) -> String {
-    present(state).map { "\(member($0).label)=\(member($0).peerURL)" }.joined(separator: ",")
+    present(state).map { "\(member($0).etcdName)=\(member($0).peerURL)" }.joined(separator: ",")
   }
 
   /// Returns the literal lines of the new member's environment file.
   private func environmentLines(_ index: Int, _ state: MigrationState) -> [String] {
     let member = member(index)
     var lines = [
-      "ETCD_NAME=\(member.label)", "ETCD_DATA_DIR=\(setup(index).dataDirectory)",
+      "ETCD_NAME=\(member.etcdName)", "ETCD_DATA_DIR=\(setup(index).dataDirectory)",
       "ETCD_LISTEN_PEER_URLS=\(Self.listenURL(member.peerURL))",
       "ETCD_LISTEN_CLIENT_URLS=\(Self.listenURL(member.clientURL))",
       "ETCD_INITIAL_ADVERTISE_PEER_URLS=\(member.peerURL)",
@@ -241,7 +241,7 @@ extension MigrationContext {
     step.precheck = [health(before)]
     step.run = [requireMembers(before)] + (isAlive ? ["require_follower \(key(index))"] : [])
     if !isAlive, tool == .none, let witness = migration.liveVoters(before).first {
-      step.run.append(requireManualEtcd(on: witness))
+      step.run += [on(self.member(witness).host, "sudo true"), requireManualEtcd(on: witness)]
     }
     step.run.append("again etcdctl member remove \(oldID(index))")
     step.waitUntil = MigrationWords.listed(step.after)

@@ -3,46 +3,41 @@ internal import Syntax
 
 /// Steps for kubeadm control-plane nodes, whose etcd member and API server change together.
 extension MigrationContext {
-  /// Returns the commands that join a node. `upload-certs` prints the certificate key on its last
-  /// line, and the key is valid for two hours.
+  private func kubeadm(on server: MigrationElement) -> KubeadmJoin {
+    KubeadmJoin(machine: server, clusters: [from, to])
+  }
+
+  /// Returns the commands that join a node.
   ///
-  /// A replacement is reset first and gets its load balancer back. A new machine's load balancer has a
+  /// A replacement is reset first and gets its labels and load balancer back. A new machine's load balancer has a
   /// step of its own.
   func joinCommands(_ server: MigrationElement, isReplacement: Bool = false) -> [String] {
-    let host = retainedHost(besides: server)
-    var node = server
-    node.node = server.name
-    let upload = "sudo kubeadm init phase upload-certs --upload-certs"
-    // With external etcd, `upload-certs` needs the cluster config or it looks for a local etcd CA.
-    let isExternal = !sides.members.contains(where: \.isStacked)
-    let told =
-      "'sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get configmap "
-      + "kubeadm-config -o jsonpath={.data.ClusterConfiguration} > cluster.yaml && \(upload) "
-      + "--config cluster.yaml'"
-    let join = MachineRebuild(machine: node, cluster: to).kubeadm(version: version)
+    let join = kubeadm(on: server).stage(resets: isReplacement)
     let rebuild = isReplacement ? MachineRebuild(machine: server, cluster: from) : nil
     let balancer = rebuild?.stage(.balancer)
+    let printJoin = on(retainedHost(besides: server), "sudo sh -e <<'EOF'")
     // Everything is checked first, because the step cannot be repeated once the node has joined.
-    var commands = build(.preparation(for: [join, balancer].compactMap(\.self)), on: node)
-    if isReplacement { commands.append(on(server.host, "sudo kubeadm reset -f")) }
+    var commands = build(.preparation(for: [join, balancer].compactMap(\.self)), on: server)
     commands += [
-      "KEY=$(\(on(host, isExternal ? told : upload)) | tail -n 1)", "[ -n \"$KEY\" ]",
-      "JOIN=$("
-        + on(
-          host, "sudo kubeadm token create --certificate-key \"$KEY\" --print-join-command") + ")",
-      asRoot(join.start, on: node, passing: "env \"JOIN='$JOIN'\" "),
+      (["join_command() { \(printJoin); }"] + KubeadmNode.printJoinCommand() + ["EOF"]).joined(
+        separator: "\n"), "JOIN=$(join_command)",
+      asRoot(join.start, on: server, passing: "env \"JOIN='$JOIN'\" "),
     ]
     commands += (balancer?.start ?? []).map { on(server.host, "sudo " + $0) }
+    if isReplacement { commands.append(NodeLabels(machine: server).restoration) }
     return commands + (rebuild?.stage(.kubeVIP).map { build($0, on: server) } ?? [])
+  }
+
+  func resetCommand(_ server: MigrationElement) -> String {
+    on(server.host, "sudo " + kubeadm(on: server).node.reset)
   }
 
   /// Returns the commands that remove a reachable node.
   func leaveCommands(_ server: MigrationElement) -> [String] {
-    let name = ShellWord.quoted(server.name)
+    let name = server.nodeWord()
     return [
       "kubectl drain \(name) --ignore-daemonsets --delete-emptydir-data --timeout=5m",
-      on(server.host, "sudo kubeadm reset -f"),
-      "kubectl delete node \(name)",
+      resetCommand(server), "kubectl delete node \(name)",
     ]
   }
 
@@ -95,8 +90,7 @@ extension MigrationContext {
     step.timeout = "10m"
     step.verify = [memberList(after), health(after), readyz(server)]
     let undo = [
-      on(server.host, "sudo kubeadm reset -f"),
-      "kubectl delete node \(ShellWord.quoted(server.name)) --ignore-not-found",
+      resetCommand(server), "kubectl delete node \(server.nodeWord()) --ignore-not-found",
     ]
     step.ifItFails =
       "check `etcdctl member list`. If the new member is a learner, undo the step and join again. If it is an "
@@ -155,9 +149,8 @@ extension MigrationContext {
   /// Returns the command that transfers leadership. It must go to the leader, so it runs in that
   /// member's pod.
   private func moveLeader(_ member: Int, to successor: Int) -> String {
-    let node = self.member(member).node ?? self.member(member).name
-    return "if [ \"$(leads \(key(member)))\" = yes ]; then kubectl -n kube-system exec "
-      + "\(ShellWord.quoted("etcd-\(node)")) -- \(MigrationContext.etcdctlInPod) "
+    "if [ \"$(leads \(key(member)))\" = yes ]; then kubectl -n kube-system exec "
+      + "\(self.member(member).nodeWord(after: "etcd-")) -- \(MigrationContext.etcdctlInPod) "
       + "move-leader \(id(successor)); fi"
   }
 
@@ -169,10 +162,9 @@ extension MigrationContext {
     step.includes = [.removeAPIServer]
     step.duringNote = "\(server.name) is already down; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before)]
-    step.run = [
-      requireMembers(before), "again etcdctl member remove \(oldID(member))",
-      "kubectl delete node \(ShellWord.quoted(server.name)) --ignore-not-found",
-    ]
+    step.run =
+      [requireMembers(before), "again etcdctl member remove \(oldID(member))"]
+      + NodeLabels(machine: server).deletion
     step.waitUntil = MigrationWords.listed(step.after)
     step.timeout = "1m"
     step.verify = [memberList(after), health(after)]

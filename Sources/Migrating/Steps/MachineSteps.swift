@@ -22,6 +22,13 @@ extension MigrationContext {
       var step = provision(
         Self.machineName(machine), address: machine.hasAddress ? machine.host : nil,
         in: machine.domains)
+      if tool == .kubespray, from.stated.workerNames.contains(step.target) {
+        step.title = "Remove worker \(step.target), so that it can join again"
+        step.duringNote =
+          "its pods are evicted, because kubespray does not join a host that is already a node"
+        step.run = [removal([step.target])]
+        step.ifItFails = "fix the cause, and run the playbook again"
+      }
       step.verify.append(
         Check(
           on(machine.host, "df -h /var/lib"),

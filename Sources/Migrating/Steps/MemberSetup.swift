@@ -1,6 +1,18 @@
 internal import ClusterModel
 internal import Syntax
 
+extension Cluster {
+  /// Returns a machine's own settings, completed by those of every machine.
+  func setup(of machine: MigrationElement) -> MachineSetup {
+    let keys = [
+      machine.machine, machine.name, machine.nodeName, machine.host, MachineSetup.unnamed,
+    ]
+    return keys.compactMap { $0.flatMap { stated.setups[$0] } }.reduce(into: MachineSetup()) {
+      $0.merge($1)
+    }
+  }
+}
+
 /// How one machine runs etcd: the settings in its config, or else the tool's defaults.
 struct MemberSetup {
   /// The place where etcd gets its settings.
@@ -16,11 +28,10 @@ struct MemberSetup {
 
   init(of member: MigrationElement, in cluster: Cluster?, tool: ManagingTool) {
     let setups = cluster?.stated.setups ?? [:]
-    let own = [member.machine, member.name, member.host].firstResult { setups[$0] }
-    let setup = own ?? setups[MachineSetup.unnamed]
+    let setup = cluster?.setup(of: member)
     let all = cluster?.invocations(of: .etcd) ?? []
     let etcd = all.first {
-      $0.flag("name")?.flag.text == member.name || $0.machine == member.machine
+      $0.flag("name")?.flag.text == member.label || $0.machine == member.machine
     }
     let layers = (etcd.map { [$0] } ?? all).flatMap(\.layers).compactMap { cluster?.flagSets[$0] }
     source =

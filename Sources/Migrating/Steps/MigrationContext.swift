@@ -27,6 +27,9 @@ struct MigrationContext {
 
   func server(_ index: Int) -> MigrationElement { sides.servers[index] }
 
+  /// Returns the port of the API server on a machine.
+  func port(of machine: MigrationElement) -> Int { [from, to].apiServerPort(on: machine) }
+
   /// Creates a step between two states.
   func step(
     _ action: MigrationReport.Action, _ target: String, _ before: MigrationState,
@@ -53,10 +56,15 @@ struct MigrationContext {
 
   // MARK: Shell snippets
 
+  func sshHost(for host: String) -> String {
+    (from.stated.setups[host] == nil ? to : from).sshHost(for: host)
+  }
+
   /// Returns an ssh command that runs `command` on a host.
   func on(_ host: String, _ command: String) -> String {
+    let host = sshHost(for: host)
     // Keep ssh from parsing a hostname as an option.
-    host.hasPrefix("-")
+    return host.hasPrefix("-")
       ? "ssh -- \(ShellWord.quoted(host)) \(command)"
       : "ssh \(ShellWord.quoted(host)) -- \(command)"
   }
@@ -89,7 +97,7 @@ struct MigrationContext {
   /// reliable.
   func key(_ index: Int) -> String {
     let member = member(index)
-    if isStackedByKubeadm(index), let node = member.node { return ShellWord.quoted(node) }
+    if isStackedByKubeadm(index), let node = member.nodeName { return ShellWord.quoted(node) }
     return ShellWord.quoted(
       member.hasAddress || !member.isNameStated ? member.peerURL : member.name)
   }

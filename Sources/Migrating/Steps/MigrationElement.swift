@@ -24,16 +24,22 @@ struct MigrationElement {
   var domains: [FailureDomain] = []
   /// Whether it is a stacked member without a name of its own.
   var usesNodeName = false
+  /// The member's name in etcd's config, if `name` is only a position or an address.
+  var configuredName: String?
+  /// The word that stands for the member's name, if haplan has only a position or an address.
+  var namePlaceholder: String?
+  /// The name of its machine's Node object; `nil` if that is unknown.
+  var nodeName: String?
 
-  /// The name in text and commands.
-  var label: String { usesNodeName ? machine : name }
+  /// The name in text.
+  var label: String { configuredName ?? (usesNodeName ? machine : name) }
   /// The name of its machine, or its own if that is unknown.
   var machine: String { node ?? name }
 }
 
 extension MigrationElement {
-  /// Creates the element for an etcd member.
-  init(_ member: Member, in cluster: Cluster) {
+  /// Creates the element for an etcd member. `tool` overrides the one that the input shows.
+  init(_ member: Member, in cluster: Cluster, tool: ManagingTool? = nil) {
     let node = member.node.map { cluster.nodes[$0] }
     let urls = member.peerURLs + member.clientURLs
     let known = urls.compactMap { EndpointURL.parse($0.value) }.first {
@@ -55,6 +61,23 @@ extension MigrationElement {
     isNameStated = member.isNameStated
     usesNodeName = isStacked && cluster.memberAliases[member.name] != nil
     id = member.id
+    configuredName =
+      member.isNameStated ? nil : cluster.configuredName(of: member).map(Visible.text)
+    let hasNodeName = isStacked && label == machine && node?.isNameInferred == false
+    let isBorrowed = !member.isNameStated && !hasNodeName
+    if configuredName == nil, member.id == nil, hasAddress,
+      isBorrowed || IPAddress.parse(label) != nil
+    {
+      namePlaceholder = "MEMBER_\((cluster.etcd.members.firstIndex { $0 === member } ?? 0) + 1)"
+    }
+    let tool = tool ?? cluster.managingTool
+    let shown =
+      if let node, node.isControlPlane {
+        cluster.kubernetesName(of: node, tool: tool)
+      } else {
+        cluster.kubernetesName(shownBy: member, tool: tool)
+      }
+    nodeName = shown.map(Visible.text)
     domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
   }
 
@@ -99,14 +122,28 @@ extension MigrationElement {
     (host, hasAddress) = (machine, false)
   }
 
+  /// Marks the machine as a new one, which gets its names from the runbook unless they are addresses.
+  mutating func markAsNew() {
+    nodeName = IPAddress.parse(machine) == nil ? machine : nil
+    if IPAddress.parse(label) == nil { namePlaceholder = nil }
+  }
+
   /// Renames the machine, and updates the host and URLs if it has no known address.
   mutating func renameMachine(to other: String) {
     let old = node ?? name
     node = other
+    nodeName = other
     guard !hasAddress else { return }
     host = other
     peerURL = peerURL.replacing("//\(old):", with: "//\(other):")
     clientURL = clientURL.replacing("//\(old):", with: "//\(other):")
+  }
+
+  /// Creates the element for a control-plane node whose Node object a command refers to.
+  init(_ node: Node, in cluster: Cluster, tool: ManagingTool? = nil) {
+    self.init(node)
+    nodeName = cluster.kubernetesName(of: node, tool: tool ?? cluster.managingTool).map(
+      Visible.text)
   }
 
   /// Creates the element for a control-plane node.

@@ -48,7 +48,7 @@ extension MigrationContext {
     guard retained.isEmpty, let node = new.node else { return [] }
     let functions =
       switch etcdAccess {
-      case .pod: Self.podFunctions("kubectl", ShellWord.quoted("etcd-\(node)"))
+      case .pod: Self.podFunctions("kubectl", new.nodeWord(after: "etcd-"))
       case .ssh: sshFunctions(new.host, node)
       default: [String]()
       }
@@ -128,7 +128,7 @@ extension MigrationContext {
   }
 
   /// Whether members are added by etcdctl.
-  private var addsMembersManually: Bool {
+  var addsMembersManually: Bool {
     migration.steps.contains { if case .addLearner = $0.move { true } else { false } }
   }
 
@@ -200,15 +200,14 @@ extension MigrationContext {
     let stacked = endpointMembers.first { member($0).isStacked }
     switch tool {
     case .kubeadm:
-      guard let stacked, let node = member(stacked).node else { return .directAccess }
-      return .pod(ShellWord.quoted("etcd-\(node)"))
+      return stacked.map { .pod(member($0).nodeWord(after: "etcd-")) } ?? .directAccess
     case .clusterAPI: return .managed
     case .kops: return .described
     case .kubespray:
       guard let first = endpointMembers.first else { return .directAccess }
       // The etcd role, which creates the admin certificates, is skipped for kubeadm's etcd.
       if from.stated.delegatesEtcdToKubeadm {
-        return .pod(ShellWord.quoted("etcd-\(member(first).machine)"))
+        return .pod(member(first).nodeWord(after: "etcd-"))
       }
       return .ssh(host: member(first).host, name: member(first).node ?? member(first).name)
     case .none: return .directAccess

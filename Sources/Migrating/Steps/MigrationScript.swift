@@ -100,9 +100,8 @@ extension MigrationContext {
         let isLast = rest.first.map { Self.kind(of: $0.move) != .join } ?? true
         if tool == .kubespray, isLast, let last = run.last { found.append(listMembers(last.after)) }
       case .leave:
-        let isAlive = migration.liveVoters(first.before).count == first.before.voterCount
         found += kubesprayBackends(.removeBackend, states)
-        found.append(leave(names, states, isAlive: isAlive))
+        found.append(leave(names, states))
       // `unsupportedWork` lists these.
       case .set: break
       }

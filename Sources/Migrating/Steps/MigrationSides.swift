@@ -22,6 +22,7 @@ struct MigrationSides {
   private let from: Cluster
   private let to: Cluster
   private let matching: MigrationMatching
+  private let tool: ManagingTool
 
   var problem: MigrationProblem {
     MigrationProblem(members: problemMembers, servers: problemServers)
@@ -41,9 +42,10 @@ struct MigrationSides {
         throw Self.incomplete(cluster, side: side)
       }
     }
+    self.tool = tool.managingTool
     addMembers(dead)
     try addServers(tool != .none)
-    if tool == .kubespray { assumeAllMembersListed() }
+    if tool == .kubespray, !from.stated.delegatesEtcdToKubeadm { assumeAllMembersListed() }
     guard members.count <= MigrationProblem.maxElements,
       servers.count <= MigrationProblem.maxElements
     else {
@@ -84,7 +86,7 @@ struct MigrationSides {
     let pairs = matching.members()
     let back = Dictionary(pairs.map { ($1, $0) }, uniquingKeysWith: { first, _ in first })
     for (index, member) in from.etcd.members.enumerated() {
-      let element = MigrationElement(member, in: from)
+      let element = MigrationElement(member, in: from, tool: tool)
       let other = back[index].map { to.etcd.members[$0] }
       oldMembers[index] = members.count
       if let new = back[index] { newMembers[new] = members.count }
@@ -111,6 +113,7 @@ struct MigrationSides {
         replacements.append((element.name, name))
       }
       if name != element.name { element.rename(to: name) }
+      element.markAsNew()
       // An API server cannot mix http and https endpoints.
       if (member.clientURLs + member.peerURLs).isEmpty, let old = members.first {
         element.adoptSchemes(of: old)
@@ -136,6 +139,7 @@ struct MigrationSides {
     element.isNameStated = old.isNameStated
     element.usesNodeName = old.usesNodeName
     element.id = old.id
+    element.nodeName = old.nodeName ?? new.nodeName
     return element
   }
 
@@ -178,7 +182,7 @@ struct MigrationSides {
       let before = list(of: server, in: from, oldMembers)
       let after = isKept ? before : other.map { list(of: $0, in: to, newMembers) }
       if let kept = back[index] { record(new[kept], as: MigrationElement(node)) }
-      add(MigrationElement(node), server, other, before, after, runsMachines)
+      add(MigrationElement(node, in: from, tool: tool), server, other, before, after, runsMachines)
     }
     for (index, node) in new.enumerated() where pairs[index] == nil {
       guard let server = server(on: node, of: to) else { continue }
@@ -187,6 +191,7 @@ struct MigrationSides {
       element.name = unusedName(node.name, besides: servers.map(\.name), isMember: false)
       if !element.hasAddress { element.host = element.name }
       element.node = element.name
+      element.markAsNew()
       if element.name != node.name, !replacements.contains(where: { $0.old == node.name }) {
         replacements.append((node.name, element.name))
       }

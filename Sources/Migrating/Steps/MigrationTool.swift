@@ -15,7 +15,7 @@ enum MigrationTool: CaseIterable, Sendable {
   /// The display name.
   var title: String { managingTool.rawValue }
 
-  private var managingTool: ManagingTool {
+  var managingTool: ManagingTool {
     switch self {
     case .kubeadm: .kubeadm
     case .kubespray: .kubespray

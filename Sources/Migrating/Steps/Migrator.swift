@@ -189,6 +189,9 @@ package struct Migrator {
       return report
     }
     guard context.hasWork else { return report }
+    if context.addsMembersManually, context.tool == .none || context.tool == .kubeadm {
+      report.warnings += context.sides.members.nameRequest
+    }
     report.environment =
       context.environment + (context.tool == .kubeadm ? context.endpoint?.variables ?? [] : [])
     report.goNoGo = context.goNoGo

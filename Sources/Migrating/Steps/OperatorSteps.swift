@@ -18,13 +18,13 @@ extension MigrationContext {
     return step
   }
 
-  func leave(_ names: [String], _ states: [MigrationState], isAlive: Bool) -> Step {
+  func leave(_ names: [String], _ states: [MigrationState]) -> Step {
     var step = step(.removeMember, withServers: .removeAPIServer, names, states)
     step.includes = [.removeMember, .resetNode]
     step.isPointOfNoReturn = true
     switch tool {
     case .kubespray:
-      kubespray(&step, leaving: names, isAlive: isAlive)
+      kubespray(&step, leaving: names, states)
       let final = migration.liveVoters(states[0]).first { sides.problem.members[$0].after != nil }
       step.run = (final.map(switchEtcdctl) ?? []) + [requireMembers(states[0])] + step.run
     case .kops: kops(&step, leaving: names)
@@ -75,18 +75,27 @@ extension MigrationContext {
         expect: "SUCCESS for \(listed)"),
     ]
     let join = MachineStage.kubespray(joining: listed)
-    step.run = Shell.manual(join.change, until: "the inventory is changed") + join.commands
+    // kubespray installs no load balancer on a control-plane node.
+    let replaced = sides.members.indices.filter { !isAlive($0) }.map(member)
+    step.run = replaced.filter { names.contains($0.machine) }.flatMap { machine in
+      MachineRebuild(machine: machine, cluster: from).stage(.balancer).map {
+        build($0, on: machine)
+      } ?? []
+    }
+    step.run += Shell.manual(join.change, until: "the inventory is changed") + join.commands
     step.verify = [Check("etcdctl member list -w table", expect: "\(step.after.voters) started")]
     step.ifItFails =
       "an unstarted member counts toward quorum, so run the playbook again or "
       + "remove the member immediately with `etcdctl member remove`"
     step.undo = [
-      removal(names, isAlive: true), "# then remove \(listed) from \"$INVENTORY\"",
+      removal(names), "# then remove \(listed) from \"$INVENTORY\"",
     ]
   }
 
-  private func kubespray(_ step: inout Step, leaving names: [String], isAlive: Bool) {
+  private func kubespray(_ step: inout Step, leaving names: [String], _ states: [MigrationState]) {
     let listed = names.joined(separator: ", ")
+    let last = states[states.count - 1]
+    let dead = present(states[0]).first { !isAlive($0) && !present(last).contains($0) }.map(member)
     step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [
       Check(
@@ -94,10 +103,12 @@ extension MigrationContext {
         expect:
           "\(listed) is not listed first, because kubespray cannot remove the first host of a group. If it is, move "
           + "it down in etcd and kube_control_plane"
-          + (isAlive ? ", and run cluster.yml before this step" : ""))
+          + (dead == nil ? ", and run cluster.yml before this step" : ""))
     ]
     step.run = names.map { "require_not_first \(ShellWord.quoted($0))" }
-    step.run.append(removal(names, isAlive: isAlive))
+    step.run.append(removal(names, dead: dead))
+    // The playbook passes even if no member has that address.
+    if dead != nil { step.run.append(requireMembers(last)) }
     step.run += Shell.manual(
       "remove \(listed) from \"$INVENTORY\"", until: "the inventory is changed")
     if let first = sides.servers.first, names.contains(first.name) {
@@ -111,26 +122,30 @@ extension MigrationContext {
       Self.restartProxiesCommand,
     ]
     // cluster.yml does not rewrite the manifests of existing nodes.
-    if step.before.voters != step.after.voters {
+    if step.before.voters != step.after.voters, listsAllMembers {
       step.run += Shell.manual(
         "on one control-plane node at a time, remove \(listed) from --etcd-servers in "
           + "/etc/kubernetes/manifests/kube-apiserver.yaml", until: "every API server has restarted"
       )
     }
-    step.verify = [
-      Check("etcdctl member list -w table", expect: "\(step.after.voters) started"),
-      self.listed(step.after.voters),
-    ]
+    step.verify =
+      [Check("etcdctl member list -w table", expect: "\(step.after.voters) started")]
+      + self.listed(step.after.voters)
     step.ifItFails =
-      "check `etcdctl member list`, because every voting member listed counts toward quorum. If an API server still lists \(listed), edit its manifest"
+      "check `etcdctl member list`, because every voting member listed counts toward quorum"
+      + (listsAllMembers ? ". If an API server still lists \(listed), edit its manifest" : "")
     step.undo = ["# no direct undo: add the host again as a new one"]
   }
 
-  private func removal(_ names: [String], isAlive: Bool) -> String {
-    let offline = isAlive ? "" : " -e reset_nodes=false -e allow_ungraceful_removal=true"
-    return "ansible-playbook -i \"$INVENTORY\" -b remove-node.yml -e node="
-      + names.map(ShellWord.quoted).joined(separator: ",") + offline
+  /// Returns the playbook run that removes hosts. `dead` is the member of one that does not respond.
+  func removal(_ names: [String], dead: MigrationElement? = nil) -> String {
+    MachineStage.kubespray(
+      removing: names.map(ShellWord.quoted).joined(separator: ","), isAlive: dead == nil,
+      peerAddress: dead.map { EndpointURL.parse($0.peerURL)?.host ?? $0.host })
   }
+
+  /// If kubeadm runs etcd, each API server lists only its own member.
+  private var listsAllMembers: Bool { !from.stated.delegatesEtcdToKubeadm }
 
   /// Restarts the nginx proxy through which each worker reaches the API servers. Its backend list
   /// is written only on the hosts in a run, and read only at startup (docs/operations/nodes.md).
@@ -142,40 +157,50 @@ extension MigrationContext {
   /// new control-plane nodes to the workers' proxies.
   func listMembers(_ state: MigrationState) -> Step {
     let names = migration.serving(state).map { server($0).name }
-    var step = step(.setEtcdServers, names.joined(separator: ", "), state, state)
-    step.includes = [.restartAPIServer]
-    step.duringNote =
-      "the API servers restart one at a time, followed by the nginx proxy on each worker"
+    var step = step(
+      listsAllMembers ? .setEtcdServers : .changeConfig, names.joined(separator: ", "), state, state
+    )
+    step.duringNote = "the nginx proxy on each worker restarts"
     step.precheck = [Check("kubectl get --raw=/readyz", expect: "ok")]
     step.run = [
-      "ansible-playbook -i \"$INVENTORY\" -b upgrade-cluster.yml --limit=etcd,kube_control_plane "
-        + "-e ignore_assert_errors=yes",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
       Self.restartProxiesCommand,
     ]
     step.waitUntil = "every API server is ready and every node is Ready"
     step.timeout = "30m"
-    step.verify = [
-      listed(state.voterCount),
-      Check(
-        "ansible -i \"$INVENTORY\" kube_node -b -m shell -a "
-          + "'grep -h server /etc/nginx/nginx.conf || true'",
-        expect:
-          "each worker lists every control-plane node, including new ones; no output on workers without nginx"
-      ),
-      Check("kubectl get nodes", expect: "every node is Ready"),
-    ]
+    step.verify =
+      listed(state.voterCount) + [
+        Check(
+          "ansible -i \"$INVENTORY\" kube_node -b -m shell -a "
+            + "'grep -h server /etc/nginx/nginx.conf || true'",
+          expect:
+            "each worker lists every control-plane node, including new ones; no output on workers without nginx"
+        ),
+        Check("kubectl get nodes", expect: "every node is Ready"),
+      ]
+    step.typicalDuration = "10 to 30 min"
+    guard listsAllMembers else {
+      step.title = "Update the workers' proxies"
+      step.ifItFails = "run the step again; the workers keep using the other API servers"
+      return step
+    }
+    step.includes = [.restartAPIServer]
+    step.duringNote =
+      "the API servers restart one at a time, followed by the nginx proxy on each worker"
+    step.run.insert(
+      "ansible-playbook -i \"$INVENTORY\" -b upgrade-cluster.yml --limit=etcd,kube_control_plane "
+        + "-e ignore_assert_errors=yes", at: 0)
     step.ifItFails =
       "if an API server does not list every member, edit --etcd-servers in its "
       + "/etc/kubernetes/manifests/kube-apiserver.yaml, one API server at a time"
-    step.typicalDuration = "10 to 30 min"
     return step
   }
 
-  private func listed(_ voters: Int) -> Check {
-    Check(
+  private func listed(_ voters: Int) -> [Check] {
+    let check = Check(
       "kubectl -n kube-system get pods -l component=kube-apiserver -o yaml | grep -e --etcd-servers=",
       expect: "each line lists exactly the \(Words.counted(voters, "voting member"))")
+    return listsAllMembers ? [check] : []
   }
 
   // MARK: kOps

@@ -61,12 +61,12 @@ extension MigrationContext {
 
   func readyz(_ server: MigrationElement) -> Check {
     Check(
-      on(server.host, "curl -sk https://127.0.0.1:\(StandardPort.apiServer)/readyz"), expect: "ok")
+      on(server.host, "curl -sk https://127.0.0.1:\(port(of: server))/readyz"), expect: "ok")
   }
 
   /// Returns a command that fails unless an API server is ready.
   private func requireReady(_ server: MigrationElement) -> String {
-    on(server.host, "curl -fsSk https://127.0.0.1:\(StandardPort.apiServer)/readyz")
+    on(server.host, "curl -fsSk https://127.0.0.1:\(port(of: server))/readyz")
   }
 
   // MARK: Machines
@@ -109,7 +109,7 @@ extension MigrationContext {
     step.ifItFails = "no traffic reaches this API server yet, so fix it or undo the step"
     step.undo =
       isStaticPod
-      ? [on(server.host, "sudo kubeadm reset -f")]
+      ? [resetCommand(server)]
       : [on(server.host, "sudo systemctl disable --now \(components)")]
     step.typicalDuration = "minutes"
     return [step] + backend(.addBackend, index, after)

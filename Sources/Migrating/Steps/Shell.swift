@@ -79,18 +79,20 @@ enum Shell {
     + "{ health=$(etcdctl endpoint health --cluster 2>&1) || "
     + "[ \"$(echo \"$list\" | grep -c .)\" -gt \"$2\" ]; } && "
     + "[ \"$(echo \"$health\" | grep -c 'is healthy')\" -ge \"$2\" ] && return; sleep 1; done; "
+    + "[ -n \"$list\" ] || stop 'etcdctl cannot list the members' || return; "
     + "stop \"etcd must have $1 voting members, $2 of them healthy\"; }"
 
   private static let requireFollower =
     "require_follower() { [ \"$(leads \"$1\")\" = no ] || "
     + "stop \"$1 may still be the etcd leader\"; }"
 
-  /// Line 1 of `--list-hosts` is a heading.
-  private static let requireNotFirst =
+  /// `require_not_first HOST...`. Line 1 of `--list-hosts` is a heading.
+  static let requireNotFirst =
     "require_not_first() { for group in etcd kube_control_plane; do "
     + "first=$(ansible -i \"$INVENTORY\" \"$group\" --list-hosts | awk 'NR == 2 { print $1 }'); "
-    + "[ \"${first:-$1}\" != \"$1\" ] || stop \"$1 must not be the first host of $group\" || return; "
-    + "done; }"
+    + "[ -n \"$first\" ] || stop \"ansible lists no host in $group\" || return; "
+    + "for host; do [ \"$first\" != \"$host\" ] || stop \"$host must not be the first host of $group\" || return; "
+    + "done; done; }"
 
   /// Prints the desired, current and ready replicas. kubectl's table columns vary by version, but
   /// the fields do not.
@@ -99,6 +101,6 @@ enum Shell {
     + "-o jsonpath='{.spec.replicas} {.status.replicas} {.status.readyReplicas}'"
 
   private static let requireReplicas =
-    "require_replicas() { [ \"$(\(replicaCounts))\" = \"$1 $1 $1\" ] || "
+    "require_replicas() { counts=$(\(replicaCounts)) || return; [ \"$counts\" = \"$1 $1 $1\" ] || "
     + "stop \"$KCP must have $1 replicas, all ready\"; }"
 }

@@ -114,7 +114,7 @@ extension MigrationContext {
       ]
       step.undo = ["kubectl annotate machinehealthcheck --all cluster.x-k8s.io/paused-"]
     } else if tool != .kops {
-      let hosts = reachableHosts.map(ShellWord.quoted).joined(separator: " ")
+      let hosts = reachableHosts.map { ShellWord.quoted(sshHost(for: $0)) }.joined(separator: " ")
       let units = "unattended-upgrades.service apt-daily-upgrade.timer"
       func each(_ verb: String) -> String {
         "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units) || true; done"

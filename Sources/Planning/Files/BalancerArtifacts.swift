@@ -89,15 +89,26 @@ extension EmittedCluster {
     "# VIP through your provider's API or announce it with BGP.",
   ]
 
+  /// The checks that a machine must pass to hold the VIP, each with curl's last arguments.
+  private var probes: [(name: String, target: String)] {
+    let proxy = "https://127.0.0.1:\(endpointPort)/"
+    if canReadHealth { return [("apiserver", "-f \(proxy)readyz")] }
+    // Without credentials, any response shows only that the proxy reaches a server.
+    guard hasServerCredentials else { return [("apiserver", proxy)] }
+    // k3s and RKE2 answer before they have joined, and a joining server would then ask itself.
+    let admin = "/var/lib/rancher/\(installerName)/server/tls/client-admin"
+    let own = "https://127.0.0.1:\(StandardPort.apiServer)/readyz"
+    return [("apiserver", "-f --cert \(admin).crt --key \(admin).key \(own)")]
+      + (endpointPort == StandardPort.apiServer ? [] : [("proxy", proxy)])
+  }
+
+  /// Whether the load balancers run on k3s or RKE2 servers, which have a client certificate.
+  var hasServerCredentials: Bool { isOnNodes && (installer == .k3s || installer == .rke2) }
+
   /// The keepalived configs. The first healthy load balancer holds the VIP, and releases it as soon
-  /// as requests through its proxy fail.
+  /// as a check fails.
   var keepalived: [Artifact] {
     guard let shared = virtualIP else { return [] }
-    // The proxy also answers on a node without RKE2, where nothing would accept joins at the VIP.
-    let probes: [(name: String, url: String)] =
-      [(name: "apiserver", url: "\(endpointPort)/readyz")]
-      + (installer == .rke2 && isOnNodes
-        ? [("supervisor", "\(StandardPort.rke2Supervisor)/ping")] : [])
     return balancers.enumerated().map { index, balancer in
       let peers = balancers.filter { $0 != balancer }
       var lines = peers.isEmpty ? [] : Self.keepalivedNote
@@ -106,8 +117,7 @@ extension EmittedCluster {
       for probe in probes {
         lines += [
           "vrrp_script \(probe.name) {",
-          "    script \"/usr/bin/curl -s -k \(canReadHealth ? "-f " : "")-m \(RecommendedTimings.scriptSeconds) -o /dev/null "
-            + "https://127.0.0.1:\(probe.url)\"",
+          "    script \"/usr/bin/curl -s -k -m \(RecommendedTimings.scriptSeconds) -o /dev/null \(probe.target)\"",
           "    interval \(RecommendedTimings.scriptSeconds)",
           "    fall \(RecommendedTimings.checkFailures)",
           "    rise \(RecommendedTimings.checkSuccesses)", "}", "",
@@ -118,7 +128,7 @@ extension EmittedCluster {
         "    interface \(MarkedPlaceholder.interface)  # replace: interface of \(balancer.name)"
       ]
       lines += ["    virtual_router_id 51", "    priority \(max(1, 150 - index))"]
-      lines += ["    advert_int 1"]
+      lines += ["    advert_int 1"] + (hasServerCredentials ? ["    nopreempt"] : [])
       // Unicast peers must have the VIP's address family.
       if !peers.isEmpty, balancers.allSatisfy({ $0.address.isIPv6 == shared.isIPv6 }) {
         lines.append(

@@ -51,7 +51,7 @@ extension EmittedCluster {
       lines += ["cluster:", "  clusterName: \(YAMLText.scalar(request.name))", "  controlPlane:"]
       lines.append("    endpoint: https://\(endpoint.text)\(endpoint.mark)")
       let networks = networkLines(
-        pods: "    podSubnets", services: "    serviceSubnets", asLists: true)
+        pods: "    podSubnets", services: "    serviceSubnets", asLists: true, forcesFamily: true)
       if !networks.isEmpty { lines += ["  network:"] + networks }
       if certificateNames.count > 1 {
         lines +=
@@ -63,9 +63,15 @@ extension EmittedCluster {
         ("etcd", .etcd),
       ] {
         let flags = request.changedTimings(of: component)
-        if !flags.isEmpty {
-          lines += ["  \(key):", "    extraArgs:"] + flags.map { "      \($0): \"\($1)\"" }
+        var settings =
+          flags.isEmpty ? [] : ["    extraArgs:"] + flags.map { "      \($0): \"\($1)\"" }
+        // Otherwise etcd may advertise an address in another network.
+        if component == .etcd, IPAddress.parse(node.address.text) != nil {
+          let subnet = "\(node.address.text)/\(node.address.isIPv6 ? 128 : 32)"
+          settings.append(
+            "    advertisedSubnets: [\"\(subnet)\"]" + EmittedAddress.mark(node.address))
         }
+        if !settings.isEmpty { lines += ["  \(key):"] + settings }
       }
       lines += ["---", "apiVersion: v1alpha1", "kind: HostnameConfig", "auto: \"off\""]
       lines.append("hostname: \(YAMLText.scalar(node.name))")

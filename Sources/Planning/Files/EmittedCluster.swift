@@ -196,9 +196,16 @@ struct EmittedCluster {
     request.settings.serviceRange ?? (hasIPv6Nodes ? "fd00:10:96::/112" : "10.96.0.0/12")
   }
 
-  /// Returns the lines that set the stated networks under an installer's names for them.
-  func networkLines(pods: String, services: String, asLists: Bool = false) -> [String] {
-    [(pods, request.settings.podRange), (services, request.settings.serviceRange)].compactMap {
+  /// Returns the lines that set the stated networks under an installer's names for them. With `forcesFamily`,
+  /// IPv6 nodes get IPv6 networks, because the installer's defaults are always IPv4.
+  func networkLines(
+    pods: String, services: String, asLists: Bool = false, forcesFamily: Bool = false
+  ) -> [String] {
+    let needsBoth = forcesFamily && hasIPv6Nodes
+    return [
+      (pods, request.settings.podRange ?? (needsBoth ? "fd00:10:244::/56" : nil)),
+      (services, needsBoth ? serviceRange : request.settings.serviceRange),
+    ].compactMap {
       key, range in
       range.map {
         "\(key): "

@@ -65,6 +65,7 @@ extension EmittedCluster {
     if tools.contains(.kubeVIP), let virtualIP {
       lines += ["enabled", "controlplane_enabled", "arp_enabled"].map { "kube_vip_\($0): true" }
       lines += ["kube_vip_address: \(virtualIP.markedYAML)", "kube_proxy_strict_arp: true"]
+      if virtualIP.isIPv6 { lines.append("kube_vip_cidr: 128") }
     }
     // kubespray has no variable of its own for the retry period.
     for (name, component) in [

@@ -48,6 +48,9 @@ extension EmittedCluster {
     {
       let vrrpNote =
         " The VIP comes up once an API server is ready. Change virtual_router_id if another cluster on the network uses 51."
+        + (hasServerCredentials
+          ? " The check reads the server's client-admin.key, which an SELinux policy must allow."
+          : "")
       steps.append(
         .init(
           title: "Start the load balancers", machines: balancers,

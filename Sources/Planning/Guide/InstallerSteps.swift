@@ -74,7 +74,7 @@ extension EmittedCluster {
         title: "Create the join credentials", machines: first,
         note: "Copy the token, the hash and the key from the output into kubeadm.yaml on "
           + "\(Words.listed(joining.map(\.name))). The key expires in two hours.",
-        commands: KubeadmNode.printJoinCommand(flags: " --config kubeadm.yaml")),
+        commands: KubeadmNode.printJoinCommand(config: "kubeadm.yaml")),
       Step(
         title: "Join the other nodes, one at a time", machines: joining,
         commands: ["kubeadm join --config kubeadm.yaml"]),

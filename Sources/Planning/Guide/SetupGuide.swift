@@ -64,7 +64,7 @@ struct SetupGuide {
     return [
       names[0].isEmpty
         ? nil
-        : "We have run the steps for \(names[0]) on IPv4, with simulated kubelets and systemd.",
+        : "We have run the steps for \(names[0]) on IPv4 with Debian 12.",
       names[1].isEmpty
         ? nil
         : "We have never run the steps for \(names[1]), so compare them with the upstream manual.",

@@ -39,13 +39,14 @@ extension Damage {
     }
     func dead(_ names: [String]) -> [String] { ["--dead", names.joined(separator: ",")] }
     switch self {
-    case .reported(let error): return error.next
+    case .reported(_, let next): return next
     case .rejectsWrites(.noSpace):
       return "free space in etcd and disarm the alarm: for the steps, \(migrate())"
     case .expiredCertificates: return "renew the expired certificates: for the steps, \(migrate())"
     case .rejectsWrites(.corrupt):
       return
-        "find the corrupt member with `etcdctl alarm list`, then \(migrate(dead(["MEMBER"]))) and `etcdctl alarm disarm`"
+        "find the corrupt member with `\(EtcdQuery.alarms.command(for: tool))`, then \(migrate(dead(["MEMBER"]))) "
+        + "and `\(tool == .talos ? "talosctl etcd" : "etcdctl") alarm disarm`"
     case .rejectsWrites(.split):
       return
         "stop the API servers, save a snapshot of each etcd cluster, and choose the one to keep"
@@ -55,11 +56,12 @@ extension Damage {
     case .noHealthyMember:
       return
         "bring back any etcd machine that is down. Without quorum, a running member is unhealthy too, so add "
-        + "the output of `etcdctl endpoint status -w json` from each member to find those that are up"
+        + "the output of `\(EtcdQuery.memberStatus.command(for: tool))` from each member to find those that are up"
     case .moved(let moved):
       return
         "bring \(moved.node) back at \(moved.oldAddress); if it has to stay at \(moved.newAddress), "
-        + "\(migrate(dead([moved.member]))), then join it again"
+        + migrate(dead([moved.member]))
+        + ([.k3s, .rke2, .talos].contains(tool) ? "" : ", then join it again")
     case .noQuorum(let silent, let needed):
       let some =
         needed >= silent.count

@@ -103,7 +103,7 @@ extension Assessment {
   }
 
   private var reportedError: KnownError? {
-    if case .reported(let error) = damage { error } else { nil }
+    if case .reported(let error, _) = damage { error } else { nil }
   }
 
   /// The blocking webhooks that are down, even if every service is up.

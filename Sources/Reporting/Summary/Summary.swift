@@ -114,7 +114,7 @@ extension Assessment {
       summary.headline = now
       if isEndangered { summary.standing = .fatal }
     }
-    if case .reported(let error) = damage {
+    if case .reported(let error, _) = damage {
       summary.onceFixed = summary.onceFixed ?? summary.headline
       summary.headline = error.meaning
       summary.standing = error.provesOutage || summary.standing == .fatal ? .fatal : .open

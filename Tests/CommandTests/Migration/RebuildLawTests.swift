@@ -4,12 +4,12 @@ import Testing
 
 /// A replacement gets what the README of a new cluster gives the same machine.
 @Suite struct RebuildLawTests {
-  private func plan(_ options: String) throws -> TemporaryDirectory {
+  private func plan(_ options: String, network: String = "10.3.0.") throws -> TemporaryDirectory {
     let directory = try TemporaryDirectory()
     try directory.write(
       "servers.yaml",
-      "vip: 10.3.0.9\nservers:\n"
-        + (1...5).map { "- {name: n\($0), ip: 10.3.0.\($0), rack: r\($0)}\n" }.joined())
+      "vip: '\(network)9'\nservers:\n"
+        + (1...5).map { "- {name: n\($0), ip: '\(network)\($0)', rack: r\($0)}\n" }.joined())
     let result = try Haplan.run(
       ["plan", "servers.yaml", "--output-dir", "out", "--emit"]
         + options.components(separatedBy: " "), cwd: directory.url)
@@ -72,7 +72,7 @@ import Testing
     .slow,
     arguments: [
       "kubeadm,nginx,keepalived", "kubeadm,kube-vip", "rke2,haproxy,keepalived", "talos",
-      "systemd,keepalived",
+      "systemd,keepalived", "kubespray,haproxy,keepalived",
     ])
   func `a repair restores every file of the machine`(tools: String) throws {
     let directory = try plan(tools)
@@ -92,7 +92,8 @@ import Testing
       guard files.contains("kubeadm.yaml") else { continue }
       let config = try String(contentsOf: directory.file("out/n2/kubeadm.yaml"), encoding: .utf8)
       let check = try #require(text.firstRange(of: "ip -o address show to 10.3.0.2"))
-      #expect(text[check.upperBound...].prefix(600).contains("kubeadm reset -f"), "\(dead)")
+      let reset = try #require(text.firstRange(of: "\nkubeadm reset -f"), "\(dead)")
+      #expect(check.upperBound < reset.lowerBound, "\(dead)")
       // The credentials and the endpoint come from the join command.
       for line in config.split(separator: "\n") where !line.contains(/#|apiServerEndpoint/) {
         #expect(text.contains(line), "\(dead): \(line)")
@@ -110,15 +111,56 @@ import Testing
       ("5a1f 900 false", false), ("connection refused", false), ("etcdserver: no leader", true),
     ] {
       let result = try Haplan.shell(
-        "kubectl() { false; }\ntalosctl() { echo \(answer); }\n\(check)", [], cwd: directory.url)
+        "kubectl() { [ $1 = version ]; }\ntalosctl() { echo \(answer); }\n\(check)", [],
+        cwd: directory.url)
       #expect((result.status == 0) == passes, "\(answer): \(result)")
     }
+  }
+
+  @Test(
+    .slow,
+    arguments: [
+      (
+        "talos", "n1/talos.yaml",
+        "podSubnets: [\"fd00:10:244::/56\"]\n    serviceSubnets: [\"fd00:10:96::/112\"]"
+      ),
+      ("kubespray,kube-vip", "group_vars/all.yaml", "kube_vip_cidr: 128"),
+    ])
+  func `IPv6 nodes get IPv6 networks`(options: String, file: String, text: String) throws {
+    let directory = try plan(options, network: "fd00:3::")
+    #expect(try String(contentsOf: directory.file("out/\(file)"), encoding: .utf8).contains(text))
+  }
+
+  @Test(.slow, arguments: ["rke2", "k3s"])
+  func `advice to probe readyz mentions the credentials that a distribution needs`(tool: String)
+    throws
+  {
+    let directory = try plan("\(tool),haproxy,keepalived")
+    let text = try Haplan.run(["what-if", "out", "--fail", "etcd-member=n2"], cwd: directory.url)
+      .stdout
+    #expect(
+      text.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(
+        "only with a client certificate"), "\(text)")
   }
 
   static let generated: [(String, String, String)] = [
     ("rke2,kube-vip --kubernetes-version 1.34", "README.md", "INSTALL_RKE2_CHANNEL=v1.34 "),
     ("rke2,kube-vip --kubernetes-version 1.34.1+rke2r3", "README.md", "VERSION=v1.34.1+rke2r3 "),
-    ("rke2,haproxy,keepalived", "n1/keepalived.conf", "127.0.0.1:9345/ping"),
+    (
+      "rke2,haproxy,keepalived", "n1/keepalived.conf",
+      "rke2/server/tls/client-admin.key https://127.0.0.1:6443/readyz"
+    ),
+    (
+      "k3s,keepalived", "n1/keepalived.conf",
+      " -f --cert /var/lib/rancher/k3s/server/tls/client-admin.crt "
+    ),
+    ("k3s,keepalived", "n1/keepalived.conf", "nopreempt"),
+    (
+      "k3s,haproxy,keepalived --load-balancers 2", "n4/keepalived.conf",
+      "/dev/null https://127.0.0.1:6443/\""
+    ),
+    ("kubeadm,keepalived", "README.md", "keepalived_connect_any=1"),
+    ("talos", "n2/talos.yaml", "advertisedSubnets: [\"10.3.0.2/32\"]"),
     ("k3s,kube-vip", "kube-vip.yaml", "KUBERNETES_SERVICE_HOST, value: \"127.0.0.1\""),
     ("kubeadm,nginx,keepalived", "n1/nginx.conf", "worker_rlimit_nofile 8192;"),
     ("systemd,keepalived", "README.md", "system:kubelet-api-admin"),

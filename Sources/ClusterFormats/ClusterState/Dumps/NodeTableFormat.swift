@@ -320,7 +320,11 @@ extension NodeTableFormat {
     guard let first = members.first else { return nil }
     var part = ClusterFragment(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
-    part.members = members.map { MemberFact(name: $0.name, at: $0.name.span) }
+    part.members = members.map { row in
+      var fact = MemberFact(name: row.name, at: row.name.span)
+      fact.isNamePositional = true
+      return fact
+    }
     // An API server that uses only its local member lists just that one.
     if members.count > 1 { part.memberList = .complete(first.name.span) }
     part.stated.presence.sightings = members.filter(\.isHealthy).map {

@@ -107,7 +107,11 @@ enum StaticPodReader {
       if set.component == .etcd, let directory = set.flag("data-dir")?.text,
         let path = hostPath(of: directory, in: container, pod: pod)
       {
-        current.stated.setups[MachineSetup.unnamed] = MachineSetup(dataDirectory: path)
+        current.stated.ownSetup.dataDirectory = path
+      }
+      for mount in container["volumeMounts"]?.children ?? [] {
+        guard let path = mount.known("mountPath")?.value else { continue }
+        current.stated.ownSetup.hostPaths[path] = hostPath(of: path, in: container, pod: pod)
       }
       own.moveMarksAndMissingFacts(to: &current)
       facts.add(own.problems)

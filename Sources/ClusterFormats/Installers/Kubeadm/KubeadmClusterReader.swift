@@ -56,6 +56,10 @@ struct KubeadmClusterReader {
   private mutating func readComponents() {
     for (key, component) in ClusterSpecReader.componentKeys {
       let settings = facts.mapping(document?[key], key)
+      for volume in settings?["extraVolumes"]?.children ?? [] {
+        guard let mount = volume.known("mountPath") else { continue }
+        part.stated.ownSetup.hostPaths[mount.value] = volume.known("hostPath")?.value
+      }
       if let entry = settings?.entry("extraArgs") {
         addFlags(entry, "\(key).extraArgs", component)
       } else if version < .v1beta1, let entry = document?.entry("\(key)ExtraArgs") {
@@ -82,7 +86,7 @@ struct KubeadmClusterReader {
       entry("external", of: settings) ?? entry("endpoints", of: settings).flatMap { _ in etcd }
     let place = local?.key.span ?? etcd?.key.span ?? anchor
     if let directory = local?.value.known("dataDir") {
-      part.stated.setups[MachineSetup.unnamed] = MachineSetup(dataDirectory: directory.value)
+      part.stated.ownSetup.dataDirectory = directory.value
     }
     if let local, let external {
       part.stated.localAndExternal = (local.key.span, external.key.span)

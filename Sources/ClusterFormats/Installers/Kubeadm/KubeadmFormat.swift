@@ -179,6 +179,7 @@ struct KubeadmReader {
       whole.nodes = current.nodes
       whole.nodesStatedAt = current.nodesStatedAt
       whole.stated.hosts = current.stated.hosts
+      whole.stated.setups = current.stated.setups
       whole.endpoint = current.endpoint
       whole.flagSets = current.flagSets
       current = whole

@@ -59,6 +59,9 @@ extension ClusterFragment {
       facts.fact(registration?["name"], "nodeRegistration.name"),
       at: facts.fact(local?["advertiseAddress"], "\(name).advertiseAddress"),
       in: HostEntry.domains(arguments?["node-labels"] ?? listed))
+    if let node {
+      stated.setups[node, default: MachineSetup()].registration = Self.registration(in: document)
+    }
     // `bindPort` applies only to this node.
     guard let node, let entry = local?.entry("bindPort"), entry.value.int() != 0,
       let port = facts.fact(entry.value, "\(name).bindPort")
@@ -68,6 +71,21 @@ extension ClusterFragment {
         component: .apiServer, machines: .named(node),
         flags: [Flag("secure-port", .text(port.value), in: entry)], style: .derived,
         anchor: port.span, format: .kubeadm))
+  }
+
+  private static func registration(in document: DataNode) -> MachineSetup.Registration {
+    let registration = document["nodeRegistration"]
+    var flags: [String: String] = [:]
+    if let arguments = registration?["kubeletExtraArgs"], arguments.kind == .mapping {
+      for (key, _) in arguments.entries { flags[key.text] = arguments.located(key.text)?.value }
+    } else {
+      for item in registration?["kubeletExtraArgs"]?.children ?? [] {
+        if let name = item.known("name") { flags[name.value] = item.located("value")?.value }
+      }
+    }
+    return MachineSetup.Registration(
+      criSocket: registration?.located("criSocket")?.value,
+      patches: document["patches"]?.located("directory")?.value, kubeletFlags: flags)
   }
 
   /// Adds a node, named after its address if it has no name. Returns the name, or `nil` if the node

@@ -15,6 +15,12 @@ enum PastedEvidence {
     "The connection to the server",
   ]
 
+  fileprivate static let errorWords: Set<String> = [
+    "error", "err", "failed", "failure", "unable", "cannot", "couldn", "fatal", "panic", "refused",
+    "denied", "forbidden", "unauthorized", "unavailable", "exceeded", "timed", "dial", "x509",
+    "etcdserver",
+  ]
+
   /// Adds the evidence to the fragments that were read from the same file.
   static func note(in parts: inout [ClusterFragment], of file: SourceFile) {
     guard let first = parts.firstIndex(where: \.isLive), !file.looksLikeJSON else { return }
@@ -87,5 +93,26 @@ extension SourceFile {
       return KnownError.first(in: text.value).map { Located($0, text.span) }
     }
     return KnownError.all.firstResult { error in found.last { $0.value == error } }
+  }
+
+  /// The last line that reads like an error message, unless other lines show that the text is YAML.
+  package var unknownError: Span? {
+    let recent = lines.suffix(PastedEvidence.maxErrorLines).map(located)
+    let entries = recent.count { line in
+      line.value.split(separator: " ").first?.hasSuffix(":") == true && !Self.isError(line.value)
+    }
+    return entries > 1 ? nil : recent.last { Self.isError($0.value) }?.span
+  }
+
+  /// Go programs join the causes of an error with colons, so its message resembles a YAML mapping.
+  private static func isError(_ line: String) -> Bool {
+    guard line.first?.isWhitespace == false, !line.hasPrefix("#") else { return false }
+    let clauses = line.split(separator: ": ")
+    if clauses.count > 2, clauses[0].contains(" "), !line.hasPrefix("- "), !line.hasPrefix("{") {
+      return true
+    }
+    let words = line.inLowercase.split { !$0.isLetter && !$0.isNumber }
+    return words.count > 2 && (clauses.count > 1 || words.contains("level"))
+      && words.contains { PastedEvidence.errorWords.contains(String($0)) }
   }
 }

@@ -36,6 +36,7 @@ struct ClusterSites {
         var stated = cluster.stated
         stated.site = sites.site(of: cluster)
         stated.site?.paths = all.count == 1 ? options.givenPaths : sites.ownPaths(of: cluster)
+        if all.count == 1 { stated.site?.queryError = list.queryError }
         stated.site?.hasCommands = !options.collectors.commands.isEmpty
         for host in options.collectors.hosts {
           stated.site?.destinations[host.name] = host.destination

@@ -35,7 +35,7 @@ struct ComponentDown: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     if let pasted = cluster.stated.presence.pastedError,
-      view.assessment.damage == .reported(pasted.value)
+      case .reported = view.assessment.damage
     {
       var violation = Violation(pasted.value.meaning, at: pasted.span)
       if pasted.value.provesOutage { violation.grade = Self.outageGrade }

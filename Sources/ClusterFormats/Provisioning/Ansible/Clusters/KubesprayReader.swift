@@ -76,7 +76,7 @@ struct KubesprayReader {
     }),
       !InventoryVariable.isExpression(directory)
     {
-      part.stated.setups[MachineSetup.unnamed] = MachineSetup(dataDirectory: directory)
+      part.stated.ownSetup.dataDirectory = directory
     }
     part.stated.levels = ["region", "zone"]
     facts.moveMarksAndMissingFacts(to: &part)
@@ -266,6 +266,13 @@ struct KubesprayReader {
           fact.mergesDuplicates = true
           if addressed.insert(host.value).inserted { fact.addresses = ownAddresses(of: host) }
           part.stated.hosts.append(fact)
+          // Of several own addresses, the last may be `ansible_host`.
+          if fact.addresses.count > 1, let address = addresses(of: host).first,
+            let login = fact.addresses.last?.value,
+            login == known("ansible_host", of: host.value)?.value
+          {
+            part.stated.setups[address.value, default: MachineSetup()].sshHost = login
+          }
         }
       }
     }
