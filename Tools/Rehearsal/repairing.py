@@ -69,9 +69,10 @@ def custom_node() -> bool:
     operator = repair(cluster, [lost], "plan")
     if operator.stops != [f"restore {ENCRYPTION_CONFIG}", f"restore {PATCHES}"]:
         raise WrongAnswer(f"the join stopped for {operator.stops}")
+    lost.output("systemctl is-active nginx; systemctl is-active keepalived")
     lost.output("grep -q 'patched: rehearsal' /etc/kubernetes/manifests/kube-scheduler.yaml")
     lost.output("grep -q unix:///run/containerd /var/lib/kubelet/kubeadm-flags.env")
-    report("the Secret is encrypted, and m2 has its port, its CRI socket and its patch")
+    report("the Secret is encrypted, and m2 has its port, its CRI socket, its patch and its load balancer")
     return True
 
 

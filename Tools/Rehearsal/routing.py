@@ -21,7 +21,7 @@ print(connection.makefile().read())'"""
 def add_runtime_api(machine: Machine) -> None:
     if (config := machine.files / CONFIG).exists():
         setting = "stats socket /run/haproxy.socket level admin"
-        config.write_text(config.read_text().replace("global\n", f"global\n    {setting}\n"))
+        config.write_text(config.read_text().replace("\nglobal\n", f"\nglobal\n    {setting}\n"))
 
 
 def wait_for_backends(cluster: Cluster, **states: str) -> None:
@@ -80,8 +80,8 @@ def stopped_standby() -> bool:
     cluster = start(DEDICATED, add_runtime_api)
     (holder, standby), ssh = cluster.balancers, cluster.ssh_options
     require(lambda: holds_vip(holder), 60, f"{holder.name} does not hold the VIP")
-    # Nothing shows that these are the only holders of the VIP, so an outage is not certain.
-    reasons = {"incomplete-input"}
+    # The outage is certain only if the input shows that these are the only holders of the VIP.
+    reasons = {"outage", "incomplete-input"}
     for unit in ("keepalived", "haproxy"):
         report(f"{unit} is stopped on {standby.name}")
         standby.output(f"systemctl stop {unit}")

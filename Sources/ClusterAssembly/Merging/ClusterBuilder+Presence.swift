@@ -192,7 +192,7 @@ extension ClusterBuilder {
         .ofEtcd(
           .stalled,
           "no API server renewed its lease in \(LiveQuery.Watch.seconds) s, so \(cause) run "
-            + "`etcdctl alarm list`", at: place)
+            + "`\(EtcdQuery.alarms.command(for: management?.tool))`", at: place)
       ]
     }
     // The lease of an API server that has been down for an hour is garbage-collected.

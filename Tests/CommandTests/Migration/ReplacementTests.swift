@@ -100,6 +100,21 @@ import Testing
     #expect(!text.contains("provider-id"))
   }
 
+  @Test func `a proxy in front of another port is restored, with that port in its backend`() throws
+  {
+    var files = Self.configs()
+    for number in 1...3 {
+      files["n\(number)/nginx.conf"] =
+        "stream {\n  upstream kube-apiserver {\n"
+        + ManagingToolLawTests.rows("    server 10.3.0.§:6444;")
+        + "  }\n  server { listen 8443; proxy_pass kube-apiserver; }\n}\n"
+    }
+    let text = try steps(["--dead", "n2"], files)
+    #expect(
+      text.contains("systemctl restart nginx") && text.contains("add backend 10.3.0.2:6444 "),
+      "\(text)")
+  }
+
   // MARK: Names
 
   private static func manifests() -> [String: String] {

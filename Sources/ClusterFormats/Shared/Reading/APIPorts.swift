@@ -5,7 +5,7 @@ internal import Syntax
 enum APIPorts {
   /// The common API ports other than 6443. Other services use them too, so a name must confirm it.
   private static let alternativePorts: Set<Int> = [
-    443, 5443, 7443, 8443, 9443, 10443, 16443, 60443, 8383,
+    443, 5443, 6444, 7443, 8443, 9443, 10443, 16443, 60443, 8383,
   ]
   /// The ports of other cluster services: OpenShift's machine config server, the RKE2 supervisor,
   /// konnectivity, etcd and HTTP.
