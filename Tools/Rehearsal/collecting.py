@@ -9,7 +9,9 @@ from machine import Machine
 
 # Signs the API server's certificate again, for five days.
 SHORTEN_CERTIFICATE = """cd /etc/kubernetes/pki
-openssl x509 -in apiserver.crt -CA ca.crt -CAkey ca.key -days 5 -out short.crt; mv short.crt apiserver.crt"""
+openssl x509 -x509toreq -in apiserver.crt -key apiserver.key -copy_extensions copy -out short.csr
+openssl x509 -req -in short.csr -copy_extensions copy -CA ca.crt -CAkey ca.key -days 5 -out short.crt
+mv short.crt apiserver.crt"""
 
 
 def lower_quota(machine: Machine) -> None:
