@@ -16,10 +16,15 @@ public struct KnownError: Hashable, Sendable {
   /// Whether the server itself says that it cannot serve. Other errors may be old, or the client's fault.
   public var provesOutage = false
 
+  /// The signs that an error is about another server: kubectl's default without a kubeconfig, the
+  /// metrics add-on, a webhook, a kubelet or a registry.
+  private static let otherServers = [
+    "localhost:8080", "metrics", "failed calling webhook", ":10250", "from daemon", "pull image",
+  ]
+
   /// Returns the first error of the table that a text contains.
   public static func first(in text: String) -> KnownError? {
-    // kubectl tries localhost:8080 if it has no kubeconfig, and an add-on serves the metrics API.
-    guard !text.hasSubstring("localhost:8080"), !text.hasSubstring("metrics") else { return nil }
+    guard !otherServers.contains(where: text.hasSubstring) else { return nil }
     return all.first { $0.messages.contains { text.hasSubstring($0) } }
   }
 

@@ -55,6 +55,9 @@ import Testing
 
   @Test(arguments: [
     "error: You must be logged in to the server (Unauthorized)",
+    "Error from server (InternalError): failed calling webhook \"a.example\": Post \"https://a.b.svc\": EOF",
+    "Error response from daemon: Get \"https://registry.example/v2/\": net/http: TLS handshake timeout",
+    "Error from server: Get \"https://10.3.0.7:10250/logs\": x509: certificate is valid for n7, not 10.3.0.7",
     "Get \"https://10.3.0.9:6443/api\": net/http: request canceled",
     "$ kubectl get nodes\nE0102 10:00:00.1 memcache.go:265] couldn't get the list: tls: bad certificate",
     "{\"level\":\"warn\",\"msg\":\"prober detected unhealthy status\",\"error\":\"no route\"}",

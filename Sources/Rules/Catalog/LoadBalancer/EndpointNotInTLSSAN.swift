@@ -10,7 +10,12 @@ struct EndpointNotInTLSSAN: Rule {
       tls-san. Clients that connect through any other address fail with "x509: certificate is valid \
       for ..., not ...".
       """,
-    remedy: "Add the endpoint's name or address to tls-san on every server, and restart each one.",
+    remedy: """
+      Add the endpoint's name or address to tls-san on every server, and restart each one. With \
+      kubeadm, add it to `apiServer.certSANs` in the kubeadm-config ConfigMap and in your config file. \
+      Then, on one node at a time, move apiserver.crt and apiserver.key aside, run `kubeadm init phase \
+      certs apiserver --config FILE` with that node's address in FILE, and restart the API server.
+      """,
     sources: [
       "docs.k3s.io, Cluster load balancer", "docs.rke2.io, High availability",
       "k3s pkg/cli/server/server.go",
