@@ -71,7 +71,10 @@ extension MigrationContext {
 
   private var etcdctlSetup: [String] {
     let quoted = ShellWord.quoted
-    let snapshot = "SNAPSHOT=/var/lib/etcd/before-migration.db"
+    // The data directory is the only one that etcd's pod can write to and the host can read.
+    let local = endpointMembers.map(member).first(where: \.isStacked)
+    let directory = local.map { MemberSetup(of: $0, in: from, tool: .kubeadm).dataDirectory }
+    let snapshot = "SNAPSHOT=" + quoted((directory ?? "/var/lib/etcd") + "/before-migration.db")
     switch etcdAccess {
     case .described:
       return [

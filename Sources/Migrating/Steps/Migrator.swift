@@ -127,7 +127,11 @@ package struct Migrator {
       if let member = members.first(where: { $0.name == name }) { return member }
       guard !members.isEmpty else { throw MigrationSides.incomplete(cluster, side: "FROM") }
       let known = members.map { cluster.machine(ofMember: $0.name) }.uniqued.joined(separator: ", ")
-      throw Refusal("--dead \(text): no such node or etcd member in FROM (available: \(known))")
+      let hint =
+        cluster.etcd.basis == .stated
+        ? "" : "; add the output of `etcdctl member list` to the input, and pass --merge"
+      throw Refusal(
+        "--dead \(text): no such node or etcd member in FROM (available: \(known))\(hint)")
     }.uniqued(by: \.name)
   }
 

@@ -113,7 +113,7 @@ extension MigrationContext {
       "remove \(listed) from \"$INVENTORY\"", until: "the inventory is changed")
     if let first = sides.servers.first, names.contains(first.name) {
       step.run += [
-        "# replace the address of \(first.name) in `server` with that of the new first control-plane node",
+        "# if `server` has the address of \(first.name), replace it with that of the new first control-plane node",
         "kubectl -n kube-public edit configmap cluster-info",
       ]
     }

@@ -45,6 +45,14 @@ import Testing
 
   private static let failures = [["--dead", "n2"], ["--dead", "n2,n3", "--recover"]]
 
+  @Test func `the snapshot goes into the directory that etcd's pod shares with the host`() throws {
+    let files = Self.configs().mapValues {
+      $0.replacing(
+        "kubernetesVersion:", with: "etcd: {local: {dataDir: /srv/etcd}}\nkubernetesVersion:")
+    }
+    #expect(try steps(["--dead", "n2"], files).contains("SNAPSHOT=/srv/etcd/before-migration.db"))
+  }
+
   private func steps(_ options: [String], _ files: [String: String]) throws -> String {
     try ManagingToolLawTests.run(["migrate", "--merge", ".", "-o", "markdown"] + options, files)
       .output
