@@ -21,6 +21,9 @@ enum Output {
   /// Returns the paths of the inputs, which no result may replace. Few runs need them.
   nonisolated(unsafe) private static var inputPaths: [() -> [String]] = []
 
+  /// The one input that the command may replace, because it rewrites that file in another form.
+  nonisolated(unsafe) static var rewrittenInput: String?
+
   /// Keeps the secrets of these inputs out of all further output, and their files from being replaced.
   static func protect(_ reading: Reading) {
     redactor.learn(reading)
@@ -94,7 +97,7 @@ enum Output {
     _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingDirectory: Bool
   ) throws(ExitStatus) {
     guard let path else { return try printVerbatim(bytes) }
-    if old == nil, System.kind(of: path) == .file,
+    if old == nil, path != rewrittenInput, System.kind(of: path) == .file,
       inputPaths.flatMap({ $0() }).contains(where: { System.areSameFile($0, path) })
     {
       notice("\(path) is an input and was not changed; write the result to another file")

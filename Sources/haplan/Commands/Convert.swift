@@ -31,6 +31,13 @@ struct Convert: ParsableCommand {
     let request = input.request(live)
     let reading = try request.read()
     let converted = Converting(reading)
+    // A description may become a spec in place, but another tool's config would be lost.
+    if output == .yaml, request.options.paths.count == 1, reading.problems.isEmpty,
+      [".yaml", ".yml"].contains(where: request.options.paths[0].hasSuffix),
+      reading.clusters.allSatisfy({ $0.formats == [.haplan] })
+    {
+      Output.rewrittenInput = request.options.paths[0]
+    }
     switch output {
     case .yaml: try Output.deliver(converted.yaml, to: request.outputFile)
     case .json:
