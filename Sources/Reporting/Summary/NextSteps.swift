@@ -189,7 +189,8 @@ struct NextSteps {
     let found = sharedBalancers.uniqued { $0.program?.name ?? $0.name }
     // An installer may bring its own kind.
     let kind = found.first?.kind ?? (entry == nil ? .haproxy : nil)
-    let count = max(1, found.count)
+    let holders = found.count { $0.vip.map { HostName.addressKey($0.value) == address } ?? true }
+    let count = max(1, holders)
     // The address of a single proxy may be its machine's own.
     let vip = count > 1 || found.first?.vip != nil || kind == .kubeVIP ? address : nil
     let isOnNodes = !found.isEmpty && found.allSatisfy { $0.node != nil }
