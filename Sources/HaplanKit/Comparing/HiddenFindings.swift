@@ -25,9 +25,18 @@ struct HiddenFindings {
     let wasSuppressed = base.report.suppressed.contains {
       $0.finding.rule == finding.rule && $0.finding.cluster == before.cluster.name
     }
-    return !wasSuppressed
-      && (hasOtherFigures && reportsOldWeakness(rule.about)
-        || wasSuperseded(rule, finding.severity))
+    guard !wasSuppressed else { return false }
+    return hasOtherFigures && (reportsOldWeakness(rule.about) || wasUnproven(finding))
+      || wasSuperseded(rule, finding.severity)
+  }
+
+  /// Returns whether the base did not meet a requirement either, but could not show that. A single node,
+  /// for example, has no failover time.
+  private func wasUnproven(_ finding: Finding) -> Bool {
+    finding.rule == Catalog.unmetRequirement.name
+      && (base.findings[before.cluster.name] ?? []).contains {
+        $0.category == .requirements && $0.rule != finding.rule && $0.risk.type == finding.risk.type
+      }
   }
 
   /// Returns whether a rule reports single points of failure, all of which the base had too.
