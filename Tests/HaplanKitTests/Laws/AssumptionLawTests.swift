@@ -122,7 +122,13 @@ import Testing
     let path = item.reading.file(cluster.anchor.file)?.path ?? ""
     switch assumption {
     case .nodesFound(let count): _ = taker.take(.passNodeCount(count))
-    case .allEtcdEndpoints: _ = taker.take(.addAPIServerConfig(config: nil))
+    case .allEtcdEndpoints:
+      _ = taker.take(.addAPIServerConfig(config: nil))
+      var files = taker.files
+      files[files.count - 1].text = files[files.count - 1].text.replacing(
+        "--etcd-servers=",
+        with: "--etcd-cafile=/a --etcd-certfile=/b --etcd-keyfile=/c --etcd-servers=")
+      return try LawCase(item.name, files)
     case .etcdTopology(let topology):
       let files = item.files.map {
         (path: $0.path, text: $0.text + (path.hasSuffix($0.path) ? "topology: \(topology)\n" : ""))
