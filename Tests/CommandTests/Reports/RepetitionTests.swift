@@ -50,7 +50,12 @@ import Testing
     let parts = try run("check .").stdout.components(separatedBy: "Next")
     try #require(parts.count == 2, "\(parts)")
     let yaml = parts[1].components(separatedBy: "\n").dropFirst().prefix { !$0.isEmpty }
-    try directory.write(".haplan.yaml", yaml.joined(separator: "\n") + "\n")
+    let pasted = yaml.joined(separator: "\n") + "\n"
+    try directory.write(".haplan.yaml", pasted)
+    #expect(try run("check .").stdout.ranges(of: ": not highly available").count == 2)
+    let own = pasted.replacing("control-planes: 1", with: "control-planes: 3")
+      .replacing("{count: 1}", with: "{count: 2, vip: 192.0.2.10}")
+    try directory.write(".haplan.yaml", own)
     #expect(try run("check .").stdout.ranges(of: ": survives the loss of any 1 machine").count == 2)
   }
 
