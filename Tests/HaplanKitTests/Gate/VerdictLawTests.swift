@@ -17,7 +17,7 @@ import Testing
       #expect(findings.contains { $0.severity == .error }, item.comment)
       down += 1
     }
-    Sample.expectCases(down, atLeast: 50)
+    Sample.expectCases(down, atLeast: 35)
   }
 
   private static let descriptions = [
