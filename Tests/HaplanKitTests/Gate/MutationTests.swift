@@ -10,7 +10,7 @@ import Testing
 /// Measures `diff` as a gate: it stops every harmful edit and passes every harmless one, whatever
 /// other fault the cluster already has.
 @Suite struct MutationTests {
-  /// What the repository has done about its other fault.
+  /// The state of the base's other fault.
   enum Handling: CaseIterable { case standing, suppressed, baselined }
 
   /// A cluster before the edit.

@@ -163,7 +163,7 @@ struct KeyTerms {
   }
 
   /// Returns the key for the control-plane nodes that is one typo away, in the style of `key`. "control"
-  /// and "plane" are no terms by themselves, and a typo can move the boundary between them.
+  /// and "plane" are not terms by themselves, and a typo can move the boundary between them.
   static func correctedControlPlaneKey(_ key: String) -> String? {
     guard (11...24).contains(key.utf8.count), KeyTerms(key) == nil else { return nil }
     let letters = key.inLowercase.filter(\.isLetter)

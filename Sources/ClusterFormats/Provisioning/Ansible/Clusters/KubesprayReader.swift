@@ -266,7 +266,7 @@ struct KubesprayReader {
           fact.mergesDuplicates = true
           if addressed.insert(host.value).inserted { fact.addresses = ownAddresses(of: host) }
           part.stated.hosts.append(fact)
-          // Of several own addresses, the last may be `ansible_host`.
+          // If a host has several addresses, the last one may be `ansible_host`.
           if fact.addresses.count > 1, let address = addresses(of: host).first,
             let login = fact.addresses.last?.value,
             login == known("ansible_host", of: host.value)?.value
