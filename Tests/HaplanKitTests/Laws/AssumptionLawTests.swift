@@ -81,7 +81,7 @@ import Testing
       let other = try LawCase(name, variant)
       #expect(answer(other) == answer(try LawCase(name, files)), other.comment)
     }
-    #expect(variants.count >= 20)
+    Sample.expectCases(variants.count, atLeast: 20)
   }
 
   @Test(arguments: (0..<40 as Range<UInt64>).sampled)
