@@ -30,7 +30,7 @@ let omittedCommandTests =
   : FileManager.default.contentsOfDirectory(
     atPath: Context.packageDirectory + "/Tests/CommandTests"
   )
-  .filter { !["Support", "ManualTests.swift", "ReleasedInterfaceTests.swift"].contains($0) }
+  .filter { !["Support", "Published"].contains($0) }
 
 func module(
   _ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []
