@@ -8,7 +8,7 @@ package enum Listing: Hashable, Sendable {
 
 /// One action that settles a question of a summary. `NextStepLawTests` carries out every kind.
 package enum NextStep: Hashable, Sendable {
-  /// A fact for the user to state, with the values that the input shows, or else those that claim the least.
+  /// A fact for the user to state, with the values that the input shows, or else examples that claim the least.
   package enum Setting: Hashable, Sendable {
     case nodeCount(Int)
     /// The control-plane nodes in the files are all there are, however their number changes.
@@ -18,10 +18,20 @@ package enum NextStep: Hashable, Sendable {
     /// The zone of each control-plane node.
     case nodeZones([String])
     case inventoryGroups([String])
-    case endpoint(String)
+    case endpoint(String, isSeen: Bool)
     /// `domains` has the failure domain of each instance, if that matters.
-    case balancers(LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?)
+    case balancers(
+      LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?, isSeen: Bool)
     case allEtcdEndpoints
+
+    /// Whether the input shows the value. An example is commented out, so that pasting it claims nothing.
+    var isSeen: Bool {
+      switch self {
+      case .foundNodes, .foundBalancers, .inventoryGroups: true
+      case .nodeCount, .nodeZones, .allEtcdEndpoints: false
+      case .endpoint(_, let isSeen), .balancers(_, _, _, _, _, let isSeen): isSeen
+      }
+    }
   }
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.

@@ -5,15 +5,24 @@ internal import Syntax
 extension NextStep {
   /// The step in one line. YAML to paste is in flow style.
   package var text: String {
-    yaml.map { "\(instruction) `\($0.flow)`" } ?? instruction
+    let sentence = instruction(hasComments: false)
+    return yaml.map { "\(sentence) `\($0.flow)`" } ?? sentence
   }
 
   /// The instruction, which the `lines` to paste follow if there are any.
   package var instruction: String {
+    switch self {
+    case .declare(let settings, _), .editSpec(let settings, _, _), .mergeSpec(let settings):
+      instruction(hasComments: !settings.allSatisfy(\.isSeen))
+    default: instruction(hasComments: false)
+    }
+  }
+
+  private func instruction(hasComments: Bool) -> String {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
     }
-    let ending = ", with your own values:"
+    let ending = hasComments ? ", then uncomment and edit the examples:" : ", with your own values:"
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
     case .applyPatch(let arguments, let steps):
@@ -76,7 +85,10 @@ extension NextStep {
     var comments: Set<String?> = []
     let list = PastedYAML.list(
       (items + neighbors).uniqued(by: \.name).map { name, keys in
-        let keys = keys.map { comments.insert($0.comment).inserted ? $0 : Key($0.name, $0.value) }
+        var keys = keys
+        for index in keys.indices where !comments.insert(keys[index].comment).inserted {
+          keys[index].comment = nil
+        }
         return .mapping([Key("name", YAMLText.scalar(name))] + keys)
       })
     return hasSection ? list : .mapping([Key("clusters", list)])
@@ -99,8 +111,11 @@ extension NextStep {
 
   private static func spec(with settings: [Setting]) -> Key {
     let keys = settings.compactMap(\.specKey)
-    let inner = keys.filter(\.isOfControlPlane).map(\.key)
-    let section = inner.isEmpty ? [] : [Key("controlPlane", .mapping(inner))]
+    var inner = keys.filter(\.isOfControlPlane).map(\.key)
+    // A section with only examples is commented out as a whole, because it must not be empty.
+    let isExample = inner.allSatisfy(\.isExample)
+    if isExample { inner = inner.map { Key($0.name, $0.value) } }
+    let section = inner.isEmpty ? [] : [Key("controlPlane", .mapping(inner), isExample: isExample)]
     return Key("spec", .mapping(section + keys.filter { !$0.isOfControlPlane }.map(\.key)))
   }
 }
@@ -109,31 +124,29 @@ extension NextStep.Setting {
   /// The setting as a key of an entry in `.haplan.yaml`, if it has one.
   fileprivate var entryKey: Key? {
     switch self {
-    case .nodeCount(let count):
-      var key = Key("control-planes", "\(count)")
-      key.comment = "Raise this to the real number of control-plane nodes."
-      return key
+    case .nodeCount(let count): return key("control-planes", .value("\(count)"))
     case .foundNodes:
-      var key = Key("control-planes", "found")
-      key.comment = "Use a number if the files do not have every node."
-      return key
-    case .foundBalancers(let vip): return Key("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
+      return key(
+        "control-planes", .value("found"),
+        comment: "Use a number if the files do not have every node.")
+    case .foundBalancers(let vip):
+      return key("load-balancers", .value("{vip: \(YAMLText.scalar(vip))}"))
     case .nodeZones(let zones):
-      var key = Key("control-planes", Self.counts(zones))
-      key.comment = "Replace this with the number of nodes in each of your zones."
-      return key
+      return key(
+        "control-planes", .value(Self.counts(zones)),
+        comment: "Give the number of nodes in each of your zones.")
     case .inventoryGroups(let groups):
       let names = groups.map { YAMLText.scalar($0) }
-      return Key(
-        "control-plane-group", names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]")
-    case .endpoint(let address): return Key("endpoint", YAMLText.scalar(address))
-    case .balancers(_, let count, _, _, let vip):
-      var key = Key("load-balancers", balancerYAML)
-      key.comment =
+      return key(
+        "control-plane-group",
+        .value(names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]"))
+    case .endpoint(let address, _): return key("endpoint", .value(YAMLText.scalar(address)))
+    case .balancers(_, let count, _, _, let vip, _):
+      let comment =
         count == 1 && vip == nil
         ? "Use [] for none, or {count: 2, vip: IP} for a pair."
         : "Use [] if there is no load balancer or VIP."
-      return key
+      return key("load-balancers", balancerYAML, comment: comment)
     case .allEtcdEndpoints: return nil
     }
   }
@@ -141,21 +154,21 @@ extension NextStep.Setting {
   /// The setting as a key of a spec, if it has one, and whether it belongs under `controlPlane`.
   fileprivate var specKey: (key: Key, isOfControlPlane: Bool)? {
     switch self {
-    case .nodeCount, .foundNodes, .foundBalancers, .nodeZones, .inventoryGroups: nil
-    case .endpoint(let address): (Key("endpoint", YAMLText.scalar(address)), true)
-    case .balancers(_, let count, _, _, let vip):
-      (
-        Key(
-          "loadBalancers", balancerYAML,
-          comment: count == 1 && vip == nil ? "For a pair, raise the count and add `vip`." : nil),
-        false
-      )
-    case .allEtcdEndpoints: (Key("etcdEndpoints", "all"), true)
+    case .nodeCount, .foundNodes, .foundBalancers, .nodeZones, .inventoryGroups: return nil
+    case .endpoint(let address, _): return (key("endpoint", .value(YAMLText.scalar(address))), true)
+    case .balancers(_, let count, _, _, let vip, _):
+      let comment = count == 1 && vip == nil ? "For a pair, raise the count and add `vip`." : nil
+      return (key("loadBalancers", balancerYAML, comment: comment), false)
+    case .allEtcdEndpoints: return (key("etcdEndpoints", .value("all")), true)
     }
   }
 
+  private func key(_ name: String, _ value: PastedYAML, comment: String? = nil) -> Key {
+    Key(name, value, comment: comment, isExample: !isSeen)
+  }
+
   private var balancerYAML: PastedYAML {
-    guard case .balancers(let kind, let count, let level, let zones, let vip) = self else {
+    guard case .balancers(let kind, let count, let level, let zones, let vip, _) = self else {
       return .list([])
     }
     let rest = [kind.map { Key("kind", $0.rawValue) }, vip.map { Key("vip", YAMLText.scalar($0)) }]
@@ -196,13 +209,21 @@ private struct Key {
   let name: String
   let value: PastedYAML
   var comment: String?
+  /// Whether the key is commented out in block style.
+  let isExample: Bool
 
-  init(_ name: String, _ value: PastedYAML, comment: String? = nil) {
+  init(_ name: String, _ value: PastedYAML, comment: String? = nil, isExample: Bool = false) {
     self.name = name
     self.value = value
     self.comment = comment
+    self.isExample = isExample
   }
   init(_ name: String, _ text: String) { self.init(name, .value(text)) }
+
+  var lines: [String] {
+    if case .value(let text) = value { return ["\(name): \(text)"] }
+    return ["\(name):"] + value.lines.map { "  " + $0 }
+  }
 }
 
 /// A few lines of YAML that can be written in either style.
@@ -227,10 +248,8 @@ private enum PastedYAML {
     case .list(let items):
       items.flatMap { $0.lines.enumerated().map { ($0 == 0 ? "- " : "  ") + $1 } }
     case .mapping(let keys):
-      keys.flatMap { key -> [String] in
-        let comment = key.comment.map { ["# \($0)"] } ?? []
-        if case .value(let text) = key.value { return comment + ["\(key.name): \(text)"] }
-        return comment + ["\(key.name):"] + key.value.lines.map { "  " + $0 }
+      keys.flatMap { key in
+        (key.comment.map { ["# \($0)"] } ?? []) + key.lines.map { key.isExample ? "# " + $0 : $0 }
       }
     }
   }

@@ -148,7 +148,7 @@ struct NextSteps {
     if evidence.unknown.contains(.endpoint) {
       guard cluster.endpoint == nil || entry != nil && declaration?.endpoint == nil else { return }
       let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
-      return ask(.endpoint(Self.endpoint(at: address)))
+      return ask(.endpoint(Self.endpoint(at: address), isSeen: false))
     }
     let sharesNoVIP = evidence.assumed.contains {
       if case .clientAccess(let gap) = $0 { gap.topic == .vip } else { false }
@@ -165,8 +165,11 @@ struct NextSteps {
     let listener = sharedBalancers.flatMap(\.listenAddresses).firstResult {
       HostPort.parse($0.value)
     }
-    let address = likelyVIP(listener: listener?.host) ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil { ask(.endpoint(Self.endpoint(at: address, port: listener?.port))) }
+    let seen = likelyVIP(listener: listener?.host)
+    let address = seen ?? SharedEndpoint.exampleHost
+    if cluster.endpoint == nil {
+      ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: seen != nil))
+    }
     ask(balancers(at: address))
   }
 
@@ -183,8 +186,7 @@ struct NextSteps {
     (host.hasSubstring(":") ? "[\(host)]" : host) + ":\(port ?? StandardPort.apiServer)"
   }
 
-  /// Returns the load balancers that were found, or else a single one. A step that is pasted unchanged
-  /// must not add redundancy.
+  /// Returns the load balancers that were found, or else a single one as an example.
   private func balancers(at address: String) -> NextStep.Setting {
     let found = sharedBalancers.uniqued { $0.program?.name ?? $0.name }
     // An installer may bring its own kind.
@@ -208,8 +210,9 @@ struct NextSteps {
       return .foundBalancers(vip: vip)
     }
     return .balancers(
-      kind, count: count, level: level, domains: zones, vip: kind?.isSelfHosted == false ? nil : vip
-    )
+      kind, count: count, level: level, domains: zones,
+      vip: kind?.isSelfHosted == false ? nil : vip,
+      isSeen: !found.isEmpty && zones == nil && vip != SharedEndpoint.exampleHost)
   }
 
   // MARK: Failure domains

@@ -52,9 +52,10 @@ import Testing
     let yaml = parts[1].components(separatedBy: "\n").dropFirst().prefix { !$0.isEmpty }
     let pasted = yaml.joined(separator: "\n") + "\n"
     try directory.write(".haplan.yaml", pasted)
-    #expect(try run("check .").stdout.ranges(of: ": not highly available").count == 2)
-    let own = pasted.replacing("control-planes: 1", with: "control-planes: 3")
-      .replacing("{count: 1}", with: "{count: 2, vip: 192.0.2.10}")
+    #expect(try run("check .").stdout.ranges(of: ": fault tolerance unknown").count == 2)
+    let own = pasted.replacing("# control-planes: 1", with: "control-planes: 3")
+      .replacing(
+        "# load-balancers: {count: 1}", with: "load-balancers: {count: 2, vip: 192.0.2.10}")
     try directory.write(".haplan.yaml", own)
     #expect(try run("check .").stdout.ranges(of: ": survives the loss of any 1 machine").count == 2)
   }

@@ -156,7 +156,7 @@ import Testing
     Sample.expectCases(compared, atLeast: 190)
   }
 
-  @Test func `a declaration that is pasted unchanged adds no redundancy`() throws {
+  @Test func `a declaration that is pasted unchanged adds no machine and no zone`() throws {
     func counts(_ cluster: Cluster) -> [Int] {
       let shared = cluster.balancers.filter { $0.kind != .nodeLocal && $0.node == nil }
       let zones = cluster.places.filter { $0.level == "zone" }.flatMap(\.names)
@@ -173,14 +173,20 @@ import Testing
         case .declare, .editSpec, .mergeSpec: break
         default: continue
         }
-        var taker = StepTaker(item, cluster, options: Options())
-        guard taker.take(step),
-          let after = try LawCase(item.name, taker.files, options: taker.options).cluster
-        else { continue }
-        #expect(
-          zip(counts(cluster), counts(after)).allSatisfy { $1 <= max(1, $0) },
-          "\(step.lines) \(item.comment)")
-        pasted += 1
+        for usingExamples in [false, true] {
+          // Lines for a spec are merged into its sections, so they cannot be pasted as they are.
+          if !usingExamples { guard case .declare = step else { continue } }
+          var taker = StepTaker(item, cluster, options: Options())
+          guard taker.take(step, usingExamples: usingExamples),
+            let after = try LawCase(item.name, taker.files, options: taker.options).cluster
+          else { continue }
+          // An example has one of each.
+          let least = usingExamples ? 1 : 0
+          #expect(
+            zip(counts(cluster), counts(after)).allSatisfy { $1 <= max(least, $0) },
+            "\(step.lines) \(item.comment)")
+          pasted += 1
+        }
       }
     }
     Sample.expectCases(pasted, atLeast: 100)

@@ -16,8 +16,11 @@ struct StepTaker {
   }
 
   /// Takes a step. Returns `false` if it needs something that only the real cluster could give.
-  mutating func take(_ step: NextStep) -> Bool {
-    let pasted = step.lines.joined(separator: "\n") + "\n"
+  mutating func take(_ step: NextStep, usingExamples: Bool = true) -> Bool {
+    let lines = step.lines.map { line in
+      usingExamples ? line.replacing(/^( *)# (?=[a-z ])/) { $0.1 } : line
+    }
+    let pasted = lines.joined(separator: "\n") + "\n"
     switch step {
     case .editStarterSpec:
       edit(item.reading.file(cluster.anchor.file)?.path ?? "") {
@@ -265,7 +268,7 @@ extension NextStep {
   func withTypicalValues(for cluster: Cluster) -> NextStep {
     func typical(_ settings: [Setting]) -> [Setting] {
       let endpoints =
-        settings.compactMap { if case .endpoint(let address) = $0 { address } else { nil } }
+        settings.compactMap { if case .endpoint(let address, _) = $0 { address } else { nil } }
         + [cluster.stated.endpointAddress?.value, cluster.endpoint?.value].compactMap(\.self)
       let address = endpoints.compactMap { HostPort.parse($0)?.host }.first {
         IPAddress.parse($0) != nil
@@ -273,10 +276,10 @@ extension NextStep {
       return settings.map { setting in
         switch setting {
         case .nodeCount(let count): return .nodeCount(max(3, count))
-        case .balancers(let kind, 1, let level, let domains, let vip):
+        case .balancers(let kind, 1, let level, let domains, let vip, _):
           return .balancers(
             kind, count: 2, level: level, domains: domains.map { $0 + ["other"] },
-            vip: kind?.isSelfHosted == false ? nil : vip ?? address ?? "192.0.2.10")
+            vip: kind?.isSelfHosted == false ? nil : vip ?? address ?? "192.0.2.10", isSeen: false)
         default: return setting
         }
       }

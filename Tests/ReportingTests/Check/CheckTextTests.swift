@@ -36,12 +36,12 @@ import Testing
 
         ? prod: etcd and the API servers survive the loss of any 1 machine
             Unknown     how clients reach the API (no load balancer or VIP was found)
-            Next        merge into the spec, with your own values:
+            Next        merge into the spec, then uncomment and edit the examples:
                           spec:
-                            controlPlane:
-                              endpoint: 192.0.2.10:6443
+                            # controlPlane:
+                            #   endpoint: 192.0.2.10:6443
                             # For a pair, raise the count and add `vip`.
-                            loadBalancers: {count: 1, kind: haproxy}
+                            # loadBalancers: {count: 1, kind: haproxy}
 
         failed: 1 error in 1 file
 
