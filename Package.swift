@@ -21,9 +21,8 @@ let productSettings =
   settings + (isOptimizedTest ? [.unsafeFlags(["-assert-config", "Debug"])] : [])
 let testSettings = settings + (isOptimizedTest ? [.unsafeFlags(["-Onone"])] : [])
 
-/// Most command tests need other programs, and they are a third of all test code. Only
-/// `bin/test --all` and `bin/test --filter` compile more than the tests of the manual and of the
-/// released interface.
+/// Most command tests need other programs, and they are a third of all test code. Plain
+/// `bin/test` compiles only those in `Published`, which test the manual and the released interface.
 let omittedCommandTests =
   try Context.environment["HAPLAN_SLOW_TESTS"] != nil
   ? ["Fixtures"]
@@ -166,3 +165,8 @@ let package = Package(
   ],
   swiftLanguageModes: [.v6]
 )
+
+// `bin/test --filter` names the test targets that the filter may match, so that no other is compiled.
+if let wanted = Context.environment["HAPLAN_TEST_TARGETS"]?.split(whereSeparator: \.isWhitespace) {
+  package.targets.removeAll { $0.isTest && !wanted.contains($0.name[...]) }
+}
