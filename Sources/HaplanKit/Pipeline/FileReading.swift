@@ -157,141 +157,91 @@ struct FileReading: Sendable {
     return merged ?? reading(nil)
   }
 
-  /// Reads one input. Which issues count as problems depends on whether the user named the file.
+  /// Reads one input, and applies the decision of `FileRules` to it.
   private static func read(
     _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, use: Declarations.Use? = nil,
     groups: DeclaredGroups? = nil, companions: any Companions
   ) -> FileReading {
+    let file = ExaminedFile(
+      input, isStrict: isStrict, isFront: isFront, use: use, groups: groups, companions: companions)
     var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
-    let isNamed = input.origin == .named || isStrict
-    if let problem = unreadableProblem(input.file) {
-      // A few invalid bytes must not hide a file that is clearly config.
-      if isNamed || Formats.isCertain(FormatInput(input.file)) {
-        reading.problems = [problem]
-        reading.status = .read
-      }
-      return reading
-    }
-    if !isNamed, isSavedReport(input.file) { return reading }
-    let formatInput = FormatInput(input.file, companions: companions)
-    // A file that is listed under `clusters` is as authoritative as one passed by name.
-    let root = use?.isListed == true ? nil : input.origin.root.map { use?.directory ?? $0 }
-    formatInput.isNamed = root == nil
-    if !isNamed, input.file.name == "Vagrantfile" {
-      if PathClassifier.isSample(input.file.path, below: root ?? ".") { reading.limit = .sample }
-      reading.unsupportedReason = UnsupportedConfig.reason(for: formatInput)
-      return reading
-    }
-    formatInput.domainKeys = input.configuration?.domains ?? [:]
-    var result =
-      groups.map { AnsibleInventoryFormat.read(formatInput, groups: $0) }
-      ?? Formats.read(formatInput)
-    if formatInput.isPage, isFront || root == nil {
-      result = readPage(formatInput, result, isFront: isFront)
-    }
-    result.checkMachineNames()
-    if !formatInput.isPage { result.markGeneratedPlaceholders(in: input.file) }
-    // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
-    if result.isRecognized || !result.problems.isEmpty, let wrong = encodingProblem(in: input.file),
-      !result.problems.isEmpty || formatInput.outline.hasObjects && Formats.isCertain(formatInput)
-    {
-      result.problems = [wrong]
-    }
-    let encrypted = encryptedLocation(formatInput, result)
-    if let encrypted {
-      result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
-    }
-    if result.isRecognized, !isNamed, result.template == nil {
-      result.template = template(formatInput, result)
-    }
-    reading.limit = authorityLimit(of: formatInput, result, root: root)
-    // A blank form is an example, but its problems stand if nothing else describes a cluster.
-    let isForm =
-      root != nil && !isNamed && result.template == nil
-      && BlankForm.matches(input.file, result.problems)
-    if isForm { reading.limit = min(reading.limit, .sample) }
-    if result.template != nil { result.parts = result.parts.map(\.unrendered) }
-    for index in result.parts.indices {
-      result.parts[index].provenance.lower(to: result.template == nil ? reading.limit : .template)
-    }
-    reading.documents = result.parts.map {
-      Document($0, path: input.file.path, root: input.origin.root, file: input.file.id)
-    }
-    if !isNamed, !result.isRecognized {
-      reading.unsupportedReason = UnsupportedConfig.reason(for: formatInput)
-    }
-    reading.notes = result.notes
-    reading.outcomes = result.outcomes
-    reading.isOwnFormat = result.isOwnFormat
-    reading.readWith = formatInput.readWith
-    let found = ObjectReader(formatInput)
-    (reading.objects, reading.objectProblems) = (found.objects, found.problems)
-    reading.clients = ClientReader.clients(
-      in: formatInput, startsServer: result.parts.contains { $0.format == .k3s })
-    reading.recordProblems(result, of: formatInput, isNamed: isNamed, isEncrypted: encrypted != nil)
-    if reading.clients.count > ClientReader.maxClients, let last = reading.clients.popLast() {
-      let message = "more than \(ClientReader.maxClients) API clients; the rest were skipped"
-      reading.problems.append(InputProblem(message, last.servers.first?.span))
+    switch FileRules.decision(for: file) {
+    case .ignored: break
+    case .unreadable(let problem):
+      reading.problems = [problem]
       reading.status = .read
+    case .notEvaluated(let reason):
+      if PathClassifier.isSample(input.file.path, below: file.root ?? ".") {
+        reading.limit = .sample
+      }
+      reading.unsupportedReason = reason
+    case .parsed(let use):
+      reading.addContent(of: file)
+      reading.apply(use, to: file.input)
+      reading.limitClients()
     }
     return reading
   }
 
-  /// Adds the facts of a documentation page to `result`. `isFront` marks the top-level README.
-  private static func readPage(_ input: FormatInput, _ result: ReadResult, isFront: Bool)
-    -> ReadResult
-  {
-    var page = Formats.readPage(input, result)
-    guard isFront else { return page }
-    // Commands alone are only a how-to, and an outage shown in a README may be long over.
-    page.parts.removeAll { part in
-      let isHowTo = !result.isRecognized && !part.isLive && !part.isWhole
-      return isHowTo || part.nodes.contains { Placeholder.isUnknown($0.name) }
+  /// Adds what the formats have found, with the authority that the file deserves.
+  private mutating func addContent(of examined: ExaminedFile) {
+    let result = examined.result
+    limit = Self.authorityLimit(of: examined.input, result, root: examined.root)
+    if examined.isBlankForm { limit = min(limit, .sample) }
+    documents = result.parts.map { [file, origin, limit] part in
+      var part = result.template == nil ? part : part.unrendered
+      part.provenance.lower(to: result.template == nil ? limit : .template)
+      return Document(part, path: file.path, root: origin.root, file: file.id)
     }
-    for index in page.parts.indices { page.parts[index].stated.outages = nil }
-    return page
-  }
-
-  /// Returns the location at which sops encryption kept a file from being read, if any.
-  private static func encryptedLocation(_ input: FormatInput, _ result: ReadResult) -> Span? {
-    guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
-    if result.parts.isEmpty { return input.file.span.emptyStart }
-    return result.problems.compactMap(\.span).first { isEncrypted($0, in: input.file) }
-  }
-
-  /// Records the problems of a result. A template or an unsupported file is a problem only if the
-  /// user named it.
-  private mutating func recordProblems(
-    _ result: ReadResult, of input: FormatInput, isNamed: Bool, isEncrypted: Bool
-  ) {
-    if result.isRecognized || isNamed {
+    if result.isRecognized || examined.isNamed {
       problems = result.problems
-      if result.isRecognized { status = .read }
+    } else {
+      unsupportedReason = UnsupportedConfig.reason(for: examined.input)
     }
-    if limit == .sample, !isNamed { demotePlaceholderProblems() }
-    if let template = result.template {
-      if isNamed {
-        status = .read
-        // Any other problem may disappear once the template is rendered.
-        problems = [template]
-      } else {
-        status = .skipped(isEncrypted ? .encrypted : .template)
-        if isEncrypted { notes = [] } else { unrendered = documents }
-        documents = []
-        problems = []
-      }
-    } else if !result.isRecognized, isNamed {
-      let error = Self.problemOfPastedError(input)
-      let problem = error == nil ? Self.problemOfUnsupported(input) : nil
-      status = .unsupported(isWellFormed: problem == nil)
+    notes = result.notes
+    outcomes = result.outcomes
+    isOwnFormat = result.isOwnFormat
+    readWith = examined.input.readWith
+    let found = ObjectReader(examined.input)
+    objects = found.objects
+    objectProblems = found.problems
+    clients = ClientReader.clients(
+      in: examined.input, startsServer: result.parts.contains { $0.format == .k3s })
+    if limit == .sample, !examined.isNamed { demotePlaceholderProblems() }
+  }
+
+  private mutating func apply(_ use: FileDecision.Use, to input: FormatInput) {
+    switch use {
+    case .unrelated: break
+    case .read: status = .read
+    case .rejected(let problem):
+      status = .read
+      problems = [problem]
+    case .skipped(let rule):
+      status = .skipped(rule)
+      if rule == .encrypted { notes = [] } else { unrendered = documents }
+      documents = []
+      problems = []
+    case .pastedError(let error):
+      status = .unsupported(isWellFormed: true)
+      hasNextStep = true
+      problems = [error]
+    case .unsupported:
+      let problem = Self.problemOfUnsupported(input)
       let hint = problem == nil ? DescriptionFormat.nearMiss(in: input) : nil
-      hasNextStep = hint != nil || error != nil
-      if error != nil { problems = [] }
+      status = .unsupported(isWellFormed: problem == nil)
+      hasNextStep = hint != nil
       problems.append(
-        error ?? problem ?? hint
-          ?? InputProblem(
-            "not a supported control-plane config format", file.span.emptyStart))
+        problem ?? hint
+          ?? InputProblem("not a supported control-plane config format", file.span.emptyStart))
     }
+  }
+
+  private mutating func limitClients() {
+    guard clients.count > ClientReader.maxClients, let last = clients.popLast() else { return }
+    let message = "more than \(ClientReader.maxClients) API clients; the rest were skipped"
+    problems.append(InputProblem(message, last.servers.first?.span))
+    status = .read
   }
 
   /// An example is meant to be filled in, so a syntax error on a line with a placeholder is a note.
@@ -305,47 +255,4 @@ struct FileReading: Sendable {
     }
     if problems.count < count { notes.append("this example has placeholders to fill in") }
   }
-
-  /// Returns whether a file is saved output of `haplan check`, whose excerpts are not config.
-  private static func isSavedReport(_ file: SourceFile) -> Bool {
-    ["error[", "warning[", "note["].contains { file.bytes.starts(with: $0.utf8) }
-      && ByteSearch.contains(" --> ", in: file.bytes)
-  }
-
-  /// Returns whether the line at a location has a value that sops encrypted.
-  private static func isEncrypted(_ place: Span, in file: SourceFile) -> Bool {
-    let start = min(Int(place.start), file.bytes.count)
-    let first = file.bytes[..<start].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
-    let line = Array(file.bytes[first...].prefix { $0 != 0x0A })
-    return ByteSearch.contains("ENC[AES256_GCM", in: line)
-  }
-
-  /// Returns a problem if a scanned file is a template, based on its path or on a syntax error at a
-  /// template expression.
-  private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
-    let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
-    let place =
-      TemplateScan.isName(input.file.name) || isInHelmChart(input.file.path)
-        || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
-      ? input.file.span.emptyStart
-      : result.problems.compactMap(\.span).compactMap {
-        TemplateScan.line(of: $0, in: input.file)
-      }.first
-    return place.map { InputProblem("this file is a template; render it first", $0) }
-  }
-
-  /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a
-  /// template.
-  private static func isInHelmChart(_ path: String) -> Bool {
-    let directories = PathName.ancestorDirectories(from: PathName.directory(of: path) ?? ".")
-    guard let directory = directories.first(where: { PathName.base($0) == "templates" }) else {
-      return false
-    }
-    return System.kind(of: "\(PathName.directory(of: directory) ?? ".")/Chart.yaml") == .file
-  }
-}
-
-extension Span {
-  /// The empty span at the start of this one.
-  fileprivate var emptyStart: Span { Span(file, Int(start), Int(start)) }
 }
