@@ -37,7 +37,7 @@ struct InputOptions: ParsableArguments {
     help: """
       Files, directories (scanned recursively), - for standard input, or live: or live:CONTEXT for \
       a running cluster. (default: \
-      \(Plugin.isActive ? "live:" : "the current directory, or live: for status and can-drain"))
+      \(Plugin.isActive ? "live:" : "none for plan, live: for status and can-drain, otherwise the current directory"))
       """, completion: .file())
   var paths: [String] = []
 

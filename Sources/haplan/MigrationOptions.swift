@@ -6,7 +6,7 @@ import Migrating
 struct MigrationOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Node, etcd member or address that is gone for good. Without TO, it is replaced. Comma-separated or repeated.",
+      "Node, etcd member or address that is gone for good. Without a target cluster, it is replaced. Comma-separated or repeated.",
       valueName: "name"))
   var dead: [String] = []
 

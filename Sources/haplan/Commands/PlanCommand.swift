@@ -39,7 +39,7 @@ struct PlanCommand: ParsableCommand {
         haplan plan --from cluster.yaml --fewest-changes --survive '1 zone' -o text
         haplan plan design.yaml --as-written --emit k3s --output-folder prod
 
-      The input is a server list, a PlanRequest or a cluster, and has no default.
+      The input is a server list, a PlanRequest or a cluster. Without one, the options are the request.
 
       SERVER LIST (also JSON, CSV or an Ansible inventory)
         vip: 10.0.0.5
@@ -51,7 +51,7 @@ struct PlanCommand: ParsableCommand {
 
   @Option(
     help: """
-      Existing cluster. Text and JSON output include the steps to migrate from it. Without a FILE, \
+      Existing cluster. Text and JSON output include the steps to migrate from it. Without an input, \
       its zones and requirements are used.
       """, completion: .file())
   var from: String?
@@ -63,7 +63,7 @@ struct PlanCommand: ParsableCommand {
       """)
   var fewestChanges = false
 
-  @ArgumentParser.Flag(help: "Keep the cluster in FILE as it is, to --emit an existing design.")
+  @ArgumentParser.Flag(help: "Keep the input cluster as it is, to --emit an existing design.")
   var asWritten = false
 
   @Option(
