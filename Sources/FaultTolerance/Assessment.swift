@@ -38,6 +38,8 @@ package final class Assessment {
   package private(set) lazy var supposed = cluster.supposed().map {
     Assessment($0, without: gone, rules: rules)
   }
+  /// The tolerance of `supposed`, if clusters of this shape share it. Otherwise ask `supposed` itself.
+  package private(set) lazy var typicalTolerance = findTypicalTolerance()
   /// Whether the rules report an error for an outage, before any is suppressed. If they do not, the
   /// evidence is too weak for the verdict too. Ask only about a cluster that is down.
   package private(set) lazy var isOutageProven = rules?.provesOutage(self) ?? true

@@ -31,8 +31,10 @@ package struct ImprovementGoals: Sendable {
   package var isOnlyMemberCount: Bool { unmet.isEmpty && unavailability == nil }
 
   /// Returns whether the goals allow this number of voting members.
-  func allows(voters: Int) -> Bool {
-    oddMemberCounts.map { $0.contains(voters) && !voters.isMultiple(of: 2) } ?? true
+  func allows(voters: Int) -> Bool { Self.allows(voters: voters, oddCounts: oddMemberCounts) }
+
+  static func allows(voters: Int, oddCounts: ClosedRange<Int>?) -> Bool {
+    oddCounts.map { $0.contains(voters) && !voters.isMultiple(of: 2) } ?? true
   }
 
   /// All conditions that must hold after the changes.

@@ -101,23 +101,21 @@ struct ImprovementSearch: Sendable {
     let endpointType = other == nil ? endpointMachineType : nil
     let most = other.map { mayAddDomains ? $0.count + 1 : Self.maxChanges } ?? Self.maxChanges
     for count in 0...most {
-      for draft in drafts(count, &spreads) {
-        guard assessed < (other == nil ? Self.mostAssessed : Self.mostBeside) else {
-          isComplete = false
-          return nil
+      // Those with more changes to settings come first, because they are less work.
+      for settingCount in (0...count).reversed() {
+        for draft in drafts(count, settingCount: settingCount, &spreads) {
+          guard assessed < (other == nil ? Self.mostAssessed : Self.mostBeside) else {
+            isComplete = false
+            return nil
+          }
+          if let endpointType, keepsEndpoint(draft, onMachineOfType: endpointType) { continue }
+          let changes = draft.changes(to: layout)
+          if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
+          assessed += 1
+          guard let option = option(changes), other == nil || isMinimal(option) else { continue }
+          isComplete = isComplete && spreads.isComplete
+          return option
         }
-        if let endpointType, keepsEndpoint(draft, onMachineOfType: endpointType) { continue }
-        let isRemoval = { (change: TopologyChange) in
-          if case .forget = change { true } else { false }
-        }
-        let changes =
-          draft.settings.filter(isRemoval) + ChangeList(layout, draft.spread).changes
-          + draft.settings.filter { !isRemoval($0) }
-        if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
-        assessed += 1
-        guard let option = option(changes), other == nil || isMinimal(option) else { continue }
-        isComplete = isComplete && spreads.isComplete
-        return option
       }
       if !spreads.isComplete { break }
     }
@@ -129,10 +127,12 @@ struct ImprovementSearch: Sendable {
     let settings: [TopologyChange]
     let spread: Spread
 
-    func precedes(_ other: Draft) -> Bool {
-      settings.count == other.settings.count
-        ? spread.rank.lexicographicallyPrecedes(other.spread.rank)
-        : settings.count > other.settings.count
+    func changes(to layout: MachineLayout) -> [TopologyChange] {
+      func isRemoval(_ change: TopologyChange) -> Bool {
+        if case .forget = change { true } else { false }
+      }
+      return settings.filter(isRemoval) + ChangeList(layout, spread).changes
+        + settings.filter { !isRemoval($0) }
     }
   }
 
@@ -154,24 +154,24 @@ struct ImprovementSearch: Sendable {
         >= layout.machines.count { $0.type == layout.types[type] }
   }
 
-  /// Returns the candidates with `count` changes that pass the counting test. Those with more
-  /// changes to settings come first, because they are less work.
-  private func drafts(_ count: Int, _ spreads: inout SpreadSearch) -> [Draft] {
+  /// Returns the candidates that pass the counting test, best first. They have `count` changes, of
+  /// which `settingCount` are to settings.
+  private func drafts(_ count: Int, settingCount: Int, _ spreads: inout SpreadSearch) -> [Draft] {
     var drafts: [Draft] = []
     let forgotten = layout.gone.map { layout.cluster.etcd.members[$0].name }
-    for set in 0..<(1 << settings.count) where set.nonzeroBitCount <= count {
-      let chosen = settings.indices.filter { set >> $0 & 1 == 1 }.map { settings[$0] }
-      for gone in 0...min(forgotten.count, count - chosen.count) {
-        let all = chosen + forgotten.prefix(gone).map { .forget(member: $0) }
-        // etcd rejects a new member while a voting member is unreachable.
-        guard gone == forgotten.count || all.count == count else { continue }
-        drafts += spreads.spreads(
-          changes: count - all.count, gone: forgotten.count - gone
-        ).map { Draft(settings: all, spread: $0) }
-      }
+    for set in 0..<(1 << settings.count) {
+      let gone = settingCount - set.nonzeroBitCount
+      // etcd rejects a new member while a voting member is unreachable.
+      guard (0...forgotten.count).contains(gone), gone == forgotten.count || settingCount == count
+      else { continue }
+      let all =
+        settings.indices.filter { set >> $0 & 1 == 1 }.map { settings[$0] }
+        + forgotten.prefix(gone).map { .forget(member: $0) }
+      drafts += spreads.spreads(changes: count - settingCount, gone: forgotten.count - gone)
+        .map { Draft(settings: all, spread: $0) }
     }
-    guard settings.count + forgotten.count > 0 else { return drafts }
-    return drafts.sorted { $0.precedes($1) }
+    guard settingCount > 0 else { return drafts }
+    return drafts.sorted { $0.spread.rank.lexicographicallyPrecedes($1.spread.rank) }
   }
 
   /// Returns the actions and machine kinds of the changes, without names.

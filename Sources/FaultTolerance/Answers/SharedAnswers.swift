@@ -1,7 +1,8 @@
 internal import Reliability
 internal import Synchronization
 
-/// The engine's answers for one shape of cluster, shared by all clusters of that shape.
+/// The engine's answers for one shape of cluster, shared by all clusters of that shape: the tolerances,
+/// the failures that break a requirement, the typical topology, and the distributions that advice tries.
 ///
 /// Clusters that differ only in names, addresses and harmless flags have equal formulas. Answers
 /// refer to base events by number, so each cluster translates them to its own names.
@@ -57,5 +58,50 @@ final class SharedAnswers: Sendable {
     let answer = compute()
     witnesses.withLock { $0[query] = answer }
     return answer
+  }
+}
+
+// A typical topology and the search for advice come before the formulas, so they have shapes of their own.
+extension SharedAnswers {
+  private static let suppositions = Mutex<[SuppositionShape: TypicalTolerance?]>([:])
+
+  /// Returns the tolerance of a typical topology, and calls `compute` if no cluster has done so.
+  static func typicalTolerance(of shape: SuppositionShape, compute: () -> TypicalTolerance?)
+    -> TypicalTolerance?
+  {
+    if let known = suppositions.withLock({ $0[shape] }) { return known }
+    let answer = compute()
+    suppositions.withLock { suppositions in
+      if suppositions.count >= maxShapes { suppositions.removeAll() }
+      suppositions[shape] = .some(answer)
+    }
+    return answer
+  }
+
+  struct SpreadQuery: Hashable {
+    let shape: SpreadSearch.Shape
+    let changes: Int
+    let gone: Int
+  }
+
+  typealias SpreadResult = (spreads: [Spread], steps: Int)
+
+  /// The most search steps whose results are kept, which bounds their memory.
+  private static let maxSharedSteps = 100_000
+  private static let searches = Mutex<(results: [SpreadQuery: SpreadResult], steps: Int)>(([:], 0))
+
+  /// Returns the result of a search that another cluster has finished, if there is one.
+  static func spreads(for query: SpreadQuery) -> SpreadResult? {
+    searches.withLock { $0.results[query] }
+  }
+
+  /// Keeps the result of a finished search.
+  static func share(_ spreads: [Spread], steps: Int, for query: SpreadQuery) {
+    guard steps <= maxSharedSteps else { return }
+    searches.withLock { searches in
+      if searches.steps + steps > maxSharedSteps { searches = ([:], 0) }
+      searches.results[query] = (spreads, steps)
+      searches.steps += steps
+    }
   }
 }

@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import Synchronization
 
 /// An assessment's link to the rules, which are defined in a later module.
 package struct RuleCheck: Sendable {
@@ -35,6 +36,12 @@ package struct ChangeVerifier: Sendable {
 
   let rules: RuleCheck?
   private let cluster: Cluster
+  private let original = OriginalErrors()
+
+  /// The errors of the unchanged cluster, once a change has needed them.
+  private final class OriginalErrors: Sendable {
+    let counts = Mutex<[String: Int]?>(nil)
+  }
 
   init(_ assessment: Assessment) { (rules, cluster) = (assessment.rules, assessment.cluster) }
 
@@ -42,8 +49,12 @@ package struct ChangeVerifier: Sendable {
   package func evaluate(_ changed: Cluster, isFixed: (Assessment) -> Bool) -> Result {
     let after = Assessment(changed, rules: rules)
     guard isFixed(after) else { return .faultRemains }
-    lazy var before = Self.errors(of: Assessment(cluster, rules: rules))
-    let new = Self.errors(of: after).filter { $1 > before[$0] ?? 0 }.keys
+    let errors = Self.errors(of: after)
+    if errors.isEmpty { return .verified }
+    let before =
+      original.counts.withLock { $0 } ?? Self.errors(of: Assessment(cluster, rules: rules))
+    original.counts.withLock { $0 = before }
+    let new = errors.filter { $1 > before[$0] ?? 0 }.keys
     return new.isEmpty ? .verified : .causesErrors(new.sorted())
   }
 

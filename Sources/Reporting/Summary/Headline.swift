@@ -91,7 +91,8 @@ struct Headline {
 
   /// The components that will not start, however many nodes there are, if their number is unknown.
   var componentsFailingOnEveryNode: String? {
-    assessment.typicalTopology.flatMap { Headline($0.assessment).componentsFailingToStart }
+    guard assessment.typicalTolerance == nil else { return nil }
+    return assessment.typicalTopology.flatMap { Headline($0.assessment).componentsFailingToStart }
   }
 
   /// The outcome once the components that reject their configuration start.
@@ -108,8 +109,14 @@ struct Headline {
 
   /// The outcome for a typical topology, when the input leaves the real one unknown.
   var hypothetical: Summary.Line? {
-    guard let supposed = assessment.typicalTopology?.assessment else { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
+    if let typical = assessment.typicalTolerance {
+      let text = survives(
+        machines: typical.machines, coversClientAccess: typical.coversClientAccess,
+        isConditional: true)
+      return Summary.Line(label: label, text: text)
+    }
+    guard let supposed = assessment.typicalTopology?.assessment else { return nil }
     guard Headline(supposed).componentsFailingToStart != nil else {
       return Summary.Line(label: label, text: Headline(supposed).outcome(isConditional: true))
     }
@@ -155,18 +162,20 @@ struct Headline {
       return (isConditional ? "" : "not highly available: ")
         + "\(unnamed ?? Words.listed(names)) \(verb) a single point of failure"
     }
-    return "\(survives(isConditional: isConditional)) the loss of any "
-      + Words.counted(count, "machine") + domainOutcome
+    return survives(
+      machines: count, coversClientAccess: assessment.coversClientAccess,
+      isConditional: isConditional) + domainOutcome
   }
 
-  /// The subject and verb, narrowed to the components that the input covers.
-  private func survives(isConditional: Bool) -> String {
-    guard !assessment.coversClientAccess else {
-      return isConditional ? "it would survive" : "survives"
+  /// The claim on machines, narrowed to the components that the input covers.
+  private func survives(machines: Int, coversClientAccess: Bool, isConditional: Bool) -> String {
+    let loss = "the loss of any " + Words.counted(machines, "machine")
+    guard !coversClientAccess else {
+      return (isConditional ? "it would survive " : "survives ") + loss
     }
     let store = cluster.usesDqlite ? "dqlite" : "etcd"
     let subject = cluster.datastoreName == nil ? "\(store) and the API servers" : "the API servers"
-    return "\(subject) \(isConditional ? "would " : "")survive"
+    return "\(subject) \(isConditional ? "would " : "")survive \(loss)"
   }
 
   /// The clause on failure domains: one that is survived, then one that is not.

@@ -157,7 +157,8 @@ struct NextSteps {
     let isAhead =
       !settings.isEmpty && cluster.hasSupposed && cluster.stated.balancersStatedAt == nil
       && cluster.endpointNode == nil
-      && assessment.supposed?.coversClientAccess == false
+      && (assessment.typicalTolerance?.coversClientAccess ?? assessment.supposed?.coversClientAccess)
+        == false
     guard declaration?.coversBalancers != true,
       evidence.unknown.contains(where: \.isAboutClientAccess) || isAhead
         || sharesNoVIP && entry != nil
