@@ -47,6 +47,27 @@ package enum DescriptionFormat: Format {
       }
   }
 
+  /// Returns whether any key has a meaning in a description or a server list. A document
+  /// without one can state neither nodes nor etcd, whatever its values are.
+  static func hasKnownKey(_ root: DataNode) -> Bool {
+    var seen: Set<String> = []
+    func search(_ node: DataNode, depth: Int) -> Bool {
+      guard depth < maxDepth else { return true }
+      guard node.kind != .scalar, !node.isAlias else { return false }
+      return node.items.contains { search($0, depth: depth + 1) }
+        || node.writtenEntries.contains { key, value in
+          // A heading names a column, whose cells are scalars or lists.
+          let isKnown =
+            seen.insert(key.text).inserted
+            && KeyTerms(key.text)?.terms.contains { $0 != .filler } == true
+            || value.kind != .mapping && seen.insert("column " + key.text).inserted
+              && ServerColumn(heading: key.text) == .role
+          return isKnown || search(value, depth: depth + 1)
+        }
+    }
+    return search(root, depth: 0)
+  }
+
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
   /// that none of the signature's words is left.
   static func hasMisspelledRole(_ input: FormatInput) -> Bool {

@@ -78,7 +78,7 @@ final class TerraformRoot {
     let scope = TerraformScope(
       module, arguments: arguments, usesDefaults: usesDefaults, budget: budget)
     let blocks = scope.evaluate(
-      HCLBody(blocks: module.body.blocks.filter { $0.type.value != "variable" })
+      HCLBody(blocks: module.body.blocks.filter { $0.type.value != "variable" && !$0.isDatabase })
     ).blocks.filter { $0.type.value == "locals" || $0.body.instanceCount != 0 }
     let body = HCLBody(blocks: blocks)
     let words = callers.isEmpty ? module.words : TerraformWords(callers + module.files)
@@ -201,5 +201,13 @@ extension ClusterFragment {
     part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, caveats: [])
     part.stated.countSource?.caveats.append(.defaultValue)
     return part
+  }
+}
+
+extension HCLBody.Block {
+  /// Whether this is a managed database, whose `master` is not a machine of the control plane.
+  fileprivate var isDatabase: Bool {
+    type.value == "resource"
+      && ["_db_", "_rds_", "_sql_"].contains { labels.first?.value.hasSubstring($0) == true }
   }
 }

@@ -118,7 +118,9 @@ struct TerraformScope {
 
   /// Returns the value of a path such as `var.nodes.control_plane[0]`.
   private func resolve(_ path: Substring, depth: Int) -> HCLValue? {
-    guard path.allSatisfy({ $0.isLetter || $0.isNumber || "_-.[]".contains($0) }) else {
+    guard path.hasSubstring("var") || path.hasSubstring("local"),
+      path.allSatisfy({ $0.isLetter || $0.isNumber || "_-.[]".contains($0) })
+    else {
       return nil
     }
     let steps = path.split { ".[]".contains($0) }.map(String.init)

@@ -45,6 +45,10 @@ struct ClaimResolver {
       }
       return result
     }
+    guard
+      isTrusted || input.isNamedCluster || documents.contains(where: DescriptionFormat.hasKnownKey)
+        || DescriptionFormat.hasMisspelledRole(input)
+    else { return result }
     let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
