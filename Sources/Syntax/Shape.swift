@@ -1,11 +1,13 @@
+internal import Synchronization
+
 /// The schema of a value in one of haplan's own file formats. Both input validation and the
 /// published JSON Schemas are derived from it.
-package indirect enum Shape: Sendable {
+package enum Shape: Sendable {
   /// A mapping with only these keys, plus any that start with `x-`.
   case object(ObjectShape)
   /// A mapping with arbitrary keys whose values share one shape.
-  case map(of: Shape, keys: String)
-  case list(of: Shape, atLeast: Int = 0, atMost: Int = Shape.maxItems)
+  indirect case map(of: Shape, keys: String)
+  indirect case list(of: Shape, atLeast: Int = 0, atMost: Int = Shape.maxItems)
   /// A string, with an example and an optional regular expression for the JSON Schema.
   case text(example: String, pattern: String? = nil)
   /// An integer in a range.
@@ -16,7 +18,7 @@ package indirect enum Shape: Sendable {
   case number
   case boolean
   /// The shape, or null.
-  case nullable(Shape)
+  indirect case nullable(Shape)
   /// One of these words.
   case choice([String])
   /// Any scalar, interpreted by the program that receives it.
@@ -37,6 +39,13 @@ package final class ObjectShape: Sendable {
     package let example: String?
     /// Builds the shape lazily, because it may be large and most keys are absent from a document.
     private let makeShape: @Sendable () -> Shape
+    private let built = AtomicLazyReference<Built>()
+
+    private final class Built: Sendable {
+      let shape: Shape
+
+      init(_ shape: Shape) { self.shape = shape }
+    }
 
     package init(
       _ name: String, _ shape: @autoclosure @escaping @Sendable () -> Shape,
@@ -50,7 +59,7 @@ package final class ObjectShape: Sendable {
     }
 
     /// The shape of the key's value.
-    package var shape: Shape { makeShape() }
+    package var shape: Shape { (built.load() ?? built.storeIfNil(Built(makeShape()))).shape }
   }
 
   package let about: String

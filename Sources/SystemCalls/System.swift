@@ -51,6 +51,15 @@ package enum System {
   /// Reads a file or a named pipe. Throws if it cannot be opened, is a directory, or has more than
   /// `limit` bytes.
   package static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
+    try withFile(path) { (descriptor, size) throws(Failure) in
+      try read(descriptor: descriptor, expected: size ?? 0, limit: limit)
+    }
+  }
+
+  /// Opens a file, and calls `body` with its descriptor and, if it is a regular file, its size.
+  package static func withFile<Result>(
+    _ path: String, _ body: (_ descriptor: Int32, _ size: Int?) throws(Failure) -> Result
+  ) throws(Failure) -> Result {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw Failure(message: "cannot be opened: \(errorText())") }
     defer { close(descriptor) }
@@ -59,8 +68,7 @@ package enum System {
       throw Failure(message: "cannot be read: \(errorText())")
     }
     if status.st_mode & S_IFMT == S_IFDIR { throw Failure(message: "is a directory") }
-    let expected = status.st_mode & S_IFMT == S_IFREG ? Int(status.st_size) : 0
-    return try read(descriptor: descriptor, expected: expected, limit: limit)
+    return try body(descriptor, status.st_mode & S_IFMT == S_IFREG ? Int(status.st_size) : nil)
   }
 
   /// Blocks until a descriptor has data, and returns that data. The result is empty at the end of
@@ -78,7 +86,7 @@ package enum System {
   }
 
   /// Reads a descriptor to its end. `expected` is the size of the file, or 0 if it is unknown.
-  static func read(
+  package static func read(
     descriptor: Int32, expected: Int = 0, limit: Int
   ) throws(Failure) -> [UInt8] {
     var bytes: [UInt8] = []

@@ -12,6 +12,8 @@ enum SameHostsRule: LinkRule {
     func hasOnlyNames(_ candidate: Int) -> Bool {
       index[candidate][0].part.nodes.allSatisfy { ($0.address?.value ?? $0.name) == $0.name }
     }
+    guard index.regular.contains(where: { index[$0].count == 1 && isPlainList(index[$0][0]) })
+    else { return [] }
     let byName = links(in: index, matching: names).filter {
       index[$0.source][0].part.stated.isDescription && hasOnlyNames($0.source)
         && !$0.targets.contains(where: hasOnlyNames)

@@ -70,8 +70,12 @@ extension BalancerDrafts {
   /// Returns whether all backends are other load balancers that have backends.
   func routesToOtherBalancers(_ draft: Draft) -> Bool {
     guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
-    let hosts = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
-      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
+    var hosts: [String] = []
+    for index in all.indices
+    where all[index].name != draft.name && all[index].fact.backends?.value.isEmpty == false {
+      if let address = all[index].fact.address { hosts.append(HostName.key(address.value)) }
+      if let vip = all[index].fact.vip { hosts.append(HostName.key(vip.value)) }
+    }
     return backends.allSatisfy { hosts.contains(HostName.key($0.host)) }
   }
 

@@ -23,6 +23,7 @@ extension ClusterBuilder {
   /// Records that etcd must have a network of its own, if no member is at an address that a list of
   /// nodes gives its node. Otherwise the nodes were renumbered, and etcd cannot bind.
   mutating func assumeOwnNetwork(of etcd: EtcdCluster) {
+    guard etcd.members.contains(where: { !$0.peerURLs.isEmpty }) else { return }
     // An inventory gives the address for SSH.
     let listed = documents.filter {
       ($0.part.isLive || $0.part.nodesStatedAt != nil) && $0.part.format != .ansibleInventory
@@ -55,6 +56,7 @@ extension ClusterBuilder {
     let partial = servers.filter {
       isOwn($0) && (1..<max(1, etcd.voters.count)).contains($0.servers.members.count)
     }
+    if partial.isEmpty { return }
     let others = servers.filter { !isOwn($0) && !$0.servers.members.isEmpty }
     guard let span = partial.first?.servers.span, !others.isEmpty,
       !(partial + others).allSatisfy(isLocal)

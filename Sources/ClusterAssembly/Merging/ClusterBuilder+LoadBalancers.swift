@@ -4,8 +4,9 @@ internal import Syntax
 extension ClusterBuilder {
   /// Gives each node without a zone the one that a load balancer reports for it.
   mutating func adoptBackendZones() {
-    let seen = documents.flatMap { $0.part.balancers }
-      .flatMap { $0.backends?.value.filter { $0.zone != nil } ?? [] }
+    let seen = documents.flatMap { document in
+      document.part.balancers.flatMap { $0.backends?.value.filter { $0.zone != nil } ?? [] }
+    }
     if seen.isEmpty { return }
     let hosts = hosts()
     for backend in seen {

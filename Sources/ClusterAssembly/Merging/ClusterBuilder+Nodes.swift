@@ -7,22 +7,25 @@ extension ClusterBuilder {
     // kind derives the names of its containers in the same way as haplan.
     if documents.indices.contains(where: { documents[$0].part.format == .kind }) { return nodes }
     // Only a running cluster can show that a node is named after its address.
-    let stated = Set(
-      documents.flatMap { document in
-        document.part.nodes.filter {
-          !$0.hasGeneratedName && !$0.hasPlaceholderName
-            && (document.part.isLive || IPAddress.parse($0.name) == nil)
-        }.map(\.name)
-      })
-    return nodes.map { node in
-      var node = node
-      node.isNameInferred = !stated.contains(node.name)
-      let fact = nodeFacts[node.name]
-      node.isUnnamed =
-        fact?.hasPlaceholderName == true && fact?.group == nil && node.addresses.isEmpty
-        && IPAddress.parse(node.name) == nil
-      return node
+    var stated = Set<String>(minimumCapacity: nodes.count)
+    for document in documents {
+      for fact in document.part.nodes
+      where !fact.hasGeneratedName && !fact.hasPlaceholderName
+        && (document.part.isLive || IPAddress.parse(fact.name) == nil)
+      {
+        stated.insert(fact.name)
+      }
     }
+    var nodes = nodes
+    for index in nodes.indices {
+      let name = nodes[index].name
+      nodes[index].isNameInferred = !stated.contains(name)
+      nodes[index].isUnnamed =
+        nodes[index].address == nil && nodes[index].otherAddresses.isEmpty
+        && nodeFacts[name].map { $0.hasPlaceholderName && $0.group == nil } == true
+        && IPAddress.parse(name) == nil
+    }
+    return nodes
   }
 
   /// Collects the control-plane nodes: first those that documents list, then the machines whose own

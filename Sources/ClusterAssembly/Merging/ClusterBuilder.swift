@@ -192,14 +192,20 @@ struct ClusterBuilder {
 
   /// The failure domain levels in use: the declared ones in order, then the others by name.
   var levels: [String] {
-    var places = nodes.flatMap(\.domains) + (declaration?.balancers?.value.flatMap(\.domains) ?? [])
-    for document in documents {
-      places += document.part.members.flatMap(\.domains)
-      places += document.part.overrides.flatMap { $0.members.flatMap(\.domains) }
-      places += document.part.balancers.flatMap(\.domains)
+    var used: [String] = []
+    func add(_ domains: [FailureDomain]) {
+      for domain in domains where used.last != domain.level { used.append(domain.level) }
     }
-    if places.isEmpty { return [] }
-    let (used, declared) = (places.map(\.level).uniqued, declaredLevels)
+    for node in nodes { add(node.domains) }
+    for balancer in declaration?.balancers?.value ?? [] { add(balancer.domains) }
+    for document in documents {
+      for member in document.part.members { add(member.domains) }
+      for member in document.part.overrides.flatMap(\.members) { add(member.domains) }
+      for balancer in document.part.balancers { add(balancer.domains) }
+    }
+    if used.count < 2 { return used }
+    used = used.uniqued
+    let declared = declaredLevels
     return declared.filter(used.contains)
       + used.filter { !declared.contains($0) }.sorted(by: ByteSearch.isOrdered)
   }

@@ -29,11 +29,12 @@ struct NodeGatherer {
     let known = hosts
     let own = document.part.nodes.filter { !$0.name.isEmpty }
     let found = own.map { fact in
-      known[fact.name] ?? fact.addresses.firstResult { known[$0.value] }
+      nodes.isEmpty ? nil : known[fact.name] ?? fact.addresses.firstResult { known[$0.value] }
     }
     let isKnown = found.contains { $0 != nil }
     let taken = document.part.isLive ? placeholderMatches(for: document, own, found) : [:]
     if isKnown { recordReplacedNodes(taken, own) }
+    if facts.isEmpty, own.count > 1 { facts.reserveCapacity(own.count) }
     for (number, fact) in own.enumerated() {
       if let place = taken[number] { identify(place, fact, isKnown: isKnown) }
       let index =
@@ -249,11 +250,9 @@ struct NodeGatherer {
   }
 
   private mutating func indexHosts(_ index: Int) {
-    let node = nodes[index]
-    hosts.add(node.name, index)
-    for address in node.addresses {
-      hosts.add(address.value, index)
-    }
+    hosts.add(nodes[index].name, index)
+    if let address = nodes[index].address { hosts.add(address.value, index) }
+    for address in nodes[index].otherAddresses { hosts.add(address.value, index) }
   }
 }
 

@@ -43,6 +43,7 @@ package struct SourceSelection {
     var files = Self.usingTemplatesIfAlone(all)
     for filter in [BackupFilter.exclusions, Self.documentation, Self.overriddenUnits] {
       let found = filter(files)
+      if found.isEmpty { continue }
       let excluded = Set(found.map(\.file))
       files.removeAll { excluded.contains($0.id) }
       exclusions += found

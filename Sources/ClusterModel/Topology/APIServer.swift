@@ -58,7 +58,10 @@ public struct EtcdServers: Sendable {
   public var hasUnresolvedHost: Bool { endpoints.contains(where: \.isUnresolved) }
 
   /// The sorted, unique indices of the members that the list reaches.
-  public var members: [Int] { endpoints.compactMap(\.member).uniqued.sorted() }
+  public var members: [Int] {
+    let all = endpoints.compactMap(\.member)
+    return zip(all, all.dropFirst()).allSatisfy { $0 < $1 } ? all : all.uniqued.sorted()
+  }
 }
 
 /// One endpoint of an API server's list.

@@ -13,6 +13,7 @@ public struct BlockedListener: Hashable, Sendable {
 extension Cluster {
   /// The endpoint's port, if the VIP leads straight to API servers that listen on another one.
   public var unservedEndpointPort: (port: Int, served: Int)? {
+    guard balancers.contains(where: { $0.directPort != nil }) else { return nil }
     let holders = balancers.filter { $0.kind != .nodeLocal }
     guard let served = holders.first?.directPort, stated.presence.query == nil,
       let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,

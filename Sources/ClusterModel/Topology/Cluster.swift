@@ -55,6 +55,8 @@ public final class Cluster: Sendable {
   public let flagSets: [FlagSet]
   /// The command lines of all components, including those that apply to every machine.
   public let invocations: [Invocation]
+  /// The command lines that most rules ask for.
+  private let componentInvocations: (etcd: [Invocation], apiServer: [Invocation])
   /// The groups that provision the machines, with their failure domains resolved.
   public let machineGroups: [MachineGroup]
   /// The levels of failure domains that the input names: the declared ones, then the others by name.
@@ -112,6 +114,10 @@ public final class Cluster: Sendable {
     self.commonAPIServer = commonAPIServer
     self.flagSets = flagSets
     self.invocations = invocations
+    componentInvocations = (
+      invocations.filter { $0.component == .etcd },
+      invocations.filter { $0.component == .apiServer }
+    )
     self.machineGroups = machineGroups
     self.levels = levels
     self.missingFacts = missingFacts
@@ -150,7 +156,11 @@ public final class Cluster: Sendable {
 
   /// Returns the command lines of one component.
   public func invocations(of component: Component) -> [Invocation] {
-    invocations.filter { $0.component == component }
+    switch component {
+    case .etcd: componentInvocations.etcd
+    case .apiServer: componentInvocations.apiServer
+    default: invocations.filter { $0.component == component }
+    }
   }
 
   /// Whether API server readiness also depends on the etcd clusters of `--etcd-servers-overrides`.

@@ -1,7 +1,8 @@
 public import Syntax
 
-/// A load balancer in front of the API servers.
-public struct LoadBalancer: Sendable {
+/// A load balancer in front of the API servers. This is a class so that sharing it is cheap. Only a
+/// new copy is ever changed, before anything else can see it.
+public final class LoadBalancer: @unchecked Sendable {
   /// The implementation, as `spec.loadBalancers[].kind` names it.
   public enum Kind: String, Sendable, CaseIterable {
     case haproxy, nginx, keepalived
@@ -125,14 +126,46 @@ public struct LoadBalancer: Sendable {
     directPort = fact.directPort
     statedPrograms = fact.programs
     isRunning = fact.isRunning
-    placement = fact.placement
-    check = fact.check
-    kubeVIP = fact.kubeVIP
+    _placement = Boxed(wrappedValue: fact.placement)
+    _check = Boxed(wrappedValue: fact.check)
+    _kubeVIP = Boxed(wrappedValue: fact.kubeVIP)
+  }
+
+  private init(copying other: LoadBalancer) {
+    name = other.name
+    isUnnamed = other.isUnnamed
+    program = other.program
+    kind = other.kind
+    format = other.format
+    node = other.node
+    address = other.address
+    vip = other.vip
+    listenAddresses = other.listenAddresses
+    domains = other.domains
+    backends = other.backends
+    hasAllBackends = other.hasAllBackends
+    _check = other._check
+    endsTLS = other.endsTLS
+    mismatch = other.mismatch
+    routeFault = other.routeFault
+    idleTimeout = other.idleTimeout
+    sharedSettingRanges = other.sharedSettingRanges
+    vrrp = other.vrrp
+    _kubeVIP = other._kubeVIP
+    _placement = other._placement
+    natSetting = other.natSetting
+    usesBGP = other.usesBGP
+    directPort = other.directPort
+    bypassedListener = other.bypassedListener
+    statedPrograms = other.statedPrograms
+    isGuessed = other.isGuessed
+    isRunning = other.isRunning
+    span = other.span
   }
 
   /// Returns a copy in other failure domains.
   public func standing(in domains: [FailureDomain]) -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.domains = domains
     return other
   }
@@ -141,7 +174,7 @@ public struct LoadBalancer: Sendable {
   public func replica(
     named name: String, on node: Int?, in domains: [FailureDomain]
   ) -> LoadBalancer {
-    var other = standing(in: domains)
+    let other = standing(in: domains)
     other.name = name
     other.program = nil
     other.node = node
@@ -153,7 +186,9 @@ public struct LoadBalancer: Sendable {
   }
 
   /// A program that it needs and that was seen to be stopped.
-  public var stoppedProgram: FormatName? { programs.last { isRunning[$0] == false } }
+  public var stoppedProgram: FormatName? {
+    isRunning.isEmpty ? nil : programs.last { isRunning[$0] == false }
+  }
 
   /// Whether all of its programs were seen running. A config file alone does not show that.
   public var isSeenRunning: Bool { programs.allSatisfy { isRunning[$0] == true } }
@@ -163,7 +198,7 @@ public struct LoadBalancer: Sendable {
 
   /// Returns a copy without the config and timing faults that prevent startup.
   public func withoutStartupFaults() -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     if kubeVIP?.isRefused == true { other.kubeVIP = nil }
     if isRefused { other.mismatch = nil }
     return other
@@ -171,21 +206,21 @@ public struct LoadBalancer: Sendable {
 
   /// Returns this load balancer with kube-vip requesting its lease from the local API server.
   public func usingLocalLease() -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.kubeVIP?.leaseServer = nil
     return other
   }
 
   /// Returns a copy whose VIP is announced by BGP.
   public func usingBGP() -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.usesBGP = true
     return other
   }
 
   /// Returns a copy without the faults that block client connections.
   public func onceStarted() -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.mismatch = nil
     other.check = nil
     other.bypassedListener = nil
@@ -202,7 +237,7 @@ public struct LoadBalancer: Sendable {
 
   /// Returns a copy with updated node and API server indices.
   public func renumbered(nodes: Renumbering, apiServers: Renumbering) -> LoadBalancer {
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.node = nodes[node]
     if case .stated(let backends, let list) = backends {
       let left = backends.filter { $0.apiServer == nil || apiServers[$0.apiServer] != nil }
@@ -218,7 +253,7 @@ public struct LoadBalancer: Sendable {
   public func also(leadingTo apiServer: Int) -> LoadBalancer {
     guard case .stated(let backends, let list) = backends else { return self }
     let fact = BackendFact(text: Located("", list), entry: list)
-    var other = self
+    let other = LoadBalancer(copying: self)
     other.backends = .stated(backends + [Backend(fact, apiServer: apiServer)], list: list)
     return other
   }
@@ -276,28 +311,4 @@ extension Cluster {
     let others = balancers.filter { $0.vip?.value == holder?.vip?.value && $0.node != holder?.node }
     return others.isEmpty ? holder : nil
   }
-}
-
-/// One backend of a load balancer.
-public struct Backend: Sendable {
-  public let fact: BackendFact
-  /// The index of the matching API server, if there is one.
-  public let apiServer: Int?
-  /// Whether the API server was matched by elimination rather than by name or address.
-  public let isInferred: Bool
-
-  public init(_ fact: BackendFact, apiServer: Int?, isInferred: Bool = false) {
-    self.fact = fact
-    self.apiServer = apiServer
-    self.isInferred = isInferred
-  }
-
-  /// Whether the host is an IP address that identifies one machine. A name may be an alias, and a
-  /// loopback address exists on every machine.
-  public var isAddress: Bool { IPAddress.parse(fact.host).map { !$0.isLoopback } ?? false }
-
-  /// The address as `host:port` or `host`.
-  public var text: Located<String> { fact.text }
-  /// The backend's own health check; `nil` if it uses that of the load balancer.
-  public var check: HealthCheck? { fact.check }
 }

@@ -66,6 +66,13 @@ public final class LeaderElection: Sendable {
 
   public init(_ invocation: Invocation) {
     self.invocation = invocation
+    if !invocation.hasKnownFlags, invocation.incompletenessReason == nil {
+      elect = .defaulted(Self.electsByDefault)
+      lease = .defaulted(Timing.lease.standard)
+      renewDeadline = .defaulted(Timing.renewDeadline.standard)
+      retryPeriod = .defaulted(Timing.retryPeriod.standard)
+      return
+    }
     elect = Self.value(of: Self.electFlag, in: invocation, default: Self.electsByDefault) {
       GoBool.parse($0)
     }

@@ -20,14 +20,11 @@ struct InputText {
 
   /// Reads a file or a named pipe.
   static func read(_ path: String) throws(System.Failure) -> InputText {
-    var status = stat()
-    guard stat(path, &status) == 0, status.st_mode & S_IFMT != S_IFDIR,
-      status.st_mode & S_IFMT != S_IFREG || status.st_size > SyntaxLimits.fileBytes
-    else { return InputText(bytes: try System.read(path, limit: SyntaxLimits.fileBytes)) }
-    let descriptor = open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw failure("cannot be opened") }
-    defer { close(descriptor) }
-    return try read(descriptor: descriptor)
+    try System.withFile(path) { (descriptor, size) throws(System.Failure) in
+      let limit = SyntaxLimits.fileBytes
+      guard let size, size <= limit else { return try read(descriptor: descriptor) }
+      return InputText(bytes: try System.read(descriptor: descriptor, expected: size, limit: limit))
+    }
   }
 
   /// Reads a descriptor to its end.

@@ -37,7 +37,16 @@ struct ElementCatalog {
       workers[host.name] = shared[host.name] ?? add(.machine, host.name)
     }
     dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
-    for place in cluster.places + cluster.dependencyDomains {
+    for node in cluster.nodes { add(node.domains) }
+    for etcd in cluster.etcdClusters {
+      for member in etcd.members { add(member.domains) }
+    }
+    for balancer in cluster.balancers { add(balancer.domains) }
+    add(cluster.dependencyDomains)
+  }
+
+  private mutating func add(_ places: [FailureDomain]) {
+    for place in places {
       for name in place.names where domains[place.level]?[name] == nil {
         domains[place.level, default: [:]][name] = events.count
         events.append(Element(.domain(place.level), name))

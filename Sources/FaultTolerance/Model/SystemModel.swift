@@ -114,6 +114,11 @@ final class SystemModel {
   /// redundant feeds, so all of them must fail.
   func down(_ places: [FailureDomain]) -> Formula {
     if places.isEmpty { return .never }
+    if places.count == 1, places[0].names.count == 1,
+      let event = inventory.domains[places[0].level]?[places[0].names[0]]
+    {
+      return formulas.event(event)
+    }
     return formulas.any(
       of: places.compactMap { place in
         guard let events = inventory.domains[place.level] else { return nil }

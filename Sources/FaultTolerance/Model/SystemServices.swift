@@ -12,6 +12,7 @@ extension SystemModel {
         ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
     set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, quorum)
+    let missingServingFact = missingServingFact
     leaseUnreachable = unreachableLease()
     let endpointDown = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
     set(
@@ -183,7 +184,8 @@ extension SystemModel {
       return "no file gives the number of members in \(cluster.overrides[index].title)"
     }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
-    for server in cluster.apiServers where cluster.datastoreName == nil {
+    guard cluster.datastoreName == nil else { return nil }
+    for server in cluster.apiServers {
       if case .unknown(let reason) = server.servers.source {
         return "the etcd endpoints of \(server.name) are unknown: \(reason)"
       }

@@ -54,7 +54,7 @@ extension FileReading {
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
       && file.lines.contains { line in
-        file.bytes[line].first?.isLetter == true
+        !line.isEmpty && file.bytes[line.lowerBound].isLetter
           && commands.contains { file.bytes[line].starts(with: $0.utf8) }
       }
   }

@@ -34,6 +34,8 @@ struct MachineStock {
   /// Returns the number of unlisted machines that the best arrangement of the loads needs.
   func shortage(_ loads: [ZoneLoad]) -> Int {
     groups.reduce(0) { sum, group in
+      let fewest = group.free.min() ?? 0
+      if group.zones.allSatisfy({ demand(loads[$0], in: $0) <= fewest }) { return sum }
       let demands = group.zones.map { demand(loads[$0], in: $0) }.sorted(by: >)
       return zip(demands, group.free).reduce(sum) { $0 + max(0, $1.0 - $1.1) }
     }

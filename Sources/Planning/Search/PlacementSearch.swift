@@ -83,11 +83,11 @@ struct PlacementSearch {
     let (mayStack, mayStandAlone) = (
       request.layout != .external && !isWitness, request.layout != .stacked || isWitness
     )
+    var next = loads
     for stacked in stride(from: mayStack ? remainingCapacity : 0, through: 0, by: -1) {
       for dedicatedMembers in stride(
         from: mayStandAlone ? remainingCapacity - stacked : 0, through: 0, by: -1)
       {
-        var next = loads
         next[zone].stacked = stacked
         next[zone].dedicatedMembers = dedicatedMembers
         if isCanonicalOrder(next, at: zone) {

@@ -104,6 +104,7 @@ package final class ClusterView {
   ) {
     self.offersAdvice = offersAdvice
     self.silentRules = silentRules
+    self.silentRules.reserveCapacity(Catalog.rules.count)
     self.cluster = cluster
     self.assessment = assessment
     self.profile = profile

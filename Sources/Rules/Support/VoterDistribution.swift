@@ -13,17 +13,21 @@ struct VoterDistribution {
 
   init(_ etcd: EtcdCluster, at level: String, in cluster: Cluster) {
     self.level = level
-    var counts: [String: (Int, Span)] = [:]
+    var voters: [(domain: String, count: Int, place: Span)] = []
     var unnamed = 0
     for member in etcd.voters {
-      let places = cluster.places(member.domains, on: member.node).filter { $0.level == level }
-      if places.isEmpty { unnamed += 1 }
-      let own = places.filter { $0.names.count == 1 }
-      for place in own.count > 1 ? own.uniqued(by: \.names) : own {
-        counts[place.names[0], default: (0, place.span)].0 += 1
+      let places = cluster.places(member.domains, on: member.node)
+      if !places.contains(where: { $0.level == level }) { unnamed += 1 }
+      for place in places.count > 1 ? places.uniqued(by: { [$0.level] + $0.names }) : places
+      where place.level == level && place.names.count == 1 {
+        if let index = voters.firstIndex(where: { $0.domain == place.names[0] }) {
+          voters[index].count += 1
+        } else {
+          voters.append((place.names[0], 1, place.span))
+        }
       }
     }
-    voters = counts.sorted { $0.key < $1.key }.map { ($0.key, $0.value.0, $0.value.1) }
+    self.voters = voters.sorted { $0.domain < $1.domain }
     self.unnamed = unnamed
   }
 

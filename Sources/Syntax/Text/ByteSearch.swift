@@ -38,11 +38,16 @@ public enum ByteSearch {
       return nil
     }
     let rare = word.firstIndex(where: isRare) ?? 0
+    let last = word.count - 1
     let end = base + bytes.count - word.count + rare + 1
     var position = base + rare
     while position < end, let found = memchr(position, Int32(word[rare]), end - position) {
       let first = UnsafeRawPointer(found) - rare
-      if memcmp(first, start, word.count) == 0 { return first - base }
+      if first.load(fromByteOffset: last, as: UInt8.self) == word[last],
+        memcmp(first, start, word.count) == 0
+      {
+        return first - base
+      }
       position = UnsafeRawPointer(found) + 1
     }
     return nil

@@ -12,7 +12,8 @@ package enum Words {
 
   /// Returns a key or a heading in lowercase, without spaces and punctuation.
   package static func normalized(_ text: String) -> String {
-    String(
+    if text.utf8.allSatisfy({ $0.isLowercase || $0.isDigit }) { return text }
+    return String(
       decoding: text.inLowercase.utf8.filter { $0.isLetter || $0.isDigit || $0 >= 0x80 },
       as: UTF8.self)
   }

@@ -33,7 +33,10 @@ public struct MadeUpValue: Hashable, Sendable {
   /// clears it.
   public static func all(in bytes: [UInt8]) -> [(value: MadeUpValue, range: Range<Int>)] {
     guard ByteSearch.contains("replace", in: bytes) else { return [] }
-    return bytes.split(separator: UInt8(ascii: "\n")).flatMap { line in
+    let lines = bytes.split(separator: UInt8(ascii: "\n")).filter { line in
+      line.withUnsafeBufferPointer { ByteSearch.contains("replace", in: $0) }
+    }
+    return lines.flatMap { line in
       let code = line[..<(line.firstRange(of: " #".utf8)?.lowerBound ?? line.endIndex)]
       guard code.first != UInt8(ascii: "#") else {
         return [(value: MadeUpValue, range: Range<Int>)]()

@@ -8,15 +8,15 @@ public enum YAMLText {
   /// Returns a plain scalar if that is safe, or else a double-quoted one. `inFlow` means that the
   /// scalar is inside braces or brackets, where a comma would end it.
   public static func scalar(_ text: String, inFlow: Bool = true) -> String {
-    let isPlain = text.unicodeScalars.allSatisfy { scalar in
-      scalar.isASCII && scalar.properties.isAlphabetic
-        || "0123456789._/:+@%=-".unicodeScalars.contains(scalar) || scalar == "," && !inFlow
+    let isPlain = text.utf8.allSatisfy { byte in
+      byte.isLetter || byte.isDigit || "._/:+@%=-".utf8.contains(byte)
+        || byte == UInt8(ascii: ",") && !inFlow
     }
     guard let first = text.unicodeScalars.first, isPlain, !text.hasSuffix(":"),
       !words.contains(text.inLowercase)
     else { return quoted(text) }
     // If the text starts with a digit, only an IPv4 address cannot be a number, date or duration.
-    let isAddress = text.split(separator: ".").count == 4 && first.properties.numericType != nil
+    let isAddress = first.properties.numericType != nil && text.fields(at: ".").count == 4
     return first.properties.isAlphabetic || first == "/" || isAddress ? text : quoted(text)
   }
 

@@ -15,7 +15,7 @@ extension DescribedCluster {
       var own = outer
       var sections: [(value: DataNode, level: String?)] = []
       for (key, value) in entries {
-        let terms = KeyTerms(String(key.text.split(separator: "/").last ?? ""))
+        let terms = KeyTerms(String(key.text.fields(at: "/").last ?? ""))
         let level = (terms?.level ?? Description.Machine.types(of: key.text).first?.name).flatMap {
           levels.contains($0) && terms?.has(.count) != true ? $0 : nil
         }

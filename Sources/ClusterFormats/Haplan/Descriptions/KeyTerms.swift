@@ -32,34 +32,55 @@ struct KeyTerms {
   init() {}
 
   /// Returns `nil` if any part of the text is not in the vocabulary.
-  init?(_ text: String) {
-    let letters = Array(text.inLowercase.utf8.filter { !"-_. /+&".utf8.contains($0) })
-    guard (1...Self.maxLength).contains(letters.count) else { return nil }
-    // For each offset, the words that start there. Most keys of other files end at the first one.
-    var words = [[(end: Int, term: Term)]](repeating: [], count: letters.count)
-    var isReached = [true] + [Bool](repeating: false, count: letters.count)
-    for start in letters.indices where isReached[start] {
-      for word in Self.vocabulary[Int(letters[start])]
-      where letters[start...].starts(with: word.letters) {
-        words[start].append((start + word.letters.count, word.term))
-        isReached[start + word.letters.count] = true
-      }
-    }
-    guard isReached[letters.count] else { return nil }
-    // For each offset, the split of the remaining letters into the fewest words.
-    var splits = [[Term]?](repeating: nil, count: letters.count) + [[]]
-    for start in letters.indices.reversed() {
-      for (end, term) in words[start] {
-        guard let rest = splits[end], rest.count + 1 < splits[start]?.count ?? .max else {
-          continue
+  init?(_ key: String) {
+    var text = key.inLowercase
+    let terms = text.withUTF8 { bytes in
+      withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.maxLength) {
+        letters -> [Term]? in
+        var count = 0
+        for byte in bytes where byte.isLetter || !"-_. /+&".utf8.contains(byte) {
+          guard count < Self.maxLength else { return nil }
+          letters[count] = byte
+          count += 1
         }
-        splits[start] = [term] + rest
+        return count == 0 ? nil : Self.split(UnsafeBufferPointer(rebasing: letters[..<count]))
       }
     }
-    guard let terms = splits[0] else { return nil }
+    guard let terms else { return nil }
     // These product names stand for the load balancer itself.
-    let isProduct = terms.count == 1 && ["elb", "nlb"].contains(text)
+    let isProduct = key == "elb" || key == "nlb"
     self.terms = isProduct ? terms + [.subject(.loadBalancer)] : terms
+  }
+
+  /// Returns the split of the letters into the fewest words, or `nil` if there is none.
+  private static func split(_ letters: UnsafeBufferPointer<UInt8>) -> [Term]? {
+    typealias Choice = (words: Int, index: Int)
+    let vocabulary = vocabulary
+    return withUnsafeTemporaryAllocation(of: Choice.self, capacity: letters.count) { choices in
+      // For each offset, the first word of the best split of the remaining letters.
+      let (unvisited, impossible) = (-1, Int.max)
+      choices.initialize(repeating: (unvisited, 0))
+      func fewestWords(from start: Int) -> Int {
+        if start == letters.count { return 0 }
+        if choices[start].words != unvisited { return choices[start].words }
+        choices[start].words = impossible
+        let words = vocabulary[Int(letters[start])]
+        for index in words.indices where letters[start...].starts(with: words[index].letters) {
+          let rest = fewestWords(from: start + words[index].letters.count)
+          if rest < choices[start].words - 1 { choices[start] = (rest + 1, index) }
+        }
+        return choices[start].words
+      }
+      guard fewestWords(from: 0) != impossible else { return nil }
+      var terms: [Term] = []
+      var start = 0
+      while start < letters.count {
+        let word = vocabulary[Int(letters[start])][choices[start].index]
+        terms.append(word.term)
+        start += word.letters.count
+      }
+      return terms
+    }
   }
 
   /// Returns the terms of a value such as `stacked (on the masters)`, if every word is known.
@@ -137,14 +158,24 @@ struct KeyTerms {
 
   /// Splits a text at separators and before capitals, and drops its digits.
   static func words(of text: String) -> [String] {
-    var words: [[UInt8]] = [[]]
-    for byte in text.utf8.prefix(2 * maxLength) {
-      if !byte.isLetter || byte.isUppercase && words.last?.last?.isLowercase == true {
-        words.append([])
+    var text = text
+    return text.withUTF8 { bytes in
+      let count = min(bytes.count, 2 * maxLength)
+      var words: [String] = []
+      var start = 0
+      for end in 0...count {
+        let isSeparator = end == count || !bytes[end].isLetter
+        guard isSeparator || end > 0 && bytes[end].isUppercase && bytes[end - 1].isLowercase else {
+          continue
+        }
+        if start < end {
+          words.append(
+            String(decoding: UnsafeBufferPointer(rebasing: bytes[start..<end]), as: UTF8.self))
+        }
+        start = isSeparator ? end + 1 : end
       }
-      if byte.isLetter { words[words.count - 1].append(byte) }
+      return words
     }
-    return words.filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
   }
 
   /// Returns the key with its misspelled words corrected, or `nil` if a word resembles no known one.

@@ -54,7 +54,8 @@ struct UnreadPart {
 
   /// Returns the entries below a node at any depth, apart from the harmless ones.
   static func entries(below node: DataNode) -> [DescriptionReader.Entry] {
-    node.items.flatMap(entries)
+    if node.kind == .scalar { return [] }
+    return node.items.flatMap(entries)
       + node.entries.filter { !HarmlessKeys.contains($0) }.flatMap {
         [$0] + entries(below: $0.value)
       }

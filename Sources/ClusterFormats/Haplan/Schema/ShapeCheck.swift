@@ -5,6 +5,8 @@ package struct ShapeCheck {
   private var problems: [InputProblem] = []
   /// The name of the root in messages.
   private let rootName: String
+  /// Whether `path` and `enclosing` are kept. Without them, the check stops at the first mismatch.
+  private let tracksPath: Bool
   /// The steps from the root to the current node. They are joined only for a message.
   private var path: [Step] = []
 
@@ -35,13 +37,23 @@ package struct ShapeCheck {
 
   /// Returns the mismatches in document order.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
-    var check = ShapeCheck(rootName: name)
+    // Most documents are valid, and only a message needs the path.
+    var check = ShapeCheck(rootName: name, tracksPath: false)
+    check.compare(node, shape, depth: 0)
+    if check.problems.isEmpty { return [] }
+    check = ShapeCheck(rootName: name, tracksPath: true)
     check.compare(node, shape, depth: 0)
     return check.problems
   }
 
-  private mutating func compare(_ node: DataNode, _ shape: Shape, at step: Step, depth: Int) {
-    path.append(step)
+  private mutating func compare(
+    _ node: DataNode, _ shape: Shape, at step: @autoclosure () -> Step, depth: Int
+  ) {
+    guard tracksPath else {
+      if problems.isEmpty { compare(node, shape, depth: depth + 1) }
+      return
+    }
+    path.append(step())
     compare(node, shape, depth: depth + 1)
     path.removeLast()
   }
@@ -70,15 +82,16 @@ package struct ShapeCheck {
   ) {
     guard expectMapping(node, .object(object)) else { return }
     var intended: Set<String?> = []
-    enclosing.append((object, path.count))
-    defer { enclosing.removeLast() }
+    if tracksPath { enclosing.append((object, path.count)) }
+    defer { if tracksPath { enclosing.removeLast() } }
     // Merged entries come last. Their mapping may be shared, so it may have other keys too.
-    let ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
+    lazy var ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
     for (index, entry) in node.entries.enumerated() {
       if let position = object.names.firstIndex(of: entry.key.text) {
         let known = object.keys[position]
         compare(entry.value, known.shape, at: .key(known), depth: depth)
       } else if index < ownCount, !entry.key.text.hasPrefix("x-") {
+        guard tracksPath else { return problems.report("unknown key", entry.key.span) }
         intended.insert(reportUnknown(entry.key, value: entry.value, object))
       }
     }
@@ -110,11 +123,11 @@ package struct ShapeCheck {
   private mutating func compareEither(
     _ node: DataNode, _ shape: Shape, _ shapes: [Shape], _ depth: Int
   ) {
-    let candidates = shapes.filter { Self.accepts($0, node.kind) }
-    if candidates.count == 1, let only = candidates.first {
+    func isCandidate(_ shape: Shape) -> Bool { Self.accepts(shape, node.kind) }
+    if shapes.count(where: isCandidate) == 1, let only = shapes.first(where: isCandidate) {
       return compare(node, only, depth: depth + 1)
     }
-    if !candidates.contains(where: { matches(node, $0) }) { report(node, shape) }
+    if !shapes.contains(where: { isCandidate($0) && matches(node, $0) }) { report(node, shape) }
   }
 
   private mutating func expectMapping(_ node: DataNode, _ shape: Shape) -> Bool {

@@ -94,11 +94,12 @@ extension Description.Machine {
 
   /// Returns the failure-domain types that a key such as `Rack no.` or `topology.kubernetes.io/zone` can state.
   static func types(of key: String) -> [DomainType] {
-    let name = String(key.split(separator: "/").last ?? "")
+    let name = key.hasSubstring("/") ? String(key.fields(at: "/").last ?? "") : key
     var words = KeyTerms.words(of: name).map(\.inLowercase)[...]
     if ["name", "id", "no", "number"].contains(words.last) { words.removeLast() }
     if ["node", "vm", "server", "machine"].contains(words.first) { words.removeFirst() }
-    return [name, words.joined()].map(DomainType.stated).first { !$0.isEmpty } ?? []
+    let stated = DomainType.stated(by: name)
+    return stated.isEmpty ? DomainType.stated(by: words.joined()) : stated
   }
 
   /// Returns whether a cell says that its fact is not known yet.

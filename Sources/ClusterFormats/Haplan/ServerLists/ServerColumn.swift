@@ -69,16 +69,34 @@ enum ServerColumn: Hashable {
   private static let packedNames = packedHeadings(of: [.name, .address, .count])
 
   /// Returns the last eight letters of each heading as one number.
-  private static func packedHeadings(of columns: [ServerColumn]) -> [UInt64] {
-    byHeading.filter { columns.contains($1.column) }.keys.map {
-      $0.utf8.reduce(0) { $0 << 8 | UInt64($1) }
+  private static func packedHeadings(of columns: [ServerColumn]) -> PackedWords {
+    PackedWords(
+      byHeading.filter { columns.contains($1.column) }.keys.map {
+        $0.utf8.reduce(0) { $0 << 8 | UInt64($1) }
+      })
+  }
+
+  /// The last eight letters of some words. Most lookups fail, and need only the mask.
+  private struct PackedWords {
+    private let words: [UInt64]
+    private let mask: UInt64
+
+    init(_ words: [UInt64]) {
+      self.words = words
+      mask = words.reduce(0) { $0 | Self.bit(of: $1) }
     }
+
+    private static func bit(of word: UInt64) -> UInt64 {
+      1 &<< ((word &* 0x9E37_79B9_7F4A_7C15) &>> 58)
+    }
+
+    func contains(_ word: UInt64) -> Bool { mask & Self.bit(of: word) != 0 && words.contains(word) }
   }
 
   /// Returns whether a line may have headings for roles and for machines. A scan asks this of most lines,
   /// so it does not split them.
   static func mayNameRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
-    func has(_ words: [UInt64]) -> Bool {
+    func has(_ words: PackedWords) -> Bool {
       var word: UInt64 = 0
       for byte in line {
         if (byte | 0x20) &- UInt8(ascii: "a") < 26 {

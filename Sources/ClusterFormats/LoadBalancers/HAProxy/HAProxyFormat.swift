@@ -14,7 +14,8 @@ package enum HAProxyFormat: Format {
 
   /// Ignores case, to detect `Backend masters`, which HAProxy rejects.
   private static func startsSection(_ line: some Collection<UInt8>) -> Bool {
-    ["backend ", "frontend ", "listen "].contains {
+    guard let first = line.first, "bfl".utf8.contains(first | 0x20) else { return false }
+    return ["backend ", "frontend ", "listen "].contains {
       line.lazy.map { $0 | 0x20 }.starts(with: $0.utf8)
     }
   }

@@ -100,12 +100,24 @@ package struct WordScanner: Sendable {
           return
         }
         let last = text.count - Self.minLength
+        @inline(__always) func number(at place: Int) -> UInt16 {
+          slots[Self.slot(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)]
+        }
         var place = 0
         while place < last {
-          let gram = base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian
-          let number = slots[Self.slot(gram)]
-          if number != 0 { check(number, at: place, in: text, found) }
-          place &+= 1
+          // Nearly every slot is empty, so four positions share one branch.
+          while place &+ 4 < last,
+            number(at: place) | number(at: place &+ 1) | number(at: place &+ 2)
+              | number(at: place &+ 3) == 0
+          {
+            place &+= 4
+          }
+          let end = min(place &+ 4, last)
+          while place < end {
+            let first = number(at: place)
+            if first != 0 { check(first, at: place, in: text, found) }
+            place &+= 1
+          }
         }
         let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
         check(slots[Self.slot(tail)], at: last, in: text, found)

@@ -29,6 +29,10 @@ enum PasteCleanup {
     if input.isPage { return readConcatenatedObjects(text, whole: whole) ?? whole }
     // A manifest of an unrelated kind is not a paste.
     if !input.isNamed, !whole.isRecognized, text.outline.isManifest { return whole }
+    // Neither is a file with nothing but valid specs.
+    if text.hasOnlySpecs, whole.isValid, LookalikeCharacters.indentation(in: text.file) == nil {
+      return whole
+    }
     var layers = [(text: text, whole: whole)]
     while layers.count <= maxLayers, let (text, whole) = layers.last, !whole.exceedsLimit,
       let cleaned = OutputCleaner.of(text.file, insteadOf: whole)

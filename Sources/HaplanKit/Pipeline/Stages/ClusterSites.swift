@@ -6,16 +6,31 @@ internal import Syntax
 
 /// Finds the place where further facts about each cluster can be stated, for `Next` lines and `init`.
 struct ClusterSites {
+  /// The parts of a `FileReading` that are needed here. Copying the whole would be slow.
+  private final class Input {
+    let file: SourceFile
+    let origin: InputList.Origin
+    let documents: [Document]
+    let isTemplate: Bool
+
+    init(_ reading: FileReading) {
+      file = reading.file
+      origin = reading.origin
+      documents = reading.documents
+      isTemplate = reading.skipRule != nil
+    }
+  }
+
   private let list: InputList
   private let configurations: [FileID: Configuration]
   private let files: [SourceFile]
   private let isMerged: Bool
   /// By file: the inputs whose facts are located in it. A unit's facts may all be in its drop-in.
-  private var inputs: [FileID: [FileReading]] = [:]
+  private var inputs: [FileID: [Input]] = [:]
   /// By input: the clusters that use its documents.
   private var users: [FileID: [Cluster]] = [:]
   /// By path: the inputs that assembly left out in its favor.
-  private var inactive: [String: [FileReading]] = [:]
+  private var inactive: [String: [Input]] = [:]
   /// The most clusters of one inventory that a step declares together.
   private static let maxNeighbors = 4
   /// By directory: the number of files in or below it that have facts.
@@ -61,14 +76,14 @@ struct ClusterSites {
         !input.documents.isEmpty || outcomes.dispositions[id]?.rule != .ansibleTemplate
       else { continue }
       for file in Set(input.documents.map(\.part.anchor.file) + [id]) {
-        inputs[file, default: []].append(input)
+        inputs[file, default: []].append(Input(input))
       }
     }
     for input in outcomes.inputs where !input.documents.isEmpty {
       guard let disposition = outcomes.dispositions[input.file.id], disposition.rule == .inactive,
         let path = disposition.supersededBy
       else { continue }
-      inactive[path, default: []].append(input)
+      inactive[path, default: []].append(Input(input))
     }
     for cluster in models.all {
       for input in inputs(of: cluster) { users[input.file.id, default: []].append(cluster) }
@@ -80,8 +95,9 @@ struct ClusterSites {
     }
   }
 
-  private func inputs(of cluster: Cluster) -> [FileReading] {
-    cluster.files.flatMap { inputs[$0] ?? [] }.uniqued(by: \.file.id)
+  private func inputs(of cluster: Cluster) -> [Input] {
+    let all = cluster.files.flatMap { inputs[$0] ?? [] }
+    return all.count > 1 ? all.uniqued(by: \.file.id) : all
   }
 
   /// Returns the paths of one cluster among several.
@@ -97,7 +113,7 @@ struct ClusterSites {
       hasHosts: !list.hosts.isEmpty)
   }
 
-  private mutating func home(of cluster: Cluster, _ own: [FileReading]) -> ClusterSite.Home {
+  private mutating func home(of cluster: Cluster, _ own: [Input]) -> ClusterSite.Home {
     if cluster.formats.contains(.haplan),
       let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } })
     {
@@ -156,14 +172,15 @@ struct ClusterSites {
 
   /// Returns the files to list. A directory replaces them if it holds no other file with facts. A
   /// template is a problem if it is listed itself, so the result is `nil` if one has no such directory.
-  private func paths(of inputs: [FileReading], allowsRoot: Bool) -> [String]? {
+  private func paths(of inputs: [Input], allowsRoot: Bool) -> [String]? {
+    if inputs.count == 1, !inputs[0].isTemplate { return [inputs[0].file.path] }
     var own: [String: Int] = [:]
     for directory in inputs.flatMap({ PathName.ancestorDirectories(from: $0.file.path) }) {
       own[directory, default: 0] += 1
     }
     var paths: [String] = []
     for input in inputs {
-      let isTemplate = input.skipRule != nil
+      let isTemplate = input.isTemplate
       let directory = PathName.ancestorDirectories(from: input.file.path).dropFirst().last {
         directory in
         guard let root = input.origin.root, own[directory] == fileCounts[directory] else {

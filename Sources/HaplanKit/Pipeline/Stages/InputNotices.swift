@@ -103,7 +103,8 @@ extension FileOutcomes {
   private static func damageHint(for reading: FileReading) -> String? {
     guard !reading.isRecognized, reading.limit > .sample else { return nil }
     let input = FormatInput(reading.file)
-    guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
+    guard input.contains("Configuration"),
+      input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
       reading.backup == nil, !input.contains("{{"),
       [".yaml", ".yml", ".json"].contains(where: reading.file.name.hasSuffix),
       let reason = FileReading.problemOfUnsupported(input)?.message

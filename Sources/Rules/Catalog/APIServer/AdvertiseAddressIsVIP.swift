@@ -30,7 +30,6 @@ struct AdvertiseAddressIsVIP: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     guard !cluster.balancers.isEmpty else { return [] }
-    let roles = view.addressRoles
     let flags = cluster.invocations(of: .apiServer).compactMap { invocation in
       invocation.flag("advertise-address").flatMap { flag, _ in
         flag.text.map { (owner: invocation.machine, address: Located($0, flag.valueSpan)) }
@@ -39,8 +38,14 @@ struct AdvertiseAddressIsVIP: Rule {
     let nodes = cluster.nodes.compactMap { node in
       node.address.map { (owner: Optional(node.name), address: $0) }
     }
+    // Only an address that a load balancer has can be at fault, so most need no table of roles.
+    let isPlain = cluster.balancers.allSatisfy { $0.vrrp.isEmpty && $0.listenAddresses.isEmpty }
+    let known =
+      cluster.balancers.compactMap { $0.vip.map { HostName.addressKey($0.value) } }
+      + cluster.balancers.compactMap { $0.address.map { HostName.addressKey($0.value) } }
     return (flags + nodes).compactMap { owner, address in
-      guard let (noun, related) = roles[address.value].balancerOwner(in: cluster),
+      guard !isPlain || known.contains(HostName.addressKey(address.value)),
+        let (noun, related) = view.addressRoles[address.value].balancerOwner(in: cluster),
         related.span != address.span
       else { return nil }
       var violation = Violation(

@@ -27,6 +27,7 @@ struct WebhookOutlastsLease: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
+    if view.cluster.stated.webhooks.isEmpty { return [] }
     let second = LeaseTimings.second
     let leases = renewDeadline(view).flatMap { violation(of: .leases, timeout: $0 / 2, in: view) }
     let heartbeats = Webhook.Block.heartbeats.defaultRequestTimeout.flatMap {

@@ -31,6 +31,7 @@ struct FailureDomainAmbiguous: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    guard cluster.levels.count > 1 else { return [] }
     let sites =
       cluster.nodes.map(\.domains) + cluster.balancers.filter { $0.node == nil }.map(\.domains)
     return adjacentLevelPairs(cluster).flatMap { wide, narrow in

@@ -20,13 +20,14 @@ struct FailureDomainLookalike: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let places =
-      cluster.nodes.flatMap(\.domains) + cluster.balancers.flatMap(\.domains)
-      + cluster.etcdClusters.flatMap { $0.members.flatMap(\.domains) }
+    if cluster.levels.isEmpty { return [] }
+    var places = cluster.nodes.flatMap(\.domains)
+    for balancer in cluster.balancers { places += balancer.domains }
+    for etcd in cluster.etcdClusters { places += etcd.members.flatMap(\.domains) }
     // Ruling out lookalikes first saves 3% of the specs benchmark.
     let spellings = (places.map(\.level) + places.flatMap(\.names)).uniqued
     let mayLookAlike =
-      spellings.contains { $0.contains(".") }
+      spellings.contains { $0.hasSubstring(".") }
       || spellings.map(Self.normalized).uniqued.count < spellings.count
     guard mayLookAlike else { return [] }
     let levels = places.map { (what: "levels", name: $0.level, place: $0) }

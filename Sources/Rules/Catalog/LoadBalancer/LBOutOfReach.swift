@@ -182,6 +182,7 @@ struct LBOutOfReach: Rule {
           ? nil : cluster.blockedListener(of: backend).map { (balancer, backend, $0) }
       }
     }
+    if shut.isEmpty { return [] }
     let causes = shut.map {
       [$1.text.value.split(separator: ":").last.map(String.init), $2.address]
     }
@@ -227,7 +228,7 @@ struct LBOutOfReach: Rule {
   /// Finds VIPs that differ from the endpoint but are in its network. Such a VIP is a typo if no
   /// machine holds the endpoint, or if the machine takes part in the election for the endpoint.
   private func mismatchedVIPs(_ cluster: Cluster) -> [Violation] {
-    guard let endpoint = cluster.endpoint, cluster.endpointNode == nil,
+    guard !cluster.balancers.isEmpty, let endpoint = cluster.endpoint, cluster.endpointNode == nil,
       let wanted = HostPort.parse((cluster.stated.endpointAddress ?? endpoint).value).flatMap({
         IPAddress.parse($0.host)
       }),
@@ -236,6 +237,7 @@ struct LBOutOfReach: Rule {
     func address(_ text: Located<String>?) -> IPAddress? {
       text.flatMap { IPAddress.parse($0.value) }
     }
+    if cluster.balancers.allSatisfy({ address($0.vip) == wanted }) { return [] }
     let isHeld = !cluster.isEndpointUnheld
     let isElected = cluster.balancers.contains { $0.kind == .kubeVIP && address($0.vip) == wanted }
     // Machines with the same virtual_router_id should hold the same VIP.

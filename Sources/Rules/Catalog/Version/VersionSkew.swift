@@ -91,6 +91,10 @@ struct VersionSkew: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
+    guard
+      !view.cluster.stated.versions.isEmpty
+        || view.cluster.flagSets.contains(where: { $0.version != nil })
+    else { return [Self.unsupportedProbes(in: view)].compactMap(\.self) }
     func programs(_ component: Component) -> [Program] {
       view.cluster.flagSets.filter { $0.component == component }
         .compactMap { Program(component.program, of: $0.machines.name, $0.version) }
