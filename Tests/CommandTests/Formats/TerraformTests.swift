@@ -27,6 +27,15 @@ import Testing
     return clusters.map { ($0["etcd"] as? [String: Any])?["voters"] as? Int ?? 0 }.sorted()
   }
 
+  @Test func `a database's master is no node, and hides none`() throws {
+    let database =
+      "# Used by the k8s cluster.\nresource \"aws_db_instance\" \"main\" {\n  master_count = 2\n}\n"
+    let nodes = Self.servers("master", "count = 3")
+    #expect(try members(["main.tf": database + nodes]) == [3])
+    #expect(try members(["main.tf": database + "  " + nodes]) == [3])
+    #expect(try check(["main.tf": database]).stderr.contains("no control-plane config found"))
+  }
+
   @Test func `variable files apply in Terraform's order`() throws {
     var files = ["variables.tf": Self.variables]
     let layers = [

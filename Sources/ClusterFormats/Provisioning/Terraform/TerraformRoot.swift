@@ -205,9 +205,8 @@ extension ClusterFragment {
 }
 
 extension HCLBody.Block {
-  /// Whether this is a managed database, whose `master` is not a machine of the control plane.
   fileprivate var isDatabase: Bool {
     type.value == "resource"
-      && ["_db_", "_rds_", "_sql_"].contains { labels.first?.value.hasSubstring($0) == true }
+      && TerraformWords.databaseTypes.contains { labels.first?.value.hasSubstring("\($0)") == true }
   }
 }

@@ -155,7 +155,9 @@ final class TerraformLoader {
         inventoryAddresses.contains($0)
       }
     }
-    let isRelevant = words.mayHaveMachines || words.mayHaveBalancer || words.callsLocalModule
+    let isRelevant =
+      words.mayHaveBalancer || words.callsLocalModule
+      || words.mayHaveMachines && files.contains(where: TerraformWords.hasRoleInCode)
     let module =
       isRelevant ? TerraformModule(directory: directory, files: files, words: words) : nil
     modules[directory] = module
@@ -184,11 +186,18 @@ struct TerraformWords {
     "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
     "digitalocean_loadbalancer", "openstack_lb_")
 
+  private static let roles: [StaticString] = [
+    "master", "control", "MASTER", "cp_", "k3s_type", "server_",
+  ]
+
+  /// The parts of the types of managed databases, whose `master` is not a machine of the control plane.
+  static let databaseTypes: [StaticString] = ["_db_", "_rds_", "_sql_"]
+
   init(_ files: [SourceFile]) {
     func has(_ words: StaticString...) -> Bool {
       words.contains { word in files.contains { $0.bytes.contains(word) } }
     }
-    mayHaveMachines = has("master", "control", "MASTER", "cp_", "k3s_type", "server_")
+    mayHaveMachines = Self.roles.contains { has($0) }
     mayHaveBalancer = files.contains {
       Self.balancerTypes.appears(in: $0.bytes) && $0.bytes.contains("resource")
     }
@@ -201,6 +210,28 @@ struct TerraformWords {
     hasNodeLocalBalancing = hasServers || has("talos")
     hasAgents = hasServers && has("agent_")
     hasDatastoreFlag = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
+  }
+
+  /// Returns whether a role is named outside comment lines and databases. If not, parsing finds no machine.
+  static func hasRoleInCode(_ file: SourceFile) -> Bool {
+    file.bytes.withUnsafeBufferPointer { bytes in
+      var isInDatabase = false
+      return file.lines.contains { range in
+        let line = UnsafeBufferPointer(rebasing: bytes[range])
+        func has(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: line) }
+        guard let first = line.first, first != UInt8(ascii: "#") else { return false }
+        if !first.isWhitespace {
+          let type = line.dropFirst("resource \"".utf8.count).prefix { !$0.isQuote }
+          isInDatabase =
+            line.starts(with: "resource \"".utf8) && line.last == UInt8(ascii: "{")
+            && databaseTypes.contains { ByteSearch.contains($0, in: .init(rebasing: type)) }
+        } else if isInDatabase {
+          // A file may also indent its blocks, or go on after the end of one.
+          isInDatabase = !["resource", "variable", "locals", "module", "data "].contains(where: has)
+        }
+        return !isInDatabase && roles.contains(where: has)
+      }
+    }
   }
 
   /// Returns whether any of the files mentions Kubernetes or one of its distributions.
