@@ -48,7 +48,7 @@ struct TripleTable: Sendable {
     let old = slots
     slots = Array(
       repeating: Slot(first: 0, second: 0, third: 0, value: Self.empty),
-      count: max(32, old.count * 2))
+      count: max(128, old.count * 2))
     for slot in old where slot.value != Self.empty {
       slots[slotIndex(slot.first, slot.second, slot.third)] = slot
     }

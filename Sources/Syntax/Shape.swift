@@ -1,5 +1,3 @@
-internal import Synchronization
-
 /// The schema of a value in one of haplan's own file formats. Both input validation and the
 /// published JSON Schemas are derived from it.
 package enum Shape: Sendable {
@@ -39,13 +37,6 @@ package final class ObjectShape: Sendable {
     package let example: String?
     /// Builds the shape lazily, because it may be large and most keys are absent from a document.
     private let makeShape: @Sendable () -> Shape
-    private let built = AtomicLazyReference<Built>()
-
-    private final class Built: Sendable {
-      let shape: Shape
-
-      init(_ shape: Shape) { self.shape = shape }
-    }
 
     package init(
       _ name: String, _ shape: @autoclosure @escaping @Sendable () -> Shape,
@@ -59,7 +50,7 @@ package final class ObjectShape: Sendable {
     }
 
     /// The shape of the key's value.
-    package var shape: Shape { (built.load() ?? built.storeIfNil(Built(makeShape()))).shape }
+    package var shape: Shape { makeShape() }
   }
 
   package let about: String

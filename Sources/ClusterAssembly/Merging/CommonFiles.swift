@@ -14,11 +14,10 @@ enum CommonFiles {
     let lists = documents.filter { document in
       document.part.nodesStatedAt != nil || document.part.isLive && document.part.nodes.count > 1
     }
+    guard lists.count < documents.count else { return documents }
     let nodes = lists.flatMap(\.part.nodes).filter { !$0.hasGeneratedName }
     let stated = Set(documents.compactMap(\.part.explicitMachine?.value))
-    guard !nodes.isEmpty || stated.count > 1, lists.count < documents.count else {
-      return documents
-    }
+    guard !nodes.isEmpty || stated.count > 1 else { return documents }
     var known = HostTable()
     for word in nodes.flatMap({ [$0.name] + $0.addresses.map(\.value) }) + stated.sorted() {
       known.add(word, 0)

@@ -146,6 +146,7 @@ enum SupersedingRules {
   /// left over if the list's installer writes that config itself, or if the address is in another
   /// network. Otherwise the list may have missed a node, which is a conflict.
   private static func leftovers(_ documents: [Document]) -> [Supersession] {
+    if documents.allSatisfy(\.part.isWhole) { return [] }
     let lists = documents.indices.filter { index in
       let part = documents[index].part
       return part.isWhole && part.nodesStatedAt != nil && !part.nodes.isEmpty

@@ -54,12 +54,13 @@ extension FileReading {
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
       && file.lines.contains { line in
-        !line.isEmpty && file.bytes[line.lowerBound].isLetter
+        !line.isEmpty && initials.contains(file.bytes[line.lowerBound])
           && commands.contains { file.bytes[line].starts(with: $0.utf8) }
       }
   }
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
+  private static let initials = commands.compactMap(\.utf8.first).uniqued
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {

@@ -18,8 +18,9 @@ extension DataNode {
     var own: (key: Int, value: Int)?
     var hasMergeKey = false
     var position = targetIndex + 1
+    let records = tree.records
     while position < end {
-      let record = tree.records[position]
+      let record = records[position]
       let value = Int(record.subtreeEnd)
       guard value < end else { break }
       // Most keys differ in length, which avoids comparing their text.
@@ -30,7 +31,7 @@ extension DataNode {
       if record.textLength == 2, DataNode(tree: tree, index: position).isMergeKey {
         hasMergeKey = true
       }
-      position = Int(tree.records[value].subtreeEnd)
+      position = Int(records[value].subtreeEnd)
     }
     if let own {
       return (DataNode(tree: tree, index: own.key), DataNode(tree: tree, index: own.value))

@@ -161,7 +161,8 @@ package struct ShapeCheck {
 
   /// Returns whether the text is not empty and has no control character.
   private func isPlainText(_ text: String) -> Bool {
-    !text.isEmpty
+    if !text.isEmpty, text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return true }
+    return !text.isEmpty
       && !text.unicodeScalars.contains { $0.value < 0x20 || (0x7F..<0xA0).contains($0.value) }
   }
 

@@ -107,16 +107,20 @@ extension Formats {
       guard let text, text.span.file == file, IPAddress.parse(text.value) == nil else { return }
       others.append(text)
     }
-    let parts = result.parts.indices.filter {
-      !result.parts[$0].format.has(.checksAddresses)
+    let parts = result.parts.indices.filter { !result.parts[$0].format.has(.checksAddresses) }
+    for part in parts {
+      let nodes = result.parts[part].nodes
+      for index in nodes.indices {
+        add(nodes[index].address)
+        for address in nodes[index].otherAddresses { add(address) }
+      }
     }
-    for node in parts.flatMap({ result.parts[$0].nodes }) {
-      add(node.address)
-      for address in node.otherAddresses { add(address) }
-    }
-    for balancer in parts.flatMap({ result.parts[$0].balancers }) {
-      add(balancer.vip)
-      add(balancer.address)
+    for part in parts {
+      let balancers = result.parts[part].balancers
+      for index in balancers.indices {
+        add(balancers[index].vip)
+        add(balancers[index].address)
+      }
     }
     if others.isEmpty { return [] }
     return others.uniqued(by: \.span)

@@ -54,12 +54,12 @@ struct SelectedFiles {
 
   private var examplesNotice: Notice? {
     let example = readings.first { reading in
+      guard !reading.documents.isEmpty, reading.limit <= .sample else { return false }
       let isPage =
         reading.file.name.hasSuffix(".md") && reading.file.name.inLowercase != "readme.md"
       return reading.origin.root.map {
         isPage || PathClassifier.isInGuide(reading.file.path, below: $0)
       } == true
-        && !reading.documents.isEmpty
     }
     guard let example, readings.allSatisfy({ $0.limit <= .sample || $0.documents.isEmpty }) else {
       return nil

@@ -31,6 +31,7 @@ struct APIServerPortClosed: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    if cluster.flagSets.isEmpty { return [] }
     var found: [Violation] = []
     var causes: [[String?]] = []
     for elector in cluster.schedulers + cluster.controllerManagers {

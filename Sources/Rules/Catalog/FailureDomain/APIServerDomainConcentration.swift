@@ -29,12 +29,15 @@ struct APIServerDomainConcentration: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     guard cluster.isControlPlaneComplete, cluster.apiServers.count >= 2 else { return [] }
+    func domains(of server: APIServer) -> [FailureDomain] {
+      server.node.map { cluster.nodes[$0].domains } ?? []
+    }
     return cluster.levels.compactMap { level in
-      let places = cluster.apiServers.map { server in
-        server.node.map { cluster.nodes[$0].domains.filter { $0.level == level } } ?? []
-      }
-      guard let first = places.first?.first, first.names.count == 1,
-        places.allSatisfy({ $0.contains { $0.names == first.names } }),
+      guard let first = domains(of: cluster.apiServers[0]).first(where: { $0.level == level }),
+        first.names.count == 1,
+        cluster.apiServers.allSatisfy({ server in
+          domains(of: server).contains { $0.level == level && $0.names == first.names }
+        }),
         let name = first.names.first,
         Set(cluster.places.filter { $0.level == level }.flatMap(\.names)).count >= 2
       else { return nil }
