@@ -65,7 +65,7 @@ final class FileCache: @unchecked Sendable {
   }
 
   /// Calls `read` with access to the companions of an input. `input` is `nil` for a file that is
-  /// read after all inputs.
+  /// read while no input is, and so waits for none.
   func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
     var own: [String]?
     if let input, !hostFiles.isEmpty {
@@ -73,7 +73,7 @@ final class FileCache: @unchecked Sendable {
       own = hostFiles[sources[files[input].path]]
       pthread_mutex_unlock(lock)
     }
-    let result = read(CompanionFiles(cache: self, input: input ?? isRead.count, hostFiles: own))
+    let result = read(CompanionFiles(cache: self, input: input ?? 0, hostFiles: own))
     guard let input else { return result }
     pthread_mutex_lock(lock)
     isRead[input] = true

@@ -12,6 +12,15 @@ import Testing
     "loadBalancers: [{name: north, kind: haproxy, vip: 10.0.0.4, domains: {site: north}}, "
       + "{name: edge, kind: haproxy, vip: 10.0.0.4, domains: {site: south}}]")
 
+  @Test func `plan reads an inventory that has YAML files beside it`() throws {
+    let directory = try TemporaryDirectory()
+    let hosts = (1...3).map { "cp\($0) ansible_host=10.5.0.\($0)\n" }.joined()
+    try directory.write("hosts.ini", "[k8s_control_plane]\n" + hosts)
+    try directory.write("other.yaml", "a: 1\n")
+    let result = try Haplan.run(["plan", "hosts.ini"], cwd: directory.url)
+    #expect(result.status == 0 && result.stdout.contains("kind: Cluster"), "\(result.stderr)")
+  }
+
   private static let oneRack = Specs.spec(
     named: "metal",
     "controlPlane: {nodes: ["
