@@ -144,7 +144,7 @@ extension NextStep.Setting {
     case .balancers(_, let count, _, _, let vip, _):
       let comment =
         count == 1 && vip == nil
-        ? "Use [] for none, or {count: 2, vip: IP} for a pair."
+        ? "Or [], {count: 1, kind: cloud} or {count: 2, vip: IP}."
         : "Use [] if there is no load balancer or VIP."
       return key("load-balancers", balancerYAML, comment: comment)
     case .allEtcdEndpoints: return nil

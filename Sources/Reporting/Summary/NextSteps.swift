@@ -210,10 +210,13 @@ struct NextSteps {
     {
       return .foundBalancers(vip: vip)
     }
+    // A single proxy config may be deployed on several machines, so it shows no count.
+    let isCountSeen =
+      count > 1 || found.first.map { !$0.kind.isSelfHosted || $0.kind == .kubeVIP } == true
     return .balancers(
       kind, count: count, level: level, domains: zones,
       vip: kind?.isSelfHosted == false ? nil : vip,
-      isSeen: !found.isEmpty && zones == nil && vip != SharedEndpoint.exampleHost)
+      isSeen: isCountSeen && zones == nil && vip != SharedEndpoint.exampleHost)
   }
 
   // MARK: Failure domains
