@@ -16,15 +16,7 @@ enum Patches {
     var used: Set<Int> = []
     for index in documents.indices where documents[index].part.isPatch {
       let patch = documents[index].part
-      // A patch without a target name applies to any control plane.
-      let bases = documents.indices.filter { other in
-        let part = documents[other].part
-        return !part.isPatch
-          && (patch.identities.isEmpty
-            ? part.format == .clusterAPI && part.nodesStatedAt != nil
-            : part.identities.contains(where: patch.identities.contains))
-      }
-      guard let base = bases.first, bases.count == 1 || !patch.identities.isEmpty else { continue }
+      guard let base = base(of: patch, in: documents) else { continue }
       if !patch.keepsBase { used.insert(base) }
       let overlay = Overlay(base: base, directory: documents[index].directory)
       if let first = overlays[overlay] {
@@ -41,6 +33,35 @@ enum Patches {
       }
     }
     return result.indices.filter { !used.contains($0) }.map { result[$0] }
+  }
+
+  /// Returns the index of the document that a patch applies to, unless that is ambiguous.
+  private static func base(of patch: ClusterFragment, in documents: [Document]) -> Int? {
+    let candidates = documents.indices.filter { !documents[$0].part.isPatch }
+    let named = candidates.first {
+      documents[$0].part.identities.contains(where: patch.identities.contains)
+    }
+    if let named { return named }
+    let matches = candidates.filter { index in
+      let part = documents[index].part
+      // A patch without a target name applies to any control plane.
+      guard !patch.identities.isEmpty else {
+        return part.format == .clusterAPI && part.nodesStatedAt != nil
+      }
+      return part.identities.contains { own in
+        patch.identities.contains { mayBeSameObject(own, $0) }
+      }
+    }
+    return matches.count == 1 ? matches[0] : nil
+  }
+
+  /// Returns whether two identities differ only in a namespace that one of them leaves out. A target
+  /// without a namespace matches any, and a kustomization can set the namespace of its base.
+  private static func mayBeSameObject(_ one: String, _ other: String) -> Bool {
+    var steps = [one, other].map { $0.fields(at: "/", keepsEmpty: true) }
+    guard steps.allSatisfy({ $0.count > 1 }) else { return false }
+    let namespaces = steps.indices.map { steps[$0].remove(at: 1) }
+    return steps[0] == steps[1] && namespaces.contains("")
   }
 
   /// Attaches each ClusterClass to the Cluster API clusters that use it.

@@ -37,6 +37,10 @@ enum Kustomization {
     if let name = target?["name"] {
       text.append(", metadata: {name: ".utf8, from: name.valueSpan)
       text.append(name.mappedText)
+      if let namespace = target?["namespace"] {
+        text.append(", namespace: ".utf8, from: namespace.valueSpan)
+        write(namespace, to: &text)
+      }
       text.append("}".utf8, from: name.valueSpan)
     }
     text.append(", ".utf8, from: path.valueSpan)
