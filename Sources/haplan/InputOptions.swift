@@ -132,7 +132,7 @@ struct InputOptions: ParsableArguments {
     name: .shortAndLong,
     help: SharedOptions.help(
       "verbose",
-      "List each input and its detected format on standard error."))
+      "Show all details, and list each input and its detected format on standard error."))
   var verbose = false
 
   mutating func validate() throws {

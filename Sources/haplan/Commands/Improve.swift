@@ -29,12 +29,12 @@ struct Improve: ParsableCommand {
         haplan migrate cluster.yaml --survive '1 zone'    list the migration steps
 
       Without --survive, the goal is each cluster's own requirements. If a cluster has none or \
-      already meets them, the goal is to survive the loss of any 1 machine or any 1 zone, with an \
-      odd number of etcd members.
+      already meets them, the goal is to survive the loss of any 1 machine or any 1 failure \
+      domain, such as a zone or a rack, with an odd number of etcd members.
 
       EXIT STATUS
         0  changes were printed or none are needed; with --write, the goal is met
-        1  the goal cannot be met, or a change is left to you; with --diff, changes are needed
+        1  the goal cannot be met, or a topology change is left to you; with --diff, changes are needed
         2  information is missing, or an input is invalid or cannot be edited
       """)
 

@@ -3,7 +3,7 @@ import ClusterModel
 struct LBIdleTimeoutShort: Rule {
   static let about = RuleMetadata(
     name: "lb-idle-timeout-short", category: .loadBalancer, grades: [.warning],
-    summary: "A load balancer closes idle API server connections too early.",
+    summary: "A load balancer closes idle API server connections after 30 seconds or less.",
     rationale: """
       client-go pings a connection only after 30 seconds of inactivity, and waits 15 seconds for the \
       reply. A shorter idle timeout repeatedly breaks quiet watches, and is most noticeable with \
