@@ -3,6 +3,7 @@
 #pragma once
 
 #ifdef __linux__
+#include <features.h>
 #include <sys/syscall.h>
 
 long syscall(long number, ...);
@@ -10,6 +11,10 @@ long listxattr(const char *path, char *names, unsigned long size);
 long getxattr(const char *path, const char *name, void *value, unsigned long size);
 int setxattr(const char *path, const char *name, const void *value, unsigned long size, int flags);
 int removexattr(const char *path, const char *name);
+
+#ifdef __GLIBC__
+int mallopt(int parameter, int value);
+#endif
 
 /// Lets what two absolute or relative paths name change places at once; 0 where that was done.
 static inline int exchange_paths(const char *one, const char *two) {

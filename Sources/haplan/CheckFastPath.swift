@@ -5,7 +5,7 @@ import SystemCalls
 /// over every command, which takes several times longer than checking a small file. Any other flag
 /// falls back to the parser.
 enum CheckFastPath {
-  /// Returns the request if the arguments are only `check`, paths and `-o FORMAT`.
+  /// Returns the request if the arguments are only `check`, paths, `-o FORMAT` and `-j COUNT`.
   static func check(_ arguments: [String]) -> CheckRequest? {
     guard arguments.first == "check", System.environment("HAPLAN_PROFILE") == nil,
       System.environment("HAPLAN_CONFIG") == nil
@@ -18,6 +18,9 @@ enum CheckFastPath {
           return nil
         }
         request.output = format
+      } else if word == "-j" || word == "--jobs" {
+        guard let jobs = rest.popFirst().flatMap({ Int($0) }), jobs >= 1 else { return nil }
+        request.input.options.jobs = jobs
       } else if word.hasPrefix("-"), word != "-" {
         return nil
       } else {

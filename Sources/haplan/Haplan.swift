@@ -71,6 +71,7 @@ struct Haplan: ParsableCommand {
   /// Runs the command. A usage error exits with status 2 instead of the parser's 64.
   static func main() {
     System.ignoreBrokenPipes()
+    System.growHeapInLargeSteps()
     do {
       let words = Array(CommandLine.arguments.dropFirst())
       if !Plugin.isActive, let request = CheckFastPath.check(words) { try request.run() }
