@@ -53,14 +53,13 @@ extension FileReading {
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
-      && file.lines.contains { line in
-        !line.isEmpty && initials.contains(file.bytes[line.lowerBound])
-          && commands.contains { file.bytes[line].starts(with: $0.utf8) }
+      && commands.contains { command in
+        file.bytes.dropFirst(file.byteOrderMarkLength).starts(with: command.utf8)
+          || ByteSearch.firstIndex(of: "\n" + command, in: file.bytes, from: 0) != nil
       }
   }
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
-  private static let initials = commands.compactMap(\.utf8.first).uniqued
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {

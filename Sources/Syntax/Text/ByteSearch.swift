@@ -61,7 +61,8 @@ public enum ByteSearch {
       UInt8(ascii: "q"), UInt8(ascii: "v")...UInt8(ascii: "z"):
       true
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
-      UInt8(ascii: " "), UInt8(ascii: "-"), UInt8(ascii: "."), UInt8(ascii: "/"), UInt8(ascii: ":"):
+      UInt8(ascii: " "), UInt8(ascii: "-"), UInt8(ascii: "."), UInt8(ascii: "/"), UInt8(ascii: ":"),
+      UInt8(ascii: "\n"):
       false
     default: true
     }

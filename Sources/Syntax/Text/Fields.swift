@@ -29,8 +29,17 @@ extension String {
   public func words(separatedBy separators: StaticString) -> [String] {
     var text = self
     return text.withUTF8 { bytes in
-      separators.withUTF8Buffer { bytes.split(whereSeparator: $0.contains) }
-        .map { String(decoding: UnsafeBufferPointer(rebasing: $0), as: UTF8.self) }
+      var words: [String] = []
+      var start = 0
+      for end in 0...bytes.count
+      where end == bytes.count || separators.withUTF8Buffer({ $0.contains(bytes[end]) }) {
+        if start < end {
+          words.append(
+            String(decoding: UnsafeBufferPointer(rebasing: bytes[start..<end]), as: UTF8.self))
+        }
+        start = end + 1
+      }
+      return words
     }
   }
 

@@ -51,17 +51,18 @@ package enum DescriptionFormat: Format {
   /// without one can state neither nodes nor etcd, whatever its values are.
   static func hasKnownKey(_ root: DataNode) -> Bool {
     var seen: Set<String> = []
+    var seenColumns: Set<String> = []
     func search(_ node: DataNode, depth: Int) -> Bool {
       guard depth < maxDepth else { return true }
       guard node.kind != .scalar, !node.isAlias else { return false }
       return node.items.contains { search($0, depth: depth + 1) }
         || node.writtenEntries.contains { key, value in
           // A heading names a column, whose cells are scalars or lists.
+          let text = key.text
           let isKnown =
-            seen.insert(key.text).inserted
-            && KeyTerms(key.text)?.terms.contains { $0 != .filler } == true
-            || value.kind != .mapping && seen.insert("column " + key.text).inserted
-              && ServerColumn(heading: key.text) == .role
+            seen.insert(text).inserted && KeyTerms(text)?.terms.contains { $0 != .filler } == true
+            || value.kind != .mapping && seenColumns.insert(text).inserted
+              && ServerColumn(heading: text) == .role
           return isKnown || search(value, depth: depth + 1)
         }
     }

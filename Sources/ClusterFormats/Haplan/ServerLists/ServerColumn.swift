@@ -96,23 +96,28 @@ enum ServerColumn: Hashable {
   /// Returns whether a line may have headings for roles and for machines. A scan asks this of most lines,
   /// so it does not split them.
   static func mayNameRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
-    func has(_ words: PackedWords) -> Bool {
-      var word: UInt64 = 0
-      for byte in line {
-        if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
-          word = word << 8 | UInt64(byte | 0x20)
-        } else if word != 0 {
-          if words.contains(word) { return true }
-          word = 0
-        }
+    let packedRoles = packedRoles
+    let packedNames = packedNames
+    var hasRole = false
+    var hasName = false
+    var isPlain = true
+    var word: UInt64 = 0
+    @inline(__always) func endWord() {
+      hasRole = hasRole || packedRoles.contains(word)
+      hasName = hasName || packedNames.contains(word)
+      word = 0
+    }
+    for byte in line {
+      if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
+        word = word << 8 | UInt64(byte | 0x20)
+      } else {
+        if word != 0 { endWord() }
+        if byte >= 0x80 || byte == 0x1B { isPlain = false }
       }
-      return word != 0 && words.contains(word)
     }
-    guard line.contains(where: { $0 >= 0x80 || $0 == 0x1B }) else {
-      return has(packedRoles) && has(packedNames)
-    }
-    return has(packedRoles) || line.contains(0x1B)
-      || otherRoles.contains { line.firstRange(of: $0) != nil }
+    if word != 0 { endWord() }
+    if isPlain { return hasRole && hasName }
+    return hasRole || line.contains(0x1B) || otherRoles.contains { line.firstRange(of: $0) != nil }
   }
 }
 

@@ -149,15 +149,17 @@ final class TerraformLoader {
       .compactMap { companions?.file(directory == "." ? $0 : "\(directory)/\($0)") }
     let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }
     var words = TerraformWords(files)
+    let isRelevant =
+      words.mayHaveBalancer || words.callsLocalModule
+      || words.mayHaveMachines && files.contains(where: TerraformWords.hasRoleInCode)
     // A module that only creates the machines need not mention what Ansible installs on them.
-    if !words.isAboutKubernetes, files.contains(where: { $0.bytes.contains("master") }) {
+    if isRelevant, !words.isAboutKubernetes,
+      files.contains(where: { $0.bytes.contains("master") })
+    {
       words.isAboutKubernetes = files.flatMap(Self.addresses).contains {
         inventoryAddresses.contains($0)
       }
     }
-    let isRelevant =
-      words.mayHaveBalancer || words.callsLocalModule
-      || words.mayHaveMachines && files.contains(where: TerraformWords.hasRoleInCode)
     let module =
       isRelevant ? TerraformModule(directory: directory, files: files, words: words) : nil
     modules[directory] = module

@@ -77,11 +77,13 @@ enum KindSpelling {
   }
 
   private static func intendedKind(by kind: String, _ version: String) -> String? {
-    guard groups.contains(where: version.hasPrefix), kind.utf8.count < 64,
-      kinds[kind.inLowercase] != kind
-    else { return nil }
+    guard kind.utf8.count < 64 else { return nil }
+    let known = kinds[kind.inLowercase]
+    // Most kinds are plain words that haplan does not read.
+    if known == nil, kind.utf8.allSatisfy(\.isLetter) { return nil }
+    guard known != kind, groups.contains(where: version.hasPrefix) else { return nil }
     // k0sctl compares kinds case-insensitively.
-    if version.hasPrefix(K0sctlFormat.group), kinds[kind.inLowercase] != nil { return nil }
+    if version.hasPrefix(K0sctlFormat.group), known != nil { return nil }
     let letters = kind.unicodeScalars.compactMap { scalar -> Character? in
       // Map full-width letters to ASCII.
       let value = (0xFF01...0xFF5E).contains(scalar.value) ? scalar.value - 0xFEE0 : scalar.value

@@ -49,12 +49,16 @@ package struct WordScanner: Sendable {
 
   /// The length of the shortest word.
   static let minLength = 3
-  private static let slotBits: UInt32 = 14
+  private static let hashBits: UInt32 = 16
+  /// The number of hashes that share a slot.
+  private static let slotWidth = 16
 
   private var letters: [UInt8] = []
   private var entries: [Entry] = []
-  /// The number of the first entry for each hash, counted from 1.
-  private var slots = [UInt16](repeating: 0, count: 1 << slotBits)
+  /// The number of the first entry in each slot, counted from 1.
+  private var slots = [UInt16](repeating: 0, count: (1 << hashBits) / slotWidth)
+  /// 1 for each hash that an entry has. It is finer than the slots, because a false hit is a mispredicted branch.
+  private var marks = [UInt8](repeating: 0, count: 1 << hashBits)
 
   init(_ words: [Word]) {
     let known = Found()
@@ -69,13 +73,15 @@ package struct WordScanner: Sendable {
           gram |= UInt32(letters[place]) << (8 * (place - first))
           if ByteSearch.isRare(letters[place]) { score += 1 }
         }
-        // Dozens of words contain `kube`, and a shared slot would compare them all.
-        if slots[Self.slot(gram)] != 0 { score -= 4 }
+        // Dozens of words contain `kube`, and a shared hash would compare them all.
+        if marks[Self.hash(gram)] != 0 { score -= 4 }
         if score > best.score { best = (first, gram, score) }
       }
       // Any byte may follow a word of three.
       for last in 0..<UInt32(letters.count - start > Self.minLength ? 1 : 16) {
-        let slot = Self.slot(best.gram | last << 24)
+        let hash = Self.hash(best.gram | last << 24)
+        let slot = hash / Self.slotWidth
+        marks[hash] = 1
         entries.append(
           Entry(
             range: start..<letters.count, offset: best.start - start, isKey: word.isKey,
@@ -85,9 +91,9 @@ package struct WordScanner: Sendable {
     }
   }
 
-  /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 slots.
-  @inline(__always) private static func slot(_ gram: UInt32) -> Int {
-    Int(((gram & 0x0FFF_FFFF) &* 0x9E37_79B1) &>> (32 &- slotBits))
+  /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 entries.
+  @inline(__always) private static func hash(_ gram: UInt32) -> Int {
+    Int((gram &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
   }
 
   /// Returns the words in a text.
@@ -95,42 +101,41 @@ package struct WordScanner: Sendable {
     let found = Found()
     guard text.count >= Self.minLength else { return found }
     text.withUnsafeBufferPointer { text in
-      slots.withUnsafeBufferPointer { slots in
-        guard let base = UnsafeRawPointer(text.baseAddress), let slots = slots.baseAddress else {
+      marks.withUnsafeBufferPointer { marks in
+        guard let base = UnsafeRawPointer(text.baseAddress), let marks = marks.baseAddress else {
           return
         }
         let last = text.count - Self.minLength
-        @inline(__always) func number(at place: Int) -> UInt16 {
-          slots[Self.slot(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)]
+        @inline(__always) func hash(at place: Int) -> Int {
+          Self.hash(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)
         }
         var place = 0
         while place < last {
-          // Nearly every slot is empty, so four positions share one branch.
+          // Nearly no hash is marked, so four positions share one branch.
           while place &+ 4 < last,
-            number(at: place) | number(at: place &+ 1) | number(at: place &+ 2)
-              | number(at: place &+ 3) == 0
+            marks[hash(at: place)] | marks[hash(at: place &+ 1)] | marks[hash(at: place &+ 2)]
+              | marks[hash(at: place &+ 3)] == 0
           {
             place &+= 4
           }
           let end = min(place &+ 4, last)
           while place < end {
-            let first = number(at: place)
-            if first != 0 { check(first, at: place, in: text, found) }
+            if marks[hash(at: place)] != 0 { check(hash(at: place), at: place, in: text, found) }
             place &+= 1
           }
         }
         let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
-        check(slots[Self.slot(tail)], at: last, in: text, found)
+        check(Self.hash(tail), at: last, in: text, found)
       }
     }
     return found
   }
 
-  /// Adds the words of one slot that occur at this position.
+  /// Adds the words with this hash that occur at this position.
   @inline(never) private func check(
-    _ first: UInt16, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: Found
+    _ hash: Int, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: Found
   ) {
-    var number = first
+    var number = slots[hash / Self.slotWidth]
     while number != 0 {
       let entry = entries[Int(number) - 1]
       number = entry.next

@@ -125,6 +125,9 @@ enum PasteCleanup {
     if input.isData, !input.isNamed, input.controlFlow != nil || isWellFormed(input.documents) {
       return nil
     }
+    if input.isData, isWellFormed(input.documents), PastedDocument.ranges(in: input.file).isEmpty {
+      return nil
+    }
     var texts = PastedText.texts(of: input.file)
     if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
     var result = ReadResult()
