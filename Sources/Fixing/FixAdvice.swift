@@ -29,8 +29,11 @@ package struct FixAdvice {
     let improved = addNextSteps(to: &report)
     guard withCounts, report.problems.isEmpty else { return report }
     if let improved {
-      report.fixCounts.improved = corrected(
-        report, FixState(list, options: options, texts: improved.texts).report)
+      let after =
+        improved.hasOptionsOfCheck
+        ? improved.result.report
+        : FixState(list, options: options, texts: improved.result.texts).report
+      report.fixCounts.improved = corrected(report, after)
     }
     guard report.findings.contains(where: \.hasApplicableFix),
       report.fixCounts.improved < report.findings.count
@@ -65,8 +68,8 @@ package struct FixAdvice {
 
   // MARK: Topology
 
-  /// Adds the steps, and returns the result of the command that they recommend.
-  private func addNextSteps(to report: inout CheckReport) -> FixResult? {
+  /// Adds the steps, and returns the command that they recommend.
+  private func addNextSteps(to report: inout CheckReport) -> ImproveRun? {
     let faulty = Set(
       report.findings.filter {
         ($0.concernsTopology || !$0.helpSteps.isEmpty) && $0.severity > .note
@@ -91,7 +94,9 @@ package struct FixAdvice {
       files.isEmpty
       ? nil
       : commands.firstResult {
-        ImproveRun(paths: $0.paths, like: options, expecting: $0.clusters, changingOnly: faulty)
+        ImproveRun(
+          paths: $0.paths, like: options, checked: (list, reading), expecting: $0.clusters,
+          changingOnly: faulty)
       }
     for index in candidates {
       let cluster = report.clusters[index]
@@ -108,7 +113,7 @@ package struct FixAdvice {
           .applyByHand(path: path(cluster.cluster.anchor.file)), at: 0)
       }
     }
-    return run?.result
+    return run
   }
 
   /// Returns the indices of the first faulty clusters that are in a file which `improve` may write.
@@ -143,25 +148,30 @@ package struct FixAdvice {
 private struct ImproveRun {
   private(set) var arguments: [String] = []
   let result: FixResult
+  /// Whether both commands have the same options, and so the same inputs and findings.
+  let hasOptionsOfCheck: Bool
 
   /// Returns `nil` unless the command sees these clusters as `check` does, and changes only faulty ones.
   init?(
-    paths: [String], like checked: Options, expecting clusters: [ClusterReport],
-    changingOnly faulty: Set<String>
+    paths: [String], like checked: Options, checked inputs: (list: InputList, reading: Reading),
+    expecting clusters: [ClusterReport], changingOnly faulty: Set<String>
   ) {
     var options = Options()
     options.paths = paths
     options.configuration = checked.configuration
     options.profile = checked.profile
     options.jobs = checked.jobs
-    let list = Reading.gather(options)
-    let reading = Reading.read(list, options: options)
+    let configured = options.withConfiguredBaseline
+    hasOptionsOfCheck = configured == checked
+    let list = hasOptionsOfCheck ? inputs.list : Reading.gather(options)
+    let reading = hasOptionsOfCheck ? inputs.reading : Reading.read(list, options: options)
     guard reading.problems.isEmpty, (try? Improving.validate(checked.survive, for: reading)) != nil,
-      Set(reading.clusters.map { [$0.name] + $0.machineOutline })
-        == Set(clusters.map { [$0.name] + $0.cluster.machineOutline })
+      reading.clusters.elementsEqual(clusters, by: { $0 === $1.cluster })
+        || Set(reading.clusters.map { [$0.name] + $0.machineOutline })
+          == Set(clusters.map { [$0.name] + $0.cluster.machineOutline })
     else { return nil }
     result = Fixer.fix(
-      list, reading: reading, options: options.withConfiguredBaseline,
+      list, reading: reading, options: configured,
       way: .improve(surviving: checked.survive, unsafe: true),
       refusal: FixedFiles.refusal(for: list, standardInput: nil))
     let changed = result.topologyChanges.map(\.cluster)

@@ -1,6 +1,7 @@
 internal import Discovery
 internal import HaplanKit
 internal import Reporting
+internal import Rules
 internal import Syntax
 
 /// The inputs with the edits so far, and their findings.
@@ -25,6 +26,11 @@ struct FixState {
     let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
     report = Checking.report(of: self.reading, options: options, detail: detail)
     files = Dictionary(self.reading.files.filter { $0.origin == nil }.map { ($0.path, $0) }) { $1 }
+  }
+
+  /// The findings, if they are the ones that `check` reports. It would also use the configured baseline.
+  var findingsOfCheck: [Finding]? {
+    options == reading.options.withConfiguredBaseline ? report.findings : nil
   }
 
   func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }

@@ -114,7 +114,7 @@ package struct Fixer {
 
   private func topologyPlans(in state: FixState) -> [TopologyPlan] {
     guard case .improve(let goals, _) = way else { return [] }
-    return TopologyPlan.all(in: state.reading, surviving: goals)
+    return TopologyPlan.all(in: state, surviving: goals)
   }
 
   private func proposals(of plans: [TopologyPlan]) -> [Proposal] {

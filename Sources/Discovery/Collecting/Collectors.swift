@@ -12,3 +12,10 @@ package struct Collectors: Sendable {
   /// Whether there is nothing to run.
   package var isEmpty: Bool { commands.isEmpty && hosts.isEmpty }
 }
+
+extension Collectors: Equatable {
+  /// Returns whether both run the same programs.
+  package static func == (left: Collectors, right: Collectors) -> Bool {
+    left.commands == right.commands && left.hosts == right.hosts
+  }
+}

@@ -3,7 +3,7 @@ internal import Syntax
 internal import SystemCalls
 
 /// A machine on which the user's own `ssh` runs `HostScript`.
-package struct SSHHost: Sendable {
+package struct SSHHost: Sendable, Equatable {
   /// The maximum number of hosts in one run.
   package static let maxCount = 64
 

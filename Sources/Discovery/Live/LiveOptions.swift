@@ -36,3 +36,11 @@ package struct LiveOptions: Sendable {
       || !Kubectl(context: "", options: self).currentContext.isEmpty
   }
 }
+
+extension LiveOptions: Equatable {
+  /// Returns whether both make the same requests, however long they may take.
+  package static func == (left: LiveOptions, right: LiveOptions) -> Bool {
+    left.flags == right.flags && left.machines == right.machines
+      && left.listsWorkers == right.listsWorkers && left.watch == right.watch
+  }
+}

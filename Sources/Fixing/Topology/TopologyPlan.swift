@@ -13,9 +13,11 @@ struct TopologyPlan {
 
   static let unsupportedNotation = "haplan cannot write this change in the file's notation"
 
-  static func all(in reading: Reading, surviving goals: [Requirements.Survive]) -> [TopologyPlan] {
+  static func all(in state: FixState, surviving goals: [Requirements.Survive]) -> [TopologyPlan] {
+    let reading = state.reading
+    let answers = Improving.answers(for: reading, surviving: goals, findings: state.findingsOfCheck)
     var editors: [FileID: ClusterEditor] = [:]
-    return Improving.answers(for: reading, surviving: goals).compactMap { entry in
+    return answers.compactMap { entry in
       guard let file = reading.file(entry.assessment.cluster.anchor.file) else { return nil }
       let editor = editors[file.id] ?? ClusterEditor(file)
       editors[file.id] = editor

@@ -1,7 +1,7 @@
 package import ClusterModel
 package import FaultTolerance
 package import Reporting
-internal import Rules
+package import Rules
 internal import Syntax
 
 /// Finds the fewest changes that make each cluster survive the requested failures.
@@ -17,7 +17,9 @@ package enum Improving {
     )
     .findings.filter { $0.severity > .note }
     let byCluster = Dictionary(grouping: findings, by: \.cluster)
-    let entries = answers(for: reading, surviving: asked, isDetailed: true).map { entry in
+    let entries = answers(for: reading, surviving: asked, findings: findings, isDetailed: true).map
+    {
+      entry in
       var entry = entry
       entry.findings = byCluster[entry.name] ?? []
       return entry
@@ -26,10 +28,12 @@ package enum Improving {
   }
 
   /// Returns the answer for each cluster. Without `isDetailed`, they have no alternatives and no trade-offs.
+  /// Pass the `findings` of `check` if they are known.
   package static func answers(
-    for reading: Reading, surviving asked: [Requirements.Survive], isDetailed: Bool = false
+    for reading: Reading, surviving asked: [Requirements.Survive], findings: [Finding]? = nil,
+    isDetailed: Bool = false
   ) -> [ImproveReport.Entry] {
-    reading.evaluate(reading.clusters).map { assessment in
+    reading.evaluate(reading.clusters, findings: findings).map { assessment in
       let entry = entry(assessment, asked, isDetailed: isDetailed)
       if case .change(_, let best, _) = entry.answer {
         assessment.rules?.usedNames?.reserve(namesOf: best)

@@ -4,7 +4,7 @@ package import Rules
 package import Settings
 
 /// The options that all commands share.
-package struct Options: Sendable {
+package struct Options: Sendable, Equatable {
   /// The files, directories or `-` to read; empty means the current directory.
   package var paths: [String] = []
   package var standardInputName: String?

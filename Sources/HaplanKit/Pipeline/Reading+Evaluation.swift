@@ -2,21 +2,22 @@ internal import ClusterFormats
 package import ClusterModel
 package import FaultTolerance
 internal import Reporting
-internal import Rules
+package import Rules
 internal import Settings
 internal import Syntax
 
 extension Reading {
   /// Returns the assessments that commands decide from. Each has the errors that `check` reports for
-  /// its cluster, and verifies its advice with the same rules.
-  package func evaluate(_ clusters: [Cluster]) -> [Assessment] {
-    zip(clusters, ruleChecks(for: clusters)).map { Assessment($0, rules: $1) }
+  /// its cluster, and verifies its advice with the same rules. Pass the `findings` of `check` if they
+  /// are known.
+  package func evaluate(_ clusters: [Cluster], findings: [Finding]? = nil) -> [Assessment] {
+    zip(clusters, ruleChecks(for: clusters, findings: findings)).map { Assessment($0, rules: $1) }
   }
 
   /// Returns the link to the rules for each cluster, with the errors that `check` reports for it.
-  func ruleChecks(for clusters: [Cluster]) -> [RuleCheck] {
+  func ruleChecks(for clusters: [Cluster], findings: [Finding]? = nil) -> [RuleCheck] {
     let options = options.withConfiguredBaseline
-    let errors = Checking.report(of: self, options: options, detail: .errors).findings
+    let errors = (findings ?? Checking.report(of: self, options: options, detail: .errors).findings)
       .filter { $0.severity == .error }
     let byCluster = Dictionary(grouping: errors, by: \.cluster)
     let byFile = Dictionary(grouping: byCluster[nil] ?? [], by: \.span.file)

@@ -11,7 +11,7 @@ internal import SystemCalls
 /// The result of reading all inputs of a run: the clusters, and the problems with the inputs.
 package struct Reading: Sendable {
   /// The options that the inputs were read with.
-  let options: Options
+  package let options: Options
   /// The files, indexed by `FileID`.
   package let files: [SourceFile]
   package let namedFiles: Set<FileID>

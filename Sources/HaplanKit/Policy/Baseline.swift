@@ -6,7 +6,7 @@ package import Syntax
 internal import SystemCalls
 
 /// A file of known findings that do not fail a check, each with an optional owner and expiry date.
-package struct Baseline: Sendable {
+package struct Baseline: Sendable, Equatable {
   /// One baselined finding.
   struct Entry: Sendable, Hashable {
     let rule: String
