@@ -73,6 +73,10 @@ package final class ClusterView {
     elections
     .filter { $0.elect.value == true || isTruncated($0) }
     .map { ElectingComponent($0, in: self) }
+  /// Those of them whose timings may differ from the defaults, which are valid.
+  private(set) lazy var electingComponentsWithFlags: [ElectingComponent] =
+    cluster.invocations.contains { $0.component.electsLeader && $0.hasKnownFlags }
+    ? electingComponents.filter(\.invocation.hasKnownFlags) : []
   /// The etcd clusters whose size is known, except additional ones on the main cluster's machines.
   private(set) lazy var countedEtcdClusters: [EtcdCluster] = cluster.etcdClusters.filter { etcd in
     etcd.isComplete && !(etcd.name != nil && etcd.sharesMachines(cluster.etcd))

@@ -29,7 +29,7 @@ struct LeaderElectFractionalLease: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {

@@ -49,7 +49,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {

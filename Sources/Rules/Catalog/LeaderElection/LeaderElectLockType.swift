@@ -40,7 +40,7 @@ struct LeaderElectLockType: Rule {
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.invocations.filter(\.component.electsLeader).compactMap { violation($0, view) }
+    view.cluster.invocations.compactMap { $0.component.electsLeader ? violation($0, view) : nil }
   }
 
   private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {

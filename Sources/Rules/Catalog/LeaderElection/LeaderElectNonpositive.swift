@@ -31,7 +31,7 @@ struct LeaderElectNonpositive: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {

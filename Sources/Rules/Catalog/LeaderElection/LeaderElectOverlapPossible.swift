@@ -36,7 +36,7 @@ struct LeaderElectOverlapPossible: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {

@@ -35,7 +35,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {

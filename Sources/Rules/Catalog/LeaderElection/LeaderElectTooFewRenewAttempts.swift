@@ -28,7 +28,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.electingComponents.compactMap(violation)
+    view.electingComponentsWithFlags.compactMap(violation)
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {
