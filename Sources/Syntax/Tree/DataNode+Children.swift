@@ -18,20 +18,21 @@ extension DataNode {
     var own: (key: Int, value: Int)?
     var hasMergeKey = false
     var position = targetIndex + 1
-    let records = tree.records
-    while position < end {
-      let record = records[position]
-      let value = Int(record.subtreeEnd)
-      guard value < end else { break }
-      // Most keys differ in length, which avoids comparing their text.
-      if Int(record.textLength) == length || record.flags.contains(.alias) {
-        let target = record.flags.contains(.alias) ? tree.target(of: position) : record
-        if tree.textEquals(of: target, key) { own = (position, value) }
+    tree.records.withUnsafeBufferPointer { records in
+      while position < end {
+        let record = records[position]
+        let value = Int(record.subtreeEnd)
+        guard value < end else { break }
+        // Most keys differ in length, which avoids comparing their text.
+        if Int(record.textLength) == length || record.flags.contains(.alias) {
+          let target = record.flags.contains(.alias) ? tree.target(of: position) : record
+          if tree.textEquals(of: target, key) { own = (position, value) }
+        }
+        if record.textLength == 2, DataNode(tree: tree, index: position).isMergeKey {
+          hasMergeKey = true
+        }
+        position = Int(records[value].subtreeEnd)
       }
-      if record.textLength == 2, DataNode(tree: tree, index: position).isMergeKey {
-        hasMergeKey = true
-      }
-      position = Int(records[value].subtreeEnd)
     }
     if let own {
       return (DataNode(tree: tree, index: own.key), DataNode(tree: tree, index: own.value))

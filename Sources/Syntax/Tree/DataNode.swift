@@ -83,6 +83,19 @@ public struct DataNode: Sendable {
     tree.textEquals(of: target, other)
   }
 
+  /// Returns the index of the first word that is this scalar's decoded value; allocates nothing.
+  public func firstIndex(in words: [String]) -> Int? {
+    let target = target
+    return words.firstIndex { word in
+      word.utf8.count == Int(target.textLength) && tree.textEquals(of: target, word)
+    }
+  }
+
+  /// Whether the text is not empty and has only printable ASCII characters; allocates nothing.
+  public var isPrintableASCII: Bool {
+    withText { !$0.isEmpty && $0.allSatisfy { (0x20..<0x7F).contains($0) } }
+  }
+
   /// Whether the source is `{{ x }}` or `{x}`: an unquoted template expression, which YAML reads as a
   /// mapping.
   public var isTemplateExpression: Bool {

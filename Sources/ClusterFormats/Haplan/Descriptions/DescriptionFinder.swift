@@ -202,7 +202,7 @@ struct DescriptionFinder {
       for key in spec.keys {
         let isNested = !ClusterSpecReader.topologyKeys.contains(key.name)
         guard let value = body[key.name] ?? (isNested ? holders.firstResult { $0[key.name] } : nil),
-          ShapeCheck.problems(of: value, shape: key.shape, name: "").isEmpty
+          ShapeCheck.isValid(value, shape: key.shape)
         else { continue }
         sections[key.name] = value
       }

@@ -32,7 +32,7 @@ struct HostReference {
 extension String {
   /// The text without the `user:password@` of a URL or a login.
   package var withoutCredentials: String {
-    guard let sign = utf8.lastIndex(of: UInt8(ascii: "@")),
+    guard offset(ofFirst: "@") != nil, let sign = utf8.lastIndex(of: UInt8(ascii: "@")),
       let colon = self[..<sign].firstIndex(of: ":")
     else { return self }
     let scheme = self[colon...].hasPrefix("://") ? self[..<colon] + "://" : ""

@@ -49,8 +49,9 @@ extension ClusterSpecReader {
   /// Reads the `certificates` of each node, and `etcd.backup`.
   mutating func readMaintenance(_ spec: DataNode) {
     for node in spec["controlPlane"]?["nodes"]?.children ?? [] {
+      guard let certificates = node["certificates"] else { continue }
       for role in Certificate.Role.allCases {
-        guard let date = node["certificates"]?.located(role.rawValue) else { continue }
+        guard let date = certificates.located(role.rawValue) else { continue }
         guard let expires = Timestamp.seconds(ofDate: date.value) ?? Timestamp.seconds(date.value)
         else {
           facts.report("\(role.rawValue) must be a date such as 2027-03-04", date.span)

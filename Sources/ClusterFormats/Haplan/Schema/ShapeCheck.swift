@@ -38,12 +38,17 @@ package struct ShapeCheck {
   /// Returns the mismatches in document order.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
     // Most documents are valid, and only a message needs the path.
-    var check = ShapeCheck(rootName: name, tracksPath: false)
-    check.compare(node, shape, depth: 0)
-    if check.problems.isEmpty { return [] }
-    check = ShapeCheck(rootName: name, tracksPath: true)
+    if isValid(node, shape: shape) { return [] }
+    var check = ShapeCheck(rootName: name, tracksPath: true)
     check.compare(node, shape, depth: 0)
     return check.problems
+  }
+
+  /// Returns whether there is no mismatch.
+  static func isValid(_ node: DataNode, shape: Shape) -> Bool {
+    var check = ShapeCheck(rootName: "", tracksPath: false)
+    check.compare(node, shape, depth: 0)
+    return check.problems.isEmpty
   }
 
   private mutating func compare(
@@ -87,7 +92,7 @@ package struct ShapeCheck {
     // Merged entries come last. Their mapping may be shared, so it may have other keys too.
     lazy var ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
     for (index, entry) in node.entries.enumerated() {
-      if let position = object.names.firstIndex(of: entry.key.text) {
+      if let position = entry.key.firstIndex(in: object.names) {
         let known = object.keys[position]
         compare(entry.value, known.shape, at: .key(known), depth: depth)
       } else if index < ownCount, !entry.key.text.hasPrefix("x-") {
@@ -148,12 +153,12 @@ package struct ShapeCheck {
   private func matches(_ node: DataNode, _ shape: Shape) -> Bool {
     guard node.kind == .scalar, !node.isNull else { return false }
     return switch shape {
-    case .text: isPlainText(node.text)
+    case .text: node.isPrintableASCII || isPlainText(node.text)
     case .integer(let range): node.int().map(range.contains) ?? false
     case .fraction: Double(node.text).map { (0...1).contains($0) } ?? false
     case .number: Double(node.text) != nil
     case .boolean: node.bool() != nil
-    case .choice(let words): words.contains(node.text)
+    case .choice(let words): node.firstIndex(in: words) != nil
     case .scalar: true
     case .object, .map, .list, .either, .nullable: false
     }
@@ -161,8 +166,7 @@ package struct ShapeCheck {
 
   /// Returns whether the text is not empty and has no control character.
   private func isPlainText(_ text: String) -> Bool {
-    if !text.isEmpty, text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return true }
-    return !text.isEmpty
+    !text.isEmpty
       && !text.unicodeScalars.contains { $0.value < 0x20 || (0x7F..<0xA0).contains($0.value) }
   }
 
@@ -241,9 +245,7 @@ package struct ShapeCheck {
   /// mapping count only if no key of that mapping was probably meant.
   private func levels(of key: String, _ value: DataNode, isGuessed: Bool) -> String? {
     for (index, outer) in enclosing.reversed().prefix(isGuessed ? 1 : .max).enumerated() {
-      let paths = outer.shape.paths(to: key) {
-        Self.problems(of: value, shape: $0, name: "").isEmpty
-      }
+      let paths = outer.shape.paths(to: key) { Self.isValid(value, shape: $0) }
       let base = name(of: path[..<outer.depth])
       // Below the current mapping, a relative path is enough.
       let names = paths.map { ((index == 0 ? [] : [base]) + $0).filter { !$0.isEmpty } }

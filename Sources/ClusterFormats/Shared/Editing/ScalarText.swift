@@ -38,7 +38,7 @@ enum ScalarText {
       return true
     }
     // Text with two dots is an address rather than a number.
-    guard text.utf8.lazy.filter({ $0 == UInt8(ascii: ".") }).count < 2 else { return false }
+    guard text.utf8.count(where: { $0 == UInt8(ascii: ".") }) < 2 else { return false }
     return (first.isDigit || "+-.".utf8.contains(first))
       && text.utf8.allSatisfy { "0123456789abcdefxoABCDEFX_+-.:".utf8.contains($0) }
   }

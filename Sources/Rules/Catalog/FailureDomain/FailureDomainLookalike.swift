@@ -21,7 +21,8 @@ struct FailureDomainLookalike: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     if cluster.levels.isEmpty { return [] }
-    var places = cluster.nodes.flatMap(\.domains)
+    var places: [FailureDomain] = []
+    for node in cluster.nodes { places += node.domains }
     for balancer in cluster.balancers { places += balancer.domains }
     for etcd in cluster.etcdClusters { places += etcd.members.flatMap(\.domains) }
     // Ruling out lookalikes first saves 3% of the specs benchmark.
