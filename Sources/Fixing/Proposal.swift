@@ -29,7 +29,7 @@ struct Proposal {
     purpose = .topology(edit)
     identity = Identity(
       path: path,
-      words: [edit.change.cluster, "\(edit.test) \(edit.isRewritten)"] + edit.change.steps)
+      words: [edit.change.cluster, "\(edit.test.rawValue) \(edit.isRewritten)"] + edit.change.steps)
   }
 
   var edits: [TextEdit] {

@@ -98,7 +98,7 @@ struct ImprovementSearch: Sendable {
     if !mayAddDomains, hasTooFewDomains { return nil }
     var spreads = SpreadSearch(layout, test, mayAddDomains: mayAddDomains)
     var assessed = 0
-    let endpointType = other == nil ? endpointMachineType : nil
+    let endpoint = other == nil ? endpointMachines : nil
     let most = other.map { mayAddDomains ? $0.count + 1 : Self.maxChanges } ?? Self.maxChanges
     for count in 0...most {
       // Those with more changes to settings come first, because they are less work.
@@ -108,7 +108,7 @@ struct ImprovementSearch: Sendable {
             isComplete = false
             return nil
           }
-          if let endpointType, keepsEndpoint(draft, onMachineOfType: endpointType) { continue }
+          if let endpoint, keepsEndpoint(draft, on: endpoint) { continue }
           let changes = draft.changes(to: layout)
           if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
           assessed += 1
@@ -136,22 +136,23 @@ struct ImprovementSearch: Sendable {
     }
   }
 
-  /// The type of the load balancer machine whose own address is the endpoint, if a goal is to
-  /// survive its loss.
-  private var endpointMachineType: Int? {
+  /// The type of the load balancer machine whose own address is the endpoint, and the number of
+  /// machines of that type, if a goal is to survive its loss.
+  private var endpointMachines: (type: Int, count: Int)? {
     guard let balancer = layout.cluster.endpointBalancers.first,
       let machine = layout.machines.first(where: { $0.balancers.contains(balancer) }),
       test.losesBalancer(on: machine)
     else { return nil }
-    return layout.types.firstIndex(of: machine.type)
+    return layout.types.firstIndex(of: machine.type).map { type in
+      (type, layout.machines.count { $0.type == machine.type })
+    }
   }
 
   /// Returns whether a candidate neither changes the endpoint nor removes a machine of that type.
   /// It then fails wherever the machines are, so it needs no model.
-  private func keepsEndpoint(_ draft: Draft, onMachineOfType type: Int) -> Bool {
+  private func keepsEndpoint(_ draft: Draft, on machines: (type: Int, count: Int)) -> Bool {
     !draft.settings.contains { if case .shareEndpoint = $0 { true } else { false } }
-      && draft.spread.loads[type].reduce(0, +)
-        >= layout.machines.count { $0.type == layout.types[type] }
+      && draft.spread.loads[machines.type].reduce(0, +) >= machines.count
   }
 
   /// Returns the candidates that pass the counting test, best first. They have `count` changes, of

@@ -8,12 +8,12 @@ enum NameGenerator {
     guard let last = names.last, IPAddress.parse(last) == nil else { return nil }
     let label = last.prefix { $0 != "." }
     let domain = last.dropFirst(label.count)
-    let digits = String(label.reversed().prefix { $0.isASCII && $0.isNumber }.reversed())
+    let digits = label.suffix(label.utf8.reversed().prefix(while: \.isDigit).count)
     guard let number = Int(digits), number < 1_000_000 else { return nil }
     for next in (number + 1)... {
       let text = String(next)
       let zeros = String(repeating: "0", count: max(0, digits.count - text.count))
-      let name = "\(label.dropLast(digits.count))\(zeros)\(text)\(domain)"
+      let name = String(label.dropLast(digits.count)) + zeros + text + String(domain)
       if !names.contains(name), !isTaken(name) { return name }
     }
     return nil

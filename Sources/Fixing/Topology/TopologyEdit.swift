@@ -5,7 +5,7 @@ internal import Syntax
 /// The edits that give a cluster some of the changes that `improve` recommends.
 struct TopologyEdit {
   /// The condition that the edited cluster must meet.
-  enum Test {
+  enum Test: String {
     /// It meets the goals, with exactly the intended roles and failure domains.
     case outline
     /// It meets the goals.
@@ -45,7 +45,9 @@ extension Cluster {
   /// The role and failure domains of every machine, without names, which a count does not keep.
   var machineOutline: [String] {
     func line(_ role: String, _ domains: [FailureDomain], on node: Int?) -> String {
-      ([role] + places(domains, on: node).map { "\($0.level)=\($0.names)" }.uniqued.sorted())
+      ([role]
+        + places(domains, on: node).map { ([$0.level] + $0.names).joined(separator: "\n") }.uniqued
+        .sorted())
         .joined(separator: " ")
     }
     let lines =

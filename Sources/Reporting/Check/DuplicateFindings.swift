@@ -104,7 +104,10 @@ private struct DuplicateGroup {
       rest = rest.dropFirst(componentTitle.count)
     }
     while !rest.isEmpty {
-      let word = rest.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
+      let word = rest.prefix { character in
+        character.asciiValue.map { $0.isNamePart || $0.isOne(of: "-.") }
+          ?? (character.isLetter || character.isNumber)
+      }
       if let machineID = known.machineIDs[String(word)] {
         names.append((String(word), machineID))
         pattern += "\0"

@@ -41,7 +41,9 @@ enum Vocabulary {
   }
 
   private static func normalized(_ key: some Collection<UInt8>) -> String {
-    String(decoding: key.filter { !$0.isOne(of: "-_") }, as: UTF8.self).inLowercase
+    var letters = Array(key)
+    letters.removeAll { $0.isOne(of: "-_") }
+    return String(decoding: letters, as: UTF8.self).inLowercase
   }
 
   private static func words(_ text: String) -> [Substring] {

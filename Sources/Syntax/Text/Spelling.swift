@@ -61,7 +61,8 @@ public enum Spelling {
         }
         row[j + 1] = cost
       }
-      (beforeLast, last, row) = (last, row, beforeLast)
+      swap(&beforeLast, &last)
+      swap(&last, &row)
     }
     return last[b.count]
   }

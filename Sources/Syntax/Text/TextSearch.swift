@@ -18,6 +18,28 @@ extension Substring {
   public var inLowercase: String { String(self).inLowercase }
 }
 
+extension ArraySlice<UInt8> {
+  /// See `Substring.rangeOfSubstring`.
+  public func rangeOfSubstring(_ other: String) -> Range<Int>? {
+    var other = other
+    let offset = withUnsafeBufferPointer { text in
+      other.withUTF8 { ByteSearch.firstIndex(of: $0, in: text) }
+    }
+    return offset.map { startIndex + $0..<startIndex + $0 + other.utf8.count }
+  }
+
+  /// Returns the ranges that match a non-empty text, without overlaps.
+  public func rangesOfSubstring(_ other: String) -> [Range<Int>] {
+    var ranges: [Range<Int>] = []
+    while !other.isEmpty,
+      let range = self[(ranges.last?.upperBound ?? startIndex)...].rangeOfSubstring(other)
+    {
+      ranges.append(range)
+    }
+    return ranges
+  }
+}
+
 extension String {
   /// See `Substring.rangeOfSubstring`.
   public func rangeOfSubstring(_ other: String) -> Range<Index>? {

@@ -23,7 +23,7 @@ public struct MadeUpValue: Hashable, Sendable {
 
   /// Returns the ranges at which the value is a whole word.
   public func ranges(in bytes: ArraySlice<UInt8>) -> [Range<Int>] {
-    bytes.ranges(of: text.utf8).filter { range in
+    bytes.rangesOfSubstring(text).filter { range in
       bytes[..<range.lowerBound].last.map(Self.isWordPart) != true
         && bytes[range.upperBound...].first.map(Self.isWordPart) != true
     }
@@ -37,7 +37,7 @@ public struct MadeUpValue: Hashable, Sendable {
       line.withUnsafeBufferPointer { ByteSearch.contains("replace", in: $0) }
     }
     return lines.flatMap { line in
-      let code = line[..<(line.firstRange(of: " #".utf8)?.lowerBound ?? line.endIndex)]
+      let code = line[..<(line.rangeOfSubstring(" #")?.lowerBound ?? line.endIndex)]
       guard code.first != UInt8(ascii: "#") else {
         return [(value: MadeUpValue, range: Range<Int>)]()
       }
@@ -59,7 +59,7 @@ public struct MadeUpValue: Hashable, Sendable {
       MarkedPlaceholder.descriptions(in: "#" + String(decoding: $0, as: UTF8.self))
     }
     return notes.prefix(maxPerLine).compactMap { note in
-      guard let range = note.firstRange(of: separator), range.lowerBound > note.startIndex else {
+      guard let range = note.rangeOfSubstring(separator), range.lowerBound > note.startIndex else {
         return nil
       }
       let wanted = note[range.upperBound...].split(whereSeparator: \.isWhitespace)
