@@ -127,6 +127,12 @@ import Testing
     #expect(summary.found == "5 control-plane nodes in zone attic, stacked etcd, VIP 10.42.0.9")
   }
 
+  @Test func `etcd members on some control-plane nodes are not called external`() throws {
+    let hosts = "[kube_control_plane]\nm1\nm2\n\n[etcd]\nm1\nm2\ne3\n"
+    let (_, summary) = try declare("control-planes: found", ("hosts.ini", hosts))
+    #expect(summary.found?.hasPrefix("2 control-plane nodes, 3 etcd members (2 stacked)") == true)
+  }
+
   @Test func `the option that was just given is not advised again`() throws {
     var options = Options()
     options.controlPlanes = AssumedMachines(count: 3)

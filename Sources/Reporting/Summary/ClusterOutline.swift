@@ -47,8 +47,11 @@ extension Cluster {
     let kind = usesDqlite ? "" : topology.map { "\($0.rawValue) " } ?? ""
     guard etcd.isComplete, topology != .stacked || etcd.members.count != controlPlaneNodes.count
     else { return kind + store }
-    return Words.counted(etcd.members.count, "\(kind)\(store) member")
+    let stacked = etcd.members.count { $0.node.map { nodes[$0].isControlPlane } == true }
+    let isMixed = (1..<max(1, etcd.members.count)).contains(stacked)
+    return Words.counted(etcd.members.count, "\(isMixed ? "" : kind)\(store) member")
       + spread(etcd.members.flatMap { places($0.domains, on: $0.node) })
+      + (isMixed ? " (\(stacked) stacked)" : "")
   }
 
   /// The VIPs, or else the load balancers, and the endpoint if it is another address.
