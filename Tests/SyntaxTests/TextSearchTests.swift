@@ -27,6 +27,22 @@ struct TextSearchTests {
     }
   }
 
+  @Test("finds the same matches in a slice of bytes as the standard library")
+  func byteRanges() {
+    for text in Self.words(upTo: 6) {
+      let bytes = Array(("a" + text).utf8).dropFirst()
+      for word in Self.words(upTo: 3).dropFirst() {
+        #expect(bytes.rangesOfSubstring(word) == bytes.ranges(of: word.utf8), "\(word) in \(text)")
+      }
+    }
+  }
+
+  @Test("formats a fraction without trailing zeros")
+  func decimals() {
+    let texts = [0, 7, 50, 1000, 1005, 1500, 20_010].map { $0.decimals(per: 1000) }
+    #expect(texts == ["0", "0.007", "0.05", "1", "1.005", "1.5", "20.01"])
+  }
+
   @Test("finds matches after non-ASCII letters and within a range")
   func otherLetters() {
     let text = "Steuerebene für 主节点: master"
