@@ -24,9 +24,13 @@ struct FailureDomainLookalike: Rule {
     var places: [FailureDomain] = []
     for node in cluster.nodes { places += node.domains }
     for balancer in cluster.balancers { places += balancer.domains }
-    for etcd in cluster.etcdClusters { places += etcd.members.flatMap(\.domains) }
+    for etcd in cluster.etcdClusters {
+      for member in etcd.members { places += member.domains }
+    }
     // Ruling out lookalikes first saves 3% of the specs benchmark.
-    let spellings = (places.map(\.level) + places.flatMap(\.names)).uniqued
+    var spellings = places.map(\.level).uniqued
+    for place in places { spellings += place.names }
+    spellings = spellings.uniqued
     let mayLookAlike =
       spellings.contains { $0.hasSubstring(".") }
       || spellings.map(Self.normalized).uniqued.count < spellings.count
