@@ -93,31 +93,51 @@ enum ServerColumn: Hashable {
     func contains(_ word: UInt64) -> Bool { mask & Self.bit(of: word) != 0 && words.contains(word) }
   }
 
+  /// Returns the number of the last three letters, in either case, given that of the ones before `byte`.
+  private static func trigram(_ last: Int, _ byte: UInt8) -> Int {
+    last >> 5 | Int(byte & 31) << 10
+  }
+
+  /// 1 for the first trigram of each word in `packedRoles`.
+  private static let roleTrigrams = byHeading.filter { $1.column == .role }.keys
+    .reduce(into: [UInt8](repeating: 0, count: 1 << 15)) { marks, heading in
+      marks[heading.utf8.suffix(8).prefix(3).reduce(0, trigram)] = 1
+    }
+
+  /// Returns whether a line is plain ASCII, and has no part of a heading for roles. The loop has no branch.
+  private static func lacksRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
+    roleTrigrams.withUnsafeBufferPointer { marks in
+      var last = 0
+      var found: UInt8 = 0
+      for byte in line {
+        last = trigram(last, byte)
+        found |= marks[last] | byte >> 7 | (byte == 0x1B ? 1 : 0)
+      }
+      return found == 0
+    }
+  }
+
   /// Returns whether a line may have headings for roles and for machines. A scan asks this of most lines,
   /// so it does not split them.
   static func mayNameRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
-    let packedRoles = packedRoles
-    let packedNames = packedNames
-    var hasRole = false
-    var hasName = false
-    var isPlain = true
-    var word: UInt64 = 0
-    @inline(__always) func endWord() {
-      hasRole = hasRole || packedRoles.contains(word)
-      hasName = hasName || packedNames.contains(word)
-      word = 0
-    }
-    for byte in line {
-      if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
-        word = word << 8 | UInt64(byte | 0x20)
-      } else {
-        if word != 0 { endWord() }
-        if byte >= 0x80 || byte == 0x1B { isPlain = false }
+    if lacksRoles(line) { return false }
+    func has(_ words: PackedWords) -> Bool {
+      var word: UInt64 = 0
+      for byte in line {
+        if (byte | 0x20) &- UInt8(ascii: "a") < 26 {
+          word = word << 8 | UInt64(byte | 0x20)
+        } else if word != 0 {
+          if words.contains(word) { return true }
+          word = 0
+        }
       }
+      return word != 0 && words.contains(word)
     }
-    if word != 0 { endWord() }
-    if isPlain { return hasRole && hasName }
-    return hasRole || line.contains(0x1B) || otherRoles.contains { line.firstRange(of: $0) != nil }
+    guard line.contains(where: { $0 >= 0x80 || $0 == 0x1B }) else {
+      return has(packedRoles) && has(packedNames)
+    }
+    return has(packedRoles) || line.contains(0x1B)
+      || otherRoles.contains { line.firstRange(of: $0) != nil }
   }
 }
 

@@ -216,23 +216,21 @@ struct TerraformWords {
 
   /// Returns whether a role is named outside comment lines and databases. If not, parsing finds no machine.
   static func hasRoleInCode(_ file: SourceFile) -> Bool {
-    file.bytes.withUnsafeBufferPointer { bytes in
-      var isInDatabase = false
-      return file.lines.contains { range in
-        let line = UnsafeBufferPointer(rebasing: bytes[range])
-        func has(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: line) }
-        guard let first = line.first, first != UInt8(ascii: "#") else { return false }
-        if !first.isWhitespace {
-          let type = line.dropFirst("resource \"".utf8.count).prefix { !$0.isQuote }
-          isInDatabase =
-            line.starts(with: "resource \"".utf8) && line.last == UInt8(ascii: "{")
-            && databaseTypes.contains { ByteSearch.contains($0, in: .init(rebasing: type)) }
-        } else if isInDatabase {
-          // A file may also indent its blocks, or go on after the end of one.
-          isInDatabase = !["resource", "variable", "locals", "module", "data "].contains(where: has)
-        }
-        return !isInDatabase && roles.contains(where: has)
+    guard roles.contains(where: { ByteSearch.contains($0, in: file.bytes) }) else { return false }
+    var isInDatabase = false
+    return file.hasLine { line in
+      func has(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: line) }
+      guard let first = line.first, first != UInt8(ascii: "#") else { return false }
+      if !first.isWhitespace {
+        let type = line.dropFirst("resource \"".utf8.count).prefix { !$0.isQuote }
+        isInDatabase =
+          line.starts(with: "resource \"".utf8) && line.last == UInt8(ascii: "{")
+          && databaseTypes.contains { ByteSearch.contains($0, in: .init(rebasing: type)) }
+      } else if isInDatabase {
+        // A file may also indent its blocks, or go on after the end of one.
+        isInDatabase = !["resource", "variable", "locals", "module", "data "].contains(where: has)
       }
+      return !isInDatabase && roles.contains(where: has)
     }
   }
 

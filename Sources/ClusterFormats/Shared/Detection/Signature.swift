@@ -69,12 +69,7 @@ package struct Signature: Sendable, ExpressibleByStringLiteral {
   static func line(_ isWanted: @escaping @Sendable (UnsafeBufferPointer<UInt8>) -> Bool)
     -> Signature
   {
-    .test { input in
-      !input.outline.isManifest
-        && input.file.bytes.withUnsafeBufferPointer { bytes in
-          input.file.lines.contains { isWanted(UnsafeBufferPointer(rebasing: bytes[$0])) }
-        }
-    }
+    .test { !$0.outline.isManifest && $0.file.hasLine(where: isWanted) }
   }
 
   /// Returns whether a text that is not a file of its own matches.
