@@ -4,7 +4,7 @@
 
 extension System {
   /// Makes glibc grow the heap by megabytes. By default, each thread's heap grows one page, and so
-  /// one system call, at a time. Pages that are never used cost nothing.
+  /// one system call, at a time.
   package static func growHeapInLargeSteps() {
     #if canImport(Glibc)
       let topPad: Int32 = -2  // M_TOP_PAD

@@ -93,18 +93,18 @@ enum ServerColumn: Hashable {
     func contains(_ word: UInt64) -> Bool { mask & Self.bit(of: word) != 0 && words.contains(word) }
   }
 
-  /// Returns the number of the last three letters, in either case, given that of the ones before `byte`.
+  /// Shifts a byte into a trigram, which packs three letters into five bits each and ignores case.
   private static func trigram(_ last: Int, _ byte: UInt8) -> Int {
     last >> 5 | Int(byte & 31) << 10
   }
 
-  /// 1 for the first trigram of each word in `packedRoles`.
+  /// A lookup table with a 1 at the first trigram of each word in `packedRoles`.
   private static let roleTrigrams = byHeading.filter { $1.column == .role }.keys
     .reduce(into: [UInt8](repeating: 0, count: 1 << 15)) { marks, heading in
       marks[heading.utf8.suffix(8).prefix(3).reduce(0, trigram)] = 1
     }
 
-  /// Returns whether a line is plain ASCII, and has no part of a heading for roles. The loop has no branch.
+  /// Returns whether a line cannot have a role heading. Lines with non-ASCII text or color codes might.
   private static func lacksRoles(_ line: UnsafeBufferPointer<UInt8>) -> Bool {
     roleTrigrams.withUnsafeBufferPointer { marks in
       var last = 0

@@ -111,7 +111,7 @@ package struct WordScanner: Sendable {
         }
         var place = 0
         while place < last {
-          // Nearly no hash is marked, so four positions share one branch.
+          // Few hashes are marked, so four positions share one branch.
           while place &+ 4 < last,
             marks[hash(at: place)] | marks[hash(at: place &+ 1)] | marks[hash(at: place &+ 2)]
               | marks[hash(at: place &+ 3)] == 0

@@ -125,6 +125,7 @@ enum PasteCleanup {
     if input.isData, !input.isNamed, input.controlFlow != nil || isWellFormed(input.documents) {
       return nil
     }
+    // A well-formed file that was passed by name is a paste only if other text surrounds a document.
     if input.isData, isWellFormed(input.documents), PastedDocument.ranges(in: input.file).isEmpty {
       return nil
     }
