@@ -81,18 +81,20 @@ package enum InitTemplate: String, CaseIterable, Sendable {
       guard let path = reading.file(id)?.path else { return nil }
       let machines = reading.machines[id] ?? []
       let node = machines.count == 1 ? ", node: \(YAMLText.scalar(machines[0]))" : ""
-      return "    - {path: \(YAMLText.scalar(relative(path, to: directory)))\(node)}\n"
+      return "  - {path: \(YAMLText.scalar(relative(path, to: directory)))\(node)}\n"
     }
-    return StarterSpec.header(cluster.name)
-      + "  # Config files found in this directory. They take precedence over this spec.\n"
-      + "  sources:\n" + sources.joined() + "  # Add any facts that those files do not provide:\n"
-      + StarterSpec.body.split(separator: "\n").map(commentedOut).joined()
-      + StarterSpec.requirements(held.map { "1 \($0.name)" })
-  }
-
-  private static func commentedOut(_ line: Substring) -> String {
-    let text = line.drop { $0 == " " }
-    return text.hasPrefix("#") ? "\(line)\n" : "  # \(line.dropFirst(2))\n"
+    return """
+      \(StarterSpec.schemaComment)
+      name: \(YAMLText.scalar(cluster.name))
+      # The config files in this directory. They take precedence over the other keys.
+      sources:
+      \(sources.joined())\
+      # Add any facts that those files do not give. `haplan explain spec` lists every key.
+      # controlPlane: {count: 3}
+      # etcd: stacked
+      # loadBalancers: {count: 2, vip: 10.0.0.10}
+      \(StarterSpec.requirements(held.map { "1 \($0.name)" }))
+      """
   }
 
   private static func relative(_ path: String, to directory: String) -> String {

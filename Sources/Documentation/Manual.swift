@@ -59,6 +59,12 @@ package enum Manual {
         it from existing config with `haplan convert`. `haplan explain spec.etcd` documents a key in \
         the terminal, and editors can validate a spec against the \
         [JSON Schema](../schemas/cluster.schema.json). Keys that start with `x-` are ignored.
+        """), "",
+      wrapped(
+        """
+        The header (`apiVersion`, `kind`, `metadata` and `spec`) is optional. Without it, put `name` \
+        and the keys of `spec` at the top level. With it, an unknown key is an error; without it, \
+        such a file is read as a [description](descriptions.md).
         """), "", "## Examples",
     ] + forms + [
       "", "### Existing config files", "",

@@ -57,6 +57,28 @@ struct SchemaWriter {
     ]
   }
 
+  /// Returns a schema that describes a shape, but allows other keys, other words and values of other
+  /// types. A keyword applies only to values of its own type, so omitting `type` achieves that.
+  func openSchema(of shape: Shape) -> JSONValue {
+    switch shape {
+    case .object(let object):
+      let properties = object.keys.map {
+        ($0.name, openSchema(of: $0.shape).with(["description": .text($0.about)]))
+      }
+      return ["properties": .object(properties)]
+    case .map(let value, _): return ["additionalProperties": openSchema(of: value)]
+    case .list(let item, _, _): return ["items": openSchema(of: item)]
+    case .either(let shapes): return ["allOf": .list(shapes.map(openSchema))]
+    case .nullable(let inner): return openSchema(of: inner)
+    // A description may give a count of 0 to say that there is none.
+    case .integer(let range): return ["minimum": 0, "maximum": .integer(range.upperBound)]
+    case .fraction: return ["minimum": 0, "maximum": 1]
+    case .choice, .boolean: return ["anyOf": [schema(of: shape), [:]]]
+    case .text(let example, _): return ["examples": example.isEmpty ? nil : [.text(example)]]
+    case .number, .scalar: return [:]
+    }
+  }
+
   /// Returns whether the schema of a shape already includes a description.
   private func hasDescription(_ shape: Shape) -> Bool {
     switch shape {

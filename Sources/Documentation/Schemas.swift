@@ -42,6 +42,21 @@ package enum Schemas {
       "$schema": "https://json-schema.org/draft/2020-12/schema",
       "$id": "https://haplan.dev/schemas/\(name).schema.json", "title": "haplan \(name)",
     ]
-    return head.with(SchemaWriter(allowsUnknownKeys: allowsUnknownKeys).schema(of: shape)).render()
+    let writer = SchemaWriter(allowsUnknownKeys: allowsUnknownKeys)
+    guard name == "cluster" else { return head.with(writer.schema(of: shape)).render() }
+    // Without a header, a file may be a description, whose other keys and shapes are valid too.
+    return head.with([
+      "if": hasHeader, "then": writer.schema(of: shape),
+      "else": writer.openSchema(of: ClusterSchema.body),
+    ]).render()
+  }
+
+  /// The condition that a document starts like a spec, even if it lacks a part of the header.
+  private static var hasHeader: JSONValue {
+    let pairs = [["apiVersion", "kind"], ["apiVersion", "spec"], ["kind", "spec"]]
+    return [
+      "properties": ["apiVersion": ["pattern": "^haplan\\.dev/"]],
+      "anyOf": .list(pairs.map { ["required": .texts($0)] }),
+    ]
   }
 }

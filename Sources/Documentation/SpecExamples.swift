@@ -3,13 +3,12 @@ enum SpecExamples {
   struct Form {
     let title: String
     let text: String
-    /// The lines under `spec`.
+    /// The lines after the name.
     let lines: [String]
 
     /// The complete spec.
     var document: String {
-      (["apiVersion: haplan.dev/v1alpha1", "kind: Cluster", "metadata: {name: prod}", "spec:"]
-        + lines.map { "  " + $0 }).joined(separator: "\n") + "\n"
+      (["name: prod"] + lines).joined(separator: "\n") + "\n"
     }
   }
 

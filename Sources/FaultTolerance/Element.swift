@@ -31,3 +31,22 @@ extension Cluster {
     return balancer.map(title(of:)).flatMap { $0 == element.name ? nil : $0 }
   }
 }
+
+extension Cluster {
+  /// Returns simultaneous failures in the input's own names: `zone a plus cp1`. Control-plane nodes that the
+  /// input only counts are counted here too.
+  package func loss(of elements: [Element]) -> String {
+    let isMachine = { (element: Element) in [.node, .machine].contains(element.failureClass) }
+    let unnamed = elements.filter { element in
+      isMachine(element)
+        && nodes.contains { $0.isUnnamed && $0.isControlPlane && $0.name == element.name }
+    }
+    let named = elements.filter { !unnamed.contains($0) }.map { element in
+      title(of: element)
+        ?? (isMachine(element)
+          ? element.name : "\(Words.noun(of: element.failureClass)) \(element.name)")
+    }
+    let counted = unnamed.isEmpty ? [] : [Words.counted(unnamed.count, "control-plane node")]
+    return (named + counted).joined(separator: " plus ")
+  }
+}

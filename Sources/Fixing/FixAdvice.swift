@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import Discovery
+internal import FaultTolerance
 package import HaplanKit
 package import Reporting
 internal import Rules
@@ -7,53 +8,154 @@ internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// Finds the command that `check` recommends, and what it corrects, by running it in memory.
+/// Chooses the command that `check` recommends, and finds out what it does by running it in memory.
 package struct FixAdvice {
   private let list: InputList
   private let reading: Reading
   private let options: Options
-  private let standardInput: String?
 
-  package init(_ list: InputList, reading: Reading, options: Options, standardInput: String? = nil)
-  {
+  /// A command that has run in memory.
+  private struct Run {
+    let command: SuggestedCommand
+    let result: FixResult
+    /// The findings that `check` would report afterward.
+    let after: CheckReport
+  }
+
+  package init(_ list: InputList, reading: Reading, options: Options) {
     self.list = list
     self.reading = reading
     self.options = options
-    self.standardInput = standardInput
   }
 
-  /// Returns the report with a `Next` step for each spec, description or inventory whose topology has to
-  /// change. `withCounts` adds the number of findings that each command corrects, which takes longer.
-  package func added(to report: CheckReport, withCounts: Bool) -> CheckReport {
-    var report = report
-    let improved = addNextSteps(to: &report)
-    guard withCounts, report.problems.isEmpty else { return report }
-    if let improved {
-      let after =
-        improved.hasOptionsOfCheck
-        ? improved.result.report
-        : FixState(list, options: options, texts: improved.result.texts).report
-      report.fixCounts.improved = corrected(report, after)
-    }
-    guard report.findings.contains(where: \.hasApplicableFix),
-      report.fixCounts.improved < report.findings.count
+  /// Returns the report with the command, and with its part in the fix of each finding. With
+  /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
+  package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
+    guard options.isRepeatable, report.problems.isEmpty,
+      let run = improvement(of: report) ?? (isTopologyOnly ? nil : fixes(of: report))
     else { return report }
-    let all = fix(unsafe: true)
-    report.fixCounts.unsafe = corrected(report, all.report)
-    report.fixCounts.safe =
-      all.applied.contains(where: \.isUnsafe)
-      ? corrected(report, fix(unsafe: false).report) : report.fixCounts.unsafe
+    let count = fixedCount(report, after: run.after)
+    guard count > 0 else { return report }
+    var report = report
+    plan(&report, after: run)
+    let unfinished = Set(run.result.unwritten.map(\.change.cluster))
+    report.recommend(
+      .init(run.command, fixedCount: count),
+      changed: Set(run.result.topologyChanges.map(\.cluster)),
+      fixed: run.result.changedClusters.filter { !unfinished.contains($0.name) })
     return report
   }
 
-  private func fix(unsafe: Bool) -> FixResult {
-    Fixer.fix(
-      list, reading: reading, options: options, way: .fix(unsafe: unsafe),
-      refusal: FixedFiles.refusal(for: list, standardInput: standardInput))
+  // MARK: Choosing
+
+  /// Runs `check --fix`, if a finding has a fix.
+  private func fixes(of report: CheckReport) -> Run? {
+    let fixable = report.findings.filter(\.hasApplicableFix)
+    if fixable.isEmpty { return nil }
+    let isUnsafe = allowsUnsafeFixes(report) || fixable.allSatisfy(\.needsUnsafeFix)
+    let result = Fixer.fix(
+      list, reading: reading, options: options, way: .fix(unsafe: isUnsafe),
+      refusal: FixedFiles.refusal(for: list, standardInput: nil))
+    return Run(
+      command: options.command(["check", "--fix"] + result.unsafeFlag), result: result,
+      after: result.report)
   }
 
+  /// Returns whether the run may apply unsafe fixes, which notes alone are no reason for. One fix may
+  /// bring a finding whose fix is unsafe, so the command has the flag only if the run turns out to use it.
+  private func allowsUnsafeFixes(_ report: CheckReport) -> Bool {
+    let unsafe = report.findings.filter(\.needsUnsafeFix)
+    return unsafe.isEmpty || unsafe.contains { $0.severity > .note }
+  }
+
+  /// Runs `improve --write`, if a spec, a description or an inventory needs another topology.
+  private func improvement(of report: CheckReport) -> Run? {
+    let faulty = Set(
+      report.findings.filter {
+        ($0.concernsTopology || !$0.helpSteps.isEmpty) && $0.severity > .note
+      }
+      .compactMap(\.cluster))
+    let candidates = editableClusters(of: report, among: faulty)
+    if candidates.isEmpty { return nil }
+    let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
+    let files = candidates.map(\.cluster.anchor.file).uniqued.filter {
+      clustersByFile[$0, default: []].count <= CheckReport.maxFixes && !reading.isRepeated(path($0))
+    }
+    if files.isEmpty { return nil }
+    let fixable = report.findings.filter(\.hasApplicableFix).map(\.span.file)
+    // The run's own paths are shorter than several files, and cover the fixes in other files.
+    let coversRun =
+      Set(files + fixable).count > 1 && report.clusters.count <= CheckReport.maxFixes
+      && report.clusters.allSatisfy { $0.cluster.isControlPlaneComplete && !$0.cluster.hasSupposed }
+      && reading.files.allSatisfy { !reading.isRepeated($0.path) && isLocal($0.path) }
+    return improve(
+      coversRun ? (options.paths.isEmpty ? ["."] : options.paths) : files.map(path),
+      coversRun ? report.clusters : files.flatMap { clustersByFile[$0] ?? [] },
+      changingOnly: faulty, unsafe: allowsUnsafeFixes(report))
+  }
+
+  /// Returns the first faulty clusters that are in a file which `improve` may write.
+  private func editableClusters(of report: CheckReport, among faulty: Set<String>)
+    -> [ClusterReport]
+  {
+    let clusters = report.clusters.filter {
+      faulty.contains($0.name) && $0.cluster.hasEditableFormat && $0.cluster.stated.outages == nil
+    }
+    if clusters.isEmpty { return [] }
+    let scope = WriteScope(list)
+    let fixable = Set(report.findings.filter(\.hasApplicableFix).map(\.cluster))
+    return clusters.prefix(CheckReport.maxFixes).filter { cluster in
+      let path = path(cluster.cluster.anchor.file)
+      // `improve` would repeat a search that has failed, unless `--survive` or a fix changes its outcome.
+      let isHopeless =
+        cluster.isSearchExhausted && options.survive.isEmpty && !fixable.contains(cluster.name)
+      return !isHopeless && isLocal(path) && scope.refusal(of: path) == nil
+        && System.kind(of: path) == .file
+    }
+  }
+
+  /// Returns `nil` unless the command sees these clusters as `check` does, and changes only faulty ones.
+  private func improve(
+    _ paths: [String], _ clusters: [ClusterReport], changingOnly faulty: Set<String>, unsafe: Bool
+  ) -> Run? {
+    var own = options.withoutCheckOptions
+    own.paths = paths
+    let configured = own.withConfiguredBaseline
+    let isSameRun = configured == options
+    let ownList = isSameRun ? list : Reading.gather(own)
+    let ownReading = isSameRun ? reading : Reading.read(ownList, options: own)
+    guard ownReading.problems.isEmpty,
+      (try? Improving.validate(options.survive, for: ownReading)) != nil,
+      ownReading.clusters.elementsEqual(clusters, by: { $0 === $1.cluster })
+        || Set(ownReading.clusters.map { [$0.name] + $0.machineOutline })
+          == Set(clusters.map { [$0.name] + $0.cluster.machineOutline })
+    else { return nil }
+    let result = Fixer.fix(
+      ownList, reading: ownReading, options: configured,
+      way: .improve(surviving: options.survive, unsafe: unsafe),
+      refusal: FixedFiles.refusal(for: ownList, standardInput: nil))
+    let changed = result.topologyChanges.map(\.cluster)
+    guard !changed.isEmpty, faulty.isSuperset(of: changed),
+      !result.obstacles.contains(where: \.isRefusal),
+      !result.answers.contains(where: { if case .unknown = $0.answer { true } else { false } })
+    else { return nil }
+    own.survive = options.survive
+    return Run(
+      command: own.command(["improve", "--write"] + result.unsafeFlag), result: result,
+      after: isSameRun
+        ? result.report : FixState(list, options: options, texts: result.texts).report)
+  }
+
+  private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
+
+  private func isLocal(_ path: String) -> Bool {
+    if case .local = reading.sources[path] { true } else { false }
+  }
+
+  // MARK: The effect
+
   /// Returns the number of findings that are gone, counting repeated ones once, as text output does.
-  private func corrected(_ before: CheckReport, _ after: CheckReport) -> Int {
+  private func fixedCount(_ before: CheckReport, after: CheckReport) -> Int {
     func counts(_ report: CheckReport) -> [[String]: Int] {
       var report = report
       report.clusters = before.clusters
@@ -66,133 +168,68 @@ package struct FixAdvice {
     return counts(before).reduce(0) { $0 + max(0, $1.value - left[$1.key, default: 0]) }
   }
 
-  // MARK: Topology
-
-  /// Adds the steps, and returns the command that they recommend.
-  private func addNextSteps(to report: inout CheckReport) -> ImproveRun? {
-    let faulty = Set(
-      report.findings.filter {
-        ($0.concernsTopology || !$0.helpSteps.isEmpty) && $0.severity > .note
+  /// Gives each finding that the run resolves the edit or the changes of topology that do so.
+  private func plan(_ report: inout CheckReport, after run: Run) {
+    var entries = Dictionary(grouping: run.result.applied, by: \.finding)
+    let remaining = Set(run.after.findings.map { $0.identity(in: run.after.files) })
+    let topology = Dictionary(grouping: run.result.topologyEdits, by: \.change.cluster)
+    for (index, finding) in report.findings.enumerated() {
+      let identity = finding.identity(in: report.files)
+      if let own = entries[identity], !own.isEmpty {
+        let position = own.firstIndex { $0.title == finding.fixes.first?.title } ?? 0
+        let entry = own[position]
+        entries[identity]?.remove(at: position)
+        report.findings[index].plannedFix =
+          finding.fixes.first { $0.title == entry.title }
+          ?? .init(title: entry.title, safety: entry.isUnsafe ? .unsafe : .safe, edits: [])
+      } else if !remaining.contains(identity), let edits = finding.cluster.flatMap({ topology[$0] })
+      {
+        let steps = steps(of: edits, resolving: finding, in: report)
+        guard !steps.isEmpty else { continue }
+        let title = ImprovementWording.joined(steps)
+        report.findings[index].plannedFix = .init(title: title, safety: .safe, edits: [])
       }
-      .compactMap(\.cluster))
-    let candidates = editableClusters(of: report, among: faulty)
-    if candidates.isEmpty { return nil }
-    let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
-    let files = candidates.map { report.clusters[$0].cluster.anchor.file }.uniqued.filter {
-      clustersByFile[$0, default: []].count <= CheckReport.maxFixes && !reading.isRepeated(path($0))
     }
-    let fixable = report.findings.filter(\.hasApplicableFix).map(\.span.file)
-    var commands = [(paths: files.map(path), clusters: files.flatMap { clustersByFile[$0] ?? [] })]
-    // The run's own paths are shorter than several files, and cover the fixes in other files.
-    if Set(files + fixable).count > 1, report.clusters.count <= CheckReport.maxFixes,
-      options.collectors.isEmpty,
-      reading.files.allSatisfy({ !reading.isRepeated($0.path) && isLocal($0.path) })
+  }
+
+  /// Returns the changes of topology that resolve a finding; none if another fix does.
+  private func steps(of edits: [TopologyEdit], resolving finding: Finding, in report: CheckReport)
+    -> [String]
+  {
+    let all = edits.flatMap(\.change.steps)
+    // The advice has been attributed already, and the command usually follows it.
+    if !finding.helpSteps.isEmpty,
+      let cluster = report.clusters.first(where: { $0.name == finding.cluster }),
+      all.allSatisfy(cluster.summary.fixSteps.contains), finding.helpSteps.allSatisfy(all.contains)
     {
-      commands.insert((options.paths.isEmpty ? ["."] : options.paths, report.clusters), at: 0)
+      return finding.helpSteps
     }
-    let run =
-      files.isEmpty
-      ? nil
-      : commands.firstResult {
-        ImproveRun(
-          paths: $0.paths, like: options, checked: (list, reading), expecting: $0.clusters,
-          changingOnly: faulty)
-      }
-    for index in candidates {
-      let cluster = report.clusters[index]
-      let steps =
-        run?.result.topologyChanges.filter { $0.cluster == cluster.name }.flatMap(\.steps) ?? []
-      if let run, !steps.isEmpty {
-        let isFix =
-          steps.allSatisfy(cluster.summary.fixSteps.contains)
-          && !run.result.unwritten.contains { $0.change.cluster == cluster.name }
-        report.clusters[index].summary.next.insert(
-          .applyPatch(arguments: run.arguments, steps: isFix ? [] : steps), at: 0)
-      } else if !cluster.summary.fixSteps.isEmpty {
-        report.clusters[index].summary.next.insert(
-          .applyByHand(path: path(cluster.cluster.anchor.file)), at: 0)
-      }
-    }
-    return run
-  }
-
-  /// Returns the indices of the first faulty clusters that are in a file which `improve` may write.
-  private func editableClusters(of report: CheckReport, among faulty: Set<String>) -> [Int] {
-    let indices = report.clusters.indices.filter { index in
-      let cluster = report.clusters[index].cluster
-      return faulty.contains(cluster.name) && cluster.hasEditableFormat
-        && cluster.stated.outages == nil
-    }
-    if indices.isEmpty || options.paths.contains("-") { return [] }
-    let scope = WriteScope(list)
-    let fixable = Set(report.findings.filter(\.hasApplicableFix).map(\.cluster))
-    return indices.prefix(CheckReport.maxFixes).filter { index in
-      let cluster = report.clusters[index]
-      let path = path(cluster.cluster.anchor.file)
-      // `improve` would repeat a search that has failed, unless `--survive` or a fix changes its outcome.
-      let isHopeless =
-        cluster.isSearchExhausted && options.survive.isEmpty && !fixable.contains(cluster.name)
-      return !isHopeless && isLocal(path) && scope.refusal(of: path) == nil
-        && System.kind(of: path) == .file
-    }
-  }
-
-  private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
-
-  private func isLocal(_ path: String) -> Bool {
-    if case .local = reading.sources[path] { true } else { false }
+    guard let edit = edits.last,
+      let profile = report.clusters.first(where: { $0.name == finding.cluster })?.profile
+    else { return [] }
+    let original = edit.improvement.original
+    let view = ClusterView(
+      cluster: original, assessment: Assessment(original), profile: profile, files: reading.files,
+      namedFiles: [], offersAdvice: false)
+    let attribution = ChangeAttribution(edit.improvement, edit.option, like: view)
+    guard finding.concernsTopology || attribution.resolves(finding) else { return [] }
+    return edits.count == 1 ? attribution.steps(resolving: finding) : all
   }
 }
 
-/// `improve --write` in memory, with the options of `check` that decide its goal.
-private struct ImproveRun {
-  private(set) var arguments: [String] = []
-  let result: FixResult
-  /// Whether both commands have the same options, and so the same inputs and findings.
-  let hasOptionsOfCheck: Bool
-
-  /// Returns `nil` unless the command sees these clusters as `check` does, and changes only faulty ones.
-  init?(
-    paths: [String], like checked: Options, checked inputs: (list: InputList, reading: Reading),
-    expecting clusters: [ClusterReport], changingOnly faulty: Set<String>
-  ) {
-    var options = Options()
-    options.paths = paths
-    options.configuration = checked.configuration
-    options.profile = checked.profile
-    options.jobs = checked.jobs
-    let configured = options.withConfiguredBaseline
-    hasOptionsOfCheck = configured == checked
-    let list = hasOptionsOfCheck ? inputs.list : Reading.gather(options)
-    let reading = hasOptionsOfCheck ? inputs.reading : Reading.read(list, options: options)
-    guard reading.problems.isEmpty, (try? Improving.validate(checked.survive, for: reading)) != nil,
-      reading.clusters.elementsEqual(clusters, by: { $0 === $1.cluster })
-        || Set(reading.clusters.map { [$0.name] + $0.machineOutline })
-          == Set(clusters.map { [$0.name] + $0.cluster.machineOutline })
-    else { return nil }
-    result = Fixer.fix(
-      list, reading: reading, options: configured,
-      way: .improve(surviving: checked.survive, unsafe: true),
-      refusal: FixedFiles.refusal(for: list, standardInput: nil))
-    let changed = result.topologyChanges.map(\.cluster)
-    guard !changed.isEmpty, faulty.isSuperset(of: changed),
-      !result.obstacles.contains(where: \.isRefusal),
-      !result.answers.contains(where: { if case .unknown = $0.answer { true } else { false } })
-    else { return nil }
-    if result.applied.contains(where: \.isUnsafe) { arguments.append("--unsafe-fixes") }
-    switch checked.configuration {
-    case .nearest: break
-    case .none: arguments.append("--isolated")
-    case .file(let config): arguments += ["--config", config]
-    }
-    if let profile = checked.profile { arguments += ["--profile", profile.rawValue] }
-    arguments += checked.survive.flatMap { ["--survive", $0.failures.described] }
-    arguments += paths.map { $0.hasPrefix("-") ? "./" + $0 : $0 }
+extension FixResult {
+  /// The flag that the run needs for the fixes that it applied.
+  fileprivate var unsafeFlag: [String] {
+    applied.contains(where: \.isUnsafe) ? ["--unsafe-fixes"] : []
   }
 }
 
 extension Finding {
   fileprivate var hasApplicableFix: Bool {
     fixes.contains { $0.safety != .suggestion && !$0.edits.isEmpty }
+  }
+
+  fileprivate var needsUnsafeFix: Bool {
+    hasApplicableFix && !fixes.contains { $0.safety == .safe }
   }
 }

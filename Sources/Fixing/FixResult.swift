@@ -1,5 +1,7 @@
+internal import FaultTolerance
 package import HaplanKit
 package import Reporting
+internal import Rules
 package import Syntax
 
 /// The outcome of the edits in one run.
@@ -42,6 +44,8 @@ package struct FixResult {
     package internal(set) var obstacle: Obstacle?
     /// The paths of the files that the fix changes.
     let changed: Set<String>
+    /// The finding that the fix resolves.
+    let finding: Finding.Identity
   }
 
   /// Some changes to one cluster's topology.
@@ -81,6 +85,10 @@ package struct FixResult {
   package internal(set) var skipped: [Entry] = []
   /// The topology changes that were applied, in order.
   package internal(set) var topologyChanges: [TopologyChange] = []
+  /// The edits behind `topologyChanges`.
+  var topologyEdits: [TopologyEdit] = []
+  /// Every change that was made, located in the edited files.
+  package internal(set) var edits: [FixText.Edit] = []
   /// The topology changes that are still needed.
   package internal(set) var unwritten: [Unwritten] = []
   /// For `improve`, its answer for each cluster after the edits.
@@ -102,6 +110,7 @@ package struct FixResult {
     let reasons = Dictionary(failures.map { ($0.path, $0.reason) }) { first, _ in first }
     result.changes.removeAll { reasons[$0.path] != nil }
     result.topologyChanges.removeAll { reasons[$0.path] != nil }
+    result.edits.removeAll { reasons[$0.path] != nil }
     result.applied = []
     for var entry in applied {
       guard let path = entry.changed.sorted().first(where: { reasons[$0] != nil }) else {
@@ -112,5 +121,22 @@ package struct FixResult {
       result.skipped.append(entry)
     }
     return result
+  }
+}
+
+extension Finding {
+  /// The parts of a finding that stay the same while its file is edited. Several findings may share them.
+  struct Identity: Hashable, Sendable {
+    let rule: String
+    let path: String
+    let cluster: String?
+    let component: String?
+    let type: String
+  }
+
+  func identity(in files: FileTexts) -> Identity {
+    Identity(
+      rule: rule, path: files.path(span.file), cluster: cluster, component: componentTitle,
+      type: risk.type)
   }
 }

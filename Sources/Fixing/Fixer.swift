@@ -36,7 +36,8 @@ package struct Fixer {
   /// The topology changes that the current state needs.
   private var plans: [TopologyPlan] = []
   private var applied: [FixResult.Entry] = []
-  private var appliedChanges: [FixResult.TopologyChange] = []
+  private var topologyEdits: [TopologyEdit] = []
+  private var log = EditLog()
   private var rejected: [Proposal.Identity: String] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
@@ -102,7 +103,8 @@ package struct Fixer {
       }
     }
     applied += fixes.entries(applying: kept, in: state)
-    appliedChanges += kept.compactMap(\.topology?.change)
+    topologyEdits += kept.compactMap(\.topology)
+    log.record(kept, in: state)
     // A proposal that conflicted with this batch may succeed on the changed file.
     let changed = Set(kept.map(\.identity.path))
     rejected = rejected.filter { !changed.contains($0.key.path) }
@@ -196,7 +198,9 @@ package struct Fixer {
     var result = FixResult(reading: state.reading, report: state.report)
     result.applied = applied
     result.skipped = fixes.skipped(in: state, refusal: refusal, obstacle: obstacle)
-    result.topologyChanges = appliedChanges
+    result.topologyChanges = topologyEdits.map(\.change)
+    result.topologyEdits = topologyEdits
+    result.edits = log.edits(in: state)
     result.unwritten = plans.compactMap { $0.unwritten(obstacle: obstacle) }
     result.answers = plans.map(\.entry)
     result.changes = state.texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }.compactMap {

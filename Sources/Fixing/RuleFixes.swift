@@ -98,6 +98,7 @@ struct RuleFixes {
     FixResult.Entry(
       place: state.report.files.place(finding.span), rule: finding.rule, title: fix.title,
       isUnsafe: isUnsafe(finding, fix, state), obstacle: obstacle,
-      changed: Set(fix.edits.map { state.path($0.span.file) }))
+      changed: Set(fix.edits.map { state.path($0.span.file) }),
+      finding: finding.identity(in: state.report.files))
   }
 }

@@ -20,15 +20,27 @@ struct KeyHelp {
   /// Returns `nil` for any other kind of document.
   init?(path: String, bytes: [UInt8]) {
     let text = String(decoding: bytes, as: UTF8.self)
+    lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     if ConfigurationFinder.isName(PathName.base(path)) {
       shape = ConfigurationShape.document
     } else if text.hasSubstring(ClusterSchema.apiVersion) {
       shape =
         text.hasSubstring("kind: PlanRequest") ? PlanRequestSchema.document : ClusterSchema.document
+    } else if Self.isSpecBody(lines, name: PathName.base(path)) {
+      shape = ClusterSchema.body
     } else {
       return nil
     }
-    lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+  }
+
+  /// Returns whether a YAML file looks like a spec without its header, which may still be empty.
+  private static func isSpecBody(_ lines: [String], name: String) -> Bool {
+    func has(_ key: String) -> Bool { lines.contains { $0.hasPrefix("\(key):") } }
+    guard name.hasSuffix(".yaml") || name.hasSuffix(".yml"), !has("apiVersion") else {
+      return false
+    }
+    return name == InitTemplate.specPath || has("controlPlane") || has("loadBalancers")
+      || lines.contains { $0.hasPrefix("#") && $0.hasSuffix(InitTemplate.schemaPath) }
   }
 
   /// Returns the documentation of the key at a position. `character` counts UTF-16 code units.

@@ -267,7 +267,7 @@ struct OpenDocument {
     let summary = assessment.summary
     let items = summary.markdownItems()
     return
-      (["**\(cluster.name)**: \(summary.headline)", ""] + (items.isEmpty ? [] : items + [""])
+      (["**\(cluster.name)**: \(summary.title)", ""] + (items.isEmpty ? [] : items + [""])
       + (rows.isEmpty ? [] : ["| | total | failures tolerated |", "|---|---|---|"] + rows))
       .joined(separator: "\n")
   }

@@ -13,8 +13,6 @@ struct CheckRequest {
   var output = CheckFormat.text
   /// The `--fail-on` level, or `nil` to use the config file's, which defaults to `error`.
   var failOn: FailOn?
-  /// The path of the baseline, or `nil` to use the config file's.
-  var baseline: String?
   /// Additional reports to write to files.
   var reports: [(format: CheckFormat, path: String)] = []
   /// Whether to print counts per rule instead of findings.
@@ -27,6 +25,8 @@ struct CheckRequest {
   var newBaseline: String?
   /// The requested edits, or `nil` to leave the files unchanged.
   var fix: FixRequest?
+  /// Whether fixes were written, so that the report is about what is left.
+  private(set) var isEdited = false
 
   /// Runs the check, prints the report and exits. Memory is deliberately not freed first, which
   /// would be slow with thousands of clusters.
@@ -42,9 +42,8 @@ struct CheckRequest {
   private mutating func applyConfiguration() throws(ExitStatus) {
     let configuration = Configuration.ofRun(input.options)
     failOn = failOn ?? configuration?.failOn.flatMap(FailOn.init)
-    guard let path = baseline ?? (newBaseline == nil ? configuration?.baseline : nil) else {
-      return
-    }
+    let configured = newBaseline == nil ? configuration?.baseline : nil
+    guard let path = input.options.baselinePath ?? configured else { return }
     let (known, fault) = Baseline.read(path)
     if let fault { throw Output.printDiagnostics([fault]) }
     input.options.baseline = known
@@ -56,7 +55,7 @@ struct CheckRequest {
     let list = Reading.gather(input.options)
     let reading = Reading.read(list, options: input.options)
     try input.requireInputs(reading)
-    guard let fix else { try finish(list, reading, isWhole: true) }
+    guard let fix else { try finish(list, reading, isWhole: true, isEdited: false) }
     let (result, failures) = try fix.run(on: list, reading: reading, input)
     guard !fix.isDiff else {
       Output.printDiagnostics(result.report.problems)
@@ -69,17 +68,20 @@ struct CheckRequest {
       : FixedFiles.reading(list, options: input.options, after: result, failures: failures)
     try finish(
       list.with(result.withoutFiles(failures).texts), left,
-      isWhole: failures.isEmpty && !result.obstacles.contains(where: \.isRefusal))
+      isWhole: failures.isEmpty && !result.obstacles.contains(where: \.isRefusal),
+      isEdited: fix.listsEdits && !result.withoutFiles(failures).changes.isEmpty)
   }
 
   /// The lowest severity that causes exit status 1, or `nil` for `never`.
   private var failingSeverity: Severity? { (failOn ?? .error).severity }
 
-  private func finish(_ list: InputList, _ reading: Reading, isWhole: Bool) throws(ExitStatus)
-    -> Never
+  private func finish(_ list: InputList, _ reading: Reading, isWhole: Bool, isEdited: Bool)
+    throws(ExitStatus) -> Never
   {
     let report = Checking.report(of: reading, options: input.options)
-    let status = try printDiagnostics(report, of: reading, list, isWhole: isWhole)
+    var request = self
+    request.isEdited = isEdited
+    let status = try request.printDiagnostics(report, of: reading, list, isWhole: isWhole)
     withExtendedLifetime((list, reading, report)) { Output.exit(status) }
   }
 
@@ -92,12 +94,10 @@ struct CheckRequest {
     var report = report
     for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
-    let hasResultLine =
-      ([output] + reports.map(\.format)).contains(.text) && !input.isQuiet && !showsStatistics
-    report = FixAdvice(
-      list, reading: reading, options: input.options, standardInput: input.standardInputPath
-    )
-    .added(to: report, withCounts: hasResultLine)
+    let formats = Set([output] + reports.map(\.format))
+    let isForPeople = !formats.isDisjoint(with: [.text, .markdown, .html]) && !showsStatistics
+    report = FixAdvice(list, reading: reading, options: input.options)
+      .added(to: report, isTopologyOnly: !isForPeople)
     let failingSeverity = failingSeverity
     let isFailing = failingSeverity.map { threshold in
       report.findings.contains { $0.severity >= threshold }
@@ -163,7 +163,8 @@ struct CheckRequest {
     case .text:
       CheckText.render(
         report.mergingDuplicates, on: input.terminal,
-        ending: input.isQuiet ? nil : .init(failOn: failingSeverity, isWhole: input.isVerbose))
+        ending: input.isQuiet
+          ? nil : .init(failOn: failingSeverity, isWhole: input.isVerbose, isAfterFix: isEdited))
     case .concise: CheckConcise.render(report)
     case .json: CheckJSON.form(report.files).render(report)
     case .sarif: CheckSARIF.render(report, root: Repository.root)

@@ -3,6 +3,7 @@ import Fixing
 import HaplanKit
 import Reporting
 import Syntax
+import SystemCalls
 
 /// The edits that `check --fix`, `--diff` and `--add-ignore` request, or `improve --write` and `--diff`.
 struct FixRequest {
@@ -47,58 +48,45 @@ struct FixRequest {
 
   private var writeFlag: String { changesTopology ? "--write" : "--fix" }
 
-  /// Lists the edits that were made, and those that are left to the user.
-  private func printDiagnostics(_ result: FixResult, _ input: InputRequest) {
-    if !input.isQuiet { printEdits(result, input) }
-    for change in result.topologyChanges where !change.madeUp.isEmpty {
-      Output.notice("in \(change.path), replace \(Words.listed(change.madeUp.map(\.note)))")
-    }
-    for unwritten in result.unwritten {
-      let change = unwritten.change
-      let help =
-        unwritten.lines.map {
-          $0.isEmpty
-            ? "edit \(change.path) by hand" : "edit \(change.path) by hand, with these lines:"
-        }
-        ?? "edit it by hand, or use -o yaml to print a spec with the changes"
-      Output.notice(
-        "cannot edit \(change.cluster) to \(Words.listed(change.steps)): \(unwritten.obstacle.text); \(help)"
-      )
-      Output.printToStandardError(
-        (unwritten.lines ?? []).map { "  \(Visible.text($0))\n" }.joined())
-    }
-  }
+  private var isSuppression: Bool { if case .accept = way { true } else { false } }
 
-  private func printEdits(_ result: FixResult, _ input: InputRequest) {
-    // The patch of `improve` speaks for itself.
-    let listsEdits = !(changesTopology && isDiff)
-    for change in result.topologyChanges where listsEdits {
-      let names =
-        change.newNames.isEmpty ? "" : " (new: \(change.newNames.joined(separator: ", ")))"
-      Output.notice("applied to \(change.cluster): \(change.steps.joined(separator: "; "))\(names)")
-    }
-    let isSuppression = if case .accept = way { true } else { false }
-    let done = isSuppression ? "suppressed" : isDiff ? "would fix" : "fixed"
-    for entry in result.applied where listsEdits {
-      Output.notice("\(done) \(entry.place): \(entry.title) [\(entry.rule)]")
-    }
-    for entry in result.skipped {
-      Output.notice(
-        "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(entry.obstacle?.text ?? "")")
-    }
-    guard !changesTopology else {
-      for change in result.changes where listsEdits && change.path != input.standardInputPath {
-        Output.notice("wrote \(change.path)")
-      }
+  /// Whether the run writes fixes, and lists them by file.
+  var listsEdits: Bool { !isDiff && !isSuppression }
+
+  /// Prints what changed. For `improve`, the new verdict and the user's tasks follow, which `check`
+  /// has in its own report.
+  private func printDiagnostics(_ result: FixResult, _ input: InputRequest) {
+    var terminal = Output.noticeTerminal
+    if System.isTerminal(2) { terminal.theme = input.theme }
+    var blocks = listsEdits && !input.isQuiet ? FixText.changes(result.edits, on: terminal) : []
+    guard changesTopology else {
+      Output.printToStandardError(blocks.map { $0 + "\n" }.joined())
+      if !input.isQuiet { printNotices(result) }
       return
     }
-    let count = result.applied.count
-    let files = Words.counted(result.changes.count, "file")
-    let skipped = result.skipped.count
-    Output.notice(
-      isSuppression
-        ? "\(isDiff ? "would add" : "added") \(Words.counted(count, "suppression")) to \(files)"
-          + (skipped == 0 ? "" : ", \(skipped) skipped")
-        : "\(count) \(count == 1 ? "fix" : "fixes") in \(files), \(skipped) skipped")
+    if !blocks.isEmpty { blocks += FixText.verdicts(of: result.changedClusters, on: terminal) }
+    blocks += FixText.remainder(result.tasks, on: terminal)
+    Output.printToStandardError(blocks.joined(separator: "\n"))
+  }
+
+  /// Lists the suppressions or the fixes in a patch, and the fixes that failed.
+  private func printNotices(_ result: FixResult) {
+    for entry in result.applied where !listsEdits {
+      Output.notice(
+        isSuppression
+          ? "suppressed \(entry.rule) at \(entry.place)"
+          : "would fix \(entry.place): \(entry.title) [\(entry.rule)]")
+    }
+    // The report labels unsafe fixes and suggestions itself.
+    for entry in result.skipped {
+      guard let obstacle = entry.obstacle,
+        !listsEdits || obstacle.isRefusal || obstacle.isCancellation
+      else { continue }
+      Output.notice(
+        isSuppression
+          ? "cannot suppress \(entry.rule) at \(entry.place): \(obstacle.text)"
+          : "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(obstacle.text)")
+    }
+    if result.changes.isEmpty, !isDiff { Output.notice("no file was changed") }
   }
 }

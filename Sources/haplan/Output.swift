@@ -133,7 +133,7 @@ enum Output {
   }
 
   /// Standard error. In a log, which has no width, each message stays on one line.
-  private static var noticeTerminal: Terminal { Terminal(width: width(of: .notices) ?? .max) }
+  static var noticeTerminal: Terminal { Terminal(width: width(of: .notices) ?? .max) }
 
   /// Prints a notice on standard error, with control characters escaped.
   static func notice(_ text: String) {

@@ -52,7 +52,7 @@ import Testing
   @Test func `without a load balancer, only the endpoint is asked for, and only once`() throws {
     let (_, open) = try declare("control-planes: 3, load-balancers: []", Self.addressed)
     #expect(
-      open.unknown == [.endpoint] && open.next.flatMap(\.lines) == ["# endpoint: 10.41.0.1:6443"])
+      open.unknown == [.endpoint] && open.next.map(\.yaml) == ["endpoint: HOST:PORT"])
     let (_, named) = try declare(
       "control-planes: 3, load-balancers: [], endpoint: api.mill.test", Self.addressed)
     #expect(named.standing == .open && named.next.isEmpty)

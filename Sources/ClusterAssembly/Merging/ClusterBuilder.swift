@@ -325,6 +325,7 @@ extension StatedFacts {
   fileprivate mutating func append(listsOf other: StatedFacts) {
     isPartialView = isPartialView || other.isPartialView
     isDescription = isDescription || other.isDescription
+    lacksHeader = lacksHeader || other.lacksHeader
     serverTable = serverTable ?? other.serverTable
     assumesStackedEtcd = assumesStackedEtcd || other.assumesStackedEtcd
     showsLabels = showsLabels || other.showsLabels

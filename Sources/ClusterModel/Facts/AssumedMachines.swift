@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The control-plane nodes that the user specifies: a count (`3`) or counts by zone
 /// (`a=1,b=1,c=1`).
 public struct AssumedMachines: Hashable, Sendable {
@@ -27,6 +29,14 @@ public struct AssumedMachines: Hashable, Sendable {
       zones += Array(repeating: String(sides[0]), count: count)
     }
     return AssumedMachines(zones: zones)
+  }
+
+  /// The machines in the form that `parse` reads.
+  public var text: String {
+    let named = zones.compactMap(\.self)
+    guard !named.isEmpty else { return String(zones.count) }
+    return named.uniqued.map { zone in "\(zone)=\(named.count { $0 == zone })" }
+      .joined(separator: ",")
   }
 
   private init(zones: [String?]) { self.zones = zones }

@@ -3,7 +3,7 @@ public struct ClusterSite: Sendable, Hashable {
   /// A cluster's entry under `clusters` in `.haplan.yaml`, which may not exist yet.
   public struct Entry: Sendable, Hashable {
     /// The part of the entry that the config file has already.
-    public enum Existing: Sendable { case nothing, section, entry }
+    public enum Existing: Sendable { case nothing, file, section, entry }
 
     /// The path of the config file.
     public let config: String

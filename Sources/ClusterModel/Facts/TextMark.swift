@@ -77,6 +77,8 @@ public struct TextMark: Sendable, Hashable {
   public let group: Int
   /// Whether the text is in a unit or manifest, which a machine runs verbatim.
   public let isInUnitOrManifest: Bool
+  /// For `unreadKey`, whether the key has nothing to do with fault tolerance, as `costCenter` does.
+  public var isIncidental = false
 
   /// The value, if `improve` made it up.
   public var madeUpValue: MadeUpValue? { if case .madeUp(let value) = kind { value } else { nil } }

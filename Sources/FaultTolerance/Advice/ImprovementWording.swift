@@ -19,10 +19,20 @@ package struct ImprovementWording {
   package var advice: String { Self.joined(clauses) }
 
   /// One imperative for each kind of change.
-  package var clauses: [String] {
-    let changes = option.changes.filter {
-      $0.requiresWork || $0.machine == nil || improvement.domains > 0
-    }
+  package var clauses: [String] { clauses(of: option.changes) }
+
+  /// Returns the imperatives for some of the option's changes, with the updates that they imply.
+  package func clauses(of changes: [TopologyChange]) -> [String] {
+    let addsMember = changes.contains { $0.action == "add" && $0.machine?.kind != .balancer }
+    let isImplied = addsMember && extendsLists && !changes.contains(.listMembers)
+    let places = changes.contains { $0.action == "place" }
+    return ownClauses(of: changes) + (isImplied ? [listingClause] : [])
+      + (places ? distributionClauses : [])
+  }
+
+  /// Returns the imperatives for some of the option's changes alone.
+  package func ownClauses(of changes: [TopologyChange]) -> [String] {
+    let changes = changes.filter { $0.requiresWork || $0.machine == nil || improvement.domains > 0 }
     var clauses = changes.filter { $0.machine == nil }.map(step)
     var mentioned: Set<TopologyChange.Target> = []
     for action in ["move", "add", "remove", "place"] {
@@ -35,8 +45,31 @@ package struct ImprovementWording {
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    if extendsLists, !changes.contains(.listMembers) { clauses.append(step(.listMembers)) }
-    return clauses + distributionClauses
+    return clauses
+  }
+
+  /// The imperative for `--etcd-servers`. It names the members if every list gains the same known ones.
+  package var listingClause: String {
+    let (before, after) = (improvement.original, option.cluster)
+    let gains = after.apiServers.compactMap { server -> [Member]? in
+      guard let old = before.apiServers.first(where: { $0.name == server.name }) else { return nil }
+      let listed = old.servers.members.map { before.etcd.members[$0].name }
+      let added = server.servers.members.map { after.etcd.members[$0] }
+      return added.filter { !listed.contains($0.name) }
+    }.filter { !$0.isEmpty }
+    let generic = "list every etcd member in --etcd-servers"
+    guard let added = gains.first, Set(gains.map { $0.map(\.name) }).count == 1 else {
+      return generic
+    }
+    let existing = added.filter { member in before.etcd.members.contains { $0.name == member.name }
+    }
+    if existing.isEmpty {
+      return "list the new \(Words.noun("member", for: added.count)) in --etcd-servers"
+    }
+    let areKnown =
+      existing.count == added.count && added.allSatisfy(\.isNameStated)
+      && !before.etcd.members.contains(where: \.hasGuessedURL)
+    return areKnown ? "add \(Words.listed(added.map(\.name))) to --etcd-servers" : generic
   }
 
   /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
@@ -62,7 +95,7 @@ package struct ImprovementWording {
   }
 
   /// Lists phrases, with a comma before the last one if a phrase is itself a list.
-  static func joined(_ phrases: [String]) -> String {
+  package static func joined(_ phrases: [String]) -> String {
     guard phrases.count > 1, let last = phrases.last,
       phrases.contains(where: { $0.hasSubstring(" and ") })
     else { return Words.listed(phrases) }
@@ -109,6 +142,9 @@ package struct ImprovementWording {
     return Words.listed(
       phrases + changes.filter { unnamedOrigin($0) == nil }.compactMap(\.machine).map(name(of:)))
   }
+
+  /// Returns whether the input names the machine that a change moves or removes.
+  package func hasStatedName(_ change: TopologyChange) -> Bool { unnamedOrigin(change) == nil }
 
   private struct Origin: Hashable {
     let kind: TopologyChange.Kind
@@ -268,7 +304,7 @@ package struct ImprovementWording {
       "make \(Words.listed(names)) route to every listed API server"
     case .announceByBGP: "announce the VIP by BGP"
     case .holdVIPOnEveryNode: "let every control-plane node hold the VIP"
-    case .listMembers: "list every etcd member in --etcd-servers"
+    case .listMembers: listingClause
     case .useLocalAPIServers: "point each scheduler and controller manager at its local API server"
     case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
     case .shareEndpoint where option.cluster.sharedEndpoint?.needsBalancer == true:

@@ -11,7 +11,8 @@ package enum TopologyChange: Sendable, Hashable {
     /// A dedicated load balancer machine.
     case balancer = "load-balancer"
 
-    var noun: String {
+    /// The role in a sentence.
+    package var noun: String {
       switch self {
       case .controlPlaneNode: "control-plane node"
       case .etcdMember: "etcd member"

@@ -46,14 +46,14 @@ struct TopologyPlan {
     }
     return first(best, isWhole: true)
       ?? first(improvement.goals.oddMemberCounts == nil ? nil : improvement.next, isWhole: true)
-      ?? Self.parts(of: best).firstResult {
+      ?? best.parts.firstResult {
         first(improvement.option(limitedTo: $0), isWhole: false)
       }
   }
 
   /// Returns the changes that the cluster still needs, if there are any besides fixes to its flags.
   func unwritten(obstacle: (Proposal) -> FixResult.Obstacle) -> FixResult.Unwritten? {
-    guard case .change(let improvement, let best, _) = entry.answer, !Self.parts(of: best).isEmpty
+    guard case .change(let improvement, let best, _) = entry.answer, !best.parts.isEmpty
     else { return nil }
     let writer = writer(improvement, best)
     let reason =
@@ -70,18 +70,5 @@ struct TopologyPlan {
   private func writer(_ improvement: Improvement, _ option: Improvement.Option) -> TopologyWriter {
     TopologyWriter(
       cluster: cluster, improvement: improvement, option: option, file: file, editor: editor)
-  }
-
-  /// Splits an option into the parts that make sense alone. The additions or removals of one kind stay
-  /// together, because half of them would leave an even number of members.
-  private static func parts(of option: Improvement.Option) -> [[TopologyChange]] {
-    func key(_ change: TopologyChange) -> [String?] {
-      if case .move(let machine, _, _) = change { return [machine.name] }
-      // A machine's first failure domain is written together with those of its peers.
-      if case .remove = change { return [change.action, change.machine?.kind.rawValue] }
-      return [change.machine?.kind.rawValue ?? change.action]
-    }
-    let changes = option.changes.filter { if case .start = $0 { false } else { true } }
-    return changes.map(key).uniqued.map { part in changes.filter { key($0) == part } }
   }
 }

@@ -28,7 +28,8 @@ package enum InputReporter {
         ByteSearch.isOrdered($0.path, $1.path)
       },
       clusters: reading.describedClusters.map { cluster in self.cluster(cluster, reading) },
-      unrelatedFileCount: reading.inputs.count - ours.count, files: reading.files)
+      unrelatedFileCount: reading.inputs.count - companions.union(ours.map(\.file.id)).count,
+      files: reading.files)
   }
 
   /// Returns the files that were removed from the inputs, and the directories that were not read.

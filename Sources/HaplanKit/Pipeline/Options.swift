@@ -39,6 +39,8 @@ package struct Options: Sendable, Equatable {
   package var configuration = ConfigurationChoice.nearest
   /// The known findings that do not fail a check.
   package var baseline: Baseline?
+  /// The path of the baseline, if the command line gives it.
+  package var baselinePath: String?
 
   package init() {}
 }

@@ -178,9 +178,11 @@ extension Reading {
   /// A line for each cluster and each skipped file, for `--verbose`.
   package var verboseLines: [String] {
     models.map { cluster in
-      let formats = cluster.formats.map(\.rawValue).joined(separator: ", ")
+      let own = cluster.stated.isDescription ? "description" : "spec"
+      let formats = cluster.formats.map { $0 == .haplan ? own : $0.rawValue }.joined(
+        separator: ", ")
       let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
-      return "\(cluster.name): \(formats) from \(paths)"
+      return "read the cluster \(cluster.name) from \(paths) (\(formats))"
     } + skipped.map { "\($0.path): skipped (\($0.reason))" }
   }
 

@@ -116,7 +116,7 @@ package struct ClusterDraft {
         declared.contains(index) ? entry : commentedOut(entry, because: reasonNotToDeclare(cluster))
     }
     for fragment in reading.fragments.prefix(Self.maxListedInventories) {
-      let entry = entry(name: fragment.name, paths: paths(of: fragment)) + ["    control-planes: 3"]
+      let entry = entry(name: fragment.name, paths: paths(of: fragment)) + ["    control-planes: N"]
       let reason =
         "Too incomplete for a verdict. Add these paths to a cluster, or set the node count"
       lines += commentedOut(entry, because: reason)
@@ -183,11 +183,30 @@ package struct ClusterDraft {
     } else if cluster.controlPlaneBasis == .seen {
       lines.append("control-planes: found  # guess: the \(count) nodes that were found are all")
     } else if !cluster.isControlPlaneComplete, cluster.stated.managedProvider == nil {
-      lines.append("control-planes: 3  # unknown: no file gives the number of nodes")
+      lines.append("control-planes: N  # unknown: no file gives the number of nodes")
     }
-    if cluster.endpoint == nil, cluster.balancers.isEmpty, count != 1 {
-      lines.append("endpoint: HOST:6443  # unknown: the address that clients connect to")
-    }
+    let summary = Assessment(cluster).summaryWithoutFix
+    lines += (summary.next + summary.furtherSteps).flatMap(\.settings).uniqued.flatMap(
+      Self.examples)
     return lines.map { "    # " + $0.filter { !$0.isNewline } }
+  }
+
+  /// Returns the labeled alternatives for a fact that `check` asks for, other than the number of nodes.
+  private static func examples(of setting: NextStep.Setting) -> [String] {
+    guard let line = setting.entryLine else { return [] }
+    return switch setting {
+    case .nodeZones: ["\(line)  # unknown: the number of nodes in each zone"]
+    case .endpoint(_, let isSeen):
+      ["\(line)  # \(isSeen ? "guess" : "unknown"): the address that clients connect to"]
+    case .foundBalancers, .balancers(_, _, _, _, _, isSeen: true):
+      ["\(line)  # guess: the load balancers that were found are all"]
+    case .balancers:
+      [
+        "\(line)  # if you run the load balancers",
+        "load-balancers: {count: 1, kind: cloud}  # if a provider runs them",
+        "load-balancers: []  # if there is no load balancer or VIP",
+      ]
+    case .nodeCount, .foundNodes, .inventoryGroups, .allEtcdEndpoints: []
+    }
   }
 }

@@ -202,10 +202,13 @@ package enum PlanText {
     }
     let kept = plan.request.kept.all(in: PlannedCluster(best.placement, plan.request))
     if !kept.isEmpty {
-      let names = kept.map { balancer in
-        "\(balancer.name) (\(balancer.kind.rawValue)\(balancer.node.map { " on \($0)" } ?? ""))"
+      lines += kept.map(\.kind).uniqued.map { kind in
+        let own = kept.filter { $0.kind == kind }
+        let nodes = own.compactMap(\.node)
+        return nodes.isEmpty
+          ? "The load balancer \(Words.listed(own.map(\.name))) (\(kind.rawValue)) needs no machine."
+          : "\(kind == .other ? "The load balancer" : kind.rawValue) runs on \(Words.listed(nodes))."
       }
-      lines.append("Load balancers without a machine of their own: \(Words.listed(names)).")
     } else if best.placement.balancers == 0 {
       lines.append("No load balancers were requested, so client access to the API is not covered.")
     }
@@ -251,7 +254,13 @@ package enum PlanText {
         "  \(price.requirement): adds \(alone.description) on its own, but the other requirements need as much"
     }
     let more = PlanCost(millionths: best.cost.millionths - without.cost.millionths)
-    return "  \(price.requirement): adds \(more.description) to the cost; without it, "
-      + "\(contents(without.placement)) would be enough"
+    let machines =
+      best.placement.nodes + best.placement.balancers - without.placement.nodes
+      - without.placement.balancers
+    let extra =
+      more.millionths == Int64(machines) * PlanCost.one.millionths
+      ? "takes \(Words.counted(machines, "more machine"))" : "costs \(more.description) more"
+    return
+      "  \(price.requirement): \(extra); without it, \(contents(without.placement)) would be enough"
   }
 }

@@ -8,7 +8,6 @@ struct CheckEntry {
   let message: String
   var notes: [String] = []
   var help: String?
-  var helpSteps: [String] = []
   var fixes: [Finding.FixEdits] = []
   let path: String
   /// The source range, or `nil` for the whole file.
@@ -30,10 +29,13 @@ extension CheckEntry {
   init(_ finding: Finding, _ files: FileTexts) {
     self.init(
       severity: finding.severity, rule: finding.rule, message: finding.message,
-      notes: finding.allNotes, help: finding.help, helpSteps: finding.helpSteps,
+      notes: finding.allNotes, help: finding.help,
       fixes: finding.fixes,
       path: files.file(finding.span.file)?.path ?? "", span: finding.span,
-      place: files.place(finding.span), marks: finding.marks, causes: finding.causes)
+      place: files.place(finding.span),
+      // An empty span at the start stands for the whole file, so there is no line to show.
+      marks: finding.span.end == 0 && finding.related.isEmpty ? [] : finding.marks,
+      causes: finding.causes)
   }
 }
 
@@ -61,11 +63,17 @@ extension ProblemReport {
 }
 
 extension Finding {
-  /// The finding with its help and its first fix as one line, if one of them contains the other.
-  var withoutRepeatedHelp: Finding {
-    guard let help, let fix = fixes.first, help.hasPrefix(fix.title) || fix.title.hasSubstring(help)
-    else { return self }
+  /// The finding with only the remedy to show: what the recommended command does, or else its own.
+  /// Its help and its first fix become one line if one of them contains the other.
+  var withOneRemedy: Finding {
     var finding = self
+    if let plannedFix, plannedFix != fixes.first {
+      finding.help = nil
+      finding.fixes = [plannedFix]
+    }
+    guard let help = finding.help, let fix = finding.fixes.first,
+      help.hasPrefix(fix.title) || fix.title.hasSubstring(help)
+    else { return finding }
     finding.help = nil
     finding.fixes[0] = .init(
       title: help.count > fix.title.count ? help : fix.title, safety: fix.safety, edits: fix.edits)

@@ -30,19 +30,61 @@ package struct CheckReport {
   var allSkipped: [Skipped] {
     (skipped + uncheckedPaths.map { (path: $0, reason: "unrecognized") }).uniqued(by: \.path)
   }
-  /// The number of findings that each command corrects, found by running it in memory.
-  package var fixCounts = FixCounts()
+  /// The command that fixes findings, if there is one.
+  package private(set) var fixCommand: FixCommand?
 
   /// Notices for standard error.
   package var notices: [String] = []
 
-  /// The number of findings that each fixing command corrects.
-  package struct FixCounts {
-    /// The counts for `--fix`, without and with `--unsafe-fixes`.
-    package var safe = 0
-    package var unsafe = 0
-    /// The count for the `improve --write` command that a summary recommends.
-    package var improved = 0
+  /// A command, and its effect when it ran in memory.
+  package struct FixCommand {
+    package let command: SuggestedCommand
+    /// The number of findings that it fixes, counting repeated ones once, as text output does.
+    package let fixedCount: Int
+
+    package init(_ command: SuggestedCommand, fixedCount: Int) {
+      self.command = command
+      self.fixedCount = fixedCount
+    }
+  }
+
+  /// Recommends a command. `changed` has the clusters whose topology it changes, and `fixed` the
+  /// result for each cluster that then needs no other change of topology.
+  package mutating func recommend(_ fix: FixCommand, changed: Set<String>, fixed: [Cluster]) {
+    fixCommand = fix
+    let planned = Set(findings.filter { $0.plannedFix != nil }.map(\.cluster))
+    let open = Set(findings.filter { $0.plannedFix == nil && $0.severity > .note }.map(\.cluster))
+    let byName = Dictionary(fixed.map { ($0.name, $0) }) { first, _ in first }
+    for index in clusters.indices {
+      let name = clusters[index].name
+      if changed.contains(name) { clusters[index].summary.command = fix.command }
+      // The advice may cover more than the command does.
+      let isWhole = !open.contains(name) || clusters[index].fixedCluster == nil
+      if changed.contains(name) || planned.contains(name) && isWhole {
+        clusters[index].fixedCluster = byName[name] ?? clusters[index].fixedCluster
+      }
+    }
+  }
+
+  /// Returns each cluster's summary for a format that shows the findings with their fixes.
+  func summariesBesideFindings(isWhole: Bool = false) -> [SummaryList.Entry] {
+    let faulty = Set(findings.filter { $0.severity > .note }.map(\.cluster))
+    let accepted = Set(suppressed.map(\.finding.cluster))
+    return clusters.map { cluster in
+      var summary = cluster.summary
+      if faulty.contains(cluster.name) {
+        let after = cluster.fixedCluster.flatMap {
+          $0.isControlPlaneComplete && !$0.hasSupposed ? Assessment($0).titleOnceStarted : nil
+        }
+        summary.afterFix = after == summary.title ? nil : after
+      } else if let fix = summary.fix, !accepted.contains(cluster.name) {
+        summary.next.insert(.change(fix), at: 0)
+      }
+      summary.fixSteps = []
+      summary.listsEveryKey = isWhole
+      if isWhole { summary.next += summary.furtherSteps }
+      return (cluster.name, summary)
+    }
   }
 
   /// A file that the directory scan skipped.
@@ -144,6 +186,8 @@ package struct ClusterReport: Sendable {
   package let cluster: Cluster
   /// Whether `addFix` has searched for a change of topology, and found none.
   package private(set) var isSearchExhausted = false
+  /// The cluster once its findings are fixed, if that is known.
+  fileprivate var fixedCluster: Cluster?
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 
@@ -162,6 +206,7 @@ package struct ClusterReport: Sendable {
   /// Searches for the smallest fix, and adds it to the summary.
   package mutating func addFix(from assessment: Assessment) {
     summary.fixSteps = assessment.smallestFix
+    if !summary.fixSteps.isEmpty { fixedCluster = assessment.fixAdvice?.cluster }
     isSearchExhausted =
       summary.fixSteps.isEmpty && cluster.nodes.count <= Assessment.maxMachinesForFix
       && cluster.stated.outages == nil && assessment.improvement.map { $0.best == nil } == true

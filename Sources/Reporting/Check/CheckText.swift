@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import Rules
 internal import Syntax
 
@@ -9,8 +10,11 @@ package enum CheckText {
     package var failOn: Severity?
     /// Whether to show every cluster and finding in full, however many there are.
     package var isWhole = false
+    /// Whether fixes have just been written. The summaries then come first, and the findings are what is left.
+    package var isAfterFix = false
 
-    package init(failOn: Severity? = .error, isWhole: Bool = false) {
+    package init(failOn: Severity? = .error, isWhole: Bool = false, isAfterFix: Bool = false) {
+      self.isAfterFix = isAfterFix
       self.failOn = failOn
       self.isWhole = isWhole
     }
@@ -20,13 +24,22 @@ package enum CheckText {
   package static func render(
     _ report: CheckReport, on terminal: Terminal, ending: Footer?
   ) -> [UInt8] {
-    let findings = FindingBlock.all(
-      in: report, hasSummaries: ending != nil, groups: ending?.isWhole != true)
+    let findings = FindingBlock.all(in: report, groups: ending?.isWhole != true)
     let entries = report.problems.entries + findings.map { $0.entry(report.files) }
     var blocks = entries.map { block($0, report.files, terminal) }
     if let ending {
-      if !report.clusters.isEmpty { blocks.append(clusters(report, terminal, ending)) }
+      let summaries = [clusters(report, terminal, ending)].compactMap(\.self)
+      if ending.isAfterFix, !blocks.isEmpty {
+        blocks =
+          summaries + [terminal.theme.paint(FixText.remainderHeading, .strong) + "\n"] + blocks
+      } else {
+        blocks += summaries
+      }
       if !report.unchecked.isEmpty { blocks.append(unchecked(report, terminal)) }
+      if let fix = report.fixCommand {
+        let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
+        blocks.append("\(invitation(fix, report))\n  \(command)\n")
+      }
       blocks.append(last(report, terminal, ending))
     }
     // End with a blank line, because another report may follow.
@@ -36,13 +49,12 @@ package enum CheckText {
 
   private static func clusters(
     _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
-  ) -> String {
-    let list = SummaryList(
-      report.clusters.map { cluster in
-        var shown = cluster.summary
-        if ending.isWhole { shown.next += cluster.summary.furtherSteps }
-        return (cluster.name, shown)
-      })
+  ) -> String? {
+    // The finding for an unedited starter spec says all that there is to say about it.
+    let isStarter =
+      report.clusters.allSatisfy(\.cluster.stated.isStarter) && !report.findings.isEmpty
+    guard !report.clusters.isEmpty, !isStarter else { return nil }
+    let list = SummaryList(report.summariesBesideFindings(isWhole: ending.isWhole))
     return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
   }
 
@@ -71,30 +83,29 @@ package enum CheckText {
     guard report.problems.isEmpty else {
       return line("could not check", .error, counts)
     }
-    let fixable = fixable(report)
-    let accepted = caveats(report) + fixable
+    let accepted = caveats(report)
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
       return line("failed", .error, counts + accepted)
     }
     if report.fileCount > 0, report.skipped.count == report.fileCount {
       return line("nothing checked", .warning, "only templates were recognized")
     }
-    let isClose = ending.failOn == .error && report.count(.warning) > 0 && fixable.isEmpty
+    let isClose = ending.failOn == .error && report.count(.warning) > 0 && report.fixCommand == nil
     return line(
       "passed", .help, counts + accepted + (isClose ? " (--fail-on warning would fail)" : ""))
   }
 
-  /// Names the command that corrects the most: `; --fix corrects 2, --unsafe-fixes 1 more`, or nothing.
-  private static func fixable(_ report: CheckReport) -> String {
-    let counts = report.fixCounts
-    let others = counts.unsafe - counts.safe
-    if counts.improved > 0, counts.improved >= max(counts.safe, counts.unsafe) {
-      return "; improve --write corrects \(counts.improved)"
-    }
-    guard counts.safe > 0 else {
-      return others > 0 ? "; --fix --unsafe-fixes corrects \(others)" : ""
-    }
-    return "; --fix corrects \(counts.safe)" + (others > 0 ? ", --unsafe-fixes \(others) more" : "")
+  /// Returns the sentence that introduces the command, such as `To fix all 3 findings, run:`.
+  static func invitation(_ fix: CheckReport.FixCommand, _ report: CheckReport) -> String {
+    let total = report.findings.count
+    let findings =
+      switch (fix.fixedCount, total) {
+      case (1, 1): "this finding"
+      case (2, 2): "both findings"
+      case (total, _): "all \(total) findings"
+      default: "\(fix.fixedCount) of the \(total) findings"
+      }
+    return "To fix \(findings), run:"
   }
 
   /// Returns only the problems, for commands that report no findings.
@@ -122,16 +133,14 @@ package enum CheckText {
     for note in entry.notes {
       lines += terminal.labeled("  = note", .place, note, indent: 10)
     }
-    if entry.helpSteps.count > 1 {
-      lines += terminal.labeled("help", .help, "make these changes", indent: 6)
-      lines += entry.helpSteps.flatMap { terminal.fitted($0, first: "      - ", rest: "        ") }
-    } else if let help = entry.help {
-      lines += terminal.labeled("help", .help, help, indent: 6)
-    }
+    if let help = entry.help { lines += terminal.labeled("help", .help, help, indent: 6) }
     for fix in entry.fixes {
-      let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-      lines += terminal.labeled("fix", .help, fix.title + safety, indent: 5)
-      lines += FixDiff.lines(fix.edits, files: files, theme: theme, width: terminal.width)
+      let label = fix.safety == .suggestion ? "help" : "fix"
+      let safety = fix.safety == .unsafe ? " (unsafe)" : ""
+      lines += terminal.labeled(label, .help, fix.title + safety, indent: label.count + 2)
+      lines += FixDiff.lines(
+        fix.edits, besides: entry.marks.map(\.span), files: files, theme: theme,
+        width: terminal.width)
     }
     return lines.joined(separator: "\n") + "\n"
   }

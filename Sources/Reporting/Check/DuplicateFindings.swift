@@ -189,6 +189,13 @@ private struct DuplicateGroup {
     }
     mergedFinding.mergedSpans = others.flatMap(\.occurrences)
     mergedFinding.fixes = fixes
+    let all = [first] + others
+    let isOwnPlan = all.allSatisfy { $0.plannedFix == nil || $0.plannedFix == $0.fixes.first }
+    let plans = all.compactMap(\.plannedFix)
+    mergedFinding.plannedFix = plans.first.flatMap { plan in
+      let title = plans.map(\.title).uniqued.joined(separator: "; ")
+      return isOwnPlan ? fixes.first : .init(title: title, safety: plan.safety, edits: [])
+    }
     return mergedFinding
   }
 }

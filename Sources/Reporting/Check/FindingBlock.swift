@@ -11,25 +11,10 @@ struct FindingBlock {
   /// Fewer findings than this share a block only if their messages are equal too.
   private static let minCountOfDifferentMessages = 3
 
-  /// Returns the blocks of a report in order. Advice that an earlier block gives is left out, and with
-  /// `hasSummaries`, so is advice in the cluster's `Fix` line.
-  static func all(in report: CheckReport, hasSummaries: Bool, groups: Bool) -> [FindingBlock] {
-    var given: [String?: Set<String>] = [:]
-    for cluster in report.clusters where hasSummaries {
-      given[cluster.name] = Set(cluster.summary.fixSteps)
-    }
-    let findings = report.findings.map { original in
-      var finding = original.withoutRepeatedHelp
-      let advice = finding.helpSteps.isEmpty ? [finding.help].compactMap(\.self) : finding.helpSteps
-      if given[finding.cluster, default: []].isSuperset(of: advice) {
-        finding.help = nil
-        finding.helpSteps = []
-      }
-      given[finding.cluster, default: []].formUnion(finding.helpSteps)
-      finding.related =
-        finding.related.map { $0.isAdvice ? .init("changed by the fix", at: $0.span) : $0 }.uniqued
-      return finding
-    }
+  /// Returns the blocks of a report in order. Notes come last.
+  static func all(in report: CheckReport, groups: Bool) -> [FindingBlock] {
+    let all = report.findings.map(\.withOneRemedy)
+    let findings = all.filter { $0.severity > .note } + all.filter { $0.severity == .note }
     guard groups else { return findings.map { FindingBlock(first: $0) } }
     let counts = Dictionary(findings.map { (remedy(of: $0), 1) }, uniquingKeysWith: +)
     var blocks: [FindingBlock] = []

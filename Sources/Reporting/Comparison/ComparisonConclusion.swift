@@ -83,8 +83,13 @@ extension DesignComparison {
       counts($0.figures) == nil && ($0.figures[column] ?? $0.figures[base]) != nil
     }
     if effects.isEmpty { effects = ["survives the same \(open.isEmpty ? "" : "machine ")failures"] }
-    let unknown = open.isEmpty ? "" : " (\(Words.listed(open.map(\.title))) cannot be compared)"
-    return ([size].compactMap(\.self) + effects).joined(separator: ", and ") + unknown
+    // A type of failure domain that only the other design has is covered by `uncomparedWeaknesses`.
+    effects += open.compactMap { row in
+      row.figures[column]?.count.flatMap {
+        $0 > 0 ? "survives any \(Words.counted($0, row.noun))" : nil
+      }
+    }
+    return ([size].compactMap(\.self) + effects).joined(separator: ", and ")
   }
 
   /// Returns the sentence on the failures that all of these designs survive, or that none does.
@@ -110,7 +115,11 @@ extension DesignComparison {
     mainRows.filter { $0.id != "tolerance/machine" }.compactMap { row in
       let weak = zip(names, row.figures).filter { $1?.count == 0 }.map(\.0)
       guard !weak.isEmpty, row.figures.allSatisfy({ $0?.count ?? 0 == 0 }) else { return nil }
-      return "The loss of one \(row.noun) can take \(Words.listed(weak, "or")) down."
+      let subject =
+        weak.count < names.count
+        ? "\(Words.listed(weak)) \(weak.count == 1 ? "does" : "do") not survive"
+        : weak.count == 2 ? "Neither survives" : "None survives"
+      return "\(subject) a \(row.noun) outage."
     }
   }
 

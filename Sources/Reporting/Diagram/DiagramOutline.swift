@@ -69,7 +69,7 @@ struct DiagramOutline {
   /// Creates an outline. `prefix` makes node names unique when clusters share a diagram.
   init(_ model: PictureModel, prefix: String) {
     name = model.name
-    summary = ([model.summary.headline] + model.summary.lines.map { "\($0.label): \($0.text)" })
+    summary = ([model.summary.title] + model.summary.lines.map { "\($0.label): \($0.text)" })
       .flatMap { Terminal.wrapped($0, Self.maxLineWidth) }
     let clients = "\(prefix)clients"
     let address = model.address.map { ["via \($0)"] } ?? []

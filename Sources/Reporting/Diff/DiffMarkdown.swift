@@ -14,10 +14,10 @@ package enum DiffMarkdown {
     let escaped = Markdown.escaped
     var lines = ["### \(escaped(entry.title))\(entry.mark)", ""]
     for (side, summary) in entry.shownSummaries {
-      lines += ["\(side.capitalizedFirst): \(escaped(summary.headline))", ""]
+      lines += ["\(side.capitalizedFirst): \(escaped(summary.title))", ""]
       if !summary.lines.isEmpty { lines += summary.markdownItems() + [""] }
     }
-    if !entry.facts.isEmpty {
+    if !entry.mergedFacts.isEmpty {
       lines += ["| | Before | After | |", "|---|---|---|---|"]
       lines += entry.mergedFacts.map { fact in
         let word =

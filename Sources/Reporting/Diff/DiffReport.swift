@@ -149,17 +149,33 @@ package struct DiffReport {
       self.suppressed = suppressed
     }
 
-    /// The summaries to show; none if they match. The old one is shown without its advice.
+    /// The headline of each side with the lines that only that side has; none if the summaries match.
     var shownSummaries: [(side: String, summary: Summary)] {
       guard isSummaryChanged else { return [] }
-      var old = before
-      old?.fixSteps = []
-      old?.next = []
-      return [("before", old), ("after", after)].compactMap { side, summary in
-        // The findings list the unmet requirements.
-        guard var summary else { return nil }
-        (summary.unmet, summary.found) = ([], nil)
-        return (side, summary)
+      let isExplained = before?.title != after?.title || !facts.isEmpty
+      let new = after.map { ("after", $0.evidence(besides: before, withTopology: !isExplained)) }
+      // Otherwise the lines that are gone may be the only change.
+      let old = before.map {
+        ("before", $0.evidence(besides: isExplained ? $0 : after, withTopology: !isExplained))
+      }
+      if let old, let new, old.1.title == new.1.title, old.1.lines.isEmpty {
+        return [("still", new.1)]
+      }
+      return [old, new].compactMap(\.self)
+    }
+
+    /// The facts, without those that repeat a change in the headline.
+    private var additionalFacts: [Fact] {
+      guard let before, let after, before.headline != after.headline else { return facts }
+      let overall = facts.filter { $0.service == .controlPlane }
+      let domains = overall.filter { if case .domain = $0.failureClass { true } else { false } }
+      let leading =
+        overall.first { $0.metric == .status || $0.failureClass == .machine }
+        ?? (domains.count == 1 ? domains.first : nil)
+      return facts.filter { fact in
+        let isTolerance =
+          [.status, .tolerance, .singlePointsOfFailure, .etcdTolerates].contains(fact.metric)
+        return !isTolerance || fact.direction != leading?.direction
       }
     }
 
@@ -181,7 +197,7 @@ package struct DiffReport {
       }
       // A service that is down has no figures, which its status already says.
       let stopped = Set(self.facts.filter { $0.metric == .status }.map(\.service))
-      let facts = self.facts.filter {
+      let facts = additionalFacts.filter {
         $0.metric == .status || $0.service == nil || !stopped.contains($0.service)
           || $0.isRegression
       }
@@ -210,8 +226,14 @@ package struct DiffReport {
     /// The heading of the entry.
     var title: String { isCluster ? name : "Findings outside the clusters" }
 
-    /// ` (new)`, ` (removed)`, or nothing.
-    var mark: String { change == .added ? " (new)" : change == .removed ? " (removed)" : "" }
+    /// ` (new)`, ` (removed)`, ` (worse)` or nothing.
+    var mark: String {
+      switch change {
+      case .added: " (new)"
+      case .removed: " (removed)"
+      case .same, .changed: isWorse && isCluster ? " (worse)" : ""
+      }
+    }
   }
 
   /// The entries, sorted by name.
@@ -272,5 +294,27 @@ package struct DiffReport {
     }
     return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
       + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
+  }
+}
+
+extension Summary {
+  /// Returns the headline with the evidence that another summary lacks, and without any advice.
+  fileprivate func evidence(besides other: Summary?, withTopology: Bool) -> Summary {
+    var result = Summary(standing: standing, headline: headline)
+    result.demands = demands
+    result.isSurvival = isSurvival
+    result.source = source == other?.source ? nil : source
+    result.readAs = withTopology && readAs != other?.readAs ? readAs : nil
+    result.notRead = notRead.filter { other?.notRead.contains($0) != true }
+    result.incidentalKeys = incidentalKeys
+    result.now = now == other?.now ? nil : now
+    // The headlines of a cluster that is down on both sides say nothing about the change.
+    result.onceFixed =
+      headline == other?.headline && onceFixed != other?.onceFixed ? onceFixed : nil
+    result.awaitsRepair = awaitsRepair
+    result.hypothetical = hypothetical == other?.hypothetical ? nil : hypothetical
+    result.assumed = assumed.filter { other?.assumed.map(\.text).contains($0.text) != true }
+    result.unknown = unknown.filter { other?.unknown.map(\.text).contains($0.text) != true }
+    return result
   }
 }

@@ -23,7 +23,7 @@ package enum DiffText {
         rest: String(repeating: " ", count: 10))
     }
     for (side, summary) in entry.shownSummaries {
-      add("\(side):", nil, summary.headline)
+      add("\(side):", nil, summary.title)
       lines += summary.labeledText(indent: 10, on: terminal)
     }
     for fact in entry.mergedFacts {

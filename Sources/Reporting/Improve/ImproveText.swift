@@ -35,7 +35,6 @@ package enum ImproveText {
   }
 
   private static func headingLines(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
-    // The numbered changes take the place of the Fix line.
     let summary = entry.assessment.summaryWithoutFix
     return summary.text(name: entry.name, on: terminal)
   }
@@ -56,6 +55,12 @@ package enum ImproveText {
       return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
+    case .unknown
+    where entry.assessment.cluster.controlPlaneNodes.count == 1
+      && !entry.assessment.cluster.isControlPlaneComplete:
+      return terminal.paragraph(
+        "The number of control-plane nodes is unknown. If there is only the one that haplan found, "
+          + "pass --control-planes 1.")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
       return change(entry, improvement, best, files, terminal)

@@ -170,7 +170,7 @@ extension Assessment {
       common.next.filter { step in
         switch step {
         case .placeMachines, .placeDependencies: false
-        default: step.lines.isEmpty
+        default: step.settings.isEmpty
         }
       }
       + (lacksBalancers && cluster.stated.presence.hosts.isEmpty
@@ -190,7 +190,9 @@ extension Assessment {
       unasked: common.unasked,
       notChecked: (cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
         ? [.api] : []) + unseen,
-      next: Array(steps.prefix(NextSteps.limit)))
+      next: Array(steps.prefix(NextSteps.limit)), demands: design.demands,
+      isSurvival: headline == nil && design.isSurvival, awaitsRepair: headline != nil,
+      incidentalKeys: design.incidentalKeys)
   }
 
   /// The things that are missing now and their consequence; `nil` if nothing is known to be missing.

@@ -44,14 +44,15 @@ struct Elision {
   /// Whether the last `name` was that of a harmless flag, so that its `value` is harmless too.
   private var namesHarmlessFlag = false
 
-  /// Returns the line as it may be printed. Offsets stay valid, except in a trailing comment.
+  /// Returns the line as it may be printed, with its offsets unchanged. A comment is dropped, unless it
+  /// is haplan's own or is marked.
   static func apply(to line: [UInt8], _ context: Context) -> [UInt8] {
     var elision = Elision(line, context)
-    let comment = elision.scan()
-    guard let comment, elision.result[comment...] != line[comment...],
+    guard let comment = elision.scan(),
+      !["# replace:", "# haplan:"].contains(where: line[comment...].begins),
       (context.subjects + context.faults).allSatisfy({ $0.upperBound <= comment })
     else { return elision.result }
-    return Array(elision.result[..<comment]) + "# …".utf8
+    return Array(elision.result[..<comment])
   }
 
   private init(_ line: [UInt8], _ context: Context) {
@@ -280,6 +281,13 @@ struct Elision {
       else { continue }
       result[part] = line[part]
       hideCredentials(in: part)
+      // The name of a flag is no secret if its value is the subject.
+      let name = line[value.lowerBound..<part.lowerBound].split { $0.isSeparator }.last ?? []
+      if name.endIndex == part.lowerBound, name.begins("--"), name.ends("="),
+        Vocabulary.isHarmless(key: name.dropLast())
+      {
+        result[name.indices] = name
+      }
     }
   }
 

@@ -26,8 +26,9 @@ final class ExcerptFilter {
     }
     for problem in problems { add([problem.message], to: problem.spans.map(\.file)) }
     for finding in findings {
+      let remedies = finding.fixes.map(\.title) + [finding.help].compactMap(\.self)
       add(
-        [finding.message] + finding.marks.map(\.label) + finding.fixes.map(\.title),
+        [finding.message] + finding.marks.map(\.label) + remedies,
         to: finding.marks.map(\.span.file))
     }
     for cluster in clusters { add(cluster.names, to: cluster.files) }

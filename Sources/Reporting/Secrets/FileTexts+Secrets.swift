@@ -48,7 +48,7 @@ extension FileTexts {
     finding.help = finding.help.map(redact)
     finding.helpSteps = finding.helpSteps.map(redact)
     finding.related = finding.related.map {
-      .init(redact($0.message), at: $0.span, isAdvice: $0.isAdvice)
+      .init(redact($0.message), at: $0.span)
     }
     finding.fixes = finding.fixes.map {
       .init(title: redact($0.title), safety: $0.safety, edits: $0.edits)

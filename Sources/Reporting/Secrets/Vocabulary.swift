@@ -14,7 +14,7 @@ enum Vocabulary {
   }
 
   private static func isHarmless(name: Substring) -> Bool {
-    if keys.contains(name) { return true }
+    if keys.contains(name) || name.hasSuffix("survive") { return true }
     guard let flag = flags[String(name)] else { return false }
     // etcd's discovery URL admits a new member.
     return !flag.hasPrefix("discovery") && SecretName(Array(flag.utf8)[...]) != .certain
@@ -23,7 +23,7 @@ enum Vocabulary {
   /// Returns whether the value of a key consists of more flags, variables or, in the `replace:`
   /// comments that `plan` writes, names.
   static func holdsArguments(key: some Collection<UInt8>) -> Bool {
-    ["arg", "args", "opts", "options", "flags", "exec", "environment", "replace"]
+    ["arg", "args", "opts", "options", "flags", "exec", "command", "cmd", "environment", "replace"]
       .contains(where: normalized(key).hasSuffix)
   }
 

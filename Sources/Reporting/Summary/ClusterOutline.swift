@@ -7,13 +7,16 @@ extension Cluster {
   /// The topology in one phrase: `3 control-plane nodes in 3 zones with stacked etcd`.
   var outline: String {
     let control = isControlPlaneComplete ? nodesOutline : "an unknown number of control-plane nodes"
-    var parts = ["\(control) with \(datastoreOutline)"]
+    let countsMembers = etcd.isComplete && etcd.topology?.value != .stacked && datastoreName == nil
+    var parts = [control + (countsMembers ? ", " : " with ") + datastoreOutline]
     if stated.balancersStatedAt != nil, !balancers.isEmpty {
       parts.append(
         balancers.allSatisfy { $0.kind == .kubeVIP }
           ? "kube-vip" : Words.counted(balancers.count, "load balancer"))
     }
-    parts += [endpoint.map { "endpoint \($0.value)" }].compactMap(\.self)
+    if let endpoint, !balancers.contains(where: { $0.vip?.value == endpoint.value }) {
+      parts.append("endpoint \(endpoint.value)")
+    }
     parts += [kubernetesVersion.map { "Kubernetes \($0.value)" }].compactMap(\.self)
     return parts.joined(separator: ", ")
   }

@@ -8,7 +8,14 @@ struct Headline {
   private let assessment: Assessment
   private var cluster: Cluster { assessment.cluster }
 
-  init(_ assessment: Assessment) { self.assessment = assessment }
+  /// The word before "survives", with its space.
+  private let adverb: String
+
+  /// With `isAfterChange`, the headline says what the cluster "now" survives.
+  init(_ assessment: Assessment, isAfterChange: Bool = false) {
+    self.assessment = assessment
+    adverb = isAfterChange ? "now " : ""
+  }
 
   /// The kind of statement that the input supports.
   enum Claim: Equatable {
@@ -62,6 +69,41 @@ struct Headline {
     case .willNotStart(let programs): "\(programs) will not start with this config"
     case .missingTopology: "fault tolerance unknown: \(missingTopology)"
     }
+  }
+
+  /// Whether the headline says what the cluster survives, and names no failure that it does not survive.
+  var isSurvival: Bool {
+    claim == .outcome && assessment.machineTolerance ?? 0 > 0
+      && assessment.status(of: .controlPlane) == .works && domainOutcome.fatal.isEmpty
+  }
+
+  /// The unmet requirements as predicates. Those of a cluster that is down go without saying.
+  var demands: [String] {
+    let unmet = assessment.requirements.filter { $0.status == .notMet }
+    guard !unmet.isEmpty, outage == nil else { return [] }
+    return unmet.map { outcome in
+      if case .survive(let entry, _) = outcome.kind, entry.service == .controlPlane,
+        entry.failures.map(\.failureClass) == [.machine], isSurvival, domainOutcome.survived.isEmpty
+      {
+        return "survive \(entry.failures[0].count)"
+      }
+      return RequirementResult(outcome, of: assessment).demand
+    }.uniqued
+  }
+
+  var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
+
+  static func title(_ headline: String, demands: [String], isSurvival: Bool) -> String {
+    guard !demands.isEmpty else { return headline }
+    return headline + (isSurvival ? ", but must " : "; it must ") + Words.listed(demands)
+  }
+
+  /// The title as a sentence about the named cluster.
+  var sentence: String {
+    let isPredicate =
+      claim == .outcome && outage == nil && assessment.machineTolerance ?? 0 > 0
+      && assessment.coversClientAccess
+    return "\(cluster.name)\(isPredicate ? "" : ":") \(title)."
   }
 
   /// Returns whether the headline itself reports that this fact is missing.
@@ -162,28 +204,31 @@ struct Headline {
       return (isConditional ? "" : "not highly available: ")
         + "\(unnamed ?? Words.listed(names)) \(verb) a single point of failure"
     }
+    let domains = domainOutcome
     return survives(
       machines: count, coversClientAccess: assessment.coversClientAccess,
-      isConditional: isConditional) + domainOutcome
+      isConditional: isConditional) + domains.survived + domains.fatal
   }
 
   /// The claim on machines, narrowed to the components that the input covers.
   private func survives(machines: Int, coversClientAccess: Bool, isConditional: Bool) -> String {
     let loss = "the loss of any " + Words.counted(machines, "machine")
     guard !coversClientAccess else {
-      return (isConditional ? "it would survive " : "survives ") + loss
+      return (isConditional ? "it would survive " : "\(adverb)survives ") + loss
     }
     let store = cluster.usesDqlite ? "dqlite" : "etcd"
     let subject = cluster.datastoreName == nil ? "\(store) and the API servers" : "the API servers"
-    return "\(subject) \(isConditional ? "would " : "")survive \(loss)"
+    return "\(subject) \(isConditional ? "would " : adverb)survive \(loss)"
   }
 
-  /// The clause on failure domains: one that is survived, then one that is not.
-  private var domainOutcome: String {
-    guard let main = cluster.mainLevel else { return "" }
+  /// The clauses on the failure domains that are survived, and on one that is not. Either may be empty.
+  private var domainOutcome: (survived: String, fatal: String) {
+    guard let main = cluster.mainLevel else { return ("", "") }
     let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
     let count = row?.figures?.guaranteed
-    if count == 0, !assessment.acceptsSingleDomain(at: main) { return notSurvivedClause(main) }
+    if count == 0, !assessment.acceptsSingleDomain(at: main) {
+      return ("", notSurvivedClause(main))
+    }
     // A type that nests inside the main one goes without saying, but one that crosses it does not.
     let others = cluster.levelsWidestFirst.filter { level in
       cluster.requiredLevels.contains(level) && DomainType(level).has(.distant)
@@ -195,7 +240,7 @@ struct Headline {
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
-    return survived + (fatal.map(notSurvivedClause) ?? "")
+    return (survived, fatal.map(notSurvivedClause) ?? "")
   }
 
   /// Returns an empty string unless the loss of such a domain is proven to be survived.

@@ -8,7 +8,7 @@ package enum Listing: Hashable, Sendable {
 
 /// One action that settles a question of a summary. `NextStepLawTests` carries out every kind.
 package enum NextStep: Hashable, Sendable {
-  /// A fact for the user to state, with the values that the input shows, or else examples that claim the least.
+  /// A fact for the user to state, with the values that the input shows.
   package enum Setting: Hashable, Sendable {
     case nodeCount(Int)
     /// The control-plane nodes in the files are all there are, however their number changes.
@@ -19,12 +19,12 @@ package enum NextStep: Hashable, Sendable {
     case nodeZones([String])
     case inventoryGroups([String])
     case endpoint(String, isSeen: Bool)
-    /// `domains` has the failure domain of each instance, if that matters.
+    /// `count` is the number that was found. `domains` has the failure domain of each, if that matters.
     case balancers(
       LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?, isSeen: Bool)
     case allEtcdEndpoints
 
-    /// Whether the input shows the value. An example is commented out, so that pasting it claims nothing.
+    /// Whether the input shows the value. Any other is written as a placeholder, which is not valid input.
     var isSeen: Bool {
       switch self {
       case .foundNodes, .foundBalancers, .inventoryGroups: true
@@ -36,15 +36,13 @@ package enum NextStep: Hashable, Sendable {
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
   case repair(Damage, by: ManagingTool?, input: [String])
-  /// Run `improve --write`. `steps` has its changes, unless the summary's fix lists them.
-  case applyPatch(arguments: [String], steps: [String])
-  /// Make the summary's fix in a file that `improve --write` cannot fix.
-  case applyByHand(path: String)
+  /// Make a change that no finding asks for.
+  case change(String)
   case editStarterSpec
   /// State facts in the cluster's entry in `.haplan.yaml`.
   case declare([Setting], ClusterSite.Entry)
   /// State facts in the cluster's spec or description.
-  case editSpec([Setting], path: String, isDescription: Bool)
+  case editSpec([Setting], path: String, hasHeader: Bool)
   /// State facts in a new spec, and merge it with the input.
   case mergeSpec([Setting])
   case passNodeCount(Int)
@@ -57,4 +55,13 @@ package enum NextStep: Hashable, Sendable {
   case placeDependencies([String], level: String?, spec: String)
   /// Repeat or widen the query of a running cluster.
   case collect(remedy: String)
+
+  /// The facts that the step asks the user to state.
+  package var settings: [Setting] {
+    switch self {
+    case .declare(let settings, _), .editSpec(let settings, _, _), .mergeSpec(let settings):
+      settings
+    default: []
+    }
+  }
 }

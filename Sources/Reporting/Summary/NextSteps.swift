@@ -70,7 +70,9 @@ struct NextSteps {
     switch home {
     case .entry(let entry): .declare(settings, entry)
     case .spec(let path):
-      .editSpec(settings, path: path, isDescription: cluster.stated.isDescription)
+      .editSpec(
+        settings, path: path,
+        hasHeader: !cluster.stated.isDescription && !cluster.stated.lacksHeader)
     case .mergedSpec: .mergeSpec(settings)
     case .shared: nil
     }
@@ -168,8 +170,8 @@ struct NextSteps {
     }
     let seen = likelyVIP(listener: listener?.host)
     let address = seen ?? SharedEndpoint.exampleHost
-    if cluster.endpoint == nil {
-      ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: seen != nil))
+    if cluster.endpoint == nil, seen != nil, entry != nil {
+      ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
     }
     ask(balancers(at: address))
   }
@@ -187,11 +189,10 @@ struct NextSteps {
     (host.hasSubstring(":") ? "[\(host)]" : host) + ":\(port ?? StandardPort.apiServer)"
   }
 
-  /// Returns the load balancers that were found, or else a single one as an example.
+  /// Returns the load balancers that were found.
   private func balancers(at address: String) -> NextStep.Setting {
     let found = sharedBalancers.uniqued { $0.program?.name ?? $0.name }
-    // An installer may bring its own kind.
-    let kind = found.first?.kind ?? (entry == nil ? .haproxy : nil)
+    let kind = found.first?.kind
     let holders = found.count { $0.vip.map { HostName.addressKey($0.value) == address } ?? true }
     let count = max(1, holders)
     // The address of a single proxy may be its machine's own.
@@ -214,7 +215,7 @@ struct NextSteps {
     let isCountSeen =
       count > 1 || found.first.map { !$0.kind.isSelfHosted || $0.kind == .kubeVIP } == true
     return .balancers(
-      kind, count: count, level: level, domains: zones,
+      kind, count: holders, level: level, domains: zones,
       vip: kind?.isSelfHosted == false ? nil : vip,
       isSeen: isCountSeen && zones == nil && vip != SharedEndpoint.exampleHost)
   }

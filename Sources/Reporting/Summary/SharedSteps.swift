@@ -1,57 +1,44 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The steps of several clusters that edit the same file, which text output prints as one `Next` block.
+/// A step that serves several clusters, which text output prints once.
 struct SharedSteps {
-  private typealias Step = (cluster: String, step: NextStep)
+  private let clusters: [String]
+  private let text: String
 
-  private let steps: [Step]
-
-  /// Removes such steps from the summaries, and returns them by file.
+  /// Removes such steps from the summaries, and returns them.
   static func extract(from entries: inout [SummaryList.Entry]) -> [SharedSteps] {
-    let all = entries.flatMap { entry in entry.summary.next.map { Step(entry.name, $0) } }
-    let byFile = Dictionary(grouping: all, by: \.step.editedFile).filter { file, steps in
-      file != nil && Set(steps.map(\.cluster)).count > 1
+    let all = entries.flatMap { entry in entry.summary.next.map { (name: entry.name, step: $0) } }
+    let groups = Dictionary(grouping: all, by: \.step.sharingKey).filter { key, steps in
+      key != nil && steps.count > 1
     }
-    if byFile.isEmpty { return [] }
+    if groups.isEmpty { return [] }
     for index in entries.indices {
-      entries[index].summary.next.removeAll { byFile[$0.editedFile] != nil }
+      entries[index].summary.next.removeAll { groups[$0.sharingKey] != nil }
     }
-    return all.map(\.step.editedFile).uniqued.compactMap { byFile[$0].map(SharedSteps.init) }
+    return all.map(\.step.sharingKey).uniqued.compactMap { groups[$0] }.map { group in
+      SharedSteps(clusters: group.map(\.name), text: NextStep.merging(group.map(\.step)).text)
+    }
   }
 
   func lines(on terminal: Terminal) -> [String] {
-    let declarations = steps.map(\.step).filter(\.addsEntry)
-    var items = declarations.prefix(1).map {
-      ($0.instruction, NextStep.lines(declaring: declarations))
-    }
-    let others = steps.filter { !$0.step.addsEntry }
-    let clusters = Dictionary(grouping: others, by: \.step).mapValues { $0.map(\.cluster) }
-    items += others.map(\.step).uniqued.map { step in
-      ("for \(Words.listed(clusters[step] ?? [])), \(step.instruction)", step.lines)
-    }
-    let label = "Next  "
-    let indent = Terminal.padded("", label.count)
-    return items.enumerated().flatMap { index, item in
-      terminal.fitted(item.0, first: index == 0 ? label : indent, rest: indent)
-        + item.1.map { "\(indent)  \(terminal.shown($0))" }
-    }
+    terminal.fitted("for \(Words.few(clusters)), \(text)", first: "Next  ", rest: "      ")
   }
 }
 
 extension NextStep {
-  fileprivate var editedFile: String? {
+  /// A value that is equal for the steps that the user takes at once.
+  fileprivate var sharingKey: String? {
     switch self {
-    case .declare(_, let entry): entry.config
-    case .editSpec(_, let path, _), .applyByHand(let path), .placeDependencies(_, _, let path): path
-    case .placeMachines(_, _, let path): path
-    case .applyPatch(let arguments, _): arguments.last
+    case .declare(_, let entry): entry.isDraftable ? entry.config : nil
+    case .editSpec, .placeDependencies, .placeMachines(_, _, .some): text
     default: nil
     }
   }
 
-  /// Whether the step adds a new entry to `clusters` in `.haplan.yaml`.
-  fileprivate var addsEntry: Bool {
-    if case .declare(_, let entry) = self { entry.existing != .entry } else { false }
+  /// Returns one step for several with the same `sharingKey`.
+  fileprivate static func merging(_ steps: [NextStep]) -> NextStep {
+    guard case .declare(_, let entry) = steps[0] else { return steps[0] }
+    return .declare(steps.flatMap(\.settings), entry)
   }
 }

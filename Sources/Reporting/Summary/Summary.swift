@@ -10,8 +10,6 @@ package struct Summary: Hashable, Sendable {
   package struct Line: Hashable, Sendable {
     package let label: String
     package let text: String
-    /// The step that the line gives, for layouts that can show its YAML as a block.
-    var step: NextStep?
   }
 
   package var standing: VerdictLevel
@@ -50,6 +48,37 @@ package struct Summary: Hashable, Sendable {
   package var next: [NextStep] = []
   /// The other steps and alternatives, which only `--verbose` shows.
   package var furtherSteps: [NextStep] = []
+  /// The unmet requirements as predicates, such as `survive 2`.
+  var demands: [String] = []
+  /// Whether the headline says only what the cluster survives.
+  var isSurvival = false
+  /// Whether `onceFixed` waits for the repair of a running cluster, rather than for a component to start.
+  var awaitsRepair = false
+  /// The keys in `notRead` that cannot matter, which only `--verbose` shows.
+  var incidentalKeys: Set<String> = []
+  /// Whether `Not read` lists every key.
+  var listsEveryKey = false
+  /// The headline once the findings are fixed. Only `check` has it.
+  var afterFix: String?
+  /// The command that applies `fixSteps`.
+  var command: SuggestedCommand?
+
+  /// The headline with the unmet requirements.
+  package var title: String {
+    Headline.title(headline, demands: demands, isSurvival: isSurvival)
+  }
+
+  private var unreadLine: String? {
+    if listsEveryKey, !notRead.isEmpty { return notRead.joined(separator: ", ") }
+    let relevant = notRead.filter { !incidentalKeys.contains($0) }
+    return relevant.isEmpty ? nil : Words.truncated(relevant, after: 6)
+  }
+
+  /// The outlook for a cluster that is down or has findings.
+  private var outlook: Line? {
+    afterFix.map { Line(label: "After the fix", text: $0) }
+      ?? onceFixed.map { Line(label: awaitsRepair ? "Once repaired" : "Once it starts", text: $0) }
+  }
 
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
   var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
@@ -60,20 +89,18 @@ package struct Summary: Hashable, Sendable {
       texts.compactMap(\.self).map { Line(label: label, text: $0) }
     }
     let reported = "`haplan check` reports \(Words.few(errors.uniqued))"
-    var lines =
-      labelled("Not met", unmet) + labelled("Errors", errors.count > unmet.count ? [reported] : [])
-    lines +=
-      labelled("Source", [source]) + labelled("Read as", [readAs])
-      + labelled("Not read", notRead.isEmpty ? [] : [Words.truncated(notRead, after: 6)])
+    var lines = labelled("Errors", errors.count > unmet.count ? [reported] : [])
+    lines += labelled("Source", [source]) + labelled("Read as", [readAs])
+    lines += labelled("Not read", [unreadLine])
     lines +=
       labelled("Found", [found])
       + labelled("Now", [now == headline ? nil : now])
-    lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
+    lines += [outlook, hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed.map(\.text)) + labelled("Unknown", unknown.map(\.text))
     lines += labelled("Not checked", notChecked.map(\.text))
     let numbered = fixSteps.enumerated().map { "\($0 + 1). \($1)" }
     return lines + labelled("Fix", fixSteps.count > 1 ? numbered : fixSteps)
-      + next.map { Line(label: "Next", text: $0.text, step: $0) }
+      + labelled("Next", next.map(\.text))
   }
 
   /// The lines that limit what the figures prove.
@@ -81,7 +108,7 @@ package struct Summary: Hashable, Sendable {
     Summary(
       standing: standing, headline: "", source: source, notRead: notRead, now: now,
       assumed: assumed, unknown: unknown,
-      notChecked: notChecked
+      notChecked: notChecked, incidentalKeys: incidentalKeys
     ).lines
   }
 
@@ -90,7 +117,7 @@ package struct Summary: Hashable, Sendable {
     let lines = lines
     return lines.indices.map {
       $0 > 0 && lines[$0 - 1].label == lines[$0].label
-        ? Line(label: "", text: lines[$0].text, step: lines[$0].step) : lines[$0]
+        ? Line(label: "", text: lines[$0].text) : lines[$0]
     }
   }
 }
@@ -112,11 +139,15 @@ extension Assessment {
       summary.onceFixed =
         cluster.hasSupposed || !cluster.etcd.members.allSatisfy(\.canVote) ? nil : summary.headline
       summary.headline = now
+      summary.isSurvival = false
+      summary.awaitsRepair = true
       if isEndangered { summary.standing = .fatal }
     }
     if case .reported(let error, _) = damage {
       summary.onceFixed = summary.onceFixed ?? summary.headline
       summary.headline = error.meaning
+      summary.isSurvival = false
+      summary.awaitsRepair = true
       summary.standing = error.provesOutage || summary.standing == .fatal ? .fatal : .open
     }
     func waits(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
@@ -147,14 +178,19 @@ extension Assessment {
       source: cluster.stated.isStarter
         ? "the unedited starter spec from `haplan init`, which describes no real cluster"
         : cluster.stated.countSource?.text,
-      readAs: cluster.stated.isDescription ? cluster.outline : nil,
+      readAs: cluster.stated.isDescription || cluster.stated.lacksHeader ? cluster.outline : nil,
       notRead: unread.map(\.name.value), found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
       unknown: (isOutageUnproven ? [.outage] : []) + evidence.unknown, unasked: evidence.unasked,
       notChecked: cluster.uncheckedEvidence,
-      next: steps.first, furtherSteps: steps.further)
+      next: steps.first, furtherSteps: steps.further, demands: claim.demands,
+      isSurvival: claim.isSurvival,
+      incidentalKeys: Set(cluster.stated.marks.filter(\.isIncidental).map(\.text)))
   }
+
+  /// The headline with the unmet requirements, once every component starts.
+  var titleOnceStarted: String { Headline(onceStarted ?? self).title }
 
   /// The assumptions that only a design review has to question.
   package var reviewAssumptions: [Assumption] {

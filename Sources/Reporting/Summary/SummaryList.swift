@@ -24,6 +24,7 @@ struct SummaryList {
     func shared(_ summary: Summary) -> Summary {
       var copy = summary
       copy.found = nil
+      copy.readAs = nil
       return copy
     }
     let healthy = entries.map(\.summary).filter { $0.overallStanding == .sound }.map(shared)

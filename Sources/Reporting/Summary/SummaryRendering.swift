@@ -3,8 +3,6 @@ internal import FaultTolerance
 internal import Syntax
 
 extension Summary {
-  private static let labelWidth = 12
-
   /// `x` for an outage or a single point of failure, `?` when that is not ruled out. The mark has
   /// no color, so that `grep ^x` finds it.
   package var mark: String {
@@ -16,29 +14,28 @@ extension Summary {
   }
 
   /// The headline with a period. A present failure starts with a machine's name, which keeps its case.
-  var sentence: String { now == headline ? headline + "." : headline.sentence }
+  var sentence: String { now == headline ? title + "." : title.sentence }
 
   /// Everything that the summary says, for comparing two summaries.
-  package var texts: [String] { [mark + headline] + lines.map { "\($0.label): \($0.text)" } }
+  package var texts: [String] { [mark + title] + lines.map { "\($0.label): \($0.text)" } }
 
   /// Returns the block for a terminal, one string per line.
   package func text(name: String, on terminal: Terminal) -> [String] {
     terminal.fitted(
-      "\(name): \(headline)", first: mark, rest: "  ", standing == .fatal ? .error : .strong)
+      "\(name): \(title)", first: mark, rest: "  ",
+      standing == .fatal || !demands.isEmpty ? .error : .strong)
       + labeledText(indent: 4, on: terminal)
   }
 
   /// Returns the labelled lines for a terminal, indented by the given number of columns.
   func labeledText(indent width: Int, on terminal: Terminal) -> [String] {
     let indent = Terminal.padded("", width)
-    let rest = indent + Terminal.padded("", Self.labelWidth)
-    return columnLines.flatMap { line in
-      let label = Terminal.padded(line.label, Self.labelWidth)
-      // Lines to paste are never wrapped, so long ones start further to the left.
-      let pasted = (line.step?.lines ?? []).map(terminal.shown)
-      let fits = pasted.allSatisfy { rest.count + 2 + DisplayWidth.of($0) <= terminal.width }
-      return terminal.fitted(line.step?.instruction ?? line.text, first: indent + label, rest: rest)
-        + pasted.map { "\(fits ? rest : indent)  \($0)" }
+    let lines = columnLines
+    let labelWidth = (lines.map(\.label.count).max() ?? 0) + 2
+    let rest = indent + Terminal.padded("", labelWidth)
+    return lines.flatMap { line in
+      terminal.fitted(
+        line.text, first: indent + Terminal.padded(line.label, labelWidth), rest: rest)
     }
   }
 
@@ -81,7 +78,10 @@ extension Summary {
         $0.notChecked.isEmpty ? nil : $0.notChecked.map(\.text).joined(separator: "; ")
       }
       $0.key("fix", .text, "The smallest change that removes the fault.") { $0.fix }
-      $0.key("next", .texts, "Steps that would provide the missing facts.") { $0.next.map(\.text) }
+      $0.key("next", .texts, "Steps that would provide the missing facts.") {
+        [$0.command].compactMap(\.self).map { "run `\($0.text)` to apply the fix" }
+          + $0.next.map(\.text)
+      }
     }
   }
 }

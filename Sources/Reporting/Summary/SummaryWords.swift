@@ -14,7 +14,7 @@ extension Unknown {
     case .flags(let release, let covered):
       return "the flags that \(release) accepts (haplan covers \(covered))"
     case .clientAccess(balancersFound: 0):
-      return "how clients reach the API (no load balancer or VIP was found)"
+      return "the load balancer"
     case .clientAccess(let count):
       return "how clients reach the API (found \(Words.counted(count, "load balancer")), but there "
         + "may be more)"

@@ -32,7 +32,7 @@ extension Assessment {
       ("API writes", "\(percentage) available, down \(minutes)"),
       ("Your assumptions", failureRates.map(phrase).joined(separator: "; ")),
       ("Left out", Words.listed(omissions)),
-    ] + (largestContributor.map { [("Largest factor", $0)] } ?? [])
+    ] + (largestContributor.map { [("Main cause", $0)] } ?? [])
   }
 
   /// Whether the nodes have a failure rate, but a machine that runs only a load balancer has none.
@@ -71,14 +71,21 @@ extension Assessment {
       "\(subject) \(share) (MTBF \(duration(repair * (1 - rate.unavailability) / rate.unavailability)), MTTR \(duration(repair)))"
   }
 
-  /// The elements whose failures are needed for the largest share of the downtime.
+  /// The failures that account for the largest share of the downtime.
   private var largestContributor: String? {
     let importance = availability(of: .apiWrite)?.importance ?? []
     guard let share = importance.first?.critical, share > 0 else { return nil }
     let labels = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }.map(\.event)
     let names = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }.map(
       Words.nameWithType)
-    return
-      "\(Words.few(names)), \(names.count == 1 ? "" : "each ")involved in \(Int((share * 100).rounded()))% of the downtime"
+    let cutSets = availability(of: .apiWrite)?.smallestCutSets ?? []
+    let sizes = Set(cutSets.filter { $0.allSatisfy(labels.contains) }.map(\.count))
+    if let size = sizes.first, sizes.count == 1, size > 1 {
+      let count = size == names.count ? "" : "\(size) of "
+      return "\(count)\(Words.few(names)) down at once"
+    }
+    let percentage = Int((share * 100).rounded())
+    return "the loss of \(Words.few(names)), which \(names.count == 1 ? "causes" : "each cause") "
+      + "\(percentage)% of the downtime"
   }
 }

@@ -19,6 +19,9 @@ package struct RequirementResult {
   /// The failure that breaks the requirement, the missing fact, or the computed value.
   let detail: String?
 
+  /// The requirement as a predicate that follows "must".
+  let demand: String
+
   /// The requirement and the reason for its status, on one line.
   var line: String { text + (detail.map { " (\($0))" } ?? "") }
 
@@ -47,15 +50,18 @@ package struct RequirementResult {
       (text, detail) = (
         "survive \(Self.words(for: entry.failures))\(scope)", Self.detail(survival, in: cluster)
       )
+      demand = "survive the loss of any \(Self.words(for: entry.failures))\(scope)"
     case .maintenance(let failures, let survival):
       id = "maintenance/\(Self.id(of: failures))"
       text = "survive \(Self.words(for: failures)) while a node is drained"
+      demand = text
       detail = Self.detail(survival, in: cluster)
     case .availability(let limit, let expected):
       (id, text) = (
         "unavailability/\(limit)",
         "\(Self.percent(1 - limit)) availability of API writes (down at most \(Self.minutes(limit)))"
       )
+      demand = "be \(Self.percent(1 - limit)) available"
       detail =
         expected.map { "expected: \(Self.minutes($0))" }
         ?? (status == .notMet
@@ -64,6 +70,7 @@ package struct RequirementResult {
     case .takeover(let limit, let latest):
       let duration = GoDuration.format(limit)
       (id, text) = ("takeover/\(duration)", "controller and scheduler failover within \(duration)")
+      demand = "fail over within \(duration)"
       let tenths = Int(((latest.values.max() ?? 0) * 10).rounded())
       detail =
         status == .notProven
@@ -72,6 +79,8 @@ package struct RequirementResult {
     case .certificateOrBackup(let result):
       let subject = result.key == "dataLoss" ? "data loss of at most" : "certificates valid for"
       (id, text) = ("\(result.key)/\(result.limit.value)", "\(subject) \(result.limit.value)")
+      demand =
+        result.key == "dataLoss" ? "lose at most \(result.limit.value) of data" : "have \(text)"
       detail = result.detail
     }
   }
@@ -90,9 +99,8 @@ package struct RequirementResult {
     case .survives: return nil
     case .unknown(let reason): return reason
     case .fails(let witness):
-      let losses = witness.map { cluster.title(of: $0) ?? Words.nameWithType($0) }.joined(
-        separator: " plus ")
-      return witness.isEmpty ? "down even with no failure" : "down after losing \(losses)"
+      return witness.isEmpty
+        ? "down even with no failure" : "down after losing \(cluster.loss(of: witness))"
     }
   }
 

@@ -29,7 +29,7 @@ struct ReviewCaveats {
     hints += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
     let times = components == nil ? [] : evaluated.timelineEvents
     if times.contains(where: \.needsBalancerConfig) {
-      hints.append("the load balancers' config, which a spec lists under `sources`")
+      hints.append("the load balancer's config, which gives its failover times")
     }
     hints = hints.uniqued.map { "For a more certain result, provide \($0)." }
     if cluster.levelsWidestFirst.last == "zone" {

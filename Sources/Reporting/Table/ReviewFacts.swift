@@ -135,7 +135,7 @@ enum ReviewFacts {
   // MARK: Footnotes
 
   static let unknownTimeCaveat =
-    "a failover time is unknown without the load balancers' config, which a spec lists under `sources`"
+    "for failover times, also pass the load balancer's config"
 
   /// Returns the caveats on failover times and latency.
   static func timeCaveats(_ assessment: Assessment) -> [String] {

@@ -1,7 +1,7 @@
 internal import Syntax
 
 /// A source line prepared for a terminal. Tabs become four spaces, control characters and invalid
-/// UTF-8 are escaped, and a long line is cropped around a focus offset. Only the bytes near the
+/// UTF-8 are escaped, masked text becomes `…`, and a long line is cropped around a focus offset. Only the bytes near the
 /// focus are examined, however long the line is.
 struct DisplayLine {
   /// The most columns to show.
@@ -21,7 +21,9 @@ struct DisplayLine {
   /// The result is at most `width` columns wide.
   init(_ bytes: [UInt8], line: Range<Int>, focus: Int, width: Int = .max) {
     let line = line.clamped(to: 0..<bytes.count)
-    if line.count <= min(width, Self.widest), bytes[line].allSatisfy({ (0x20..<0x7F).contains($0) })
+    if line.count <= min(width, Self.widest),
+      bytes[line].allSatisfy({ (0x20..<0x7F).contains($0) }),
+      bytes[line].firstRange(of: "**".utf8) == nil
     {
       text = String(decoding: bytes[line], as: UTF8.self)
       (shown, start, columns) = (line, line.lowerBound, [])
@@ -39,7 +41,10 @@ struct DisplayLine {
     let place = columns[min(focus - start, columns.count - 1)]
     // A line that is cut needs a column for the ellipsis at each end.
     let room = min(total <= width ? width : width - 2, Self.widest)
-    let first = max(0, min(place - room / 3, total - room))
+    // The indentation and a list's dash are the first to go.
+    let content = bytes[start..<end].drop { $0 == UInt8(ascii: " ") }
+    let indent = min(place, content.startIndex - start + (content.begins("- ") ? 2 : 0))
+    let first = max(0, min(max(indent, place - room / 3), total - room))
     var text = ""
     var from: Int?
     var to = start
@@ -51,8 +56,8 @@ struct DisplayLine {
       text += piece.text
     }
     shown = (from ?? start)..<max(from ?? start, to)
-    let lead = shown.lowerBound > line.lowerBound ? "…" : ""
-    let tail = shown.upperBound < line.upperBound ? "…" : ""
+    let lead = shown.lowerBound > line.lowerBound && !text.hasPrefix("…") ? "…" : ""
+    let tail = shown.upperBound < line.upperBound && !text.hasSuffix("…") ? "…" : ""
     self.text = lead + text + tail
     self.start = start
     let shift = columns[min(shown.lowerBound - start, columns.count - 1)] - lead.count
@@ -110,6 +115,12 @@ struct DisplayLine {
   private static func piece(_ bytes: ArraySlice<UInt8>) -> Piece {
     let offset = bytes.startIndex
     let first = bytes.first ?? 0
+    if bytes.begins("**") {
+      // Several masked words in a row are one cut.
+      let run = bytes.prefix { $0.isOne(of: "* ") }
+      let end = run.lastIndex(of: UInt8(ascii: "*")) ?? offset
+      return Piece(text: "…", offset: offset, length: end + 1 - offset, width: 1)
+    }
     if first == 0x09 { return Piece(text: "    ", offset: offset, length: 1, width: 4) }
     if (0x20..<0x7F).contains(first) {
       return Piece(text: String(UnicodeScalar(first)), offset: offset, length: 1, width: 1)

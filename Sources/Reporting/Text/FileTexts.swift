@@ -89,4 +89,9 @@ package final class FileTexts {
     let position = start(of: span)
     return "\(path(span.file)):\(position.line):\(position.column)"
   }
+
+  /// Like `place`, but without the column.
+  package func placeOfLine(_ span: Span) -> String {
+    objectLocation(span) == nil ? "\(path(span.file)):\(start(of: span).line)" : place(span)
+  }
 }

@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// Previews a fix as `-` and `+` lines.
+/// Previews a fix as `-` and `+` lines, where those add something to the excerpt and the fix's title.
 struct FixDiff {
   /// The most lines to preview. A longer fix shows only its title.
   private static let maxLines = 8
@@ -11,11 +11,14 @@ struct FixDiff {
   private let theme: Theme
   /// The columns to the right of the sign.
   private let availableWidth: Int
+  /// The ranges whose lines the excerpt shows.
+  private let marked: [Span]
 
   /// Returns the preview, or no lines if the fix differs between files, is too long, or changes
   /// nothing.
   static func lines(
-    _ edits: [TextEdit], files: FileTexts, theme: Theme, indent: String = "  ", width: Int = .max
+    _ edits: [TextEdit], besides marked: [Span] = [], files: FileTexts, theme: Theme,
+    indent: String = "  ", width: Int = .max
   ) -> [String] {
     guard let id = edits.first?.span.file, let file = files.file(id),
       files.objectLocation(edits[0].span) == nil
@@ -23,15 +26,18 @@ struct FixDiff {
     let others = Dictionary(grouping: edits.filter { $0.span.file != id }, by: \.span.file)
     if !others.isEmpty {
       let own = Self.lines(
-        edits.filter { $0.span.file == id }, files: files, theme: theme, indent: indent,
+        edits.filter { $0.span.file == id }, besides: marked, files: files, theme: theme,
+        indent: indent,
         width: width)
       let areAlike = others.values.allSatisfy {
-        Self.lines($0, files: files, theme: theme, indent: indent, width: width) == own
+        Self.lines($0, besides: marked, files: files, theme: theme, indent: indent, width: width)
+          == own
       }
       let count = Words.counted(others.count, "more file")
       return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
-    let diff = FixDiff(files: files, theme: theme, availableWidth: width - indent.count - 2)
+    let diff = FixDiff(
+      files: files, theme: theme, availableWidth: width - indent.count - 2, marked: marked)
     var lines: [[String]] = []
     for region in diff.regions(files.narrowed(edits), in: file) {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
@@ -90,6 +96,21 @@ struct FixDiff {
     if old == [[]] { old = [] }
     let removed = old.map { printable($0, of: file, edited: region.edits.map(\.span.range)) }
     let added = new.map { printable($0, of: file, edited: inserted) }
+    let isShown = marked.contains {
+      $0.file == file.id
+        && (region.bytes.lowerBound...region.bytes.upperBound).contains(Int($0.start))
+    }
+    if isShown, old.count == 1, new.isEmpty { return [] }
+    if old.count == 1, new.count == 1 {
+      let change = WordChange(from: old[0], to: new[0])
+      if change.removed.isEmpty, !change.added.isEmpty {
+        // The printable line has the offsets of the original, but may lack its comment.
+        let range = change.added.indices.shifted(by: -new[0].startIndex).clamped(
+          to: added[0].indices)
+        return painted([Array(added[0][range])], against: [], sign: "+", .fix)
+      }
+      if isShown, change.isOneValue { return [] }
+    }
     return painted(removed, against: added, sign: "-", .error)
       + painted(added, against: removed, sign: "+", .fix)
   }
@@ -128,5 +149,45 @@ struct FixDiff {
     bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
       line.last == UInt8(ascii: "\r") ? line.dropLast() : line
     }
+  }
+}
+
+/// The words that differ between two versions of a line, without the separators around them.
+private struct WordChange {
+  let removed: ArraySlice<UInt8>
+  let added: ArraySlice<UInt8>
+
+  init(from old: ArraySlice<UInt8>, to new: ArraySlice<UInt8>) {
+    var oldWords = old.split(whereSeparator: Self.isSeparator)[...]
+    var newWords = new.split(whereSeparator: Self.isSeparator)[...]
+    while !oldWords.isEmpty, oldWords.first == newWords.first {
+      oldWords.removeFirst()
+      newWords.removeFirst()
+    }
+    while !oldWords.isEmpty, oldWords.last == newWords.last {
+      oldWords.removeLast()
+      newWords.removeLast()
+    }
+    func text(_ words: ArraySlice<ArraySlice<UInt8>>, in line: ArraySlice<UInt8>) -> ArraySlice<
+      UInt8
+    > {
+      guard let first = words.first, let last = words.last else { return [] }
+      return line[first.startIndex..<last.endIndex]
+    }
+    removed = text(oldWords, in: old)
+    added = text(newWords, in: new)
+  }
+
+  /// Whether one word is replaced by another, or words are only removed.
+  var isOneValue: Bool {
+    added.isEmpty || !(removed + added).contains(where: Self.isSeparator)
+  }
+
+  private static func isSeparator(_ byte: UInt8) -> Bool { byte.isOne(of: " \t,;\"'[]{}") }
+}
+
+extension Range<Int> {
+  fileprivate func shifted(by offset: Int) -> Range<Int> {
+    lowerBound + offset..<upperBound + offset
   }
 }

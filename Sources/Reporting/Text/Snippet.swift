@@ -101,7 +101,9 @@ struct Snippet {
     var previous: Int?
     for (number, parts) in byLine.sorted(by: { $0.key < $1.key }) {
       if let previous, number == previous + 2 {
-        lines += source(previous + 1, in: file, marks: [])
+        // A line that has only a comment is empty once that is dropped.
+        let gap = source(previous + 1, in: file, marks: [])
+        lines += gap[0].hasSuffix(bar) ? [theme.paint("...", .place)] : gap
       } else if let previous, number > previous + 2 {
         lines.append(theme.paint("...", .place))
       }

@@ -28,6 +28,9 @@ package struct Finding: Sendable {
   package var concernsTopology = false
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
+  /// What the command that `check` recommends does about the finding. It may differ from `fixes`,
+  /// because the command changes the topology first.
+  package var plannedFix: FixEdits?
 
   /// The message for several findings of the rule together, if they differ only in their locations.
   package var groupMessage: String?

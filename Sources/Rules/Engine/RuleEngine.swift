@@ -148,7 +148,9 @@ package enum RuleEngine {
       rule: entry.about.name, category: entry.about.category, severity: entry.severity,
       message: violation.message, componentTitle: violation.componentTitle, flag: violation.flag,
       label: violation.label, notes: violation.notes,
-      help: violation.help, cluster: entry.about.category.isAboutFiles ? nil : cluster,
+      help: violation.help
+        ?? (fixes.isEmpty && entry.severity > .note ? entry.about.shortRemedy : nil),
+      cluster: entry.about.category.isAboutFiles ? nil : cluster,
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
     finding.fixRisk = violation.fixRisk ?? entry.about.fixRisk
     assert(

@@ -101,3 +101,11 @@ package struct RuleMetadata: Sendable {
   /// The inputs that demonstrate the rule.
   package var examples: [Example] { makeExamples() }
 }
+
+extension RuleMetadata {
+  /// The first sentence of `remedy`, as the help of a finding that has none of its own.
+  var shortRemedy: String {
+    let sentence = remedy.firstRange(of: ". ").map { remedy[..<$0.lowerBound] } ?? remedy.dropLast()
+    return sentence.prefix(1).lowercased() + sentence.dropFirst()
+  }
+}

@@ -7,11 +7,8 @@ package struct Violation: Sendable {
   package struct Related: Hashable, Sendable {
     package let message: String
     package let span: Span
-    /// Whether the label is one of the changes in the help.
-    package let isAdvice: Bool
 
-    package init(_ message: String, at span: Span, isAdvice: Bool = false) {
-      self.isAdvice = isAdvice
+    package init(_ message: String, at span: Span) {
       self.message = message
       self.span = span
     }

@@ -144,7 +144,7 @@ struct Check: ParsableCommand {
     request.showsStatistics = statistics
     request.isWatching = watch
     request.newBaseline = writeBaseline
-    request.baseline = baseline
+    request.input.options.baselinePath = baseline
     request.failOn = failOn
     request.input.options.survive = survive
     request.input.options.kubernetesVersion = kubernetesVersion

@@ -132,17 +132,12 @@ struct Improve: ParsableCommand {
     let unresolved = result.answers.filter { entry in
       !entry.isResolved && !result.unwritten.contains { $0.change.cluster == entry.name }
     }
-    for entry in unresolved {
-      Output.notice(
-        "\(entry.name) does not meet the goal yet; run `haplan check` for the remaining fixes")
+    let hasTasks = !result.tasks.isEmpty
+    for entry in unresolved where !hasTasks {
+      Output.notice("\(entry.name) does not meet the goal yet; run `haplan check` for the cause")
     }
     if isLeft || !unresolved.isEmpty { throw .found }
-    guard !request.isQuiet else { return }
-    let remaining = result.report.findings.filter { $0.severity > .note && $0.cluster != nil }.map(
-      \.rule)
-    if !remaining.isEmpty {
-      Output.notice("`haplan check` still reports \(Words.few(remaining.uniqued))")
-    } else if result.changes.isEmpty {
+    if result.changes.isEmpty, !hasTasks, !request.isQuiet {
       Output.notice("no changes are needed")
     }
   }

@@ -21,7 +21,8 @@ struct Init: ParsableCommand {
 
       If the current directory already has config for one cluster, the spec lists those files as \
       its sources. If it has any control-plane config or an Ansible inventory, .haplan.yaml lists the \
-      clusters and marks each guess. Existing files are never overwritten.
+      clusters and marks each guess. Beside an existing cluster.yaml, it writes only the schema. \
+      Existing files are never overwritten.
       """)
 
   @Option(help: "Create the config for this CI system instead of a spec.")
@@ -61,18 +62,38 @@ struct Init: ParsableCommand {
       }
     defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
     if print { return try Output.print(files[0].text) }
-    var isWhole = true
-    for (path, text) in files {
-      if System.kind(of: path) != nil {
-        Output.notice(
-          "\(path) already exists and was not changed; use --print to see the new content")
-        isWhole = false
-        continue
-      }
-      try Output.deliver(text, to: path, makingDirectory: true)
-      Output.notice("wrote \(path)")
+    let kept = files.filter(Self.exists)
+    let new = files.filter { !Self.exists($0) }
+    for (path, text) in new { try Output.deliver(text, to: path, makingDirectory: true) }
+    let written = new.map(\.path)
+    if !written.isEmpty { Output.printToStandardError(Self.instructions(afterWriting: written)) }
+    // An existing spec is what the schema is for, and an existing schema serves a new spec.
+    let pair = [InitTemplate.specPath, InitTemplate.schemaPath]
+    let refused = kept.map(\.path).filter { !pair.contains($0) || written.isEmpty }
+    for path in refused where path != InitTemplate.schemaPath {
+      Output.notice(
+        "\(path) already exists and was not changed; use --print to see the new content")
     }
-    if !isWhole { throw ExitStatus.impossible }
+    if !refused.isEmpty { throw ExitStatus.impossible }
+  }
+
+  private static func exists(_ file: (path: String, text: [UInt8])) -> Bool {
+    System.kind(of: file.path) != nil
+  }
+
+  /// Returns the lines that name the new files, and the next step.
+  private static func instructions(afterWriting paths: [String]) -> String {
+    let (spec, schema) = (InitTemplate.specPath, InitTemplate.schemaPath)
+    let others = paths.filter { $0 != schema }
+    let names = others.isEmpty ? [] : [Words.listed(others)]
+    let all = names + (paths.contains(schema) ? ["\(schema) for your editor"] : [])
+    var lines = ["Wrote \(all.joined(separator: ", and "))."]
+    if let edited = [spec, ClusterDraft.path].first(where: paths.contains) {
+      lines += ["Edit \(edited) to match your cluster, then run:", "  haplan check"]
+    } else if paths.contains(schema) {
+      lines += ["To use it, start \(spec) with this line:", "  \(StarterSpec.schemaComment)"]
+    }
+    return lines.joined(separator: "\n") + "\n"
   }
 
   /// Returns the spec and the draft of `clusters`, each if it suits the current directory.
@@ -87,6 +108,7 @@ struct Init: ParsableCommand {
         "\(existing) already exists and was not changed; use --print to see the section")
       throw ExitStatus.impossible
     }
+    if !print, System.kind(of: InitTemplate.specPath) != nil { return Self.withSchema("") }
     guard draft.hasDeclarableFiles, !print else { return try spec() }
     if draft.isDeclared, let existing {
       Output.notice("\(existing) already declares clusters; run `haplan check .`")
@@ -106,7 +128,11 @@ struct Init: ParsableCommand {
       Output.notice("this directory already has config for several clusters; run `haplan check .`")
       throw ExitStatus.done
     }
-    return [
+    return Self.withSchema(spec)
+  }
+
+  private static func withSchema(_ spec: String) -> [(path: String, text: [UInt8])] {
+    [
       (InitTemplate.specPath, Array(spec.utf8)),
       (InitTemplate.schemaPath, Schemas.bytes(of: "cluster") ?? []),
     ]

@@ -8,7 +8,13 @@ import Testing
     let directory = try TemporaryDirectory()
     let result = try Haplan.run(["init"], cwd: directory.url)
     #expect(result.status == 0)
-    #expect(result.stderr == "haplan: wrote cluster.yaml\nhaplan: wrote cluster.schema.json\n")
+    #expect(
+      result.stderr == """
+        Wrote cluster.yaml, and cluster.schema.json for your editor.
+        Edit cluster.yaml to match your cluster, then run:
+          haplan check
+
+        """)
     let check = try Haplan.run(["check", "-o", "json", "."], cwd: directory.url)
     #expect(check.status == 0)
     #expect(try check.findings().map { $0["rule"] as? String } == ["no-cluster-checked"])
@@ -47,14 +53,12 @@ import Testing
       let rest = line[line.index(after: hash)...].dropFirst()
       let isKey = rest.contains(": ") || rest.hasSuffix(":")
       let isSentence = rest.first?.isUppercase == true || rest.hasPrefix("yaml-language")
-      let isProse = rest.hasPrefix("`nodes`") || rest.hasPrefix("  haplan")
-      return isKey && !isSentence && !isProse ? String(line[..<hash] + rest) : String(line)
-    }.filter { !$0.contains("sources:") && !$0.contains("path: cp-1") }
+      return isKey && !isSentence ? String(line[..<hash] + rest) : String(line)
+    }
     try directory.write("all.yaml", lines.joined(separator: "\n") + "\n")
     let check = try Haplan.run(["check", "-o", "json", "all.yaml"], cwd: directory.url)
     #expect(try check.problems().isEmpty, "\(check.stdout)")
-    #expect(lines.contains { $0.hasPrefix("  loadBalancers:") })
-    #expect(lines.contains { $0.hasPrefix("    endpoint:") })
+    #expect(lines.contains("  controllerManager:") && !check.stdout.contains("notRead"))
   }
 
   @Test(arguments: [
@@ -91,7 +95,7 @@ import Testing
     let worse = try Haplan.shell(commit, [], cwd: directory.url)
     #expect(worse.status == 1)
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
+    #expect(words.contains("prod (worse)"), "\(worse.stderr)")
     try directory.write("c.yaml", "# words\n" + DiffTests.before)
     #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
   }

@@ -44,7 +44,8 @@ import Testing
   @Test func `a suppression accepts the regression that its finding explains`() throws {
     let result = try diff(
       Self.spec("a: 1, b: 1, c: 1"), Self.spec("a: 2, b: 1"), addingIgnores: true)
-    #expect(result.status == 0 && result.stdout.contains("1 → 0 (accepted)"), "\(result.stdout)")
+    #expect(
+      result.status == 0 && result.stdout.contains("all regressions accepted"), "\(result.stdout)")
     let fewer = try diff(
       Self.spec("a: 2, b: 2, c: 1"), Self.spec("a: 2, b: 1"), addingIgnores: true)
     #expect(fewer.status == 1 && fewer.stdout.contains("ignore[regression]"), "\(fewer.stdout)")

@@ -35,14 +35,13 @@ import Testing
     #expect(better.status == 0)
     #expect(try facts(better)["tolerance/api-write/zone"] == ["0", "1", "better"])
     let text = try Haplan.run(["diff", "old.yaml", "new.yaml"], cwd: directory.url)
-    #expect(
-      text.stdout.contains("worse   zones that can be lost (every service): 1 → 0\n"))
-    #expect(text.stdout.contains("single points of failure (every service): none → zone a\n"))
+    // The headlines already say what the figures would.
+    #expect(text.stdout.hasPrefix("prod (worse)\n  before: ") && !text.stdout.contains("→"))
     #expect(text.stdout.contains("new     warning[two-zone-control-plane] new.yaml:"))
     let markdown = try Haplan.run(
       ["diff", "-o", "markdown", "old.yaml", "new.yaml"], cwd: directory.url)
     #expect(
-      markdown.stdout.contains("zones that can be lost (every service) | 1 | 0 | **worse** |"))
+      markdown.stdout.contains("### prod (worse)") && markdown.stdout.contains("but not of zone a"))
     let same = try Haplan.run(["diff", "old.yaml", "old.yaml"], cwd: directory.url)
     #expect(same.status == 0)
     #expect(same.stdout == "1 cluster unchanged\n")
@@ -74,8 +73,7 @@ import Testing
       try Haplan.run(["diff", "-o", format, "old.yaml", "new.yaml"], cwd: directory.url)
     }
     let fix = "move a control-plane node from zone a to a third zone"
-    #expect(try diff("text").stdout.contains("\n          Fix         \(fix)\n"))
-    #expect(try diff("markdown").stdout.contains("\n- **Fix:** \(fix)\n"))
+    #expect(try !diff("text").stdout.contains(fix) && !diff("markdown").stdout.contains(fix))
     let summary = try diff("json").clusters()[0]["summary"] as? [String: [String: Any]]
     #expect(summary?["after"]?["fix"] as? String == fix)
     #expect(summary?["before"]?["fix"] is NSNull)
@@ -196,7 +194,7 @@ import Testing
     try directory.write("deep/c ü.yaml", Self.after)
     let here = try Haplan.run(["diff", "--rev", "HEAD", "deep"], cwd: directory.url)
     #expect(here.status == 1)
-    #expect(here.stdout.contains("zones that can be lost (every service): 1 → 0"))
+    #expect(here.stdout.contains("prod (worse)"))
     let commit = "git checkout -q -b change; git commit -q -a -m two; git checkout -q main"
     #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
     for range in ["main..change", "main...change"] {

@@ -16,11 +16,11 @@ import Testing
   @Test(arguments: [
     ("masters: 3\netcd: stacked", "3 control-plane nodes with stacked etcd"),
     (
-      "CONTROLPLANE_COUNT: '3'\nETCD_NODES: 5", "3 control-plane nodes with 5 external etcd members"
+      "CONTROLPLANE_COUNT: '3'\nETCD_NODES: 5", "3 control-plane nodes, 5 external etcd members"
     ),
     (
       "controlPlane: {count: 3}\netcd: {topology: external, count: 5}",
-      "3 control-plane nodes with 5 external etcd members"
+      "3 control-plane nodes, 5 external etcd members"
     ),
     (
       "sites: [{name: a, masters: 2}, {name: b, masters: 2}, {name: c, masters: 1}]\netcd: stacked",
@@ -40,7 +40,7 @@ import Testing
     ),
     (
       "masters: 3\netcd: stacked\nlb: {type: haproxy, count: 2, vip: 10.0.0.4}\nk8s_version: v1.33.2",
-      "3 control-plane nodes with stacked etcd, 2 load balancers, endpoint 10.0.0.4, Kubernetes v1.33.2"
+      "3 control-plane nodes with stacked etcd, 2 load balancers, Kubernetes v1.33.2"
     ),
     (
       "x-node: &n {role: master}\nnodes: [{<<: *n, name: a}, {<<: *n, name: b}, {<<: *n, name: c}]\netcd: stacked",
@@ -48,7 +48,7 @@ import Testing
     ),
     (
       "MASTERS: m1 m2 m3\nETCD_INITIAL_CLUSTER: a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380",
-      "3 control-plane nodes with 3 external etcd members"
+      "3 control-plane nodes, 3 external etcd members"
     ),
     (
       "apiVersion: example.com/v1\nkind: ControlPlane\nspec: {replicas: 3, etcd: {local: {}}}",
@@ -60,13 +60,13 @@ import Testing
     ),
     (
       "master: {count: 3}\netcd: {hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3]}",
-      "3 control-plane nodes with 3 external etcd members"
+      "3 control-plane nodes, 3 external etcd members"
     ),
   ])
   func `the summary says what was read`(text: String, outline: String) throws {
     let result = try check(text)
     #expect(
-      result.status == 0 && result.stdout.contains("Read as     \(outline)\n"), "\(result.stdout)")
+      result.status == 0 && result.stdout.contains("Read as  \(outline)\n"), "\(result.stdout)")
   }
 
   @Test(arguments: [
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "check", "table", "table -o markdown", "report", "convert", "inputs", "check -o json",
+    "check -v", "table", "table -o markdown", "report", "convert", "inputs", "check -o json",
     "table -o json",
   ])
   func `every command names the unread keys, and no value`(command: String) throws {
@@ -145,7 +145,7 @@ import Testing
       result.status == 2 && !result.stdout.contains("*") && !result.stderr.contains("kubectl"))
     let start = result.stderr.split(separator: "\n").dropFirst()
     let clean = try check(start.joined(separator: "\n"))
-    #expect(start.count == 5 && clean.stdout.hasPrefix("  prod: survives"), "\(clean.stdout)")
+    #expect(start.count == 4 && clean.stdout.hasPrefix("  prod: survives"), "\(clean.stdout)")
   }
 
   @Test func `a scan reads any name, and names the files of other tools`() throws {
@@ -187,7 +187,7 @@ import Testing
       ["diff", "a.yaml", "b.yaml"],
       ["a.yaml": "masters: \(from)\netcd: stacked", "b.yaml": "masters: \(to)\netcd: stacked"])
     #expect(
-      result.status == status && result.stdout.contains("schedulers that can be lost"), "\(result)")
+      result.status == status && result.stdout.contains("etcd voting members"), "\(result)")
   }
 
   @Test(arguments: [("c", 0), ("b", 1)])
@@ -215,9 +215,9 @@ import Testing
     #expect(try run(["check", "."], files).status == 2)
   }
 
-  @Test func `the last line counts the findings that a fix corrects`() throws {
+  @Test func `check counts the findings that its command fixes`() throws {
     let text = "masters: 3\netcd: stacked\nscheduler: {flags: [--leader-elect-lease-duration=30]}"
-    #expect(try check(text).stdout.hasSuffix("in 1 file; --fix corrects 1\n"))
+    #expect(try check(text).stdout.contains("To fix this finding, run:\n  haplan check --fix "))
     #expect(
       try run(["check", "--fix", "c.yaml"], ["c.yaml": text]).stdout.hasSuffix(
         "no findings in 1 file\n"))

@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("https://10.0.0.1:2379", "fix: list every voting member in --etcd-servers\n"),
+    ("https://10.0.0.1:2379", "fix: add 10.0.0.2 and 10.0.0.3 to --etcd-servers\n"),
     ("https://10.0.0.1:4001", "(unsafe)"),
   ])
   func `a fix that copies an unusual port is unsafe`(url: String, fix: String) throws {
@@ -130,7 +130,7 @@ import Testing
     for output in accepted.map(\.stdout) {
       #expect(
         output.hasPrefix(
-          "  cluster: survives the loss of any 1 machine\n    Assumed     zone home stays up"),
+          "  cluster: survives the loss of any 1 machine\n    Assumed  zone home stays up"),
         "\(output)")
     }
     #expect(try run(["check"], room, stacked, cloud).stdout.contains("x cluster"))

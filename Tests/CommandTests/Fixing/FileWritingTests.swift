@@ -69,7 +69,7 @@ import Testing
     for number in 0..<300 { try directory.write("c\(number).yaml", Specs.twoMembers) }
     let result = try Haplan.run(["check", "--add-ignore", "."], cwd: directory.url)
     #expect(result.status == 0)
-    #expect(result.stderr.hasSuffix("haplan: added 300 suppressions to 300 files\n"))
+    #expect(result.stderr.matches(of: /haplan: suppressed/).count == 300)
   }
 
   private func names(in directory: TemporaryDirectory) throws -> [String] {

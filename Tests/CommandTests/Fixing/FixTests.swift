@@ -18,9 +18,9 @@ import Testing
     #expect(result.status == 0)
     #expect(
       result.stderr == """
-        haplan: fixed c.yaml:8:45: raise --leader-elect-lease-duration to 15s \
-        [leader-elect-lease-not-greater-than-renew]
-        haplan: 1 fix in 1 file, 0 skipped
+        Changed c.yaml:
+          8  raised --leader-elect-lease-duration to 15s for kube-controller-manager
+
 
         """)
     #expect(result.stdout.hasSuffix("no findings in 1 file\n"))
@@ -51,7 +51,7 @@ import Testing
           + "  server c 10.0.0.3:6443 check\n"))
     let arguments = ["check", "--profile", "prod", "--fix", "--unsafe-fixes", "haproxy.cfg"]
     let result = try Haplan.run(arguments, cwd: directory.url)
-    #expect(result.stderr.hasSuffix("haplan: 3 fixes in 1 file, 0 skipped\n"))
+    #expect(result.stderr.matches(of: /\n +\d+\s/).count == 3)
     let tls = "check check-ssl verify none on-marked-down shutdown-sessions"
     #expect(
       try directory.read("haproxy.cfg")
@@ -60,7 +60,7 @@ import Testing
             + "  server a 10.0.0.1:6443 \(tls)\n  server b 10.0.0.2:6443 \(tls)\n"
             + "  server c 10.0.0.3:6443 \(tls)\n"))
     let again = try Haplan.run(arguments, cwd: directory.url)
-    #expect(again.stderr == "haplan: 0 fixes in 0 files, 0 skipped\n")
+    #expect(again.stderr == "haplan: no file was changed\n")
   }
 
   @Test func `git applies the diff`() throws {
@@ -115,10 +115,10 @@ import Testing
     ).replacingOccurrences(of: "deadline: 10s", with: "deadline: 12s")
     try directory.write("c.yaml", text)
     let safe = try Haplan.run(["check", "--fix", "c.yaml"], cwd: directory.url)
-    #expect(safe.stderr.contains("pass --unsafe-fixes to apply it"))
+    #expect(safe.stdout.contains("\n  haplan check --fix --unsafe-fixes c.yaml\n"))
     #expect(try directory.read("c.yaml") == text)
     let unsafe = try Haplan.run(["check", "--fix", "--unsafe-fixes", "c.yaml"], cwd: directory.url)
-    #expect(unsafe.stderr.contains("haplan: fixed c.yaml:8:"))
+    #expect(unsafe.stderr.contains("Changed c.yaml:\n  8  "))
     #expect(try directory.read("c.yaml") != text)
     #expect(try Haplan.run(["check", "--unsafe-fixes", "c.yaml"], cwd: directory.url).status == 2)
   }

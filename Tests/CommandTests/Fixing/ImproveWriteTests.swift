@@ -25,7 +25,7 @@ import Testing
     let check = ["check", "--fail-on", "warning"] + flags + ["."]
     let before = try Haplan.run(check, cwd: directory.url)
     let command = try #require(
-      before.stdout.firstMatch(of: /`haplan (improve --write.*?)`/), "\(before.stdout)")
+      before.stdout.firstMatch(of: /\n  haplan (improve --write.*)/), "\(before.stdout)")
     let result = try Haplan.shell(
       "exec \"$0\" \(command.1)", [Haplan.binary.path], cwd: directory.url)
     #expect(before.status == 1 && result.status == 0, "\(result.stderr)")
@@ -37,7 +37,7 @@ import Testing
     _ = try run("check", "--fix", "--unsafe-fixes", "c.yaml")
     #expect(try run("improve", "--diff", "c.yaml").stdout.contains("+control_plane: 3  # for now"))
     #expect(try directory.read("c.yaml") == Self.twoNodes)
-    for notice in ["wrote c.yaml", "no changes are needed"] {
+    for notice in ["Changed c.yaml:", "no changes are needed"] {
       let result = try run("improve", "--write", "c.yaml")
       #expect(result.status == 0 && result.stderr.contains(notice), "\(result.stderr)")
       #expect(try directory.read("c.yaml") == Self.twoNodes.replacing("2", with: "3"))
@@ -86,8 +86,8 @@ import Testing
     try directory.write("a.yaml", Self.twoNodes)
     try directory.write("b.yaml", "masters: 3\netcd: stacked\nscheduler: {lease: 5s}\n")
     let text = try run("check", ".").stdout
-    #expect(text.contains("`haplan improve --write .`") && !text.contains("--fix"), "\(text)")
-    #expect(text.hasSuffix("improve --write corrects 2\n"), "\(text)")
+    #expect(text.contains("\n  haplan improve --write .\n") && !text.contains("--fix"), "\(text)")
+    #expect(text.contains("To fix both findings, run:"), "\(text)")
   }
 
   @Test func `an unsafe fix gives its reason, and waits for --unsafe-fixes`() throws {

@@ -54,7 +54,7 @@ import Testing
   @Test func `neither of two disagreeing load balancers is changed`() throws {
     let directory = try directory(["10.0.0.31", "10.0.0.13"])
     let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: directory.url)
-    #expect(result.stderr.contains("0 fixes"))
+    #expect(result.stderr.contains("no file was changed"))
     #expect(result.stdout.contains("whichever address is wrong, 10.0.0.31 or 10.0.0.13"))
   }
 

@@ -12,7 +12,7 @@ import Testing
   @Test func `a healthy cluster is reported as healthy`() throws {
     let result = try run(["status"], RecordedCluster(3))
     #expect(result.stdout.contains("prod: ") && result.stdout.contains("any 1 machine"))
-    #expect(result.stdout.contains("\n    Now         everything is up\n"), "\(result)")
+    #expect(result.stdout.contains(/\n    Now +everything is up\n/), "\(result)")
     #expect(result.status == 0)
   }
 

@@ -91,7 +91,7 @@ import Testing
     let advice =
       "ove master-2 to a third zone and lb-2 to zone b"
     let check = try Haplan.run(["check", path]).stdout
-    #expect(check.contains("Fix         m\(advice)"), "\(check)")
+    #expect(check.contains(": m\(advice)"), "\(check)")
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
     #expect(table.contains("M\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout

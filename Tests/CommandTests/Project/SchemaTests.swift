@@ -13,6 +13,32 @@ import Testing
     try expect("cluster", accepts: true, specs)
   }
 
+  @Test func `every YAML cluster in the manual is valid, and so is the starter`() throws {
+    let directory = try TemporaryDirectory()
+    var blocks = [try Haplan.run(["init", "--print"], cwd: directory.url).stdout]
+    for page in ManualTests.pages {
+      let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
+      blocks += text.matches(of: /```yaml\n(?s:(.*?))```/).map { String($0.1) }.filter {
+        $0.contains(/(?m)^ *(controlPlane|control_plane|masters|etcd):/)
+          && !$0.contains("PlanRequest")
+          && (!$0.contains("apiVersion") || $0.contains("haplan.dev/"))
+      }
+    }
+    #expect(blocks.count >= 8)
+    let files = try blocks.enumerated().map { try directory.write("\($0).yaml", $1).path }
+    try expect("cluster", accepts: true, files)
+  }
+
+  @Test(arguments: [
+    ("masters: 3\netcd: embedded\ncontrolPlane: [m1]", true),
+    ("name: a\nloadBalancers: {type: f5, count: 2}", true),
+    ("name: a\ncontrolPlane: {count: -3}", false),
+  ])
+  func `without a header, other keys and shapes are allowed`(text: String, isValid: Bool) throws {
+    let directory = try TemporaryDirectory()
+    try expect("cluster", accepts: isValid, [try directory.write("c.yaml", text + "\n").path])
+  }
+
   @Test(.slow) func `example reports are valid`() throws {
     let directory = try TemporaryDirectory()
     var files: [String: [String]] = [:]

@@ -24,7 +24,7 @@ import Testing
       "apiserver: {etcd_servers: [\(Self.urls[0])], hook: https://k7q2x.example.net:8443, "
       + "motto: the client is ready}\n"
     let output = try Haplan.run(["check", "-"], text: Self.cluster + line).stdout
-    #expect(output.contains(Self.urls[0]) && output.contains("hook: ***"), "\(output)")
+    #expect(output.contains(Self.urls[0]) && output.contains("hook: …"), "\(output)")
     #expect(!output.contains("k7q2x") && !output.contains("client is"), "\(output)")
   }
 

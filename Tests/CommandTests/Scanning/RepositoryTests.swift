@@ -21,7 +21,7 @@ import Testing
     try directory.write("cluster.yaml", Specs.sound)
     try directory.write(name, data)
     let fixed = try Haplan.run(["check", "--fix", "-q", "."], cwd: directory.url)
-    #expect(fixed.stderr.isEmpty || !fixed.stderr.contains("haplan: fixed "))
+    #expect(fixed.stderr.isEmpty || !fixed.stderr.contains("Changed "))
     #expect(try Data(contentsOf: directory.file(name)) == data)
     return try Haplan.run(["check", "."], cwd: directory.url)
   }

@@ -133,9 +133,9 @@ import Testing
   @Test func `the starter spec is labeled until it is edited`() throws {
     let directory = try directory(["roles/k8s/templates/kubeadm.yaml.j2": Self.template])
     let starter = try Haplan.run(["init", "--print"], cwd: directory.url).stdout
-    #expect(!starter.contains("\n  sources:"), "a fragment became a cluster")
+    #expect(!starter.contains("\nsources:"), "a fragment became a cluster")
     try directory.write("cluster.yaml", starter)
-    #expect(try check(in: directory).stdout.contains("the unedited starter spec"))
+    #expect(try check(in: directory).stdout.contains("the starter spec has not been edited"))
     try directory.write("cluster.yaml", starter.replacing("name: prod", with: "name: shop"))
     #expect(try !check(in: directory).stdout.contains("starter"))
   }

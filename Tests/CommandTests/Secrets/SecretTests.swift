@@ -55,14 +55,19 @@ import Testing
 
   @Test func `every format is quoted with its secrets masked`() throws {
     let directory = try TemporaryDirectory()
-    let paths = try Self.plant(in: directory).keys.sorted()
+    let texts = try Self.plant(in: directory)
+    let paths = texts.keys.sorted()
     for (top, files) in Dictionary(grouping: paths, by: { $0.prefix { $0 != "/" } }) {
       let arguments = files.count > 1 ? [String(top)] : files
       let result = try Haplan.run(["check"] + arguments, cwd: directory.url)
       Self.expectClean(result.stdout + result.stderr, String(top))
-      #expect(result.stdout.contains("*****"), "\(top)")
+      // The line with the secret is shown: cut, or without the comment that has the secret.
+      let commented = files.flatMap { texts[$0]?.matches(of: /(.+) # .*zqxj7/) ?? [] }
+      #expect(
+        result.stdout.contains("…") || commented.contains { result.stdout.contains($0.1 + "\n") },
+        "\(top)")
       if top == "k3s" {
-        #expect(result.stdout.contains("| token: \"******\"\n  |         ^^^^^^\n"))
+        #expect(result.stdout.contains("| token: \"…\"\n  |         ^\n"))
       }
     }
   }

@@ -140,7 +140,7 @@ import Testing
           let leaks = lines.filter { $0.contains(Self.marker) }
           #expect(
             try leaks.isEmpty || Self.isSubject(in: directory), "\(example) \(arguments): \(leaks)")
-          if lines.contains(where: { $0.contains("extra") && $0.contains("*****") }) {
+          if lines.contains(where: { $0.contains("extra") && $0.contains("…") }) {
             elisions += 1
           }
         }
@@ -164,7 +164,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write(name, text)
     let output = try Haplan.run(["check", name], cwd: directory.url).stdout
-    #expect(output.contains("input-problem") && output.contains("*****"), "\(output)")
+    #expect(output.contains("input-problem") && output.contains("…"), "\(output)")
     #expect(!output.contains(Self.marker))
   }
 

@@ -154,8 +154,8 @@ import Testing
     let words = ["check", "--add-ignore", "--reason", "agreed in May", "."]
     let result = try Haplan.run(words, cwd: directory.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("suppressed a.yaml:6:12"))
-    #expect(result.stderr.contains("skipped b.json:1:") == true)
+    #expect(result.stderr.contains("suppressed etcd-two-members at a.yaml:6:12"))
+    #expect(result.stderr.contains("cannot suppress etcd-two-members at b.json:1:") == true)
     #expect(
       try directory.read("a.yaml")
         == Self.spec("  # haplan: ignore[etcd-two-members] agreed in May", "# why two"))

@@ -26,7 +26,7 @@ import Testing
       "owner: {team: a}\nworkers: [{name: w, zone: c}]\nnetwork: {pod_cidr: 10.8.0.0/16}", "", false
     ),
     (
-      (1...9).map { "k\($0): 1" }.joined(separator: "\n"), "k1, k2, k3, k4, k5, k6 and 3 more",
+      (1...9).map { "k\($0): 1" }.joined(separator: "\n"), "k1, k2, k3, k4, k5, k6, k7, k8, k9",
       false
     ),
   ])
@@ -34,7 +34,10 @@ import Testing
     extra: String, names: String, isWarned: Bool
   ) throws {
     let file = TypedFile(Self.sound + extra)
-    #expect(file.notRead == names)
+    #expect(
+      file.reading.clusters.flatMap(\.stated.unreadKeys).map(\.name.value).joined(separator: ", ")
+        == names)
+    #expect(!isWarned || file.notRead == names)
     #expect(file.findings.map(\.rule) == (isWarned ? ["description-key-unread"] : []))
     let cluster = try #require(file.reading.clusters.first)
     #expect(Assessment(cluster).designSummary.mark == (isWarned ? "? " : "  "))

@@ -72,7 +72,7 @@ import Testing
     #expect(Sample.isPartial || settings >= 15, "\(settings)")
   }
 
-  @Test func `help about topology is the summary's fix, unless that leaves the finding`()
+  @Test func `help about topology is a part of the summary's fix, unless that leaves the finding`()
     throws
   {
     var count = 0
@@ -82,8 +82,12 @@ import Testing
       let left = try Self.asSpec(advice.cluster, of: item).check.findings.map(\.rule)
       for finding in item.check.findings where finding.concernsTopology {
         #expect(
-          (finding.help == advice.text) != left.contains(finding.rule),
+          finding.helpSteps.isEmpty == left.contains(finding.rule),
           "\(finding.rule) \(item.comment)")
+        let verbs = advice.steps.map { $0.prefix { $0 != " " } }
+        #expect(
+          finding.helpSteps.allSatisfy { step in verbs.contains(where: step.hasPrefix) },
+          item.comment)
         count += 1
       }
     }

@@ -169,24 +169,16 @@ import Testing
     for item in LawCorpus.examples + LawCorpus.recorded {
       guard let cluster = item.cluster, item.reading.faults.isEmpty else { continue }
       for step in Assessment(cluster).summaryWithoutFix.next {
-        switch step {
-        case .declare, .editSpec, .mergeSpec: break
-        default: continue
-        }
-        for usingExamples in [false, true] {
-          // Lines for a spec are merged into its sections, so they cannot be pasted as they are.
-          if !usingExamples { guard case .declare = step else { continue } }
-          var taker = StepTaker(item, cluster, options: Options())
-          guard taker.take(step, usingExamples: usingExamples),
-            let after = try LawCase(item.name, taker.files, options: taker.options).cluster
-          else { continue }
-          // An example has one of each.
-          let least = usingExamples ? 1 : 0
-          #expect(
-            zip(counts(cluster), counts(after)).allSatisfy { $1 <= max(least, $0) },
-            "\(step.lines) \(item.comment)")
-          pasted += 1
-        }
+        var taker = StepTaker(item, cluster, options: Options())
+        guard !step.settings.isEmpty, taker.take(step) else { continue }
+        pasted += 1
+        // A placeholder that is pasted as it is makes the input invalid, and so claims nothing.
+        let result = try LawCase(item.name, taker.files, options: taker.options)
+        guard result.reading.faults.isEmpty, let after = result.cluster else { continue }
+        // The taker fills in the least number of nodes and zones.
+        #expect(
+          zip(counts(cluster), counts(after)).allSatisfy { $1 <= max(1, $0) },
+          "\(step.text) \(item.comment)")
       }
     }
     Sample.expectCases(pasted, atLeast: 100)

@@ -23,7 +23,7 @@ struct CommandRunner {
     let list = Reading.gather(options)
     let reading = Reading.read(list, options: options)
     return FixAdvice(list, reading: reading, options: options)
-      .added(to: Checking.report(of: reading, options: options), withCounts: true)
+      .added(to: Checking.report(of: reading, options: options))
   }
 
   /// Runs `check --fix`, and writes the files.
@@ -34,11 +34,13 @@ struct CommandRunner {
   /// Runs `check --add-ignore`, and writes the files.
   func accept(reason: String) { _ = write(.accept(reason: reason), to: [repository.path]) }
 
-  /// Runs `improve --write` with the arguments from a `Next` step, and writes the files.
-  @discardableResult func improve(_ arguments: [String]) -> FixResult {
-    write(
-      .improve(surviving: [], unsafe: arguments.contains("--unsafe-fixes")),
-      to: arguments.filter { !$0.hasPrefix("--") })
+  /// Runs the command that `check` recommends, and writes the files.
+  @discardableResult func run(_ command: SuggestedCommand) -> FixResult {
+    let isUnsafe = command.arguments.contains("--unsafe-fixes")
+    return write(
+      command.arguments[0] == "check"
+        ? .fix(unsafe: isUnsafe) : .improve(surviving: [], unsafe: isUnsafe),
+      to: command.arguments.dropFirst().filter { !$0.hasPrefix("--") })
   }
 
   private func write(_ way: Fixer.Action, to paths: [String]) -> FixResult {
@@ -52,17 +54,15 @@ struct CommandRunner {
 }
 
 extension CheckReport {
-  /// The arguments of the `improve --write` command that a summary recommends.
-  var recommendedArguments: [String]? {
-    clusters.flatMap(\.summary.next).compactMap { step in
-      if case .applyPatch(let arguments, _) = step { arguments } else { nil }
-    }.first
+  /// The recommended command, if it is `improve --write`.
+  var improveCommand: SuggestedCommand? {
+    fixCommand.map(\.command).flatMap { $0.arguments[0] == "improve" ? $0 : nil }
   }
 
-  /// The last line of the text output.
-  var resultLine: String {
+  /// The text output.
+  var text: String {
     let text = CheckText.render(mergingDuplicates, on: Terminal(width: 400), ending: .init())
-    return String(String(decoding: text, as: UTF8.self).split(separator: "\n").last ?? "")
+    return String(decoding: text, as: UTF8.self)
   }
 
   /// Returns the number of findings in the text output that a later report no longer has.

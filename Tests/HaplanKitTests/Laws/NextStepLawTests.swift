@@ -136,7 +136,7 @@ import Testing
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
-    case .collect, .repair, .applyPatch, .applyByHand: return false
+    case .collect, .repair, .change: return false
     }
   }
 
@@ -166,6 +166,24 @@ import Testing
       let isOpen = summary.unknown.contains { if case .clientAccess = $0 { true } else { false } }
       return !isOpen && shared[1] <= max(shared[0], count, cluster.controlPlaneNodes.count)
     }
+  }
+
+  @Test func `init --clusters writes every key that a Next line tells the user to set`() throws {
+    var count = 0
+    for item in LawCorpus.examples + LawCorpus.recorded {
+      guard let cluster = item.cluster,
+        let step = Assessment(cluster).summaryWithoutFix.next.first(where: {
+          $0.text.contains("haplan init --clusters")
+        })
+      else { continue }
+      let repository = try TestRepository(item.files)
+      let draft = withExtendedLifetime(repository) { ClusterDraft(directory: repository.path).text }
+      for line in step.settings.compactMap(\.entryLine) {
+        #expect(draft.contains("# " + line.prefix { $0 != " " }), "\(line) \(draft)")
+      }
+      count += 1
+    }
+    Sample.expectCases(count, atLeast: 100)
   }
 
   @Test func `init --clusters changes no verdict and no finding that fails a run`() throws {

@@ -14,7 +14,7 @@ import Testing
       let runner = CommandRunner(repository: try TestRepository([(file.path, file.text)]))
       let before = runner.check
       func run() -> FixResult {
-        before.recommendedArguments.map(runner.improve) ?? runner.fix(unsafe: true)
+        before.fixCommand.map { runner.run($0.command) } ?? runner.fix(unsafe: true)
       }
       let result = run()
       let text = result.changes.first.map { String(decoding: $0.after, as: UTF8.self) } ?? file.text
@@ -24,10 +24,8 @@ import Testing
       #expect(file.bystanders(in: text) == file.bystanders(in: file.text), comment)
       #expect(
         Set(result.topologyChanges.flatMap(\.newNames)).isDisjoint(with: file.usedNames), comment)
-      let promised = before.resultLine.firstMatch(of: /corrects (\d+)(?:, --unsafe-fixes (\d+))?/)
-      let count = promised.map { (Int($0.1) ?? 0) + ($0.2.flatMap { Int($0) } ?? 0) }
-      #expect(count ?? 0 == before.findingsGone(in: after), comment)
-      #expect(after.recommendedArguments == nil && !after.resultLine.contains("corrects"), comment)
+      #expect(before.fixCommand?.fixedCount ?? 0 == before.findingsGone(in: after), comment)
+      #expect(after.fixCommand == nil, comment)
       #expect(run().changes.isEmpty, comment)
       let left = after.findings.filter { $0.severity > .note }.map(\.rule)
       // A zone that the file did not have must not pass unnoticed.

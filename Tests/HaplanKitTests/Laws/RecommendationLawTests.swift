@@ -31,12 +31,12 @@ import Testing
     for files in Self.inputs {
       let runner = CommandRunner(repository: try TestRepository(files))
       let before = runner.check
-      guard before.clusters.count == 1, let arguments = before.recommendedArguments else {
+      guard before.clusters.count == 1, let command = before.improveCommand else {
         continue
       }
-      #expect(!runner.improve(arguments).changes.isEmpty)
+      #expect(!runner.run(command).changes.isEmpty)
       let after = runner.check
-      #expect(before.fixCounts.improved == before.findingsGone(in: after), comment(files))
+      #expect(before.fixCommand?.fixedCount == before.findingsGone(in: after), comment(files))
       let advised = before.findings.filter { !$0.helpSteps.isEmpty }
       let promised = advised.isEmpty ? before.findings.filter(\.concernsTopology) : advised
       let left = promised.filter { old in after.findings.contains { $0.message == old.message } }
@@ -49,13 +49,60 @@ import Testing
     Sample.expectCases(count, atLeast: 80)
   }
 
-  @Test func `without a patch, check names the file to edit`() throws {
-    let repository = try TestRepository(Self.descriptions[0])
-    let steps = CommandRunner(repository: repository).check.clusters.first?.summary.next
-    #expect(steps == [.applyByHand(path: "\(repository.path)/cluster.yaml")])
+  @Test func `without a command, the finding still has its remedy`() throws {
+    let report = CommandRunner(repository: try TestRepository(Self.descriptions[0])).check
+    #expect(report.fixCommand == nil)
+    #expect(report.text.contains("\nhelp: add a control-plane node in a third zone\n"))
   }
 
-  @Test func `--fix corrects as many findings as the last line says`() throws {
+  @Test func `every error and warning ends with its own remedy, and the command appears once`()
+    throws
+  {
+    var count = 0
+    for files in Self.inputs {
+      let report = CommandRunner(repository: try TestRepository(files)).check
+      let blocks = report.text.split(separator: "\n\n").filter {
+        $0.starts(with: /(error|warning)\[(?!input-problem)/)
+      }
+      for block in blocks {
+        #expect(block.contains("\nfix: ") || block.contains("\nhelp: "), "\(block)")
+      }
+      let commands = report.text.matches(of: /haplan (improve --write|check --fix)/)
+      #expect(commands.count == (report.fixCommand == nil ? 0 : 1), "\(report.text)")
+      count += blocks.count
+    }
+    Sample.expectCases(count, atLeast: 500)
+  }
+
+  @Test
+  func `the command makes the change that each finding announces, and lists it in the past tense`()
+    throws
+  {
+    var count = 0
+    for files in Self.inputs {
+      let runner = CommandRunner(repository: try TestRepository(files))
+      let before = runner.check
+      guard let command = before.fixCommand?.command else { continue }
+      let result = runner.run(command)
+      let made = result.applied.map(\.title) + result.topologyChanges.flatMap(\.steps)
+      for plan in before.findings.compactMap(\.plannedFix) where !made.contains(plan.title) {
+        // A finding may announce only a part of a change, such as one of several moves.
+        let words = Set(made.flatMap { $0.split(separator: /[ ,]/) } + ["a", "an", "another"])
+        #expect(
+          plan.title.split(separator: /[ ,;]/).allSatisfy(words.contains), "\(plan.title): \(made)")
+      }
+      #expect(Set(result.edits.map(\.path)) == Set(result.changes.map(\.path)), comment(files))
+      for edit in result.edits {
+        #expect(
+          FixText.pastForms[String(edit.imperative.prefix { $0 != " " })] != nil,
+          "\(edit.imperative)")
+      }
+      count += 1
+    }
+    Sample.expectCases(count, atLeast: 100)
+  }
+
+  @Test func `--fix corrects as many findings as check says`() throws {
     var count = 0
     let leases = [
       "scheduler: {lease: 5s}",
@@ -64,10 +111,9 @@ import Testing
     for files in Self.inputs + leases.map({ [("c.yaml", "masters: 3\netcd: stacked\n\($0)\n")] }) {
       let runner = CommandRunner(repository: try TestRepository(files))
       let before = runner.check
-      guard let promise = before.resultLine.firstMatch(of: /--fix (--unsafe-fixes )?corrects (\d+)/)
-      else { continue }
-      runner.fix(unsafe: promise.1 != nil)
-      #expect(Int(promise.2) == before.findingsGone(in: runner.check), comment(files))
+      guard let fix = before.fixCommand, before.improveCommand == nil else { continue }
+      runner.run(fix.command)
+      #expect(fix.fixedCount == before.findingsGone(in: runner.check), comment(files))
       count += 1
     }
     Sample.expectCases(count, atLeast: 10)

@@ -70,7 +70,10 @@ import Testing
       if text.hasSubstring("No changes needed: all requirements are met") {
         #expect(unmet + unproven == 0, item.comment)
       }
-      #expect(text.hasSubstring("Not met  ") == (unmet > 0), item.comment)
+      // A cluster that is down meets no requirement, which its headline need not repeat.
+      let headline = text.prefix { $0 != "\n" }
+      #expect(
+        headline.contains(" must ") == (unmet > 0) || headline.contains(" down"), item.comment)
     }
     return (
       all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }

@@ -106,9 +106,8 @@ import Testing
       for row in rows { scenarios += page.verify(row[1], for: row[0], comment) }
       verifyJSON(of: page, rows, comment)
 
-      let result = CommandRunner(repository: repository).improve([
-        "--unsafe-fixes", repository.path,
-      ])
+      let result = CommandRunner(repository: repository).run(
+        SuggestedCommand(arguments: ["improve", "--write", "--unsafe-fixes", repository.path]))
       guard result.obstacles.isEmpty, !result.changes.isEmpty, !named.isEmpty else { continue }
       let fixed = try Page(repository)
       #expect(rows.allSatisfy { $0.count == 3 }, comment)

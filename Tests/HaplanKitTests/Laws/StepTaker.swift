@@ -4,7 +4,7 @@ import HaplanKit
 import Reporting
 import Syntax
 
-/// The owner of a cluster, who does what a `Next` line says with the values that it shows.
+/// The owner of a cluster, who does what a `Next` line says with values in place of its placeholders.
 struct StepTaker {
   private(set) var files: [(path: String, text: String)]
   private(set) var options: Options
@@ -16,22 +16,22 @@ struct StepTaker {
   }
 
   /// Takes a step. Returns `false` if it needs something that only the real cluster could give.
-  mutating func take(_ step: NextStep, usingExamples: Bool = true) -> Bool {
-    let lines = step.lines.map { line in
-      usingExamples ? line.replacing(/^( *)# (?=[a-z ])/) { $0.1 } : line
-    }
-    let pasted = lines.joined(separator: "\n") + "\n"
+  mutating func take(_ step: NextStep) -> Bool {
+    let pasted = filledIn(step).map { YAMLTree.documents($0)[0].document } ?? ""
     switch step {
     case .editStarterSpec:
       edit(item.reading.file(cluster.anchor.file)?.path ?? "") {
         $0.replacing("name: prod", with: "name: own")
       }
     case .declare(_, let entry): edit(entry.config) { Self.declaring(pasted, in: $0, entry) }
-    case .editSpec(_, let path, isDescription: true):
-      editCluster(in: path) { $0.merging(YAMLTree.documents(pasted)[0]) }
-    case .editSpec(_, let path, isDescription: false):
+    case .editSpec(_, let path, hasHeader: false):
       editCluster(in: path) {
-        $0.merging(YAMLTree.documents(pasted)[0], sections: ["spec", "controlPlane"])
+        $0.merging(YAMLTree.documents(pasted)[0], sections: ["controlPlane"])
+      }
+    case .editSpec(_, let path, hasHeader: true):
+      editCluster(in: path) {
+        $0.merging(
+          .mapping([("spec", YAMLTree.documents(pasted)[0])]), sections: ["spec", "controlPlane"])
       }
     case .mergeSpec:
       files.append(("more.yaml", pasted))
@@ -65,10 +65,26 @@ struct StepTaker {
     case .collect: return false
     // `RepairLawTests` follows this step.
     case .repair: return false
-    // `RecommendationLawTests` follows the first, and `AdviceLawTests` the fix of the second.
-    case .applyPatch, .applyByHand: return false
+    // `AdviceLawTests` makes such changes.
+    case .change: return false
     }
     return true
+  }
+
+  /// Returns the step's YAML with the values of its settings in place of the placeholders.
+  private func filledIn(_ step: NextStep) -> String? {
+    step.yaml.map { yaml in
+      step.settings.reduce(yaml.replacing("all|local", with: "all")) { yaml, setting in
+        switch setting {
+        case .nodeCount(let count):
+          return yaml.replacing("control-planes: N", with: "control-planes: \(count)")
+        case .nodeZones(let zones):
+          let counts = Set(zones).sorted().map { zone in "\(zone): \(zones.count { $0 == zone })" }
+          return yaml.replacing("ZONE: N", with: counts.joined(separator: ", "))
+        default: return yaml
+        }
+      }
+    }
   }
 
   // MARK: Editing files
@@ -89,7 +105,8 @@ struct StepTaker {
     edit(path) { [name = cluster.identity.own] text in
       let documents = YAMLTree.documents(text)
       return documents.map { document in
-        let isOwn = documents.count == 1 || document["metadata"]?["name"]?.string == name
+        let isOwn =
+          documents.count == 1 || (document["metadata"] ?? document)["name"]?.string == name
         return (isOwn ? change(document) : document).document
       }.joined(separator: "---\n")
     }
@@ -98,12 +115,12 @@ struct StepTaker {
   private static func declaring(_ pasted: String, in text: String, _ entry: ClusterSite.Entry)
     -> String
   {
-    guard entry.existing != .nothing else { return text + pasted }
+    guard [.section, .entry].contains(entry.existing) else { return text + pasted }
     var config = YAMLTree.documents(text)[0]
     let (entries, added) = (config["clusters"]?.items ?? [], YAMLTree.documents(pasted)[0])
     config["clusters"] = .list(
       entry.existing == .section
-        ? entries + added.items
+        ? entries + (added.items.isEmpty ? [added] : added.items)
         : entries.map { $0["name"]?.string == entry.name ? $0.merging(added) : $0 })
     return config.document
   }
@@ -264,7 +281,7 @@ struct StepTaker {
 }
 
 extension NextStep {
-  /// Returns the step with the counts of a highly available cluster, where it suggests only one machine.
+  /// Returns the step with the values of a highly available cluster, where the input shows none.
   func withTypicalValues(for cluster: Cluster) -> NextStep {
     func typical(_ settings: [Setting]) -> [Setting] {
       let endpoints =
@@ -276,18 +293,20 @@ extension NextStep {
       return settings.map { setting in
         switch setting {
         case .nodeCount(let count): return .nodeCount(max(3, count))
-        case .balancers(let kind, 1, let level, let domains, let vip, _):
+        case .endpoint(let address, _): return .endpoint(address, isSeen: true)
+        case .balancers(let kind, let count, let level, let domains, let vip, _):
           return .balancers(
-            kind, count: 2, level: level, domains: domains.map { $0 + ["other"] },
-            vip: kind?.isSelfHosted == false ? nil : vip ?? address ?? "192.0.2.10", isSeen: false)
+            kind, count: max(2, count), level: level,
+            domains: domains.map { count < 2 ? $0 + ["other"] : $0 },
+            vip: kind?.isSelfHosted == false ? nil : vip ?? address ?? "192.0.2.10", isSeen: true)
         default: return setting
         }
       }
     }
     switch self {
     case .declare(let settings, let entry): return .declare(typical(settings), entry)
-    case .editSpec(let settings, let path, let isDescription):
-      return .editSpec(typical(settings), path: path, isDescription: isDescription)
+    case .editSpec(let settings, let path, let hasHeader):
+      return .editSpec(typical(settings), path: path, hasHeader: hasHeader)
     case .mergeSpec(let settings): return .mergeSpec(typical(settings))
     default: return self
     }

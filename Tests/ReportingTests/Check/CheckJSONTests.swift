@@ -62,13 +62,13 @@ import Testing
             "hypothetical": null,
             "assumed": [],
             "unknown": [
-              "how clients reach the API (no load balancer or VIP was found)",
+              "the load balancer",
               "zones"
             ],
             "notChecked": null,
             "fix": null,
             "next": [
-              "merge into the spec, with your own values: `{spec: {controlPlane: {endpoint: 192.0.2.10:6443}, loadBalancers: {count: 1, kind: haproxy}}}`"
+              "add it to the spec under `spec`, as in `loadBalancers: {count: N, vip: IP}`"
             ]
           },
           "conditions": []

@@ -31,17 +31,11 @@ import Testing
           |        --- renew deadline
           = note: client-go refuses it
         fix: raise the lease to 15s (unsafe)
-          - lease: 10s
-          + lease: 15s
 
         ? prod: etcd and the API servers survive the loss of any 1 machine
-            Unknown     how clients reach the API (no load balancer or VIP was found)
-            Next        merge into the spec, then uncomment and edit the examples:
-                          spec:
-                            # controlPlane:
-                            #   endpoint: 192.0.2.10:6443
-                            # For a pair, raise the count and add `vip`.
-                            # loadBalancers: {count: 1, kind: haproxy}
+            Unknown  the load balancer
+            Next     add it to the spec under `spec`, as in
+                     `loadBalancers: {count: N, vip: IP}`
 
         failed: 1 error in 1 file
 
@@ -100,12 +94,12 @@ import Testing
     #expect(
       text(report([file("a\n")], clusters: sound + others)) == """
         x lost: survives the loss of any 1 machine, but not of zone a
-            Fix         move master-2 to a third zone
+            Next  move master-2 to a third zone
 
         ? open: survives the loss of any 1 machine
-            Unknown     zone tolerance (master-2 has no zone)
-            Next        in the spec, list master-2 with a zone, as in
-                        `{name: master-2, domains: {zone: a}}`
+            Unknown  zone tolerance (master-2 has no zone)
+            Next     in the spec, list master-2 with a zone, as in
+                     `{name: master-2, domains: {zone: ZONE}}`
 
           each of 9 clusters (-v): survives the loss of any 1 machine or any 1 zone
 

@@ -29,7 +29,7 @@ import Testing
     "endpoint: https://u:⟦p/w⟧@h/a?⟦sig=1⟧", "name: a ⟦bc⟧", "--etcd-arg=x=⟦y⟧",
     "proxy_set_header ⟦X-Key⟧ ⟦abc⟧; listen 6443;", "stat ⟦auth⟧ ⟦admin:pw⟧",
     "server old db.lan:6443 check inter 2s fall 3", "[any_group:children]",
-    "ExecStart=/opt/etcd $ETCD_OPTS", "priority 100 # rack a",
+    "ExecStart=/opt/etcd $ETCD_OPTS", "zone: c # replace: zone",
   ])
   func `only known values are printed`(_ marked: String) {
     let parts = marked.split(omittingEmptySubsequences: false) { "⟦⟧".contains($0) }
@@ -51,8 +51,16 @@ import Testing
     #expect(Self.elided("x: abc", fault: "abc") == "x: ***")
   }
 
-  @Test func `a comment with unknown words is dropped`() {
-    #expect(Self.elided("zone: a # was hunter2") == "zone: a # …")
+  @Test func `a comment is dropped, and unknown words in haplan's own are hidden`() {
+    #expect(Self.elided("zone: a # was hunter2") == "zone: a ")
+    #expect(Self.elided("priority 100 # rack a") == "priority 100 ")
+    #expect(!Self.elided("zone: a # haplan: ignore[x] hunter2").contains("hunter2"))
+  }
+
+  @Test func `the flag whose value is the subject is readable under any key`() {
+    let line = "launch: pw --leader-elect=false"
+    #expect(
+      Self.elided(line, path: "c.yaml", subject: "false") == "launch: ***--leader-elect=false")
   }
 
   @Test func `no shuffled line breaks the scanner or moves a caret`() {

@@ -86,7 +86,7 @@ import Testing
   @Test func `a cluster without a load balancer is not marked healthy`() {
     let text = block("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked")
     #expect(text.hasPrefix("? test: etcd and the API servers survive"))
-    #expect(text.hasSubstring("Unknown     how clients reach the API (no load balancer or VIP"))
+    #expect(text.hasSubstring("Unknown  the load balancer"))
     #expect(text.hasSubstring("loadBalancers:"))
   }
 

@@ -1,9 +1,11 @@
 # The current design, in two data centers.
 name: two-sites
-controlPlaneNodes:
-  - {name: cp1, site: east}
-  - {name: cp2, site: east}
-  - {name: cp3, site: west}
+controlPlane:
+  nodes:
+    - {name: cp1, domains: {site: east}}
+    - {name: cp2, domains: {site: east}}
+    - {name: cp3, domains: {site: west}}
 etcd: stacked
-loadBalancer: {type: kube-vip, vip: 10.0.0.10}
+loadBalancers:
+  - {name: api, kind: kube-vip, vip: 10.0.0.10}
 requirements: {survive: [1 site]}

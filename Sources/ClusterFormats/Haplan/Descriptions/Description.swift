@@ -13,8 +13,10 @@ struct Description {
   var specSections: [String: DataNode] = [:]
   /// The document's `apiVersion`, or an empty string.
   var header = ""
-  /// Whether the file is a spec that lacks only its header.
+  /// Whether the nodes and etcd are valid sections of a spec, and no other key says anything about them.
   var isPlainSpec = false
+  /// Whether the whole document is a valid spec without its header.
+  var isSpecBody = false
 
   var names: [Located<String>] = []
   var versions: [Located<String>] = []

@@ -20,6 +20,13 @@ struct DescriptionFinder {
     var plain: [Description] = []
     var strays: [Entry] = []
     for root in documents where !HaplanFormat.isSpec(root) {
+      if ClusterSpecReader.isBody(root, in: input) {
+        var body = Description(root: root)
+        body.isPlainSpec = true
+        body.isSpecBody = true
+        plain.append(body)
+        continue
+      }
       if input.serverListUse == nil, let list = root.bareList, Self.hasRoles(list),
         let servers = Description(list: list, in: input, for: .check), servers.hasRoleColumn
       {

@@ -165,7 +165,7 @@ package enum DescriptionFormat: Format {
       else { return nil }
       return InputProblem("`\(mark.text)` was not understood; did you mean `\(word)`?", mark.span)
     }
-    let missing = description.statesNodes ? "etcd: stacked" : "masters: 3"
+    let missing = description.statesNodes ? "etcd: stacked" : "controlPlane: {count: 3}"
     return typo ?? reading.doubts.first
       ?? InputProblem(
         "nothing shows that this is a Kubernetes control plane; if it is, add a line such as `\(missing)`",

@@ -6,6 +6,10 @@ extension DescriptionReading {
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   var claim: Claim? {
+    // Other tools have a `name` and `sources` or `loadBalancers` too.
+    if description.isSpecBody, description.root["controlPlane"] ?? description.root["etcd"] == nil {
+      return Claim(.plausible, "it has the keys of a spec")
+    }
     let claim = claimAsWritten
     guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
       description.hasStatements || description.workers != nil || description.namesKubernetes,

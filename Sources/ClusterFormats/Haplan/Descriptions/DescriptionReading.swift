@@ -70,8 +70,10 @@ struct DescriptionReading {
         reported[leaf.context.path, default: []].append(hint)
       }
       concern?.value = values.joined(separator: ", ")
-      return TextMark(
+      var mark = TextMark(
         kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)
+      mark.isIncidental = concern == nil && !leaf.mentionsFaultTolerance
+      return mark
     } + unused.compactMap(\.key.located).map(TextMark.init(unread:))
   }
 }

@@ -34,6 +34,33 @@ struct UnreadPart {
     flag?.span ?? (value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span)
   }
 
+  /// Whether the key is about machines, their placement, failover or a requirement.
+  var mentionsFaultTolerance: Bool {
+    let path = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
+    let isRequirement = path.contains { word in
+      DescriptionReader.isGoalWord(word)
+        || ["ha", "availab", "redundan", "failover", "require", "quorum"].contains {
+          $0.count > 2 ? word.hasPrefix($0) : word == $0
+        }
+    }
+    let last = KeyTerms.words(of: key.text).last.flatMap { KeyTerms($0) }
+    // Such a number may count machines: `regions: {north: 2}`.
+    let section = context.path.last.flatMap { KeyTerms($0) }
+    let mayCount =
+      value.number.map((0...9).contains) == true && last == nil
+      && (section?.level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
+    return isRequirement || mayCount
+      || (last?.terms ?? []).contains { term in
+        switch term {
+        case .subject, .machines, .count, .address, .endpoint, .vip, .role, .learner, .voting,
+          .witness,
+          .backends, .topology, .domain, .election, .timing:
+          true
+        default: false
+        }
+      }
+  }
+
   var isEmpty: Bool { value.kind == .scalar ? !value.isNonEmptyScalar : value.count == 0 }
 
   /// The values below the key that are not harmless, each with the keys above it.

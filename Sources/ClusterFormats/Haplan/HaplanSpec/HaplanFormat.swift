@@ -89,14 +89,38 @@ struct ClusterSpecReader {
 
   /// Returns the fragment for a `Cluster` document.
   static func read(_ document: DataNode, _ facts: FactReader) -> ClusterFragment {
+    read(document, body: document["spec"], name: document["metadata"]?.located("name"), facts)
+  }
+
+  /// Returns the fragment for a spec without its header.
+  static func read(body: DataNode, _ facts: FactReader) -> ClusterFragment {
+    var part = read(body, body: body, name: body.located("name"), facts)
+    part.stated.lacksHeader = true
+    return part
+  }
+
+  /// Returns whether a document is a valid spec without its header.
+  static func isBody(_ root: DataNode, in input: FormatInput) -> Bool {
+    guard root["name"] != nil,
+      ["controlPlane", "etcd", "loadBalancers", "sources"].contains(where: { root[$0] != nil }),
+      ShapeCheck.isValid(root, shape: ClusterSchema.body)
+    else { return false }
+    let facts = FactReader(input, isRunnable: false)
+    var result = ReadResult()
+    result.parts = [read(body: root, facts)]
+    return facts.problems.isEmpty && Formats.addresses(in: result, of: input.file.id).isEmpty
+  }
+
+  private static func read(
+    _ document: DataNode, body: DataNode?, name: Located<String>?, _ facts: FactReader
+  ) -> ClusterFragment {
     var reader = ClusterSpecReader(
       document: document, facts: facts,
-      part: ClusterFragment(
-        format: .haplan, anchor: document["spec"]?.span ?? document.span, isWhole: true))
-    reader.part.name = document["metadata"]?.located("name")
-    if let spec = document["spec"], spec.kind == .mapping {
-      reader.readTopology(of: spec)
-      reader.readOtherSections { spec[$0] }
+      part: ClusterFragment(format: .haplan, anchor: body?.span ?? document.span, isWhole: true))
+    reader.part.name = name
+    if let body, body.kind == .mapping {
+      reader.readTopology(of: body)
+      reader.readOtherSections { body[$0] }
     }
     reader.markDocumentationAddresses()
     return reader.part
@@ -127,7 +151,7 @@ struct ClusterSpecReader {
     }
     part.stated.levels = (section("failureDomains")?.texts ?? []).filter(checkDomainType)
       .map(\.value)
-    part.stated.otherDatastore = section("datastore")?.located
+    part.stated.otherDatastore = section("datastore")?.located?.map(DatastoreName.of)
     if let tool = section("managedBy").flatMap({ ManagingTool(option: $0.text) }) {
       part.stated.management = Management(tool, evidence: .declaration)
     }

@@ -76,6 +76,11 @@ extension ClusterSpecReader {
     fact.span = fact.name?.span ?? item.span
     fact.clientURLs = item["clientURL"]?.oneOrMore ?? []
     fact.peerURLs = item["peerURL"]?.oneOrMore ?? []
+    if let address = item.located("address").map(HostReference.init) {
+      fact.name = fact.name ?? address.name
+      if address.isPeerURL, fact.peerURLs.isEmpty { fact.peerURLs = [address.text] }
+      if !address.isPeerURL, fact.clientURLs.isEmpty { fact.clientURLs = [address.text] }
+    }
     fact.node = item.located("node")
     fact.isLearner = item["learner"]?.bool() ?? false
     fact.isStarted = item["started"]?.bool() ?? true

@@ -35,50 +35,55 @@ package enum ClusterSchema {
         example: "{controlPlane: {count: 3}, etcd: stacked}"),
     ])
 
-  static let spec = Shape.object(
-    "The topology and requirements of the control plane.",
-    [
-      .init("kubernetesVersion", .scalar, "Kubernetes version.", example: "v1.33.2"),
-      .init(
-        "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
-        "Strictness profile (default: auto). See `haplan explain profiles`.", example: "prod"),
-      .init(
-        "partial", .list(of: .choice(PartialList.allCases.map(\.rawValue))),
-        "Lists in this spec that may be incomplete."),
-      .init(
-        "seen", .list(of: .choice(SeenList.allCases.map(\.rawValue))),
-        "Lists that were inferred from other files and are assumed to be complete."),
-      .init("controlPlane", controlPlane, "The control-plane nodes.", example: "{count: 3}"),
-      .init(
-        "etcd", .either([.choice(topologies), etcd]),
-        "The main etcd cluster: its topology alone, or a mapping with its members."),
-      .init(
-        "managedBy", .choice(ManagingTool.allCases.reversed().map(\.option)),
-        "The tool that manages the cluster, which determines the commands of `migrate`.",
-        example: "kubeadm"),
-      .init("datastore", .text(example: "postgres"), "The datastore, if it is not etcd."),
-      .init(
-        "loadBalancers", balancers,
-        "The load balancers in front of the API servers: a list of names or mappings, or a count.",
-        example: "{count: 2, kind: haproxy, vip: 10.240.0.4}"),
-      .init("workers", workers, "Number of worker nodes.", example: "20"),
-      .init(
-        "failureDomains", .list(of: .text(example: "zone")),
-        "Failure-domain types, widest first.", example: "[zone, rack]"),
-      .init(
-        "webhooks", .list(of: webhook), "Admission webhooks that can block the control plane.",
-        example: "[{name: policy, blocks: [leases], nodes: [worker-1, worker-2]}]"),
-      .init(
-        "dependencies", .list(of: dependency), "External services that the control plane needs.",
-        example: "[{name: vault, kind: kms, domains: {zone: a}}]"),
-      .init("sources", .list(of: source), "Config files that belong to this cluster."),
-      .init(
-        "requirements", requirements, "Requirements that `haplan check` enforces.",
-        example: "{survive: [1 zone]}"),
-      .init(
-        "assumptions", assumptions, "Failure rates, used only to compute availability.",
-        example: "{node: {mtbf: 180d, mttr: 1h}}"),
-    ])
+  /// The shape of a spec without its header: the keys of `spec`, and the cluster's name.
+  package static let body = Shape.object(
+    "A haplan spec without its header.",
+    [.init("name", .text(example: "prod-eu"), isRequired: true, "Cluster name.")] + specKeys)
+
+  static let spec = Shape.object("The topology and requirements of the control plane.", specKeys)
+
+  private static let specKeys: [ObjectShape.Key] = [
+    .init("kubernetesVersion", .scalar, "Kubernetes version.", example: "v1.33.2"),
+    .init(
+      "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
+      "Strictness profile (default: auto). See `haplan explain profiles`.", example: "prod"),
+    .init(
+      "partial", .list(of: .choice(PartialList.allCases.map(\.rawValue))),
+      "Lists in this spec that may be incomplete."),
+    .init(
+      "seen", .list(of: .choice(SeenList.allCases.map(\.rawValue))),
+      "Lists that were inferred from other files and are assumed to be complete."),
+    .init("controlPlane", controlPlane, "The control-plane nodes.", example: "{count: 3}"),
+    .init(
+      "etcd", .either([.choice(topologies), etcd]),
+      "The main etcd cluster: its topology alone, or a mapping with its members."),
+    .init(
+      "managedBy", .choice(ManagingTool.allCases.reversed().map(\.option)),
+      "The tool that manages the cluster, which determines the commands of `migrate`.",
+      example: "kubeadm"),
+    .init("datastore", .text(example: "postgres"), "The datastore, if it is not etcd."),
+    .init(
+      "loadBalancers", balancers,
+      "The load balancers in front of the API servers: a list of names or mappings, or a count.",
+      example: "{count: 2, kind: haproxy, vip: 10.240.0.4}"),
+    .init("workers", workers, "Number of worker nodes.", example: "20"),
+    .init(
+      "failureDomains", .list(of: .text(example: "zone")),
+      "Failure-domain types, widest first.", example: "[zone, rack]"),
+    .init(
+      "webhooks", .list(of: webhook), "Admission webhooks that can block the control plane.",
+      example: "[{name: policy, blocks: [leases], nodes: [worker-1, worker-2]}]"),
+    .init(
+      "dependencies", .list(of: dependency), "External services that the control plane needs.",
+      example: "[{name: vault, kind: kms, domains: {zone: a}}]"),
+    .init("sources", .list(of: source), "Config files that belong to this cluster."),
+    .init(
+      "requirements", requirements, "Requirements that `haplan check` enforces.",
+      example: "{survive: [1 zone]}"),
+    .init(
+      "assumptions", assumptions, "Failure rates, used only to compute availability.",
+      example: "{node: {mtbf: 180d, mttr: 1h}}"),
+  ]
 
   private static let topologies = EtcdCluster.Topology.allCases.map(\.rawValue) + ["unknown"]
   private static let count = Shape.integer(1...maxListCount)
@@ -191,6 +196,7 @@ package enum ClusterSchema {
     "An etcd member.",
     [
       .init("name", .text(example: "etcd-1"), "Member name."),
+      .init("address", .text(example: "10.240.0.10"), "IP address or host name."),
       .init("clientURL", urls(2379), "Advertised client URLs, or only the address."),
       .init("peerURL", urls(2380), "Advertised peer URLs."),
       .init("node", .text(example: "cp-1"), "The node that the member runs on."),

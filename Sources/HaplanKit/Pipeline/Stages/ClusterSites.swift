@@ -155,7 +155,8 @@ struct ClusterSites {
     let name = ConfigurationFinder.fileNames[0]
     var entry = ClusterSite.Entry(
       config: configuration?.path ?? (directory == "." ? name : "\(directory)/\(name)"),
-      existing: configuration?.hasClustersKey == true ? .section : .nothing, name: cluster.name,
+      existing: configuration.map { $0.hasClustersKey ? .section : .file } ?? .nothing,
+      name: cluster.name,
       paths: relative)
     entry.others = others
     return .entry(entry)

@@ -11,21 +11,22 @@ package enum CheckHTML {
   package static func render(_ report: CheckReport) -> [UInt8] {
     var body = "<h1>haplan check</h1>\n<p>\(XMLText.escaped(CheckText.summary(report)))</p>\n"
     if !report.clusters.isEmpty {
-      let rows = report.clusters.map { cluster in
-        let summary = cluster.summary
-        let hasErrors = report.findings.contains {
-          $0.cluster == cluster.name && $0.severity == .error
-        }
+      let rows = report.summariesBesideFindings().map { name, summary in
+        let hasErrors = report.findings.contains { $0.cluster == name && $0.severity == .error }
         let standing = hasErrors ? .fatal : summary.overallStanding
-        let lines = [summary.headline] + summary.lines.map { "\($0.label): \($0.text)" }
+        let lines = [summary.title] + summary.lines.map { "\($0.label): \($0.text)" }
         return "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))"
-          + "</td><th scope=\"row\">\(HTMLPage.text(cluster.name))"
+          + "</td><th scope=\"row\">\(HTMLPage.text(name))"
           + lines.map { "<small>\(HTMLPage.prose($0))</small>" }.joined() + "</th></tr>"
       }
       body += "<h2>Clusters</h2>\n<table class=\"list\"><tbody>\n"
       body += rows.joined(separator: "\n") + "\n</tbody></table>\n"
     }
     body += part("h2", "Findings", report.problems.problems, report.findings, report.files)
+    if let fix = report.fixCommand {
+      body += "<p>\(CheckText.invitation(fix, report.mergingDuplicates))</p>\n"
+      body += preformatted([Visible.text(fix.command.text)])
+    }
     return Array(HTMLPage.page(title: "haplan check", body: body).utf8)
   }
 
@@ -39,7 +40,7 @@ package enum CheckHTML {
       problems.map { section($0, files) }
       + [Severity.error, .warning, .note].flatMap { severity in
         findings.filter { $0.severity == severity }.map {
-          section($0.withoutRepeatedHelp, files)
+          section($0.withOneRemedy, files)
         }
       }
     return "<\(heading) class=\"part\">\(title)</\(heading)>\n\(sections.joined())"
@@ -51,7 +52,8 @@ package enum CheckHTML {
     let notes = finding.allNotes.map { "<p>\(HTMLPage.prose($0))</p>\n" }.joined()
     let help = finding.help.map { "<p><strong>Help:</strong> \(HTMLPage.prose($0))</p>\n" } ?? ""
     let fixes = finding.fixes.map { fix in
-      let lines = FixDiff.lines(fix.edits, files: files, theme: .plain, indent: "")
+      let lines = FixDiff.lines(
+        fix.edits, besides: finding.marks.map(\.span), files: files, theme: .plain, indent: "")
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
       return "<p><strong>Fix:</strong> \(HTMLPage.prose(fix.title))\(safety)</p>\n"
         + preformatted(lines)

@@ -1,4 +1,5 @@
 internal import Rules
+internal import Syntax
 
 /// The report for a pull request's comment or a job's summary.
 package enum CheckMarkdown {
@@ -6,29 +7,25 @@ package enum CheckMarkdown {
   package static func render(_ report: CheckReport) -> [UInt8] {
     let escaped = Markdown.escaped
     var lines = ["## haplan: \(CheckText.summary(report))\(CheckText.caveats(report))", ""]
-    lines += report.clusters.flatMap { cluster in
-      var summary = cluster.summary
-      // The table lists unmet requirements, and a risk that was accepted needs no fix.
-      summary.unmet = []
-      if report.suppressed.contains(where: { $0.finding.cluster == cluster.name }),
-        !report.findings.contains(where: { $0.cluster == cluster.name && $0.severity > .note })
-      {
-        summary.fixSteps = []
-      }
-      return ["- **\(escaped(cluster.name))**: \(escaped(summary.headline))"]
-        + summary.markdownItems(indent: "  ")
+    lines += report.summariesBesideFindings().flatMap { name, summary in
+      ["- **\(escaped(name))**: \(escaped(summary.title))"] + summary.markdownItems(indent: "  ")
     }
     if !report.clusters.isEmpty { lines.append("") }
-    let entries = report.mergingDuplicates.entries
+    var merged = report.mergingDuplicates
+    merged.findings = merged.findings.map(\.withOneRemedy)
+    let entries = merged.entries
     if !entries.isEmpty {
       lines += ["| Severity | Rule | Location | Finding |", "|---|---|---|---|"]
       lines += entries.map { entry in
         let severity = entry.severity == .error ? "**error**" : entry.severity.rawValue
-        let help = entry.help.map { "<br>" + escaped($0) } ?? ""
+        let help = (entry.help ?? entry.fixes.first?.title).map { "<br>" + escaped($0) } ?? ""
         return "| \(severity) | \(entry.rule) | \(escaped(entry.place)) | "
           + "\(escaped(entry.message))\(help) |"
       }
       lines.append("")
+    }
+    if let fix = report.fixCommand {
+      lines += [CheckText.invitation(fix, merged), "", "    " + Visible.text(fix.command.text), ""]
     }
     if !report.suppressed.isEmpty {
       lines += ["| Suppressed rule | Location | Reason |", "|---|---|---|"]

@@ -181,22 +181,19 @@ struct EtcdServersIncomplete: Rule {
     violation.label =
       "missing \(areKnown ? names.joined(separator: ", ") : Words.counted(missing.count, "member"))"
     violation.risk = Risk(names: areKnown ? names : [], extent: missing.count)
-    if isFatal {
-      violation.notes = ["etcd itself tolerates \(Words.counted(etcd.tolerance, "failure"))"]
-    }
-    violation.related =
-      areKnown ? missing.map { .init("not listed", at: etcd.members[$0].span) } : []
     // A mistyped address is both an unknown endpoint and a missing member; report it once.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
     violation.related += EtcdServersUnknownEndpoint.endpoints(of: server, view).map {
       .init("not an etcd member", at: $0.text.span)
     }
     violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
-    violation.fix = fix(server, missing.map { etcd.members[$0] }, view)
+    let additions = areKnown ? Words.listed(names) : "the missing members"
+    violation.fix = fix(adding: additions, server, missing.map { etcd.members[$0] }, view)
+    let title = violation.fix?.title ?? "add \(additions) to \(view.endpointsSetting(of: server))"
     if violation.fix == nil, !missing.isEmpty {
       setPlaceholderFix(&violation, server, adding: listed.count + 1...voters, view)
     }
-    violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
+    violation.help = title
     return violation
   }
 
@@ -217,7 +214,9 @@ struct EtcdServersIncomplete: Rule {
   }
 
   /// Returns a fix that adds the client URLs of the missing members, if all of them follow from the input.
-  private func fix(_ server: APIServer, _ missing: [Member], _ view: ClusterView) -> Fix? {
+  private func fix(
+    adding names: String, _ server: APIServer, _ missing: [Member], _ view: ClusterView
+  ) -> Fix? {
     guard case .flag(let set) = server.servers.source else { return nil }
     let urls = missing.compactMap { MemberEndpoint(of: $0, in: view.cluster, like: server.servers) }
     guard urls.count == missing.count else { return nil }
@@ -237,8 +236,14 @@ struct EtcdServersIncomplete: Rule {
     }
     let value = (kept.uniqued + open).joined(separator: ",")
     let safety: Fix.Safety = urls.contains(where: \.isInferred) ? .unsafe : .safe
+    let replaced = server.servers.endpoints.map(\.text.value).filter { !kept.contains($0) }
+    let setting = view.endpointsSetting(of: server)
+    let title =
+      replaced.isEmpty
+      ? "add \(names) to \(setting)"
+      : "replace \(Words.listed(replaced.map { EndpointURL.parse($0)?.host ?? "an unknown endpoint" })) with the URL of \(names) in \(setting)"
     return Fix(
-      "list every voting member", safety: view.isManagedByKubeadm(server) ? .suggestion : safety,
+      title, safety: view.isManagedByKubeadm(server) ? .suggestion : safety,
       [.setFlag(flagSet: set, name: "etcd-servers", value: value)])
   }
 }

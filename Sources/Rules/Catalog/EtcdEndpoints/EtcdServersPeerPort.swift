@@ -104,7 +104,8 @@ struct EtcdServersPeerPort: Rule {
         Int(endpoint.text.span.start)
         + text.utf8.distance(from: text.startIndex, to: place.lowerBound)
       let span = Span(endpoint.text.span.file, start, start + old.utf8.count)
-      violation.setFix("use port \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
+      violation.setFix(
+        "change the port to \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
     }
     return violation
   }

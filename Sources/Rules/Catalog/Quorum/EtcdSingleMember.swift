@@ -57,9 +57,6 @@ struct EtcdSingleMember: Rule {
       at: etcd.statedAt)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
-    // Installers add members in their own way, so the learner advice does not apply to them.
-    let isByHand = view.cluster.formats.allSatisfy { $0.traits.membership == .manual }
-    if isByHand { violation.notes.append("add each new member as a learner first") }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")
     violation.concernsTopology = !view.cluster.usesDqlite
     // Installers default to one machine, but a spec shows that the team intends to run just one.

@@ -35,7 +35,10 @@ struct RequirementUnmet: Rule {
     view.assessment.requirements.filter { $0.status == .notMet }.map { outcome in
       var violation = view.violation(message(outcome, view), ofRequirementAt: outcome.span)
       violation.risk = outcome.risk
-      if outcome.concernsTopology {
+      let onceStarted = view.assessment.onceStarted?.requirements.first { $0.risk == outcome.risk }
+      if let onceStarted, onceStarted.status == .met {
+        violation.help = "fix the errors that keep components from starting"
+      } else if outcome.concernsTopology {
         explainFailures(outcome.witness, in: &violation, view)
       } else {
         explainSettings(outcome, in: &violation, view)
@@ -92,9 +95,10 @@ struct RequirementUnmet: Rule {
   private func explainFailures(
     _ witness: [Element], in violation: inout Violation, _ view: ClusterView
   ) {
-    violation.related += witness.compactMap { element in
-      view.cluster.place(of: element).map { .init(spoken([element]), at: $0) }
-    }
+    let label =
+      witness.count == 1
+      ? "\(view.cluster.loss(of: witness)) is a single point of failure" : "lost together"
+    violation.related += witness.compactMap(view.cluster.place).uniqued.map { .init(label, at: $0) }
     let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
     violation.dependsOnNodeCount = !witness.isEmpty
     if !witness.isEmpty, isSeen { violation.basis = .seen }
@@ -113,14 +117,6 @@ struct RequirementUnmet: Rule {
     violation.related += advice.remedies.compactMap { remedy in
       remedy.dependency.map { .init("\($0.kind.noun) \($0.name)", at: $0.span) }
     }
-    let steps = advice.topology.map { ImprovementWording($0, $1).steps } ?? []
-    violation.related += steps.compactMap { step in
-      step.change.machine?.span.map { .init(step.text, at: $0, isAdvice: true) }
-    }
-  }
-
-  private func spoken(_ witness: [Element]) -> String {
-    witness.map { "\($0.failureClass.name) \($0.name)" }.joined(separator: " plus ")
   }
 
   private func failureReason(_ witness: [Element], _ service: Service, _ view: ClusterView)
@@ -130,7 +126,7 @@ struct RequirementUnmet: Rule {
     if witness.isEmpty { return "\(name) is already down with this config" }
     let lost = view.assessment.dependencies(stopping: service, afterFailing: witness).prefix(2)
     let through = lost.map { "\($0.kind.noun) \($0.name)" }
-    return "losing \(spoken(witness)) takes \(Words.listed(through + [name])) down"
+    return "losing \(view.cluster.loss(of: witness)) takes \(Words.listed(through + [name])) down"
   }
 
   /// Formats minutes with at most two decimals.

@@ -1,0 +1,57 @@
+package import ClusterModel
+internal import HaplanKit
+package import Reporting
+internal import Rules
+internal import Syntax
+
+extension FixResult {
+  /// The clusters whose files changed.
+  package var changedClusters: [Cluster] {
+    let paths = Set(changes.map(\.path))
+    return reading.describedClusters.filter { cluster in
+      cluster.files.contains { paths.contains(reading.file($0)?.path ?? "") }
+    }
+  }
+
+  /// The changes to the topology that could not be written, and the errors and warnings that remain.
+  package var tasks: [FixText.Task] {
+    let changes = unwritten.map { item in
+      let alternative =
+        item.lines.map { $0.isEmpty ? "" : "; use these lines:" }
+        ?? "; -o yaml prints a spec with the changes"
+      return FixText.Task(
+        place: item.change.path,
+        text:
+          "\(Words.listed(item.change.steps)) by hand, because \(item.obstacle.text)\(alternative)",
+        lines: item.lines ?? [])
+    }
+    let waiting = Set(unwritten.map(\.change.cluster))
+    let obstacles = Dictionary(skipped.map { ($0.finding, $0.obstacle) }) { first, _ in first }
+    let findings = report.findings.filter { finding in
+      let followsTopology =
+        finding.concernsTopology || finding.rule == Catalog.unmetRequirement.name
+      return finding.severity > .note
+        && !(followsTopology && waiting.contains(finding.cluster ?? ""))
+    }
+    return changes
+      + findings.flatMap { tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil) }
+  }
+
+  private func tasks(for finding: Finding, _ obstacle: Obstacle?) -> [FixText.Task] {
+    func task(_ text: String, at span: Span) -> FixText.Task {
+      FixText.Task(place: report.files.placeOfLine(span), text: text)
+    }
+    let spans = [finding.span] + finding.related.map(\.span)
+    let placeholders = reading.models.flatMap(\.stated.marks).compactMap { mark in
+      mark.madeUpValue.flatMap { spans.contains(mark.span) ? (mark.span, $0) : nil }
+    }
+    if finding.rule == Catalog.placeholder.name, !placeholders.isEmpty {
+      return placeholders.map { task("replace \($1.note)", at: $0) }
+    }
+    if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {
+      return [task("\(fix.title) (skipped: \(obstacle.text))", at: finding.span)]
+    }
+    let remedy = (finding.help ?? finding.fixes.first?.title).map { "; \($0)" } ?? ""
+    return [task(finding.message + remedy, at: finding.span)]
+  }
+}

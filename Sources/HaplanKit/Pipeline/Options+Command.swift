@@ -1,0 +1,57 @@
+internal import ClusterModel
+internal import Discovery
+package import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+
+extension Options {
+  /// Returns a command that runs with these options. `words` are its name and its own flags.
+  package func command(_ words: [String]) -> SuggestedCommand {
+    let inputs = paths.map { $0.hasPrefix("-") && $0 != "-" ? "./" + $0 : $0 }
+    return SuggestedCommand(arguments: words + inputFlags + checkFlags + inputs)
+  }
+
+  /// The options without those that only `check` accepts.
+  package var withoutCheckOptions: Options {
+    var options = self
+    options.survive = []
+    options.kubernetesVersion = nil
+    options.selected = []
+    options.ignored = []
+    options.severities = [:]
+    options.baseline = nil
+    options.baselinePath = nil
+    return options
+  }
+
+  /// Whether a second command would read the same inputs from the flags that `command` writes.
+  package var isRepeatable: Bool {
+    !paths.contains("-") && collectors.isEmpty && live == LiveOptions()
+  }
+
+  private var inputFlags: [String] {
+    var flags: [String] = []
+    switch configuration {
+    case .nearest: break
+    case .none: flags.append("--isolated")
+    case .file(let path): flags += ["--config", path]
+    }
+    if let profile { flags += ["--profile", profile.rawValue] }
+    if isStrict { flags.append("--strict") }
+    if merges { flags.append("--merge") }
+    if let controlPlanes { flags += ["--control-planes", controlPlanes.text] }
+    if let asOf { flags += ["--as-of", Timestamp.date(asOf)] }
+    return flags
+  }
+
+  private var checkFlags: [String] {
+    var flags = survive.flatMap { ["--survive", $0.failures.described] }
+    if let kubernetesVersion { flags += ["--kubernetes-version", kubernetesVersion] }
+    if !selected.isEmpty { flags += ["--select", selected.sorted().joined(separator: ",")] }
+    if !ignored.isEmpty { flags += ["--ignore", ignored.sorted().joined(separator: ",")] }
+    flags += severities.map { "\($0)=\($1.rawValue)" }.sorted().flatMap { ["--severity", $0] }
+    if let baselinePath { flags += ["--baseline", baselinePath] }
+    return flags
+  }
+}
