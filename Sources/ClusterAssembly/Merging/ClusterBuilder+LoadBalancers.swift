@@ -172,8 +172,13 @@ extension ClusterBuilder {
       let group = balancers.filter {
         $0.kind == balancer.kind && $0.vip?.value == balancer.vip?.value
       }
-      guard balancer.placement != nil || group.count(where: { $0.node == nil }) == 1 else {
-        return [balancer]
+      let unplaced = group.filter { $0.node == nil }
+      guard balancer.placement != nil || unplaced.count == 1 else {
+        // A count of instances does not say which nodes run them, unless all do.
+        guard balancer.isUnnamed, unplaced.count == hosts.count,
+          let index = unplaced.firstIndex(where: { $0.name == balancer.name })
+        else { return [balancer] }
+        return [balancer.replica(named: balancer.name, on: hosts[index], in: [])]
       }
       // A DaemonSet may be in the input twice, as a manifest and as the command that prints it.
       guard spread.insert([balancer.kind.rawValue, balancer.vip?.value]).inserted else { return [] }

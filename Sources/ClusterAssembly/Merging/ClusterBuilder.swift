@@ -333,6 +333,7 @@ extension StatedFacts {
     additionalDomains += other.additionalDomains
     versions += other.versions
     networks += other.networks
+    externalBalancer = externalBalancer ?? other.externalBalancer
     endpointAddress = endpointAddress ?? other.endpointAddress
     serving += other.serving
     leaseHolders += other.leaseHolders

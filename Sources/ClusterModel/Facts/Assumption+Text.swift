@@ -18,6 +18,8 @@ extension Assumption {
     case .stackedEtcd: "etcd runs on each control-plane node"
     case .allEtcdEndpoints: "every API server lists all etcd members in --etcd-servers"
     case .clientAccess(let gap): gap.message
+    case .sharedAddress(let names):
+      "\(names.isEmpty ? "the load balancers" : Words.listed(names)) share a VIP or a DNS name"
     case .externalEndpoint(let node):
       "nodes use a local proxy, so only external clients depend on \(node)"
     case .domainStaysUp(let level, let name):

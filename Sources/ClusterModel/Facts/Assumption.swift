@@ -18,6 +18,8 @@ public enum Assumption: Hashable, Sendable {
   case allEtcdEndpoints
   /// Clients reach the API servers although a fact about their path is missing.
   case clientAccess(MissingFact)
+  /// One address leads to these load balancers. The list is empty if the input does not name them.
+  case sharedAddress(balancers: [String])
   /// Only clients outside the cluster use the endpoint, which is the address of this node.
   case externalEndpoint(node: String)
   /// A failure domain that holds the whole control plane stays up.

@@ -11,11 +11,19 @@ public struct KubeVIPFact: Sendable {
     case adminConf
     /// The `kubernetes` Service, which leads to every API server that is up.
     case service
+    /// The API server on kube-vip's own node, whatever its address.
+    case ownNode
     /// An address, with the name of the setting that has it.
     case address(String, setting: String)
 
     /// The address, if a setting has one.
     public var address: String? { if case .address(let text, _) = self { text } else { nil } }
+
+    /// Whether the lease can be renewed only while the node's own API server works.
+    var isLocal: Bool {
+      guard let host = address.map(HostName.addressKey) else { return self == .ownNode }
+      return host == "localhost" || IPAddress.isLoopback(host)
+    }
   }
 
   /// `vip_leaseduration`.
@@ -31,6 +39,10 @@ public struct KubeVIPFact: Sendable {
   public var forwardsToOtherNodes: Fact<Bool> = .defaulted(false)
   /// `bgp_enable`.
   public var usesBGP: Fact<Bool> = .defaulted(false)
+  /// `vip_routingtable`, with which another daemon announces the VIP.
+  public var usesRoutingTable: Fact<Bool> = .defaulted(false)
+  /// Whether `control_plane_health_check_address` withdraws the BGP route while the API server is down.
+  public var checksAPIServer: Fact<Bool> = .defaulted(false)
   public var interface: Located<String>?
   /// The kubeconfig that the pod mounts from the host.
   public var kubeconfig: Located<String>?

@@ -24,6 +24,8 @@ public struct StatedFacts: Sendable {
   public var fencing: Span?
   /// The location of the complete list of load balancers; `nil` if there is no such list.
   public var balancersStatedAt: Span?
+  /// The setting that points clients at a load balancer about which the file says nothing else.
+  public var externalBalancer: Span?
   /// Whether a file declares that it lists only some of the nodes.
   public var isPartialView = false
   /// Whether the input is the spec that `haplan init` writes, with nothing changed.

@@ -13,6 +13,10 @@ public struct LoadBalancerFact: Sendable {
   public var node: Located<String>?
   public var address: Located<String>?
   public var vip: Located<String>?
+  /// Whether the file says that keepalived moves a VIP, with or without its address.
+  public var usesKeepalived = false
+  /// The behavior of the VIP as an installer sets it up, if its config is not in the input.
+  public var installedVIPRelease: VIPRelease?
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public var listenAddresses: [Located<String>] = []
   public var domains: [FailureDomain] = []

@@ -62,9 +62,34 @@ public struct AddressRoles: Sendable {
 }
 
 extension Cluster {
+  /// The load balancers on the one machine whose own address clients use. A kubelet has one server URL,
+  /// so a load balancer that is added gets no traffic until the endpoint is shared.
+  public var endpointBalancers: [Int] {
+    let named = balancersNamedByEndpoint
+    return named.isEmpty ? loneBalancersWithoutSharedAddress : named
+  }
+
+  /// The load balancers on the only machine that has any, unless a VIP or a DNS name could lead to another.
+  private var loneBalancersWithoutSharedAddress: [Int] {
+    guard stated.balancersStatedAt != nil, !stated.isEndpointShared, endpointNode == nil,
+      !balancers.contains(where: \.holdsVIP)
+    else { return [] }
+    let own = balancers.indices.filter {
+      balancers[$0].kind != .nodeLocal && !balancers[$0].isReplica
+    }
+    guard let first = own.first.map({ balancers[$0] }), first.kind.isSelfHosted,
+      own.allSatisfy({ balancers[$0].machineName == first.machineName })
+    else { return [] }
+    guard let host = endpoint.map({ HostName.addressKey($0.value) }) else { return own }
+    let isOwn =
+      IPAddress.parse(host).map { !$0.isLoopback }
+      ?? HostName.areEquivalent(first.machineName, host)
+    return isOwn ? own : []
+  }
+
   /// The load balancers on the one machine whose own address or name is the endpoint. The list is empty
   /// if the endpoint is a VIP, a control-plane node or unknown.
-  public var endpointBalancers: [Int] {
+  public var balancersNamedByEndpoint: [Int] {
     guard let endpoint, endpointNode == nil, !stated.isEndpointShared, !balancers.isEmpty else {
       return []
     }
@@ -121,7 +146,7 @@ extension Cluster {
     // An endpoint that is a DNS name is assumed to resolve to the VIP.
     let isFrontVIP = endpointNode == nil && (front == vip || front.flatMap(IPAddress.parse) == nil)
     switch server.value {
-    case .service: return nil
+    case .service, .ownNode: return nil
     case .adminConf: return isFrontVIP ? server : nil
     case .address(let address, _):
       let host = HostName.addressKey(address)

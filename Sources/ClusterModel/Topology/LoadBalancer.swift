@@ -41,6 +41,12 @@ public final class LoadBalancer: @unchecked Sendable {
   public private(set) var node: Int?
   public private(set) var address: Located<String>?
   public let vip: Located<String>?
+  /// Whether it can hold a VIP, even if the input does not give the address.
+  public let holdsVIP: Bool
+  /// The behavior of the VIP as an installer sets it up, if its config is not in the input.
+  public let installedVIPRelease: VIPRelease?
+  /// Whether it is a copy of another load balancer, such as one that a proposed change adds.
+  public private(set) var isReplica = false
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public let listenAddresses: [Located<String>]
   public private(set) var domains: [FailureDomain]
@@ -105,6 +111,10 @@ public final class LoadBalancer: @unchecked Sendable {
     self.node = node
     address = fact.address
     vip = fact.vip
+    let movesVIP =
+      fact.usesKeepalived || !fact.vrrp.isEmpty || [.kubeVIP, .keepalived].contains(kind)
+    holdsVIP = kind.isSelfHosted && (fact.vip != nil || movesVIP)
+    installedVIPRelease = fact.installedVIPRelease
     listenAddresses = fact.listenAddresses
     domains = fact.domains
     self.backends = backends
@@ -140,6 +150,9 @@ public final class LoadBalancer: @unchecked Sendable {
     node = other.node
     address = other.address
     vip = other.vip
+    holdsVIP = other.holdsVIP
+    installedVIPRelease = other.installedVIPRelease
+    isReplica = other.isReplica
     listenAddresses = other.listenAddresses
     domains = other.domains
     backends = other.backends
@@ -176,6 +189,7 @@ public final class LoadBalancer: @unchecked Sendable {
   ) -> LoadBalancer {
     let other = standing(in: domains)
     other.name = name
+    other.isReplica = true
     other.program = nil
     other.node = node
     other.address = nil
@@ -261,6 +275,11 @@ public final class LoadBalancer: @unchecked Sendable {
   /// The backends that the config lists, if any.
   public var listedBackends: [Backend] {
     if case .stated(let backends, _) = backends { backends } else { [] }
+  }
+
+  /// Whether it is a managed service that no single failure domain takes down.
+  public var spansItsDomains: Bool {
+    !kind.isSelfHosted && domains.allSatisfy { $0.names.count > 1 }
   }
 
   /// Whether keepalived balances in the kernel (LVS), so that there is no proxy process to fail.

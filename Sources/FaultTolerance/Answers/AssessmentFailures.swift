@@ -17,11 +17,9 @@ extension Assessment {
   ) -> [Service: ServiceStatus] {
     let possiblyFailedElements =
       suspectingUnplaced ? possiblyFailedElements(withFailing: elements) : nil
-    let (model, states) =
-      possiblyFailedElements.map { ($0.remaining.model, $0.remaining.states) }
-      ?? (model, model.formulas.states(failed: events(of: elements)))
-    return Dictionary(
-      uniqueKeysWithValues: Service.allCases.map { ($0, model.status(of: $0, in: states)) })
+    let state =
+      possiblyFailedElements?.remaining ?? ScenarioState(model, failed: events(of: elements))
+    return Dictionary(uniqueKeysWithValues: Service.allCases.map { ($0, state.status(of: $0)) })
   }
 
   /// Returns whether a service survives every combination of these simultaneous failures. A witness

@@ -29,30 +29,29 @@ extension Assessment {
   /// How many of the load balancers that were found can fail, if they share the clients' VIP. More load
   /// balancers could only raise it.
   package var foundBalancerTolerance: Int? {
-    guard model.hasRedundantKnownBalancers, let events = model.elementClass(.loadBalancer)?.events,
-      events.count <= Self.maxQueryElements,
+    guard model.hasRedundantKnownBalancers else { return nil }
+    return knownBalancersTolerance(against: .loadBalancer).flatMap { $0 == .max ? nil : $0 }
+  }
+
+  /// Returns how many failures of a class leave one of the known load balancers working, if the list
+  /// may be incomplete. The result is `Int.max` if any number does, and `nil` if the query is too large.
+  func knownBalancersTolerance(against failureClass: FailureClass) -> Int? {
+    guard model.knownBalancersLost != .never, let events = model.elementClass(failureClass)?.events
+    else { return .max }
+    guard events.count <= Self.maxQueryElements,
       let diagram = try? DecisionDiagram(
         model.formulas, root: model.knownBalancersLost, order: model.inOrder(events))
     else { return nil }
-    return diagram.smallestCut().map { $0 - 1 }
+    return diagram.smallestCut().map { $0 - 1 } ?? .max
   }
 }
 
 extension SystemModel {
-  /// Whether the known load balancers are managed, or share the clients' VIP between several machines.
+  /// Whether the known load balancers work, and are managed or share the clients' VIP.
   fileprivate var hasRedundantKnownBalancers: Bool {
-    guard case .balancers(let indices)? = clientPath.knownWorkingBalancers(of: cluster),
-      !formulas.isDown(unreachableCondition(.balancers(indices)), failed: [])
+    guard [.managed, .sharedAddress].contains(entryPoint.kind),
+      let path = clientPath.knownWorkingBalancers(of: cluster)
     else { return false }
-    let known = indices.map { cluster.balancers[$0] }
-    if known.allSatisfy({ $0.kind == .cloud && !$0.isGuessed }) { return true }
-    let vips = Set(known.map { $0.vip.map { HostName.addressKey($0.value) } })
-    let endpoint = cluster.endpoint.map { HostName.addressKey($0.value) }
-    guard vips.count == 1, let vip = vips.first ?? nil,
-      endpoint == vip || endpoint.flatMap(IPAddress.parse) == nil,
-      // The failure of an unplaced kube-vip's node is not in the model.
-      known.allSatisfy({ $0.node != nil || $0.kubeVIP == nil && $0.placement == nil })
-    else { return false }
-    return Set(known.map(\.machineName)).count > 1
+    return !formulas.isDown(unreachableCondition(path), failed: [])
   }
 }

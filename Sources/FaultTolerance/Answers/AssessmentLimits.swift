@@ -15,7 +15,7 @@ extension Assessment {
   func gap(of service: Service, against failureClass: FailureClass) -> String? {
     switch failureClass {
     case .node, .machine: return model.unknownMachinesReasons[service]
-    case .loadBalancer where cluster.stated.balancersStatedAt == nil:
+    case .loadBalancer where !entryPoint.isComplete:
       return service == .etcdQuorum ? nil : "the list of load balancers may be incomplete"
     default: return nil
     }

@@ -8,10 +8,7 @@ extension Assessment {
     let outside = cluster.holdersOutsideVIPNetwork
     let holders = cluster.balancers.indices.filter { !outside.contains($0) }.map {
       cluster.balancers[$0]
-    }.filter {
-      $0.kind.isSelfHosted && !$0.usesBGP
-        && ($0.vip != nil || [.kubeVIP, .keepalived].contains($0.kind))
-    }
+    }.filter { $0.holdsVIP && !$0.usesBGP }
     let areInOneNetwork = holders.allSatisfy { holder in
       guard let vip = holder.layer2VIP else { return false }
       let network =

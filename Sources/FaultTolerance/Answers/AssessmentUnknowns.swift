@@ -16,7 +16,8 @@ extension Assessment {
     var seen = Set(missingFacts.map { "\($0.about) \($0.fact)" })
     let found =
       missingCountFacts
-      + [missingEndpointFact, missingClientAccessFact, missingVersionFact].compactMap(\.self)
+      + [missingEndpointFact, missingClientAccessFact, missingVIPReleaseFact, missingVersionFact]
+      .compactMap(\.self)
       + (unknownMachinesReason.map { [gap(.machines, $0, at: cluster.etcd.anchor)] } ?? [])
       + missingDomainFacts + guessFacts
     for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted {
@@ -100,6 +101,9 @@ extension Assessment {
     case .server: return nil
     case .unknown(let reason): return gap(.clientAccess, reason, at: cluster.endpoint?.span)
     case .open where foundBalancersSuffice: return nil
+    case .open where entryPoint.isUncounted:
+      return gap(
+        .clientAccess, "the load balancer's redundancy is unknown, so client access is not covered")
     case .open(let known):
       return gap(
         .clientAccess,
@@ -108,25 +112,28 @@ extension Assessment {
           : known.count < cluster.apiServers.count
             ? "there may be more load balancers; assumed that they route to the same API servers"
             : "there may be more load balancers; assumed that clients reach every API server")
-    case .balancers(let balancers):
-      let parts = balancers.map { cluster.balancers[$0] }
-      let isOneProgram =
-        parts[0].program != nil && Set(parts.map(\.program)).count == 1
-      // The instances of kube-vip share their VIP, even if the input does not give it.
-      let isKubeVIP = parts.allSatisfy { $0.kind == .kubeVIP && $0.vip == nil }
-      guard parts.count > 1, !isOneProgram, !isKubeVIP,
-        Set(parts.map { $0.vip?.value }).count > 1 || parts[0].vip == nil
-      else { return nil }
-      let names = parts.map(cluster.title(of:)).sorted(by: Element.precedes)
-      // A playbook may set up a VIP in a way that was not read.
-      let isUnread =
-        cluster.formats.contains(.ansibleInventory) && parts.allSatisfy { $0.vip == nil }
-      return gap(
-        .vip,
-        "clients are expected to fail over between \(Words.listed(names)), "
-          + (isUnread ? "for which no VIP was found" : "which share no VIP"),
-        at: parts[0].span)
+    case .balancers:
+      return assumedSharedAddress.map {
+        gap(.vip, "assumed that \($0.text)", at: entryPoint.balancers[0].span)
+      }
     }
+  }
+
+  /// The assumption that one address leads to all load balancers, if the input shows none.
+  package var assumedSharedAddress: Assumption? {
+    let balancers = entryPoint.balancers
+    // Managed load balancers that are each in one zone have to stand in for each other too.
+    let areZonal =
+      entryPoint.kind == .managed && entryPoint.isComplete && balancers.count > 1
+      && !balancers.contains { $0.spansItsDomains || $0.vip != nil }
+    guard entryPoint.kind == .separateAddresses || areZonal else { return nil }
+    let names = balancers.map(\.machineName).uniqued.sorted(by: Element.precedes)
+    return .sharedAddress(balancers: balancers.allSatisfy(\.isUnnamed) ? [] : names)
+  }
+
+  private var missingVIPReleaseFact: MissingFact? {
+    model.isVIPReleaseUnknown
+      ? gap("vip-release", SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span) : nil
   }
 
   private var missingVersionFact: MissingFact? {

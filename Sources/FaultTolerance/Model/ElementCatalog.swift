@@ -12,7 +12,7 @@ struct ElementCatalog {
   private(set) var apiServers: [Int] = []
   private(set) var controllerManagers: [Int] = []
   private(set) var schedulers: [Int] = []
-  /// The event of each load balancer; `nil` if it never fails.
+  /// The event of each load balancer; `nil` if it fails only with its failure domains, or never.
   private(set) var balancers: [Int?] = []
   /// The event of each load balancer's dedicated machine; `nil` if it has none.
   private(set) var hosts: [Int?] = []
@@ -70,7 +70,8 @@ struct ElementCatalog {
     var programs: [LoadBalancer.Program: Int] = [:]
     var machines: [LoadBalancer.Program: Int] = [:]
     for balancer in cluster.balancers {
-      let fails = Self.canFail(balancer, cluster.stated.assumptions)
+      let fails =
+        !balancer.spansItsDomains || Self.hasFailureRate(balancer, cluster.stated.assumptions)
       balancers.append(fails ? add(.loadBalancer, balancer, &programs) : nil)
       // kube-vip runs on control-plane nodes, even if it is unknown which ones.
       let ownsHost =
@@ -93,8 +94,12 @@ struct ElementCatalog {
   /// Returns whether a load balancer can fail. Cloud, DNS and node-local ones are assumed not to,
   /// unless they have a failure domain or a failure rate.
   static func canFail(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool {
-    balancer.kind.isSelfHosted || !balancer.domains.isEmpty
-      || assumptions?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
+    balancer.kind.isSelfHosted || !balancer.domains.isEmpty || hasFailureRate(balancer, assumptions)
+  }
+
+  private static func hasFailureRate(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool
+  {
+    assumptions?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
   }
 
   private mutating func add(_ failureClass: FailureClass, _ name: String) -> Int {

@@ -16,6 +16,7 @@ final class SystemModel {
   let cluster: Cluster
   let inventory: ElementCatalog
   let clientPath: ClientPath
+  private(set) lazy var entryPoint = EntryPoint(of: cluster, path: clientPath)
   /// The kubelets' path to the API servers.
   let kubeletClientPath: ClientPath
   /// The healthy API servers that each load balancer routes to.
@@ -28,6 +29,8 @@ final class SystemModel {
   var unknownMachinesReasons = ServiceMap<String>()
   /// True when every known load balancer is lost, if the list may be incomplete.
   var knownBalancersLost = Formula.never
+  /// True when an API server stops on a node that may hold the VIP, if it is unknown whether the VIP leaves.
+  var vipMayStay = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
   private(set) var nodesDown: [Formula] = []
@@ -191,7 +194,7 @@ final class SystemModel {
 
   private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
-    guard let event = inventory.balancers[index] else { return .never }
+    guard let event = inventory.balancers[index] else { return down(balancer.domains) }
     if cannotHoldVIP(index) { return .always }
     let suspect =
       balancer.kind.isSelfHosted
@@ -259,19 +262,24 @@ final class SystemModel {
     return order.filter { isWanted[$0] }
   }
 
-  /// Removes the failures of processes whose machines are down too. A VIP leaves a failed machine
-  /// regardless of the state of its proxy, its API server or its etcd member.
-  func droppingMaskedProxyFailures(_ failed: Set<Int>) -> Set<Int> {
-    guard failed.count > 1, !cluster.balancers.isEmpty else { return failed }
+  /// The events of processes that do not count while their machines are down, each with that condition.
+  /// A VIP leaves a failed machine regardless of the state of its proxy, its API server or its etcd member.
+  var maskedProcesses: [(event: Int, hostDown: Formula)] {
     var processes = Array(zip(inventory.balancers, balancerHostsDown))
-    if cluster.balancers.contains(where: cluster.isBareVIP) {
+    if isVIPReleaseUnknown || cluster.balancers.contains(where: cluster.isBareVIP) {
       processes += zip(inventory.apiServers, cluster.apiServers).map { ($0, down(node: $1.node)) }
       processes += zip(inventory.members[0], cluster.etcd.members).map { ($0, down(node: $1.node)) }
     }
-    processes.removeAll { $0.0.map(failed.contains) != true }
+    return processes.compactMap { event, hostDown in event.map { ($0, hostDown) } }
+  }
+
+  /// Removes the failures of processes whose machines are down too.
+  func droppingMaskedProxyFailures(_ failed: Set<Int>) -> Set<Int> {
+    guard failed.count > 1, !cluster.balancers.isEmpty else { return failed }
+    let processes = maskedProcesses.filter { failed.contains($0.event) }
     guard !processes.isEmpty else { return failed }
     let states = formulas.states(failed: failed)
-    return failed.subtracting(processes.filter { states.holds($0.1) }.compactMap(\.0))
+    return failed.subtracting(processes.filter { states.holds($0.hostDown) }.map(\.event))
   }
 
   /// Returns the elements of a class that can still fail, or `nil` if there are none.
@@ -304,6 +312,18 @@ final class SystemModel {
   /// The reason why a service is unknown while `knownBalancersLost` holds.
   static let balancersLostReason =
     "no known load balancer routes to an API server, but others may exist"
+
+  /// Whether a node may keep the VIP after its API server has stopped.
+  var isVIPReleaseUnknown: Bool { vipMayStay != .never }
+
+  /// The reason why a service is unknown while `vipMayStay` holds.
+  static let vipMayStayReason =
+    "the input does not show whether the VIP leaves a node whose API server has stopped"
+
+  /// The conditions under which it is unknown whether clients reach the API, each with its reason.
+  var clientPathDoubts: [(when: Formula, reason: String)] {
+    [(vipMayStay, Self.vipMayStayReason), (knownBalancersLost, Self.balancersLostReason)]
+  }
 
   /// Returns the conditions under which a service of unknown status is certain to be down: etcd has
   /// lost quorum, or the service is the whole control plane and another service is down.

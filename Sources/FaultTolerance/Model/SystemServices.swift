@@ -22,6 +22,7 @@ extension SystemModel {
       knownBalancersLost = unreachableCondition(.balancers(known))
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
+    vipMayStay = formulas.any(of: serversThatMayKeepVIP.map { stopsOnRunningNode($0) })
     let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? endpointDown
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
@@ -80,7 +81,7 @@ extension SystemModel {
     let holds = balancers.compactMap { index in
       cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
     }
-    return balancers.compactMap(strandedKubeVIP)
+    return balancers.compactMap(keptVIP)
       + holds.compactMap { own in
         guard !cannotHoldVIP(own.index) else { return nil }
         let balancer = cluster.balancers[own.index]
@@ -107,10 +108,7 @@ extension SystemModel {
   private func strandedBareVIP(
     _ own: (index: Int, vrrpHold: VRRPHold), among holds: [(index: Int, vrrpHold: VRRPHold)]
   ) -> Formula? {
-    let balancer = cluster.balancers[own.index]
-    let isBlind = balancer.vrrp.allSatisfy {
-      $0.ignoresAPIServer && (balancer.bypassedListener != nil || !$0.tracksNonScripts)
-    }
+    let isBlind = cluster.balancers[own.index].vrrpIgnoresAPIServer
     guard isBlind || own.vrrpHold.onProxyFailure != .givesUp, let server = backends[own.index].first
     else { return nil }
     let rivals = holds.filter { other in
@@ -128,15 +126,32 @@ extension SystemModel {
     return formulas.all(of: lost + [stopsOnRunningNode(server)])
   }
 
-  /// Returns the condition under which a kube-vip keeps the VIP without its API server, because it
-  /// renews its lease through the others. Any instance may be the holder, unless it is already down.
-  private func strandedKubeVIP(_ index: Int) -> Formula? {
-    guard let fact = cluster.balancers[index].kubeVIP, fact.leaseServer?.value == .service,
-      fact.forwardsToOtherNodes.value == false, fact.usesBGP.value == false,
-      cluster.isBareVIP(cluster.balancers[index]), let server = backends[index].first,
-      serversDown[server] != .always
+  /// Returns the condition under which kube-vip or Talos keeps the VIP without its API server. Any
+  /// instance may be the holder, unless it is already down.
+  private func keptVIP(_ index: Int) -> Formula? {
+    let balancer = cluster.balancers[index]
+    guard cluster.isBareVIP(balancer), case .kept(let cause) = cluster.vipRelease(of: balancer),
+      let server = backends[index].first, serversDown[server] != .always
     else { return nil }
-    return stopsOnRunningNode(server)
+    // Talos renews its lease through the local etcd member, so the VIP leaves if that stops.
+    return cause.value == .talosLease
+      ? failed(inventory.apiServers[server]) : stopsOnRunningNode(server)
+  }
+
+  /// The working API servers whose nodes may hold a VIP without a proxy, and are not known to release it.
+  private var serversThatMayKeepVIP: [Int] {
+    guard cluster.apiServers.count > 1, !cluster.balancers.isEmpty else { return [] }
+    let servers = entryPoint.addressHolders.flatMap { holder -> [Int] in
+      let release = cluster.vipRelease(of: holder)
+      if cluster.isBareVIP(holder) {
+        return release == .unknown ? cluster.apiServers(reachedThrough: holder) : []
+      }
+      let mayBeBare =
+        holder.kind == .kubeVIP || holder.kind == .keepalived && entryPoint.isUncounted
+      return mayBeBare && holder.node == nil && release != .released
+        ? Array(cluster.apiServers.indices) : []
+    }
+    return servers.uniqued.filter { serversDown[$0] != .always }
   }
 
   /// Returns the condition that an API server stops serving for another reason than the loss of its node.

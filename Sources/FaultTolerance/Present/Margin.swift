@@ -39,11 +39,7 @@ extension Assessment {
     {
       return 0
     }
-    guard model.knownBalancersLost != .never, let events = model.elementClass(failureClass)?.events
-    else { return guaranteed }
-    let diagram = try? DecisionDiagram(
-      model.formulas, root: model.knownBalancersLost, order: model.inOrder(events))
-    return diagram.map { min(guaranteed, ($0.smallestCut() ?? .max) - 1) }
+    return knownBalancersTolerance(against: failureClass).map { min(guaranteed, $0) }
   }
 
   /// Returns the other machines whose kubelets have no API server after these failures.

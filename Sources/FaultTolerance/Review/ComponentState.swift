@@ -62,7 +62,7 @@ extension Assessment {
         minimum: component == .etcdMember ? total / 2 + 1 : 1)
     }
     if let fault = scenario.fault(of: component) { return state(.down(fault), canFailOver: false) }
-    if component == .loadBalancer, cluster.stated.balancersStatedAt == nil {
+    if component == .loadBalancer, !entryPoint.isComplete {
       let spare = working.foundBalancerTolerance ?? 0
       return state(spare > 0 ? .amongFound(spare) : .unknown)
     }
@@ -75,8 +75,9 @@ extension Assessment {
     guard isKnown, rows.allSatisfy({ $0.reason == nil }) else { return state(.unknown) }
     let limits = figures.filter { $0.weakestCut != nil }.map(\.guaranteed)
     let spare = limits.reduce(isBlocked ? max(0, up - 1) : up, min)
+    let mayKeepVIP = component == .apiServer && spare > 0 && working.model.isVIPReleaseUnknown
     return state(
-      rows.contains(where: \.isUpperBound) ? .atMost(spare) : .exact(spare),
+      mayKeepVIP || rows.contains(where: \.isUpperBound) ? .atMost(spare) : .exact(spare),
       canFailOver: spare > 0 || up > 1 && figures.allSatisfy { $0.bestCase > 0 })
   }
 }

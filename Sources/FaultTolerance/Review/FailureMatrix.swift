@@ -80,7 +80,7 @@ package struct FailureMatrix {
     groups = ReviewGroup.machines(of: assessment.cluster, without: assessment.gone)
     let balancers = assessment.elements(of: .loadBalancer)
     self.balancers =
-      assessment.cluster.stated.balancersStatedAt == nil || balancers.isEmpty
+      !assessment.entryPoint.isComplete || balancers.isEmpty
       ? nil : ReviewGroup(kind: .balancer, elements: balancers)
     isTakeoverKnown = [Component.controllerManager, .scheduler].contains {
       assessment.takeover(of: $0).latestSeconds != nil
@@ -135,7 +135,9 @@ package struct FailureMatrix {
       return
     }
     // Add a row for any machine first, then rows for each kind that tolerates more.
-    let survived = assessment.figures(of: .controlPlane, among: all.elements)?.guaranteed ?? 0
+    let survived = min(
+      assessment.figures(of: .controlPlane, among: all.elements)?.guaranteed ?? 0,
+      assessment.knownBalancersTolerance(against: .machine) ?? 0)
     if survived > 0 { addCount(survived, of: all, movesLeader: true) }
     for group in groups {
       addCounts(of: group, movesLeader: group.kind == .controlPlaneNode, beyond: survived)
@@ -166,11 +168,10 @@ package struct FailureMatrix {
   }
 
   private mutating func addCount(_ count: Int, of group: ReviewGroup, movesLeader: Bool) {
-    let vips = Set(cluster.balancers.map { $0.vip?.value })
     rows.append(
       row(
         .any(count, of: group), movesLeader: movesLeader,
-        movesVIP: group.kind == .balancer && vips.count == 1 && vips.first != .some(nil),
+        movesVIP: group.kind == .balancer && assessment.entryPoint.kind == .sharedAddress,
         left: left(after: count, of: group)
       ) { MatrixOutcome(assessment.figures(of: $0, among: group.elements), after: count) })
   }

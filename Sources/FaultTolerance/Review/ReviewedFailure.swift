@@ -67,9 +67,10 @@ extension Assessment {
     -> [ReviewedFailure]
   {
     let row = tolerance(of: .controlPlane, against: failureClass)
-    if let count = row?.figures?.guaranteed, count > 0, row?.isUpperBound == false {
-      return [.any(count, kind)]
-    }
+    // The tolerance counts on load balancers that may not exist.
+    let count = min(
+      row?.figures?.guaranteed ?? 0, knownBalancersTolerance(against: failureClass) ?? 0)
+    if count > 0, row?.isUpperBound == false { return [.any(count, kind)] }
     let elements = elements(of: failureClass).filter { !enclosingDomains.contains($0) }
     let effects = elements.map { effect(of: .each([$0]))?.outcomes }
     let groups = effects.uniqued.map { effect in
@@ -86,8 +87,7 @@ extension Assessment {
 
   private var multipleFailures: [ReviewedFailure] {
     // Load balancers on the control-plane nodes fail with those.
-    let hasDedicated =
-      cluster.stated.balancersStatedAt != nil && cluster.balancers.contains { $0.node == nil }
+    let hasDedicated = entryPoint.isComplete && entryPoint.balancers.contains { $0.node == nil }
     let kinds: [ReviewGroup.Kind] = [.controlPlaneNode, .etcdMachine]
     return (kinds + (hasDedicated ? [.balancer] : [])).compactMap { kind in
       guard let figures = figures(of: .controlPlane, among: elements(ofKind: kind)),

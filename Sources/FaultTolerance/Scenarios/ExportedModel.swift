@@ -61,9 +61,7 @@ package struct ExportedModel {
       cluster.etcd.isComplete
       ? zip(cluster.etcd.members, model.membersDown[0]).filter { !$0.0.isLearner }.map(\.1.position)
       : []
-    masks = zip(model.inventory.balancers, model.balancerHostsDown).compactMap { event, host in
-      event.map { ($0, host.position) }
-    }
+    masks = model.maskedProcesses.map { ($0.event, $0.hostDown.position) }
     formulas = model.formulas.exported
     worstCase = Self.worstCase(of: model, reason: assessment.unknownMachinesReason)
   }
@@ -118,9 +116,14 @@ extension SystemModel {
   fileprivate func status(_ service: Service) -> ExportedModel.Status {
     let down = downCondition(of: service).position
     if case .when? = failing[service] {
-      let unknown = formulas.all(of: [knownBalancersLost, needsClientPath(service)])
+      let doubts = clientPathDoubts.filter { $0.when != .never }
+      let unknown = formulas.all(of: [
+        formulas.any(of: doubts.map(\.when)), needsClientPath(service),
+      ])
+      let reasons = doubts.isEmpty ? [Self.balancersLostReason] : doubts.map(\.reason)
       return .init(
-        service: service, down: down, unknown: unknown.position, reason: Self.balancersLostReason)
+        service: service, down: down, unknown: unknown.position,
+        reason: reasons.joined(separator: ", or "))
     }
     return .init(
       service: service, down: down, unknown: Formula.always.position,

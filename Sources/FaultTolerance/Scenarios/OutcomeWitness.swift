@@ -131,10 +131,7 @@ extension ScenarioState {
         if firstWorkingRoute(through: path) == nil {
           return "no node that can hold the VIP has a working API server"
         }
-        return cluster.balancers[balancers[0]].kubeVIP == nil
-          ? "keepalived keeps the VIP on a node whose API server is down"
-          : "if that node holds the VIP, kube-vip keeps it, because it renews its lease through "
-            + "another API server; set KUBERNETES_SERVICE_HOST to 127.0.0.1"
+        return keptVIPExplanation(balancers)
       }
       if firstWorkingRoute(through: path) != nil, let stranded = balancerWithStrandedVIP(balancers)
       {
@@ -152,6 +149,25 @@ extension ScenarioState {
       return isChecked
         ? "the health checks on \(list) mark every API server down"
         : "no backend of \(list) is serving"
+    }
+  }
+
+  private func keptVIPExplanation(_ balancers: [Int]) -> String {
+    let cause = balancers.firstResult { index -> VIPRelease.Cause? in
+      if case .kept(let cause) = cluster.vipRelease(of: cluster.balancers[index]) {
+        cause.value
+      } else {
+        nil
+      }
+    }
+    return switch cause {
+    case .leaseThroughService:
+      "if that node holds the VIP, kube-vip keeps it, because it renews its lease through "
+        + "another API server; set KUBERNETES_SERVICE_HOST to the node's own address"
+    case .uncheckedRoute:
+      "kube-vip keeps announcing the VIP from that node, so the connections that are routed there fail"
+    case .talosLease: "if that node holds the VIP, Talos keeps it while the API server's pod exists"
+    case nil: "keepalived keeps the VIP on a node whose API server is down"
     }
   }
 

@@ -21,10 +21,11 @@ struct ScenarioState {
 
   func status(of service: Service) -> ServiceStatus {
     let status = model.status(of: service, in: states)
-    guard status == .works, states.holds(model.knownBalancersLost), needsClientPath(service) else {
-      return status
-    }
-    return .unknown(SystemModel.balancersLostReason)
+    guard status == .works,
+      let doubt = model.clientPathDoubts.first(where: { states.holds($0.when) }),
+      needsClientPath(service)
+    else { return status }
+    return .unknown(doubt.reason)
   }
 
   /// Returns whether a service depends on the clients' path to the API.

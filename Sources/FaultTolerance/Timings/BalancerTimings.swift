@@ -4,11 +4,8 @@ internal import Syntax
 extension Assessment {
   /// The health checks of the backends that get traffic; an entry is `nil` if its check is unknown.
   var backendChecks: [HealthCheck?] {
-    failoverBalancers.filter {
-      ![.kubeVIP, .keepalived].contains($0.kind) && !cluster.isTalosVIP($0)
-        || !$0.listedBackends.isEmpty
-    }
-    .flatMap { balancer -> [HealthCheck?] in
+    failoverBalancers.filter { $0.kind != .kubeVIP || !$0.listedBackends.isEmpty }.flatMap {
+      balancer -> [HealthCheck?] in
       let backends = balancer.listedBackends.filter { !$0.fact.isDisabled }
       return backends.isEmpty ? [balancer.check] : backends.map(balancer.check)
     }
@@ -27,11 +24,7 @@ extension Assessment {
   }
 
   /// The load balancers that can hold the clients' VIP; empty unless it can move.
-  var vipHolders: [LoadBalancer] {
-    let holders = model.clientPath.knownBalancers(in: cluster).map { cluster.balancers[$0] }
-      .filter { $0.vip != nil && $0.kind.isSelfHosted }
-    return Set(holders.map(\.machineName)).count > 1 || holders.count > 1 ? holders : []
-  }
+  var vipHolders: [LoadBalancer] { entryPoint.addressHolders }
 
   /// Whether Talos itself moves the VIP.
   var hasTalosVIP: Bool { vipHolders.first.map(cluster.isTalosVIP) == true }
@@ -51,6 +44,8 @@ extension Assessment {
       return Takeover(
         earliestSeconds: 40, latestSeconds: timing(.etcdElection).latestSeconds.map { $0 + 60 })
     }
+    // The time depends on the backups' priorities, which one keepalived config does not show.
+    if vipHolders.count == 1, vipHolders[0].kubeVIP == nil { return .unknown }
     // A machine without a config of its own is assumed to be like the others.
     return .covering(
       vipInstances.map(\.masterDownTime) + vipHolders.compactMap(\.kubeVIP).map(\.takeover))

@@ -116,15 +116,18 @@ extension Assessment {
   }
 
   private var vipEvents: [TimelineEvent] {
-    let holders = vipHolders.map { holder in
-      let host =
-        holder.node.map { Element(.node, cluster.nodes[$0].name) }
-        ?? Element(.machine, holder.machineName)
-      return (host: host, process: Element(.loadBalancer, holder.name))
-    }
-    let ownServers = vipHolders.filter(cluster.isBareVIP)
-      .flatMap(cluster.apiServers(reachedThrough:))
-      .map { Element(.apiServer, cluster.apiServers[$0].name) }
+    let isOnAnyNode = entryPoint.mayBeOnAnyNode
+    let nodes = isOnAnyNode ? cluster.apiServers.compactMap(\.node) : []
+    let hosts =
+      nodes.map { Element(.node, cluster.nodes[$0].name) }
+      + vipHolders.map { Element($0.node == nil ? .machine : .node, cluster.machine(of: $0)) }
+    let servers =
+      isOnAnyNode
+      ? Array(cluster.apiServers.indices)
+      : vipHolders.filter(cluster.isBareVIP).flatMap(cluster.apiServers(reachedThrough:))
+    let processes =
+      vipHolders.map { Element(.loadBalancer, $0.name) }
+      + servers.map { Element(.apiServer, cluster.apiServers[$0].name) }
     let (adverts, leases) = (
       vipInstances.map(\.advertInterval), vipHolders.compactMap(\.kubeVIP?.lease)
     )
@@ -141,7 +144,7 @@ extension Assessment {
       vipInstances.isEmpty
       ? setting : ("the track script's interval and fall, and " + setting.text, false)
     var afterHost = event(
-      .vipMoves, vipFailover, setting, orElse: reason, triggers(holders.map(\.host)))
+      .vipMoves, vipFailover, setting, orElse: reason, triggers(hosts))
     afterHost.needsBalancerConfig = afterHost.time == .unknown
     return [
       afterHost,
@@ -149,7 +152,7 @@ extension Assessment {
         .vipMoves, vipFailoverAfterProxy, script,
         orElse: afterHost.needsBalancerConfig
           ? reason : "it needs a `track_script` with a known `interval` and `fall`",
-        (holders.map(\.process) + ownServers).map { ($0, holders.map(\.host)) }),
+        processes.map { ($0, hosts) }),
     ]
   }
 

@@ -29,7 +29,7 @@ struct EndpointChange {
       case (nil, .some): from.apiServers.count == 1
       case (_, nil):
         // A plan omits an endpoint that is the address of one machine.
-        matching.isPlanned && (from.endpointNode != nil || !from.endpointBalancers.isEmpty)
+        matching.isPlanned && (from.endpointNode != nil || !from.balancersNamedByEndpoint.isEmpty)
           || from.isKubeadmWithoutEndpoint && to.apiServers.count > 1
       }
     guard isNeeded || to.stated.isEndpointShared else { return nil }

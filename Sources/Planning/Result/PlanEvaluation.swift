@@ -165,7 +165,9 @@ struct PlanEvaluation {
 
 extension Cluster {
   /// Whether the endpoint is the address of one machine.
-  fileprivate var hasMachineEndpoint: Bool { endpointNode != nil || !endpointBalancers.isEmpty }
+  fileprivate var hasMachineEndpoint: Bool {
+    endpointNode != nil || !balancersNamedByEndpoint.isEmpty
+  }
 }
 
 extension PlanRequest {

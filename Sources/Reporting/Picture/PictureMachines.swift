@@ -68,7 +68,7 @@ struct PictureMachines {
     }
     var programs: [LoadBalancer.Program: Int] = [:]
     for (index, balancer) in cluster.balancers.enumerated() {
-      guard balancer.kind.isSelfHosted || !balancer.domains.isEmpty else {
+      guard !balancer.spansItsDomains else {
         unplacedBalancers.append(balancer)
         continue
       }

@@ -98,9 +98,12 @@ struct Evidence {
       assumed.append(.externalEndpoint(node: cluster.nodes[node].name))
     }
     guard let gap = working.missingClientAccessFact else { return }
-    guard !working.coversClientAccess else { return assumed.append(.clientAccess(gap)) }
+    guard !working.coversClientAccess else {
+      return assumed.append(working.assumedSharedAddress ?? .clientAccess(gap))
+    }
+    guard !working.entryPoint.isUncounted else { return unknown.append(.balancerRedundancy) }
     let found = cluster.balancers.count { $0.kind != .nodeLocal }
-    let hasNone = found == 0 && cluster.stated.balancersStatedAt != nil
+    let hasNone = found == 0 && working.entryPoint.isComplete
     unknown.append(hasNone ? .endpoint : .clientAccess(balancersFound: found))
   }
 

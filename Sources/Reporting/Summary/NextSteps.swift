@@ -151,7 +151,7 @@ struct NextSteps {
       return ask(.endpoint(Self.endpoint(at: address), isSeen: false))
     }
     let sharesNoVIP = evidence.assumed.contains {
-      if case .clientAccess(let gap) = $0 { gap.topic == .vip } else { false }
+      if case .sharedAddress = $0 { true } else { false }
     }
     // The question would come up as soon as the count is known.
     let isAhead =

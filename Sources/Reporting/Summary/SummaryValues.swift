@@ -18,6 +18,8 @@ package enum Unknown: Hashable, Sendable {
   case flags(release: String, covered: String)
   /// The path from clients to the API servers, of which some load balancers may have been found.
   case clientAccess(balancersFound: Int)
+  /// The input names a load balancer, but not its machines or their number.
+  case balancerRedundancy
   /// The address that clients use, given that there is no load balancer or VIP.
   case endpoint
   /// No machine has a failure domain.
@@ -38,7 +40,12 @@ package enum Unknown: Hashable, Sendable {
     }
   }
 
-  var isAboutClientAccess: Bool { if case .clientAccess = self { true } else { self == .endpoint } }
+  var isAboutClientAccess: Bool {
+    switch self {
+    case .clientAccess, .balancerRedundancy, .endpoint: true
+    default: false
+    }
+  }
 }
 
 /// A check that the inputs had no evidence for.

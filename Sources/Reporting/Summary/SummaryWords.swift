@@ -18,6 +18,7 @@ extension Unknown {
     case .clientAccess(let count):
       return "how clients reach the API (found \(Words.counted(count, "load balancer")), but there "
         + "may be more)"
+    case .balancerRedundancy: return "the load balancer's redundancy"
     case .endpoint: return "which machine clients use, since there is no load balancer or VIP"
     case .zones: return "zones"
     case .tolerance(let level, let names, let reason):

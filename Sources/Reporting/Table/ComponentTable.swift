@@ -34,11 +34,13 @@ struct ComponentTable {
   /// The sentences that say how to read the figures.
   let notes: [String]
   private let cluster: Cluster
+  private let entryPoint: EntryPoint
   private let errors: [Finding]
 
   init(_ assessment: Assessment, errors: [Finding] = []) {
     self.errors = errors
     self.cluster = assessment.cluster
+    entryPoint = assessment.entryPoint
     let cluster = assessment.cluster
     let events = assessment.timelineEvents
     /// The events are sorted, so the last one that a power loss causes is the bound.
@@ -118,6 +120,7 @@ struct ComponentTable {
     var instances = "\(state.total)"
     if case .amongFound = state.tolerance { instances += " found" }
     if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
+    if row.failureClass == .loadBalancer, entryPoint.isUncounted { instances = "unknown" }
     if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
     var figures: [ReviewGrid.Cell] =
       switch state.tolerance {

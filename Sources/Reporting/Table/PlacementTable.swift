@@ -12,7 +12,10 @@ struct PlacementTable {
 
   init(_ cluster: Cluster) {
     self.cluster = cluster
-    machines = PictureMachines(cluster).all.filter { !$0.tiers.isEmpty }
+    machines = PictureMachines(cluster).all.filter {
+      // A managed load balancer is not a machine.
+      !$0.tiers.isEmpty && $0.element.failureClass != .loadBalancer
+    }
   }
 
   /// The grid; `nil` if no machine has a failure domain.

@@ -78,6 +78,7 @@ struct ReviewCaveats {
       case .allEtcdEndpoints: gap.topic == .etcdEndpoints
       case .datastoreStaysUp: gap.topic == .datastore
       case .clientAccess(let own): own.message == gap.message
+      case .sharedAddress: gap == assessment.missingClientAccessFact
       default:
         gap.topic == nil
           && assessment.cluster.stated.guesses.contains(Located(assumption, gap.span))
@@ -88,7 +89,7 @@ struct ReviewCaveats {
         switch unknown {
         case .input(let own): own.message == gap.message
         case .nodeCount: gap.topic == .nodeCount
-        case .clientAccess, .endpoint: gap.topic == .clientAccess
+        case .clientAccess, .balancerRedundancy, .endpoint: gap.topic == .clientAccess
         case .tolerance(let level, _, let reason): gap.fact == level || reason == gap.message
         default: false
         }

@@ -122,11 +122,10 @@ enum ReviewFacts {
   }
 
   private static func kind(of balancer: LoadBalancer) -> String {
-    let isSure = !balancer.kind.isSelfHosted && balancer.domains.isEmpty
     switch balancer.kind {
     case .other: return ""
     case .nodeLocal where balancer.name == balancer.kind.rawValue: return ""
-    case .cloud where isSure, .dns where isSure:
+    case .cloud where balancer.spansItsDomains, .dns where balancer.spansItsDomains:
       return " (\(balancer.kind.rawValue), assumed to be up)"
     default: return " (\(balancer.kind.rawValue))"
     }

@@ -136,6 +136,7 @@ package enum Catalog {
     UnitSettingIgnored.self,
     UnusedSuppression.self,
     VersionSkew.self,
+    VIPIgnoresAPIServer.self,
     WebhookBlocksControlPlane.self,
     WebhookOutlastsLease.self,
     WorkersOnOneAPIServer.self,

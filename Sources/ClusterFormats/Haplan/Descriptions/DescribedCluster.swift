@@ -127,15 +127,13 @@ struct DescribedCluster {
     return machines.filter { $0.outOfService == nil }
   }
 
-  /// A proxy with a `host` and no VIP is one machine.
+  /// Adds the load balancer that one mapping describes as a machine.
   private mutating func addSingleBalancer() {
     let shared = description.balancer
-    guard lists[.balancers] == nil, let host = shared.host, shared.vip == nil,
-      [.haproxy, .nginx, .envoy].contains(shared.kind?.value)
-    else { return }
+    guard lists[.balancers] == nil, let host = shared.host else { return }
     lists[.balancers] = .init(
       role: .balancers, key: "host", span: host.span,
-      machines: [.init(address: host, span: host.span)])
+      machines: [.init(name: shared.name, address: host, span: host.span)])
   }
 
   /// Merges the lists of one role, which must have the same length.
@@ -257,10 +255,24 @@ struct DescribedCluster {
       + all.filter { $0.role == nil }
   }
 
+  /// The failure domains of one managed load balancer, which is in all that are listed for it.
+  var managedBalancerDomains: [FailureDomain] {
+    description.spreads.filter { $0.role == .balancers && !$0.isCounted }.map {
+      FailureDomain(level: $0.level, names: $0.names.map(\.value), span: $0.node.span)
+    }
+  }
+
   private mutating func applySpreads(to role: MachineEdit.List) {
     guard var machines = lists[role]?.machines, !machines.isEmpty,
       role != .members || topology?.value != .stacked
     else { return }
+    if role == .balancers, machines.count == 1, machines[0].domains.isEmpty,
+      machines[0].balancer.completed(by: description.balancer).kind?.value == .cloud
+    {
+      machines[0].domains = managedBalancerDomains
+      lists[role]?.machines = machines
+      return
+    }
     for spread in spreads(for: role) where !spread.names.isEmpty {
       let names = spread.names
       let known = Set(

@@ -174,7 +174,11 @@ struct Description {
     var addresses: [Located<String>] = []
     var vips: [Located<String>] = []
     /// The address that is called a host, and so may be the only machine.
-    var host: Located<String>?
+    var calledHost: Located<String>?
+    /// The value of a `name` key, unless it is an address.
+    var name: Located<String>?
+    /// The ports that are written as part of an address or a VIP, by host.
+    var ports: [String: Int] = [:]
     var backends: Located<[Located<String>]>?
     var port: Located<Int>?
     /// The value that says that the VIP is announced by BGP.
@@ -196,12 +200,38 @@ struct Description {
       vips.min { $0.value < $1.value } ?? (kind?.value == .kubeVIP ? address : nil)
     }
 
+    var usesKeepalived: Bool { kinds.contains { $0.value == .keepalived } }
+
+    /// The address of the one machine that the statements are about: a proxy's `host`, or an address
+    /// with a name. It is `nil` if the address may be one that several machines share.
+    var host: Located<String>? {
+      guard let own = calledHost ?? address, own.value != vip?.value else { return nil }
+      let isProxy = [.haproxy, .nginx, .envoy].contains(kind?.value)
+      if isProxy, calledHost != nil { return own }
+      guard let name, isProxy || [.other, nil].contains(kind?.value), vip != nil || !usesKeepalived
+      else { return nil }
+      let isOwn = IPAddress.parse(own.value) != nil || HostName.areEquivalent(name.value, own.value)
+      return isOwn ? own : nil
+    }
+
+    /// Records an address or a VIP, and returns its host.
+    @discardableResult
+    mutating func add(_ text: Located<String>, parsed url: EndpointURL, isVIP: Bool) -> Located<
+      String
+    > {
+      let host = Located(url.host, text.span)
+      if isVIP { vips.append(host) } else { addresses.append(host) }
+      if let port = text.value.writtenPort { ports[url.host] = port }
+      return host
+    }
+
     /// Returns these statements, with those of `outer` for each fact that they lack.
     func completed(by outer: Balancer) -> Balancer {
       Balancer(
         kinds: kinds.isEmpty ? outer.kinds : kinds,
         addresses: addresses.isEmpty ? outer.addresses : addresses,
-        vips: vips.isEmpty ? outer.vips : vips, host: host ?? outer.host,
+        vips: vips.isEmpty ? outer.vips : vips, calledHost: calledHost ?? outer.calledHost,
+        name: name ?? outer.name, ports: ports.merging(outer.ports) { own, _ in own },
         backends: backends ?? outer.backends, port: port ?? outer.port, bgp: bgp ?? outer.bgp)
     }
 
@@ -218,6 +248,16 @@ struct Description {
     let flag: Flag
     let style: FlagSet.Style
     let anchor: Span
+  }
+}
+
+extension String {
+  /// The port of an address or a URL, unless it is only a default.
+  var writtenPort: Int? {
+    guard let port = EndpointURL.parse(self)?.port, !EndpointURL.isBareHost(self) else {
+      return nil
+    }
+    return hasSuffix(":\(port)") || hasSubstring(":\(port)/") ? port : nil
   }
 }
 

@@ -58,7 +58,7 @@ extension DescriptionReader {
     {
       return readHostList(entry, own, scope)
     }
-    return readAddress(text.withoutCredentials, own, scope)
+    return readAddress(text.withoutCredentials, own, scope) || readBalancerName(text, own, scope)
       || (scope.role == .members && HostReference(text).host != nil
         || scope.role == .balancers && entry.key.text.inLowercase.hasSuffix("host")
           && KeyTerms(text.value) == nil)
@@ -156,13 +156,12 @@ extension DescriptionReader {
       !url.host.hasSubstring("@"), scope.role != .members, scope.terms.subject != .worker
     else { return false }
     readBalancerKinds(own, at: text.span, scope)
-    let host = Located(url.host, text.span)
     result.networks += [IPNetwork(text.value)].compactMap(\.self)
     if scope.terms.has(.vip) {
-      result.balancer.vips.append(host)
+      result.balancer.add(text, parsed: url, isVIP: true)
     } else if scope.role == .balancers, !own.has(.endpoint) {
-      result.balancer.addresses.append(host)
-      if own.has(.machines), !url.isNamed { result.balancer.host = host }
+      let host = result.balancer.add(text, parsed: url, isVIP: false)
+      if own.has(.machines), !url.isNamed { result.balancer.calledHost = host }
     } else if scope.terms.has(.endpoint) || scope.terms.subject == .component(.apiServer) {
       result.endpoints.append(text)
     } else {
@@ -187,6 +186,16 @@ extension DescriptionReader {
     return true
   }
 
+  private mutating func readBalancerName(_ text: Located<String>, _ own: KeyTerms, _ scope: Scope)
+    -> Bool
+  {
+    guard scope.role == .balancers, own.terms == [.name], !scope.terms.has(.vip) else {
+      return false
+    }
+    result.balancer.name = text.withoutCredentials
+    return true
+  }
+
   /// Reads the kinds that a key names, as `haproxy_hosts` does.
   mutating func readBalancerKinds(_ own: KeyTerms, at span: Span, _ scope: Scope) {
     guard scope.role == .balancers else { return }
@@ -207,7 +216,27 @@ extension DescriptionReader {
       // The rest is a model or a tier, as in `azure-standard`. A host name has a digit or a dot.
       ?? (text.value.contains { $0.isNumber || $0 == "." }
         ? [] : KeyTerms.words(of: text.value).flatMap { KeyTerms($0)?.balancerKinds ?? [] })
-    return kinds.map { Located($0, text.span) }
+    return kinds.map { kind in
+      Located(kind == .cloud && !namesManagedService(text.value) ? .other : kind, text.span)
+    }
+  }
+
+  /// The words that may accompany a cloud or its product in the name of a managed load balancer.
+  private static let serviceWords = Set(
+    """
+    amazon google microsoft oracle oci ibm alibaba hetzner digitalocean ovh scaleway openstack elastic \
+    load balancer balancing loadbalancer lb network application classic gateway standard basic \
+    premium tcp l layer passthrough internal external public private regional global zonal zone \
+    redundant cross multi az ha provider service fully native by the with
+    """.split(separator: " ").map(String.init))
+
+  /// Returns whether every word of a value belongs to the name of a managed service. In `customer-managed`
+  /// or `aws-vm`, one does not.
+  private static func namesManagedService(_ text: String) -> Bool {
+    KeyTerms.words(of: text).allSatisfy { word in
+      serviceWords.contains(word.inLowercase)
+        || KeyTerms(word)?.hasOnly(.balancer(.cloud), .layout) == true
+    }
   }
 
   /// Returns a list of hosts, or `nil` for anything else, such as `backends: [masters]`.

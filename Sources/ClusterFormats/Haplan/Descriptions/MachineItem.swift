@@ -177,7 +177,7 @@ struct MachineItem {
     } else if own.has(.vip), let text = value.located,
       let url = EndpointURL.parse(text.value.withoutCredentials)
     {
-      machine.balancer.vips.append(Located(url.host, text.span))
+      machine.balancer.add(text, parsed: url, isVIP: true)
     } else if own.has(.backends) {
       machine.balancer.backends = DescriptionReader.backends(in: value)
     } else if own.hasOnly(.role, .layout, .machines), own.has(.role) || own.has(.layout) {

@@ -10,9 +10,12 @@ extension ClusterFragment {
   }
 
   /// Adds a VIP holder for every control-plane node, even if the nodes or the VIP are not known yet.
-  mutating func addHolders(of vip: Located<String>?, _ kind: LoadBalancer.Kind, at place: Span) {
+  mutating func addHolders(
+    of vip: Located<String>?, _ kind: LoadBalancer.Kind, release: VIPRelease? = nil, at place: Span
+  ) {
     var fact = LoadBalancerFact(kind, kind.rawValue, at: place)
     fact.vip = vip
+    fact.installedVIPRelease = release
     fact.placement = .controlPlane(at: place)
     balancers.append(fact)
     if nodesStatedAt != nil { stated.balancersStatedAt = place }

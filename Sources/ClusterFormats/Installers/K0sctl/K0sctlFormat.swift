@@ -278,6 +278,7 @@ struct K0sctlReader {
     let isBare =
       IPAddress.parse(external.value) != nil || HostPort.parse(external.value)?.port == nil
     part.endpoint = isBare ? external.withPort(apiPort) : external
+    if !part.hasNode(at: external) { part.stated.externalBalancer = external.span }
     return true
   }
 

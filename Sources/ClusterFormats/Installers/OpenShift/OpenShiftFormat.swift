@@ -142,13 +142,17 @@ struct InstallConfigReader {
 
   private mutating func addVIP(of platform: DataNode, kind: DataNode) {
     // The file does not describe a user-managed load balancer.
-    if platform["loadBalancer"]?["type"]?.text == "UserManaged" { return }
+    if let type = platform["loadBalancer"]?["type"], type.text == "UserManaged" {
+      part.stated.externalBalancer = type.span
+      return
+    }
     let list = platform["apiVIPs"]
     let first = list?.kind == .sequence ? list?.item(0) : list
     let vip = facts.fact(first ?? platform["apiVIP"] ?? platform["api_vip"], "apiVIPs")
     // On OpenStack, the installer picks an address from the machine network.
     guard vip != nil || ["openstack", "powervc"].contains(kind.text) else { return }
-    part.addHolders(of: vip, .keepalived, at: vip?.span ?? kind.span)
+    // keepalived probes the API through the node's own HAProxy (machine-config-operator, on-prem templates).
+    part.addHolders(of: vip, .keepalived, release: .released, at: vip?.span ?? kind.span)
   }
 
   private mutating func readWorkers() {

@@ -37,6 +37,11 @@ package enum KubeVIPCommandFormat: Format {
     settings.forwardsToOtherNodes = .defaulted(
       has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
     settings.usesBGP = .defaulted(has("--bgp"))
+    settings.usesRoutingTable = .defaulted(has("--table"))
+    settings.checksAPIServer = .defaulted(
+      words.value(of: "--controlPlaneHealthCheckAddress") != nil)
+    // Without --inCluster, the manifest mounts admin.conf and maps `kubernetes` to 127.0.0.1.
+    settings.leaseServer = Located(has("--inCluster") ? .service : .ownNode, place)
     fact.kubeVIP = settings
     if words[index + 1].value == "daemonset" {
       fact.placement =

@@ -6,6 +6,8 @@ struct KubeVIPLease {
   /// The only release that uses the server in admin.conf instead of the `kubernetes` host alias.
   private static let versionIgnoringHostAlias = KubernetesVersion(major: 1, minor: 2, patch: 2)
   private static let mountPaths = ["/etc/kubernetes/admin.conf", "/etc/kubernetes"]
+  /// The pod's fields that identify its node. kube-vip uses the host's network.
+  private static let ownNodeFields = ["status.hostIP", "status.podIP", "spec.nodeName"]
 
   let container: DataNode
   /// The pod's `spec`.
@@ -17,9 +19,14 @@ struct KubeVIPLease {
   var server: Located<KubeVIPFact.LeaseServer>? {
     guard let mount = kubeconfigMount else {
       let name = "KUBERNETES_SERVICE_HOST"
-      let isSet = container["env"]?.children.contains { $0["name"]?.text == name } == true
+      let entry = container["env"]?.children.last { $0["name"]?.text == name }
+      if let field = entry?["valueFrom"]?["fieldRef"]?.located("fieldPath"),
+        Self.ownNodeFields.contains(field.value)
+      {
+        return Located(.ownNode, field.span)
+      }
       // A static pod has no service account, and a partial manifest may omit its kubeconfig.
-      guard !isSet, container["envFrom"] == nil, container["volumeMounts"] == nil,
+      guard entry == nil, container["envFrom"] == nil, container["volumeMounts"] == nil,
         let account = pod["serviceAccountName"]
       else { return setting(name) }
       return Located(.service, account.valueSpan)

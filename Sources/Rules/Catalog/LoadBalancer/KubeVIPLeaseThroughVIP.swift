@@ -38,7 +38,7 @@ struct KubeVIPLeaseThroughVIP: Rule {
         violation.label = "v1.2.2 uses the server in admin.conf"
         violation.help =
           "upgrade kube-vip to v1.2.3, or set kubernetes_addr to the node's own API server"
-      case .service:
+      case .service, .ownNode:
         return nil
       case .address(_, "hostAliases"):
         violation.label = "the VIP"

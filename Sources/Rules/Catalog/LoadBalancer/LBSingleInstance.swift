@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LBSingleInstance: Rule {
@@ -44,15 +45,15 @@ struct LBSingleInstance: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard cluster.stated.balancersStatedAt != nil, cluster.endpointNode == nil,
-      cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete
+    let entry = view.assessment.entryPoint
+    // Other rules report an endpoint that bypasses a load balancer.
+    guard entry.kind == .oneMachine, entry.isComplete, let balancer = entry.balancers.first,
+      cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete,
+      cluster.bypassedBalancers.isEmpty,
+      entry.balancers.allSatisfy({ $0.machineName == balancer.machineName }),
+      // Kubelets with a proxy of their own do not depend on it.
+      !cluster.balancers.contains(where: { $0.kind == .nodeLocal })
     else { return [] }
-    let balancers = clientFacingBalancers(cluster)
-    guard let balancer = balancers.first, balancer.kind.isSelfHosted,
-      balancers.dropFirst().allSatisfy({ balancer.program != nil && $0.program == balancer.program }
-      )
-    else { return [] }
-    if balancer.kind == .kubeVIP, balancer.node == nil, cluster.apiServers.count >= 2 { return [] }
     var violation = Violation(
       balancer.isUnnamed && balancer.node == nil
         ? "there is only one load balancer, so it is a single point of failure"
@@ -77,15 +78,5 @@ struct LBSingleInstance: Rule {
     // kind creates its load balancer automatically.
     violation.concernsDefaultValue = cluster.formats.contains(.kind)
     return [violation]
-  }
-
-  /// Returns the load balancers that clients depend on: those that hold the endpoint's VIP if there
-  /// are several VIPs, or else all of them.
-  private func clientFacingBalancers(_ cluster: Cluster) -> [LoadBalancer] {
-    let addresses = Set(cluster.balancers.compactMap(\.vip?.value))
-    guard addresses.count > 1, let endpoint = cluster.endpoint else { return cluster.balancers }
-    let host = HostPort.parse(endpoint.value)?.host ?? endpoint.value
-    let named = cluster.balancers.filter { $0.vip?.value == host }
-    return named.isEmpty ? cluster.balancers : named
   }
 }

@@ -86,6 +86,7 @@ extension KubesprayReader {
       mapping.located("port").flatMap { resolvedValue($0, "loadbalancer_apiserver.port") }?.value
       ?? fact("kube_apiserver_port")?.value ?? String(StandardPort.apiServer)
     part.endpoint = host.withPort(port)
+    if !part.hasNode(at: address) { part.stated.externalBalancer = mapping.span }
     if host != address { part.stated.endpointAddress = address }
   }
 
@@ -105,10 +106,28 @@ extension KubesprayReader {
     election.renewDeadline = timings[1]
     election.retryPeriod = timings[2]
     election.usesBGP = .defaulted(usesBGP)
-    election.electsLeader = .defaulted(
-      flag(
-        "kube_vip_leader_election_enabled", default: flag("kube_vip_arp_enabled", default: false)))
+    election.electsLeader = .defaulted(kubeVIPElectsLeader())
     return election
+  }
+
+  private mutating func kubeVIPElectsLeader() -> Bool {
+    flag("kube_vip_leader_election_enabled", default: flag("kube_vip_arp_enabled", default: false))
+  }
+
+  /// Returns the behavior of the role's static pod, which uses the local API server
+  /// (roles/kubernetes/node/templates/manifests/kube-vip.manifest.j2).
+  private mutating func kubeVIPRelease(at place: Span, usesBGP: Bool) -> VIPRelease {
+    var settings = KubeVIPFact(span: clusterVariable("kube_vip_bgp_enabled")?.nameSpan ?? place)
+    settings.usesBGP = .defaulted(usesBGP)
+    settings.electsLeader = .defaulted(kubeVIPElectsLeader())
+    settings.leaseServer = Located(.ownNode, place)
+    settings.checksAPIServer = .defaulted(
+      clusterVariable("kube_vip_control_plane_health_check_address") != nil)
+    if flag("kube_vip_lb_enable", default: false), let method = fact("kube_vip_lb_fwdmethod") {
+      settings.forwardsToOtherNodes = .defaulted(
+        KubeVIPFact.forwardingMethods.contains(method.value.inLowercase))
+    }
+    return settings.vipRelease
   }
 
   /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
@@ -125,8 +144,10 @@ extension KubesprayReader {
       part.addVIP(address, heldBy: .kubeVIP, at: address.span)
       let usesBGP = flag("kube_vip_bgp_enabled", default: false)
       let election = kubeVIPElection(at: address.span, usesBGP: usesBGP)
+      let release = kubeVIPRelease(at: address.span, usesBGP: usesBGP)
       for index in part.balancers.indices {
         part.balancers[index].kubeVIP = election
+        part.balancers[index].installedVIPRelease = release
         part.balancers[index].usesBGP = usesBGP
         part.balancers[index].directPort =
           fact("kube_apiserver_port").map { Int($0.value) } ?? StandardPort.apiServer
