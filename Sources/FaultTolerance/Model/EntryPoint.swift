@@ -1,5 +1,5 @@
 package import ClusterModel
-internal import Syntax
+package import Syntax
 
 /// What clients connect to. The summary, the rules, the tables and the timings all ask this value.
 package struct EntryPoint: Sendable {
@@ -101,4 +101,14 @@ package struct EntryPoint: Sendable {
 extension Assessment {
   /// What clients connect to.
   package var entryPoint: EntryPoint { model.entryPoint }
+
+  /// The holders that keep the clients' VIP after their API server has stopped, each with the cause.
+  package var holdersKeepingVIP: [(holder: LoadBalancer, cause: Located<VIPRelease.Cause>)] {
+    // With one holder, the VIP has nowhere to go.
+    guard entryPoint.kind != .oneMachine else { return [] }
+    return entryPoint.balancers.compactMap { holder in
+      guard case .kept(let cause) = cluster.vipRelease(of: holder) else { return nil }
+      return (holder, cause)
+    }
+  }
 }

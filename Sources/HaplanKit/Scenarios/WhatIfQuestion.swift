@@ -122,6 +122,7 @@ package struct WhatIfQuestion: Sendable {
 
   /// Returns how many more nodes, load balancers and failure domains can be lost.
   private static func left(_ assessment: Assessment, _ failed: [Element]) -> [WhatIfReport.Left] {
+    guard assessment.afterFailing(failed)[.controlPlane]?.reason == nil else { return [] }
     let levels = assessment.cluster.levels.map(FailureClass.domain)
     return ([.node, .loadBalancer] + levels).compactMap { failureClass in
       let elements = assessment.elements(of: failureClass)

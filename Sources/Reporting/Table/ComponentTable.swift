@@ -79,8 +79,11 @@ struct ComponentTable {
         failureClass: failureClass, state: state, title: title,
         failover: state.canFailOver ? failover : nil)
     }
-    let worstCase =
-      "\"Needed\" is the worst case, because some components depend on particular instances of others."
+    let cause =
+      assessment.holdersKeepingVIP.isEmpty
+      ? "some components depend on particular instances of others"
+      : "the VIP stays on a node whose API server has stopped"
+    let worstCase = "\"Needed\" is the worst case, because \(cause)."
     notes =
       (working.gone.isEmpty ? [] : ["The figures are for the machines that are still up."])
       + (rows.contains(where: \.state.needsParticularInstances) ? [worstCase] : [])

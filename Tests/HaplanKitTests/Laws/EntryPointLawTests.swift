@@ -57,6 +57,38 @@ import Testing
     #expect(rows.contains { $0.contains("| assumed up |") } == design.isManaged)
   }
 
+  @Test(arguments: [
+    ("managed", true), ("AWS Network Load Balancer", true), ("azure-standard", true),
+    ("openstack-octavia", true), ("self-managed", false), ("not managed", false), ("aws-vm", false),
+  ])
+  func `a type is managed only if the whole value says so`(type: String, isManaged: Bool) throws {
+    let text = "masters: 3\netcd: stacked\nloadBalancer: {type: \(type), count: 1}\n"
+    let cluster = try #require(try LawCase(type, spec: text).cluster)
+    #expect(Assessment(cluster).entryPoint.kind == (isManaged ? .managed : .oneMachine))
+  }
+
+  @Test(arguments: [
+    "{type: nlb, zones: [a, b]}", "{type: nlb, count: 1, zones: [a, b]}",
+    "[{name: api, type: nlb, zones: [a, b]}]",
+  ])
+  func `a managed load balancer fails only with all of its zones`(balancer: String) throws {
+    let text = "masters: {zones: [c, d, e], count: 3}\netcd: stacked\nloadBalancer: \(balancer)\n"
+    let assessment = Assessment(try #require(try LawCase(balancer, spec: text).cluster))
+    let zones = ["a", "b"].map { Element(.domain("zone"), $0) }
+    #expect(assessment.elements(of: .loadBalancer).isEmpty)
+    #expect(zones.allSatisfy { assessment.afterFailing([$0])[.apiWrite] == .works })
+    #expect(assessment.afterFailing(zones)[.apiWrite] == .down)
+  }
+
+  @Test func `a load balancer that an inventory names has an unknown redundancy`() throws {
+    let files = [
+      ("inventory.ini", "[kube_control_plane]\ncp1\ncp2\ncp3\n[etcd]\ncp1\ncp2\ncp3\n"),
+      ("group_vars/all.yml", "loadbalancer_apiserver: {address: 10.0.0.9, port: 6443}\n"),
+    ]
+    let unknown = try LawCase("kubespray", files).check.clusters.flatMap(\.summary.unknown)
+    #expect(unknown == [.balancerRedundancy])
+  }
+
   @Test(arguments: Array(BalancerDesign.all.filter { $0.loss == .down }.sampled))
   func `the fixed file has one address for clients`(design: BalancerDesign) throws {
     let runner = CommandRunner(repository: try TestRepository([("cluster.yaml", design.text)]))

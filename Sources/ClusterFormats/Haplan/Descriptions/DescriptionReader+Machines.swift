@@ -201,6 +201,15 @@ extension DescriptionReader {
       machine.outOfService = text.map { _ in "status" }
     }
     if machine.outOfService != nil { machine.evidence.append(item.span) }
+    // One managed load balancer is in all of its zones.
+    if machine.balancer.kind?.value == .cloud, (item.count?.number ?? 1) == 1,
+      let (level, names) = item.spread
+    {
+      machine.domains.append(
+        FailureDomain(level: level, names: names.map(\.value), span: names[0].span))
+      machine.evidence += names.map(\.span) + [item.count?.span].compactMap(\.self)
+      return [machine]
+    }
     guard let count = item.count, let number = count.number else { return [machine] }
     if number == 0 { result.inert.append(item.span) }
     // The name is the pool's.

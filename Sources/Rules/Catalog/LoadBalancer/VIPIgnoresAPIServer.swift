@@ -61,19 +61,12 @@ struct VIPIgnoresAPIServer: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let (cluster, entry) = (view.cluster, view.assessment.entryPoint)
-    // With one holder, the VIP has nowhere to go.
-    guard entry.kind != .oneMachine,
-      cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete
-    else { return [] }
-    let holders = entry.balancers.compactMap { holder in
-      if case .kept(let cause) = cluster.vipRelease(of: holder) {
-        (holder: holder, cause: cause)
-      } else {
-        nil
-      }
+    guard view.cluster.apiServers.count >= 2 || !view.cluster.isControlPlaneComplete else {
+      return []
     }
-    return holders.uniqued(by: \.cause.value).map { violation($0.cause, of: $0.holder) }
+    return view.assessment.holdersKeepingVIP.uniqued(by: \.cause.value).map {
+      violation($0.cause, of: $0.holder)
+    }
   }
 
   private func violation(_ cause: Located<VIPRelease.Cause>, of holder: LoadBalancer) -> Violation {
