@@ -87,7 +87,8 @@ import Testing
     }
     let etcd = sketch.isStacked ? "stacked" : "{topology: external, zones: \(zones(.member))}"
     let balancers =
-      sketch.hasBalancers ? "\nloadBalancers: {kind: haproxy, zones: \(zones(.balancer))}" : ""
+      sketch.hasBalancers
+      ? "\nloadBalancers: {kind: haproxy, vip: 10.0.0.9, zones: \(zones(.balancer))}" : ""
     return "controlPlane: {zones: \(zones(.controlPlaneNode)), etcdEndpoints: "
       + "\(sketch.isStacked ? "local" : "all")}\netcd: \(etcd)\(balancers)"
   }
@@ -148,12 +149,13 @@ import Testing
         "remove a control-plane node from zone a"
       ),
       (
-        "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: [{name: l}]",
+        "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: [{name: l, vip: 10.0.0.9}]",
         "add another load balancer"
       ),
       ("controlPlane: {count: 1}\netcd: stacked", "add 2 control-plane nodes"),
       (
-        "controlPlane: {count: 2}\netcd: stacked\nloadBalancers: [{name: l, kind: haproxy}]",
+        "controlPlane: {count: 2}\netcd: stacked\n"
+          + "loadBalancers: [{name: l, kind: haproxy, vip: 10.0.0.9}]",
         "add a third control-plane node and another load balancer"
       ),
       (
@@ -163,7 +165,7 @@ import Testing
       ),
       (
         "controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
-          + "loadBalancers: [{name: l, kind: haproxy, domains: {zone: a}}]",
+          + "loadBalancers: [{name: l, kind: haproxy, vip: 10.0.0.9, domains: {zone: a}}]",
         "add a load balancer in zone b"
       ),
       (
