@@ -83,11 +83,13 @@ struct TypedFile {
   /// The file after `improve --write`.
   var improved: TypedFile { applying(improvement.changes) }
 
-  var improvement: FixResult {
-    Fixer.fix(list, options: options, way: .improve(surviving: [], unsafe: false)) { _ in nil }
+  var improvement: FixResult { improvement(surviving: []) }
+
+  func improvement(surviving goals: [Requirements.Survive]) -> FixResult {
+    Fixer.fix(list, options: options, way: .improve(surviving: goals, unsafe: false)) { _ in nil }
   }
 
-  private func applying(_ changes: [FixResult.Change]) -> TypedFile {
+  func applying(_ changes: [FixResult.Change]) -> TypedFile {
     changes.first.map { TypedFile(String(decoding: $0.after, as: UTF8.self), path: $0.path) }
       ?? self
   }
