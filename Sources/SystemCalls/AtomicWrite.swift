@@ -49,6 +49,31 @@ extension System {
     try replace(target, new, from: old, like: status)
   }
 
+  /// Copies a file to an unused name beside it, with the same permissions, and returns that name:
+  /// `cluster.yaml.bak`, then `cluster.yaml.2.bak`. An existing file is never replaced.
+  package static func backUp(_ path: String, limit: Int) throws(Failure) -> String {
+    let bytes = try read(path, limit: limit)
+    var status = stat()
+    guard stat(path, &status) == 0 else { throw .lastWriteError }
+    var number = 1
+    while true {
+      let backup = path + (number == 1 ? "" : ".\(number)") + ".bak"
+      let descriptor = open(backup, O_WRONLY | O_CREAT | O_EXCL, status.st_mode & 0o666)
+      guard descriptor >= 0 else {
+        guard errno == EEXIST else { throw .lastWriteError }
+        number += 1
+        continue
+      }
+      defer { close(descriptor) }
+      guard write(bytes, to: descriptor), fsync(descriptor) == 0 else {
+        let failure = Failure.lastWriteError
+        unlink(backup)
+        throw failure
+      }
+      return backup
+    }
+  }
+
   /// Returns the reason why a file must not be rewritten, or `nil` if there is none.
   package static func reasonNotToWrite(_ path: String) -> String? {
     var status = stat()

@@ -1,3 +1,4 @@
+internal import ClusterFormats
 package import ClusterModel
 internal import Reporting
 internal import Syntax
@@ -33,6 +34,13 @@ package struct Converting {
       comments(at: $0, losses[$0].all) + SpecBuilder(specs[$0]).yaml
     }
     return Array(documents.joined(separator: "---\n").utf8)
+  }
+
+  /// Whether the YAML has everything that the input has, so that it can replace the input.
+  package var isLossless: Bool {
+    let spec = SourceFile(id: FileID(0), path: "cluster.yaml", bytes: yaml)
+    return losses.allSatisfy(\.facts.isEmpty)
+      && reading.files.allSatisfy { $0.isVerbatim && $0.isPreserved(by: spec) }
   }
 
   /// The only cluster as JSON, or `nil` if there are several, which JSON cannot hold.

@@ -1,6 +1,8 @@
 import ArgumentParser
 import ClusterModel
 import HaplanKit
+import Syntax
+import SystemCalls
 
 /// The formats of `convert`.
 enum ConvertFormat: String, ExpressibleByArgument, CaseIterable {
@@ -18,7 +20,8 @@ struct Convert: ParsableCommand {
         haplan convert -o json kubeadm.yaml
 
       Each cluster becomes one YAML document. Use --merge to combine all inputs into one cluster. \
-      Facts that a spec cannot hold are named in comments and on standard error.
+      Facts that a spec cannot hold are named in comments and on standard error. If the output \
+      file is the input, and would lose comments or keys, the original is kept beside it as FILE.bak.
       """)
 
   @Option(name: .output, help: "Output format.")
@@ -36,7 +39,9 @@ struct Convert: ParsableCommand {
       [".yaml", ".yml"].contains(where: request.options.paths[0].hasSuffix),
       reading.clusters.allSatisfy({ $0.formats == [.haplan] })
     {
-      Output.rewrittenInput = request.options.paths[0]
+      let path = request.options.paths[0]
+      Output.rewrittenInput = path
+      if request.outputFile == path, !converted.isLossless { try backUp(path) }
     }
     switch output {
     case .yaml: try Output.deliver(converted.yaml, to: request.outputFile)
@@ -56,5 +61,20 @@ struct Convert: ParsableCommand {
       for notice in converted.notices { Output.notice(notice) }
     }
     try Output.exitOnProblems(of: reading)
+  }
+
+  /// Keeps a copy of the file that the spec is about to replace.
+  private func backUp(_ path: String) throws(ExitStatus) {
+    // A read-only file is not replaced.
+    guard !System.isReadOnly(path) else { return }
+    do throws(System.Failure) {
+      let backup = try System.backUp(path, limit: SyntaxLimits.fileBytes)
+      Output.notice(
+        "saved the original as \(backup), because the spec does not keep all of its comments and keys"
+      )
+    } catch {
+      Output.notice("\(path) was not changed, because its backup \(error.message)")
+      throw .impossible
+    }
   }
 }
