@@ -96,10 +96,10 @@ struct FlagFault: Sendable {
       .keep(lease, "15s"), .set(retry, "-1s", to: "2s"), .keep(renew, "10s")),
     FlagFault(
       "leader-elect-fractional-lease", .scheduler, .unsafe,
-      .set(lease, "15500ms", to: "16s"), .keep(renew, "10s")),
+      .set(lease, "15500ms", to: "20000ms"), .keep(renew, "10s")),
     FlagFault(
       "leader-elect-overlap-possible", .controllerManager, .unsafe,
-      .keep("leader-elect", "true"), .set(lease, "12s", to: "17s"), .keep(renew, "11s")),
+      .keep("leader-elect", "true"), .set(lease, "12s", to: "20s"), .keep(renew, "11s")),
     FlagFault(
       "leader-elect-too-few-renew-attempts", .scheduler, .unsafe,
       .keep(lease, "15s"), .keep(renew, "10s"), .set(retry, "4s", to: "2s")),

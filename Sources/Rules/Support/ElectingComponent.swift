@@ -52,30 +52,44 @@ final class ElectingComponent {
   func setFix(
     _ violation: inout Violation, to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety
   ) {
-    let values = meetingTakeoverLimit(wanted)
+    let values = preferredValues(for: wanted)
     let changed = LeaderElection.Timing.allCases.compactMap { timing in
       values[timing].flatMap { $0 == election.duration(timing).value ? nil : (timing, $0) }
     }
     let changes = changed.map { self.changes($0, to: $1) }
     guard let (first, value) = changed.first, !changes.contains([]) else { return }
     let raises = changed.count == 1 && first == .lease && value > election.lease.value ?? 0
-    let words = changed.map { "\(settingName(of: $0)) to \(GoDuration.format($1))" }
+    let words = changed.map { "\(settingName(of: $0)) to \(text(of: $1, for: $0))" }
     violation.setFix(
       "\(raises ? "raise" : "set") \(Words.listed(words))", safety: safety, Array(changes.joined()))
   }
 
-  private func meetingTakeoverLimit(_ wanted: [LeaderElection.Timing: Int64])
+  /// Returns the first of these that meets the required takeover time: the wanted values with a round
+  /// lease, those values as they are, or shorter values for all durations.
+  private func preferredValues(for wanted: [LeaderElection.Timing: Int64])
     -> [LeaderElection.Timing: Int64]
   {
-    guard let limit = takeoverLimit, let now = election.timings else { return wanted }
-    let result = LeaseTimings(
-      lease: wanted[.lease] ?? now.lease,
-      renewDeadline: wanted[.renewDeadline] ?? now.renewDeadline,
-      retryPeriod: wanted[.retryPeriod] ?? now.retryPeriod)
-    guard !result.takeOver(within: limit), let fast = Assessment.timings(within: limit) else {
-      return wanted
+    var rounded = wanted
+    if let lease = wanted[.lease], lease != election.lease.value {
+      rounded[.lease] = LeaseRepair.rounded(lease: lease) ?? lease
     }
-    return fast.byTiming
+    guard let limit = takeoverLimit, let now = election.timings else { return rounded }
+    let fitting = [rounded, wanted].first { values in
+      LeaseTimings(
+        lease: values[.lease] ?? now.lease,
+        renewDeadline: values[.renewDeadline] ?? now.renewDeadline,
+        retryPeriod: values[.retryPeriod] ?? now.retryPeriod
+      ).takeOver(within: limit)
+    }
+    return fitting ?? Assessment.timings(within: limit)?.byTiming ?? wanted
+  }
+
+  /// Returns a duration in the unit that the file uses for this timing, or else for another one.
+  func text(of nanoseconds: Int64, for timing: LeaderElection.Timing) -> String {
+    let written = ([timing] + LeaderElection.Timing.allCases).firstResult { timing in
+      election.duration(timing).span.flatMap { view.file($0.file)?.text($0) }
+    }
+    return GoDuration.format(nanoseconds, like: written ?? "")
   }
 
   /// Returns the flag for a duration, or its field if the value comes from a scheduler config file.
@@ -118,14 +132,14 @@ final class ElectingComponent {
   /// Returns a phrase such as "renew deadline 10s" or "renew deadline 10s (default)".
   func describe(_ timing: LeaderElection.Timing) -> String {
     guard let value = election.duration(timing).value else { return timing.title }
-    let text = "\(timing.title) \(GoDuration.format(value))"
+    let text = "\(timing.title) \(text(of: value, for: timing))"
     return election.duration(timing).isStated ? text : text + " (default)"
   }
 
   /// Returns a change that sets a duration in place, or adds it next to another duration.
   func change(_ timing: LeaderElection.Timing, to nanoseconds: Int64) -> Change? {
     invocation.setting(
-      timing.flag, to: GoDuration.format(nanoseconds),
+      timing.flag, to: text(of: nanoseconds, for: timing),
       beside: LeaderElection.Timing.allCases.map(\.flag))
   }
 

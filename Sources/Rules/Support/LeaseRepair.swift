@@ -26,9 +26,16 @@ enum LeaseRepair {
 
   /// Returns the duration rounded up to whole seconds, or `nil` on overflow.
   static func wholeSeconds(_ duration: Int64) -> Int64? {
-    let rest = duration % LeaseTimings.second
+    roundedUp(duration, to: LeaseTimings.second)
+  }
+
+  /// Returns a lease rounded up to a multiple of 5 seconds, or `nil` on overflow.
+  static func rounded(lease: Int64) -> Int64? { roundedUp(lease, to: 5 * LeaseTimings.second) }
+
+  private static func roundedUp(_ duration: Int64, to step: Int64) -> Int64? {
+    let rest = duration % step
     guard rest > 0 else { return duration }
-    let (value, overflow) = duration.addingReportingOverflow(LeaseTimings.second - rest)
+    let (value, overflow) = duration.addingReportingOverflow(step - rest)
     return overflow ? nil : value
   }
 

@@ -114,6 +114,16 @@ public enum GoDuration {
     return (nanoseconds < 0 ? "-" : "") + format(magnitude: nanoseconds.magnitude)
   }
 
+  /// Formats a duration in the unit of another one: `90s` like `60s`, `1m30s` like `1m`, and `15000ms`
+  /// like `8000ms`. If `model` has no unit, that of a second or more is seconds.
+  public static func format(_ nanoseconds: Int64, like model: String) -> String {
+    let unit = model.drop { !$0.isLetter }.prefix(while: \.isLetter)
+    guard nanoseconds >= 1_000_000_000, unit != "m", unit != "h" else { return format(nanoseconds) }
+    return unit == "ms"
+      ? nanoseconds.magnitude.decimals(per: 1_000_000) + "ms"
+      : nanoseconds.magnitude.decimals(per: 1_000_000_000) + "s"
+  }
+
   private static func format(magnitude: UInt64) -> String {
     let second: UInt64 = 1_000_000_000
     if magnitude < second {

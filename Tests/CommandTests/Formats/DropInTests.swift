@@ -51,6 +51,6 @@ import Testing
     ])
     _ = try Haplan.run(["check", "--fix", "rke2"], cwd: directory.url)
     let text = try directory.read("rke2/config.yaml.d/50-lease.yaml")
-    #expect(text == "kube-scheduler-arg+:\n- leader-elect-lease-duration=18s\n")
+    #expect(text == "kube-scheduler-arg+:\n- leader-elect-lease-duration=20s\n")
   }
 }

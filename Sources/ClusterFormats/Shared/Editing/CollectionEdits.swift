@@ -29,9 +29,19 @@ extension EditedText {
   /// Returns edits that add items to a list, after the one at `last`.
   func addition(ofItems items: [String], after last: Range<Int>) -> [TextEdit] {
     guard !items.isEmpty else { return [] }
-    return isBlockItem(last)
-      ? addition(ofLines: items.map { "- \($0)" }, after: last)
-      : addition(items.joined(separator: ", "), behind: last)
+    if isBlockItem(last) { return addition(ofLines: items.map { "- \($0)" }, after: last) }
+    let prefix = prefix(of: last.lowerBound)
+    let space = prefix.allSatisfy(\.isWhitespace) ? lineBreak(at: last.upperBound) + prefix : " "
+    return addition(items.joined(separator: "," + space), behind: last)
+  }
+
+  /// Returns edits that add items to a list, before the one at `next`.
+  func addition(ofItems items: [String], before next: Range<Int>) -> [TextEdit] {
+    guard !items.isEmpty else { return [] }
+    let prefix = prefix(of: next.lowerBound)
+    let line = lineBreak(at: next.lowerBound) + prefix
+    let separator = isBlockItem(next) ? line : prefix.allSatisfy(\.isWhitespace) ? "," + line : ", "
+    return [insertion(at: next.lowerBound, items.map { $0 + separator }.joined())]
   }
 
   /// Returns edits that insert lines after the text at `last`, with the same indentation.
@@ -73,7 +83,9 @@ extension EditedText {
 
   /// Returns an edit that replaces a scalar's text, keeping any quotes.
   func replacement(ofScalar span: Span, by value: String) -> TextEdit {
-    TextEdit(span, quote(around: span.range) == nil ? scalar(value) : value)
+    let isBesideNumber = Int(file.text(span)) != nil && Int(value) != nil
+    return TextEdit(
+      span, quote(around: span.range) != nil || isBesideNumber ? value : scalar(value))
   }
 
   /// Returns edits that remove items from one list.
@@ -97,15 +109,19 @@ extension EditedText {
     }
     guard let last = entries.last, counts.allSatisfy({ $0.count >= 0 }) else { return nil }
     guard zones.style == .block else {
-      let kept = counts.filter { $0.count > 0 }
-      return [TextEdit(zones.bodySpan, mapping(kept.map { ($0.name, String($0.count)) }))]
+      let kept = counts.filter { $0.count > 0 }.map {
+        NewChild(key: $0.name, value: String($0.count))
+      }
+      return [TextEdit(zones.bodySpan, collection(kept, like: zones))]
     }
     let edits = zip(entries, counts).filter { $0.value.int() != $1.count }.map { entry, new in
       new.count > 0
         ? TextEdit(entry.value.bodySpan, String(new.count))
         : removalOfLine(of: entry.key.span.union(entry.value.span).range)
     }
-    let added = counts.dropFirst(entries.count).map { "\(scalar($0.name)): \($0.count)" }
+    let added = counts.dropFirst(entries.count).map {
+      "\(scalar($0.name, like: last.key)): \($0.count)"
+    }
     return edits + addition(ofLines: added, after: last.key.span.union(last.value.span).range)
   }
 }

@@ -5,6 +5,8 @@ package import Syntax
 struct EditedText {
   let file: SourceFile
   let isJSON: Bool
+  /// Whether new collections go on one line, because their models' layout does not fit the destination.
+  var isFlowOnly = false
 
   init(_ file: SourceFile) {
     self.file = file

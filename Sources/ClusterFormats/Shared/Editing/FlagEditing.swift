@@ -70,7 +70,10 @@ package enum FlagEditing {
   private static func add(
     _ name: String, _ value: String, to set: FlagSet, _ text: EditedText
   ) -> [TextEdit]? {
-    switch set.style {
+    if set.format == .haplan, let edits = NewTimingEdits(set: set, text: text).add(name, value) {
+      return edits
+    }
+    return switch set.style {
     case .derived: nil
     case .namedFields(let names): FieldEdits(set: set, names: names, text: text).add(name, value)
     case .commandLine: CommandLineEdits(set: set, text: text).add(name, value)

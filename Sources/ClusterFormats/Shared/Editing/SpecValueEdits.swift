@@ -25,28 +25,42 @@ struct SpecValueEdits {
     guard LeaderElection.Timing(rawValue: flag.name) != nil, written.utf8.first?.isDigit == true,
       let old = flag.text, written != old
     else { return nil }
-    // A bare number keeps its unit, which may be in the key.
-    guard let number = Double(written), number > 0,
+    // A number keeps its unit, which may be a word after it or in the key.
+    let digits = written.prefix { $0.isNumber || $0 == "." }
+    let unit = written.dropFirst(digits.count)
+    guard let number = Double(digits), number > 0,
       let before = try? GoDuration.parse(old).get(), let after = try? GoDuration.parse(value).get()
     else { return [TextEdit(flag.valueSpan, isQuoted ? value : text.scalar(value))] }
     let scaled = (Double(after) / Double(before) * number * 1000).rounded() / 1000
-    return [TextEdit(flag.valueSpan, Int(exactly: scaled).map(String.init) ?? "\(scaled)")]
+    let amount = Int(exactly: scaled).map(String.init) ?? "\(scaled)"
+    return [TextEdit(flag.valueSpan, amount + unit)]
   }
 
   private var isQuoted: Bool { text.quote(around: flag.valueSpan.range) != nil }
 
-  /// Keeps the items that stay. A new item takes the place of a dropped one, or goes last.
+  /// Keeps the items that stay. A new item takes the place of a dropped one, or else its position among
+  /// the values.
   private func setItems(to values: [String]) -> [TextEdit]? {
     guard let last = flag.parts.last, flag.parts.allSatisfy({ $0.text?.hasSubstring(",") == false })
     else { return nil }
     let quote = text.quote(around: last.valueSpan.range)
-    let added = values.filter { value in !flag.parts.contains { $0.text == value } }
-      .map { ScalarText.write($0, mustBeText: true, isFlow: true, quote: quote) }
-    let dropped = flag.parts.filter { !values.contains($0.text ?? "") }
-    return
-      (zip(dropped, added).map { TextEdit($0.entrySpan, $1) }
-      + text.removal(ofItems: dropped.dropFirst(added.count).map(\.entrySpan.range))
-      + text.addition(ofItems: Array(added.dropFirst(dropped.count)), after: last.entrySpan.range))
-      .withoutOverlap
+    var dropped = flag.parts.filter { !values.contains($0.text ?? "") }[...]
+    var edits: [TextEdit] = []
+    var pending: [String] = []
+    for value in values {
+      if let part = flag.parts.first(where: { $0.text == value }) {
+        edits += text.addition(ofItems: pending, before: part.entrySpan.range)
+        pending = []
+        continue
+      }
+      let item = ScalarText.write(value, mustBeText: true, isFlow: true, quote: quote)
+      if let old = dropped.popFirst() {
+        edits.append(TextEdit(old.entrySpan, item))
+      } else {
+        pending.append(item)
+      }
+    }
+    edits += text.removal(ofItems: dropped.map(\.entrySpan.range))
+    return (edits + text.addition(ofItems: pending, after: last.entrySpan.range)).withoutOverlap
   }
 }

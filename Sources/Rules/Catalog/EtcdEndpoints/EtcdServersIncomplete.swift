@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdServersIncomplete: Rule {
@@ -192,7 +193,7 @@ struct EtcdServersIncomplete: Rule {
       .init("not an etcd member", at: $0.text.span)
     }
     violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
-    violation.fix = fix(server, missing.map { etcd.members[$0] }, view)
+    violation.fix = fix(server, missing, view)
     if violation.fix == nil, !missing.isEmpty {
       setPlaceholderFix(&violation, server, adding: listed.count + 1...voters, view)
     }
@@ -217,9 +218,11 @@ struct EtcdServersIncomplete: Rule {
   }
 
   /// Returns a fix that adds the client URLs of the missing members, if all of them follow from the input.
-  private func fix(_ server: APIServer, _ missing: [Member], _ view: ClusterView) -> Fix? {
+  private func fix(_ server: APIServer, _ missing: [Int], _ view: ClusterView) -> Fix? {
     guard case .flag(let set) = server.servers.source else { return nil }
-    let urls = missing.compactMap { MemberEndpoint(of: $0, in: view.cluster, like: server.servers) }
+    let urls = missing.compactMap {
+      MemberEndpoint(of: view.cluster.etcd.members[$0], in: view.cluster, like: server.servers)
+    }
     guard urls.count == missing.count else { return nil }
     // An unknown endpoint is a typo to replace if the list has no spare entry, or if another API
     // server lists exactly the voting members.
@@ -230,12 +233,14 @@ struct EtcdServersIncomplete: Rule {
         voters(listedBy: other, view.cluster).count == count
           && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
       }
-    var open = urls.map(\.url)[...]
-    let kept = server.servers.endpoints.compactMap { endpoint in
+    typealias Entry = (url: String, member: Int?)
+    var open: ArraySlice<Entry> = zip(urls, missing).map { ($0.url, $1) }[...]
+    var listed = server.servers.endpoints.compactMap { endpoint -> Entry? in
       isTypo && endpoint.member == nil && !endpoint.isUnresolved
-        ? open.popFirst() : endpoint.text.value
-    }
-    let value = (kept.uniqued + open).joined(separator: ",")
+        ? open.popFirst() : (endpoint.text.value, endpoint.member)
+    }.uniqued(by: \.url)
+    for entry in open { listed.insert(entry, inOrderOf: \.member) }
+    let value = listed.map(\.url).joined(separator: ",")
     let safety: Fix.Safety = urls.contains(where: \.isInferred) ? .unsafe : .safe
     return Fix(
       "list every voting member", safety: view.isManagedByKubeadm(server) ? .suggestion : safety,

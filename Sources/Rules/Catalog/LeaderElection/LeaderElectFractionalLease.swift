@@ -20,11 +20,11 @@ struct LeaderElectFractionalLease: Rule {
     stopsComponent: true,
     fixRisk: "it changes how long a failover takes",
     examples: [
-      .bad(ExampleText.scheduler("leader-elect-lease-duration: ⟦15900ms⟧"), becomes: "16s"),
+      .bad(ExampleText.scheduler("leader-elect-lease-duration: ⟦15900ms⟧"), becomes: "20000ms"),
       .bad(
         ExampleText.scheduler(
           "leader-elect-lease-duration: ⟦900ms⟧", "leader-elect-renew-deadline: 600ms",
-          "leader-elect-retry-period: 100ms"), becomes: "1s"),
+          "leader-elect-retry-period: 100ms"), becomes: "5000ms"),
       .good(ExampleText.scheduler("leader-elect-lease-duration: 15000ms")),
     ])
 

@@ -61,7 +61,8 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
         "\(elector.describe(.lease)) is not greater than \(elector.describe(.renewDeadline)), so it "
           + "will not start")
     else { return nil }
-    violation.label = "the lease duration must exceed \(GoDuration.format(renewDeadline))"
+    violation.label =
+      "the lease duration must exceed \(elector.text(of: renewDeadline, for: .renewDeadline))"
     violation.failingInvocations = [elector.invocation]
     // A renew deadline of more than twice a normal lease is the likelier typo.
     let shorter = LeaseRepair.renewDeadline(lease: lease)

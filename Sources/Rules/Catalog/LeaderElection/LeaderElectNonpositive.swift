@@ -25,7 +25,7 @@ struct LeaderElectNonpositive: Rule {
       .bad(ExampleText.controllerManager("leader-elect-retry-period: ⟦0s⟧"), becomes: "2s"),
       .bad(
         ExampleText.controllerManager(
-          "leader-elect-lease-duration: ⟦0s⟧", "leader-elect-renew-deadline: 40s"), becomes: "1m"),
+          "leader-elect-lease-duration: ⟦0s⟧", "leader-elect-renew-deadline: 40s"), becomes: "60s"),
       .good(ExampleText.controllerManager("leader-elect-retry-period: 1s")),
       .good(ExampleText.controllerManager("leader-elect: false", "leader-elect-retry-period: 0s")),
     ])

@@ -27,7 +27,7 @@ struct LeaderElectOverlapPossible: Rule {
     examples: [
       .bad(
         ExampleText.controllerManager(
-          "leader-elect-lease-duration: ⟦12s⟧", "leader-elect-renew-deadline: 11s"), becomes: "17s"),
+          "leader-elect-lease-duration: ⟦12s⟧", "leader-elect-renew-deadline: 11s"), becomes: "20s"),
       .bad(
         ExampleText.controllerManager(
           "leader-elect-lease-duration: ⟦15s⟧", "leader-elect-renew-deadline: 12s",
