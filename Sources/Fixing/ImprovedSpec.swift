@@ -17,10 +17,10 @@ package struct ImprovedSpec {
     for entry in report.clusters {
       var builder = SpecBuilder(entry.assessment.cluster)
       if case .change(let improvement, let best, _) = entry.answer {
-        let madeUp = improvement.madeUpValues(of: best)
+        let madeUp = improvement.madeUpHosts(of: best) + improvement.madeUpValues(of: best)
         builder = SpecBuilder(best.cluster)
-        for value in madeUp { builder.placeholders[value.text] = value.note }
-        notices += madeUp.map { "replace \($0.note)" }
+        builder.madeUp += madeUp
+        notices += madeUp.map(\.instruction)
         if best.cluster.sharedEndpoint?.needsBalancer == true {
           notices.append("the spec has kube-vip; keepalived also works")
         }

@@ -51,7 +51,8 @@ struct FixRequest {
   private func printDiagnostics(_ result: FixResult, _ input: InputRequest) {
     if !input.isQuiet { printEdits(result, input) }
     for change in result.topologyChanges where !change.madeUp.isEmpty {
-      Output.notice("in \(change.path), replace \(Words.listed(change.madeUp.map(\.note)))")
+      let tasks = MadeUpValue.instruction(for: change.madeUp) { Words.listed($0) }
+      Output.notice("in \(change.path), \(tasks)")
     }
     for unwritten in result.unwritten {
       let change = unwritten.change

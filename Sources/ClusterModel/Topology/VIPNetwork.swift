@@ -26,6 +26,7 @@ extension Cluster {
   public var holdersOutsideVIPNetwork: [Int] {
     let networks = statedNetworks
     if networks.isEmpty { return [] }
+    let madeUp = stated.marks.compactMap(\.madeUpValue).compactMap { IPAddress.parse($0.text) }
     return Dictionary(grouping: balancers.indices) { balancers[$0].layer2VIP }.flatMap {
       vip, holders -> [Int] in
       guard let vip else { return [] }
@@ -34,7 +35,7 @@ extension Cluster {
       if network == nil, vip.isDocumentation { return [] }
       let addresses = holders.map {
         machineAddresses(of: balancers[$0]).map(\.value).filter {
-          $0.bytes.count == vip.bytes.count
+          $0.bytes.count == vip.bytes.count && !madeUp.contains($0)
         }
       }
       let isInside = addresses.map { $0.contains { network?.contains($0) == true } }

@@ -44,7 +44,7 @@ struct ChangeList {
         leaving.removeFirst()
         changes.append(.move(machine(number), from: name(of: number) ?? "", to: target))
       } else if let model = layout.model(of: type) {
-        changes.append(.add(newMachine(type, like: model), to: target(place)))
+        changes.append(.add(newMachine(type, like: model, in: target(place)), to: target(place)))
       }
     }
     changes += leaving.map { .remove(machine($0), from: name(of: $0)) }
@@ -66,7 +66,9 @@ struct ChangeList {
     return .init(kind: machine.type.kind, name: machine.name, span: machine.span, number: number)
   }
 
-  private mutating func newMachine(_ type: MachineType, like model: Int) -> TopologyChange.Machine {
+  private mutating func newMachine(
+    _ type: MachineType, like model: Int, in target: TopologyChange.Target?
+  ) -> TopologyChange.Machine {
     let own = Set(names.values.joined())
     let isTaken = { [layout] (name: String) in own.contains(name) || layout.isUsed(name: name) }
     let made =
@@ -78,7 +80,11 @@ struct ChangeList {
     let alike = layout.machines.filter { $0.type.kind == type.kind }.map(\.name)
     let row = names[type] ?? alike
     var number = row.count + 1
-    var name = NameGenerator.next(after: row, isTaken: isTaken) ?? "\(made)-\(number)"
+    let placed = layout.machines.indices.filter { layout.machines[$0].type.kind == type.kind }
+      .compactMap { index in self.name(of: index).map { (layout.machines[index].name, $0) } }
+    var name =
+      target.flatMap { NameGenerator.host(in: $0.name, besides: placed, isTaken: isTaken) }
+      ?? NameGenerator.host(after: row, isTaken: isTaken) ?? "\(made)-\(number)"
     while isTaken(name) {
       number += 1
       name = "\(made)-\(number)"

@@ -1,8 +1,8 @@
 package import ClusterModel
 package import Syntax
 
-/// The smallest set of changes that makes a cluster meet its goals. Each option has passed the
-/// `ChangeVerifier`.
+/// A set of changes that makes a cluster meet its goals: the smallest one, if the goals concern one type
+/// of failure domain. Each option has passed the `ChangeVerifier`.
 package struct Improvement: Sendable {
   /// A set of changes that meets the goals.
   package struct Option: Sendable {
@@ -13,6 +13,9 @@ package struct Improvement: Sendable {
     /// The resulting number of voting members per failure domain, in descending order; empty
     /// without failure domains.
     package let voters: [Int]
+    /// If the goals are met one at a time, the improvement for each, which starts from the result of the
+    /// previous one. Empty if one search found all of the changes.
+    var stages: [Improvement] = []
 
     /// The number of changes that require work.
     package var count: Int { changes.count(where: \.requiresWork) }
@@ -26,13 +29,15 @@ package struct Improvement: Sendable {
   /// The current number of failure domains at that level.
   package let domains: Int
   /// The best option; `nil` if none was found.
-  package let best: Option?
+  package private(set) var best: Option?
   /// Whether the search proved that no smaller set of supported changes meets the goals.
-  package let isProvenMinimal: Bool
+  package private(set) var isProvenMinimal: Bool
   /// Whether there are too few failure domains, regardless of the number of machines.
   package let hasTooFewDomains: Bool
   /// The rules whose errors ruled out the smallest changes that meet the goals.
-  package let blockingRules: [String]
+  package private(set) var blockingRules: [String]
+  /// If there is no option, the goals that the search could not meet, even one at a time.
+  package private(set) var blockedGoals: [Requirements.Survive]
   private let search: ImprovementSearch
 
   /// Runs the search.
@@ -40,17 +45,47 @@ package struct Improvement: Sendable {
     self.init(assessment.cluster, goals, verifier: assessment.verifier)
   }
 
+  /// A search places machines in one type of failure domain, so it may miss goals for other types. Those
+  /// are also tried one at a time, and the result with fewer changes wins.
   init(_ cluster: Cluster, _ goals: ImprovementGoals, verifier: ChangeVerifier) {
+    guard goals.unmetLevels.count > 1 else {
+      self.init(searching: cluster, goals, verifier: verifier)
+      if best == nil, goals.unmet.count > 1 {
+        adopt(StagedSearch(cluster, goals, verifier: verifier))
+      }
+      return
+    }
+    let staged = StagedSearch(cluster, goals, verifier: verifier)
+    let limit = staged.option.map { $0.count - 1 }
+    self.init(searching: cluster, goals, verifier: verifier, atMost: limit)
+    if best == nil { adopt(staged) }
+    isProvenMinimal = false
+  }
+
+  private mutating func adopt(_ staged: StagedSearch) {
+    best = staged.option
+    isProvenMinimal = false
+    blockedGoals = staged.blockedGoals
+    if blockingRules.isEmpty { blockingRules = staged.blockingRules }
+  }
+
+  /// Runs one search, for all of the goals at once.
+  init(
+    searching cluster: Cluster, _ goals: ImprovementGoals, verifier: ChangeVerifier,
+    atMost limit: Int? = nil
+  ) {
     self.goals = goals
     level = goals.level(in: cluster)
     let layout = MachineLayout(cluster, level: level, usedNames: verifier.rules?.usedNames)
     domains = layout.places.count { $0 != [""] }
     var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
-    var best = search.first(besides: nil)
+    var best = search.first(besides: nil, atMost: limit)
     if let count = best?.count, let stricter = goals.requiringPreferred {
       var other = ImprovementSearch(layout, stricter, verifier)
-      if let option = other.first(besides: nil), option.count == count, !option.addsDomains {
+      if let option = other.first(besides: nil, atMost: count), option.count == count,
+        !option.addsDomains
+      {
         best = option
         search = other
       }
@@ -58,7 +93,14 @@ package struct Improvement: Sendable {
     self.best = best
     isProvenMinimal = search.isComplete
     blockingRules = search.blockingRules
+    blockedGoals = best == nil ? goals.unmet : []
     self.search = search
+  }
+
+  /// Returns the parts of an option in order, each with the improvement that gives its failure-domain type.
+  package func stages(of option: Option) -> [(improvement: Improvement, option: Option)] {
+    option.stages.isEmpty
+      ? [(self, option)] : option.stages.compactMap { stage in stage.best.map { (stage, $0) } }
   }
 
   /// Returns an option with only some of the changes, which need not meet the goals.
@@ -75,7 +117,7 @@ package struct Improvement: Sendable {
   /// one of another kind and similar size. For an even number of etcd members, it is the best way to
   /// change that number in the other direction.
   package var next: Option? {
-    guard let best else { return nil }
+    guard let best, best.stages.isEmpty else { return nil }
     if goals.oddMemberCounts != nil {
       let count = original.etcd.voters.count
       var other = goals
@@ -97,21 +139,41 @@ package struct Improvement: Sendable {
     var values = domains(of: option.cluster).filter { !known.contains([$0.level] + $0.names) }.map {
       MadeUpValue($0.names[0], replaceWith: "a real \(DomainType($0.level).noun)")
     }
-    for case .place(let machine, let target) in option.changes where !target.isNew {
-      values.append(
-        MadeUpValue(
-          target.name,
-          replaceWith: "the real \(DomainType(level ?? "").noun) of the \(machine.kind.noun)")
-      )
+    for stage in stages(of: option) {
+      for case .place(let machine, let target) in stage.option.changes where !target.isNew {
+        values.append(MadeUpValue(target.name, placing: machine.kind.machines))
+      }
     }
     if option.cluster.sharedEndpoint?.isPlaceholder == true { values.append(.vip) }
-    return values.uniqued(by: \.text)
+    return values.uniqued(by: \.note)
+  }
+
+  /// Returns the names of an option's new machines, unless the input only counts their peers.
+  package func madeUpHosts(of option: Option) -> [MadeUpValue] {
+    option.changes.compactMap { change in
+      guard case .add(let machine, _) = change else { return nil }
+      let hasNamedPeer =
+        switch machine.kind {
+        case .controlPlaneNode: original.controlPlaneNodes.contains { !$0.isUnnamed }
+        case .etcdMember: original.etcd.members.contains(where: \.isNameStated)
+        case .balancer: original.balancers.contains { !$0.isUnnamed }
+        }
+      return hasNamedPeer ? MadeUpValue(host: machine.name) : nil
+    }
   }
 
   /// Returns the changed cluster in which moved machines are replacements without the old
   /// addresses.
   package func clusterOfNewMachines(_ option: Option) -> Cluster? {
-    TopologyEditor.result(of: option.changes, search.layout, keepsAddresses: false)
+    var cluster = original
+    for stage in stages(of: option) {
+      let layout = MachineLayout(cluster, level: stage.improvement.level)
+      guard
+        let changed = TopologyEditor.result(of: stage.option.changes, layout, keepsAddresses: false)
+      else { return nil }
+      cluster = changed
+    }
+    return cluster
   }
 
   /// Returns whether an etcd-only witness is enough in each new failure domain. A witness can be a
@@ -119,9 +181,8 @@ package struct Improvement: Sendable {
   package func needsWitnessAlone(_ option: Option) -> Bool {
     // Other installers can only add whole control-plane nodes.
     search.layout.cluster.formats.contains(where: { $0.has(.allowsWitness) })
-      && search.needsWitnessAlone(option)
+      && option.stages.isEmpty && search.needsWitnessAlone(option)
   }
-
 }
 
 extension Assessment {

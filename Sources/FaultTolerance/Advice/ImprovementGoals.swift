@@ -40,12 +40,13 @@ package struct ImprovementGoals: Sendable {
   /// All conditions that must hold after the changes.
   var all: [Requirements.Survive] { unmet + kept }
 
+  /// The failure-domain types that the unmet goals name.
+  var unmetLevels: Set<String> { Set(unmet.flatMap(\.levels)) }
+
   /// Returns the failure domain level that the goals concern, or `nil` if there is none.
   func level(in cluster: Cluster) -> String? {
     func level(of goals: [Requirements.Survive]) -> String? {
-      let asked = goals.flatMap(\.failures).map(\.failureClass).compactMap { failureClass in
-        if case .domain(let level) = failureClass { level } else { nil }
-      }
+      let asked = goals.flatMap(\.levels)
       return cluster.levels.first(where: asked.contains) ?? asked.first
     }
     return level(of: unmet) ?? level(of: kept) ?? cluster.mainLevel
@@ -184,6 +185,13 @@ extension Assessment {
       guard case .domain(let level) = failures.failureClass else { return false }
       return cluster.levels.isEmpty || cluster.levels.contains(level)
     }
+  }
+}
+
+extension Requirements.Survive {
+  /// The failure-domain types among the failures.
+  var levels: [String] {
+    failures.compactMap { if case .domain(let level) = $0.failureClass { level } else { nil } }
   }
 }
 

@@ -82,8 +82,11 @@ struct ImprovementSearch: Sendable {
 
   // MARK: The search
 
-  /// Returns the best option, or the best one of a different kind than `other`.
-  mutating func first(besides other: Improvement.Option?) -> Improvement.Option? {
+  /// Returns the best option, or the best one of a different kind than `other`. It does not look for
+  /// more than `limit` changes.
+  mutating func first(besides other: Improvement.Option?, atMost limit: Int? = nil)
+    -> Improvement.Option?
+  {
     // Promoting an existing learner is the least work.
     let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
     if other == nil, !learners.isEmpty, let option = option([.promote(learners)]) { return option }
@@ -100,7 +103,7 @@ struct ImprovementSearch: Sendable {
     var assessed = 0
     let endpoint = other == nil ? endpointMachines : nil
     let most = other.map { mayAddDomains ? $0.count + 1 : Self.maxChanges } ?? Self.maxChanges
-    for count in 0...most {
+    for count in 0...max(0, min(most, limit ?? most)) {
       // Those with more changes to settings come first, because they are less work.
       for settingCount in (0...count).reversed() {
         for draft in drafts(count, settingCount: settingCount, &spreads) {
@@ -257,7 +260,7 @@ extension Cluster {
   }
 
   /// Returns the number of voting members in each failure domain of a level, in descending order.
-  fileprivate func voterSpread(at level: String?) -> [Int] {
+  func voterSpread(at level: String?) -> [Int] {
     var voters: [[String]: Int] = [:]
     for member in etcd.voters {
       if let place = places(member.domains, on: member.node).first(where: { $0.level == level }) {

@@ -13,6 +13,11 @@ package struct ImprovementWording {
 
   private var level: String { DomainType(improvement.level ?? "").noun }
 
+  /// The wording of each stage; empty if the option has only one.
+  private var stages: [ImprovementWording] {
+    option.stages.isEmpty ? [] : improvement.stages(of: option).map(ImprovementWording.init)
+  }
+
   // MARK: In a sentence
 
   /// The changes as one imperative: `move cp2 to a third zone and lb2 to zone b`.
@@ -20,6 +25,7 @@ package struct ImprovementWording {
 
   /// One imperative for each kind of change.
   package var clauses: [String] {
+    guard stages.isEmpty else { return stages.flatMap(\.clauses).uniqued }
     let changes = option.changes.filter {
       $0.requiresWork || $0.machine == nil || improvement.domains > 0
     }
@@ -205,9 +211,11 @@ package struct ImprovementWording {
 
   // MARK: One by one
 
-  /// Each change as an imperative: `move cp2 from zone a to a third zone`.
-  package var steps: [(text: String, change: TopologyChange)] {
-    option.changes.map { (step($0) + hostedBalancer($0), $0) }
+  /// Each change as an imperative, such as `move cp2 from zone a to a third zone`, with the
+  /// failure-domain type that it concerns.
+  package var steps: [(text: String, change: TopologyChange, level: String?)] {
+    guard stages.isEmpty else { return stages.flatMap(\.steps) }
+    return option.changes.map { (step($0) + hostedBalancer($0), $0, improvement.level) }
   }
 
   /// Returns the words for the load balancer that comes or goes with a node.
@@ -295,6 +303,20 @@ package struct ImprovementWording {
     guard improvement.best == nil, !improvement.blockingRules.isEmpty else { return nil }
     return "the topology changes that help would cause new errors "
       + "(\(Words.listed(improvement.blockingRules))); fix their cause first"
+  }
+
+  /// Returns a sentence that names the goals for which the search found no changes.
+  package static func blockedGoals(of improvement: Improvement) -> String {
+    func loss(_ goals: [Requirements.Survive]) -> String {
+      Self.loss(of: goals.map { spoken($0.failures) }.uniqued)
+    }
+    let blocked = improvement.blockedGoals
+    let met = improvement.goals.unmet.filter { !blocked.contains($0) }
+    let goal = blocked.isEmpty ? "meet the required availability" : "survive \(loss(blocked))"
+    return met.isEmpty
+      ? "none of the changes that haplan tried lets the cluster \(goal)."
+      : "the cluster can survive \(loss(met)), but none of the changes that haplan tried lets it "
+        + "also \(goal)."
   }
 
   /// Returns a sentence that says there are too few failure domains, if that is so.

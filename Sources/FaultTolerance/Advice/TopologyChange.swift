@@ -18,6 +18,15 @@ package enum TopologyChange: Sendable, Hashable {
       case .balancer: "load balancer"
       }
     }
+
+    /// The machines of this kind, as a mark names them.
+    package var machines: MadeUpValue.Machines {
+      switch self {
+      case .controlPlaneNode: .controlPlane
+      case .etcdMember: .etcd
+      case .balancer: .loadBalancers
+      }
+    }
   }
 
   /// A machine that is placed, moved, added or removed.

@@ -95,25 +95,26 @@ struct TopologyEditor {
     if let node = machine.node {
       let old = nodes[node].domains + machine.members.flatMap { members[$0].domains }
       nodes[node] = nodes[node].standing(
-        in: places(target, like: old, at: machine.span), keepsAddresses: keeps)
+        in: places(target, like: old, at: machine.span, isMoved: true), keepsAddresses: keeps)
     }
     for index in machine.members {
-      let own = places(target, like: members[index].domains, at: machine.span)
+      let own = places(target, like: members[index].domains, at: machine.span, isMoved: true)
       members[index] = members[index].standing(
         on: members[index].node, in: machine.node == nil ? own : [], keepsAddresses: keeps)
     }
     guard machine.node == nil else { return }
     for index in machine.balancers {
       balancers[index] = balancers[index].standing(
-        in: places(target, like: balancers[index].domains, at: machine.span))
+        in: places(target, like: balancers[index].domains, at: machine.span, isMoved: true))
     }
   }
 
   /// Returns the failure domains of a machine in `target`. It shares the wider domains of its
   /// neighbors there. Its narrower domains are its own: unused ones from the input, or else new ones.
-  func places(_ target: TopologyChange.Target?, like old: [FailureDomain], at span: Span)
-    -> [FailureDomain]
-  {
+  func places(
+    _ target: TopologyChange.Target?, like old: [FailureDomain], at span: Span,
+    isMoved: Bool = false
+  ) -> [FailureDomain] {
     guard let target, let level = layout.level else { return [] }
     let own = FailureDomain(level: level, names: [target.name], span: span)
     let order = cluster.levelsWidestFirst
@@ -130,14 +131,25 @@ struct TopologyEditor {
         func domains(in places: [[FailureDomain]]) -> [FailureDomain] {
           places.joined().filter { $0.level == other }
         }
+        // A power feed serves any rack, so redundant feeds stay, and so does a machine's own.
+        if DomainType(other).has(.crossing), let feed = domains(in: [old]).first {
+          let users = domains(in: used).count { !Set($0.names).isDisjoint(with: feed.names) }
+          if feed.names.count > 1 || isMoved && users == 1 { return feed }
+        }
         // A new rack is in the zone that the machine is already in.
         if (order.firstIndex(of: other) ?? 0) < position {
           return domains(in: neighbors + [old]).first
         }
         let taken = Set(domains(in: used).flatMap(\.names))
         let names = domains(in: all).flatMap(\.names).uniqued
-        return domains(in: neighbors).first { taken.isDisjoint(with: $0.names) }
-          ?? FailureDomain(level: other, names: names.nextDomainNames(1, level: other), span: span)
+        let nearby = domains(in: neighbors)
+        // A new rack continues the names in its own zone.
+        let local = nearby.flatMap(\.names).uniqued.nextDomainNames(1, level: other)
+        let isFree = !nearby.isEmpty && !names.contains(local[0])
+        return nearby.first { taken.isDisjoint(with: $0.names) }
+          ?? FailureDomain(
+            level: other, names: isFree ? local : names.nextDomainNames(1, level: other), span: span
+          )
       }
   }
 
@@ -172,9 +184,11 @@ struct TopologyEditor {
 
   func listing(_ server: APIServer, also member: Int) -> APIServer {
     let endpoint = EtcdEndpoint(text: Located("", cluster.etcd.anchor), member: member)
+    var endpoints = server.servers.endpoints
+    endpoints.insert(endpoint, inOrderOf: \.member)
     return APIServer(
       name: server.name, node: server.node, invocation: server.invocation,
-      servers: server.servers.with(server.servers.endpoints + [endpoint]))
+      servers: server.servers.with(endpoints))
   }
 
   // MARK: Removing

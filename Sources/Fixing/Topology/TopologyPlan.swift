@@ -33,10 +33,11 @@ struct TopologyPlan {
   }
 
   /// Returns the first way to write the changes that is available: all of them, the other way out of an
-  /// even member count, or else one part of them.
+  /// even member count, or else one part of them. If the goals are met one at a time, it covers the first
+  /// stage, and the next round of edits finds the others again.
   func firstProposal(where isAvailable: (Proposal) -> Bool) -> Proposal? {
-    guard case .change(let improvement, let best, _) = entry.answer, cluster.hasEditableFormat,
-      doubtfulKey == nil
+    guard case .change(let whole, let option, _) = entry.answer, cluster.hasEditableFormat,
+      doubtfulKey == nil, let (improvement, best) = whole.stages(of: option).first
     else { return nil }
     func first(_ option: Improvement.Option?, isWhole: Bool) -> Proposal? {
       option.flatMap {
@@ -64,7 +65,8 @@ struct TopologyPlan {
       change: writer.change,
       obstacle: firstProposal { _ in true }.map(obstacle)
         ?? .canceled(reason ?? Self.unsupportedNotation),
-      lines: cluster.hasEditableFormat ? writer.linesToPaste : nil)
+      lines: cluster.hasEditableFormat
+        ? improvement.stages(of: best).flatMap { self.writer($0, $1).linesToPaste }.uniqued : nil)
   }
 
   private func writer(_ improvement: Improvement, _ option: Improvement.Option) -> TopologyWriter {

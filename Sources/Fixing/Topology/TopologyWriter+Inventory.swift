@@ -13,7 +13,9 @@ extension TopologyWriter {
       case .add(let machine, let to):
         guard let model = names(of: machine.kind).last else { return nil }
         return pairs(newDomains(of: machine, target: to), like: model).flatMap {
-          inventory.add(machine.name, like: model, roles: roles(of: model), domains: $0)
+          inventory.add(
+            machine.name, like: model, roles: roles(of: model), address: address(of: machine.name),
+            domains: $0)
         }
       case .addStackedMembers(let names):
         guard let model = cluster.etcd.members.last else { return nil }

@@ -21,10 +21,16 @@ extension TopologyWriter {
     lines += lists.map { $0.compactMap(\.self) }.uniqued.filter { !old.contains($0) }.map {
       "--etcd-servers=" + $0.map(\.withoutCredentials).joined(separator: ",")
     }
-    let madeUp = improvement.madeUpValues(of: option)
+    let addresses = addedMachines.compactMap { machine in
+      address(of: machine.name).map {
+        MadeUpValue($0, replaceWith: "the address of \(machine.name)")
+      }
+    }
+    let madeUp =
+      improvement.madeUpHosts(of: option) + addresses + improvement.madeUpValues(of: option)
     return lines.map { line in
       let own = madeUp.filter { !$0.ranges(in: ArraySlice(line.utf8)).isEmpty }
-      return line + MarkedPlaceholder.comment(describing: own.map(\.note))
+      return line + MadeUpValue.comment(on: own)
     }
   }
 

@@ -29,7 +29,8 @@ struct TopologyWriter {
       editor.isDescription(at: cluster.anchor)
       ? nil
       : editor.edits(
-        from: SpecBuilder(cluster).spec, to: SpecBuilder(option.cluster).spec, at: cluster.anchor)
+        from: SpecBuilder(cluster).spec, to: SpecBuilder(option.cluster).spec,
+        adding: addedMachines.flatMap(additions).map(\.edit), at: cluster.anchor)
     let exact = isWhole && rewritten != nil ? edit(short, .outline) : nil
     return [exact, edit(rewritten, least, isRewritten: true), edit(short, least)].compactMap(\.self)
   }
@@ -38,36 +39,21 @@ struct TopologyWriter {
   private func edit(_ edits: [TextEdit]?, _ test: TopologyEdit.Test, isRewritten: Bool = false)
     -> TopologyEdit?
   {
-    guard var edits = edits?.uniqued.withoutOverlap, !edits.isEmpty else { return nil }
-    func isWritten(_ value: MadeUpValue) -> Bool {
-      edits.contains { !value.ranges(in: ArraySlice($0.replacement.utf8)).isEmpty }
-    }
-    let marking = MadeUpMarking(file)
-    let guessed = guessedEndpoints.filter { isWritten($0.url) }
-    var change = change
-    change.madeUp = improvement.madeUpValues(of: option).filter(isWritten)
-    change.newNames = addedMachines.map(\.name).filter {
-      isWritten(MadeUpValue($0, replaceWith: ""))
-    }
-    if marking.canComment(edits) {
-      change.madeUp += guessed.map(\.url)
-      edits = marking.commenting(edits, on: change.madeUp)
-    } else {
-      // An address that is reserved for documentation is a placeholder as it is.
-      let names = (change.madeUp + guessed.map(\.host)).filter { IPAddress.parse($0.text) == nil }
-      edits = marking.prefixing(edits, names: names)
-      change.madeUp =
-        change.madeUp.filter { !names.contains($0) }
-        + names.map { MadeUpValue(MadeUpValue.prefix + $0.text, replaceWith: $0.wanted) }
-      change.newNames.removeAll(where: names.map(\.text).contains)
-    }
+    guard let own = edits?.uniqued, !own.isEmpty,
+      let all = updatingInitialCluster(own).innermostFirst.withoutOverlap
+    else { return nil }
+    let (edits, change) = marking(all)
     return TopologyEdit(
       change: change, edits: edits, test: test, isRewritten: isRewritten, improvement: improvement,
       option: option)
   }
 
   var addedMachines: [TopologyChange.Machine] {
-    option.changes.compactMap { if case .add(let machine, _) = $0 { machine } else { nil } }
+    TopologyChange.Kind.allCases.flatMap { kind in
+      option.changes.compactMap {
+        if case .add(let machine, _) = $0, machine.kind == kind { machine } else { nil }
+      }
+    }
   }
 
   /// Returns the failure domains that a change gives a machine, starting with its target.
@@ -123,13 +109,8 @@ struct TopologyWriter {
       case .move(let machine, let from, let to):
         changes[machine.list, default: []].append(
           MachineEdit(.place, machine.name, from: from, to: newDomains(of: machine, target: to)))
-      case .add(let machine, let to):
-        let domains = newDomains(of: machine, target: to)
-        changes[machine.list, default: []].append(MachineEdit(.add, machine.name, to: domains))
-        if machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) {
-          changes[.members, default: []].append(
-            MachineEdit(.add, member.name, on: machine.name, to: domains))
-        }
+      case .add(let machine, _):
+        for (list, edit) in additions(of: machine) { changes[list, default: []].append(edit) }
       case .remove(let machine, let from):
         let member = member(on: machine.name, in: cluster)?.name
         if machine.list != .members {
@@ -145,31 +126,38 @@ struct TopologyWriter {
       .allJoined
   }
 
+  /// Returns the additions for a new machine: itself, and the etcd member on a control-plane node.
+  private func additions(of machine: TopologyChange.Machine)
+    -> [(list: MachineEdit.List, edit: MachineEdit)]
+  {
+    let target = option.changes.first { $0.machine == machine }?.target
+    let domains = newDomains(of: machine, target: target)
+    let address = address(of: machine.name)
+    let own = (machine.list, MachineEdit(.add, machine.name, to: domains, address: address))
+    guard machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) else {
+      return [own]
+    }
+    let edit = MachineEdit(.add, member.name, on: machine.name, to: domains, address: address)
+    return [own, (.members, edit)]
+  }
+
   /// Returns the URLs that an API server lists after the changes; `nil` for one that is unknown.
   func urls(of server: APIServer) -> [String?] {
     let after = option.cluster
     let listed = server.servers.with(server.servers.endpoints.filter { !$0.text.value.isEmpty })
+    let usesAddresses = listed.endpoints.contains {
+      EndpointURL.parse($0.text.value)?.isNamed == false
+    }
     return server.servers.endpoints.map { endpoint in
       guard endpoint.text.value.isEmpty else { return endpoint.text.value }
       return endpoint.member.map { after.etcd.members[$0] }.flatMap { member in
         let isNew = !cluster.etcd.members.contains { $0.name == member.name }
-        return MemberEndpoint(of: member, in: after, like: listed, allowsPlaceholder: isNew)?.url
-      }
-    }
-  }
-
-  /// The endpoints that have a new machine's name where the others have addresses.
-  private var guessedEndpoints: [(url: MadeUpValue, host: MadeUpValue)] {
-    let names = addedMachines.map(\.name)
-    return option.cluster.apiServers.filter(\.listsNewMember).map(urls).uniqued.flatMap { urls in
-      let parsed = urls.compactMap { url in
-        url.flatMap { text in EndpointURL.parse(text).map { (text, $0) } }
-      }
-      return parsed.filter { names.contains($1.host) && parsed.contains { !$1.isNamed } }.map {
-        (
-          MadeUpValue($0, replaceWith: "the URL of \($1.host)"),
-          MadeUpValue($1.host, replaceWith: "its address")
-        )
+        let url = MemberEndpoint(of: member, in: after, like: listed, allowsPlaceholder: isNew)?.url
+        // Among IP addresses, a new member gets a placeholder address instead of its name.
+        guard usesAddresses, let url, let host = EndpointURL.parse(url)?.host,
+          let address = address(of: host)
+        else { return url }
+        return url.replacing("//" + host, with: "//" + address)
       }
     }
   }
@@ -211,7 +199,10 @@ struct TopologyWriter {
           let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
           return node?.address?.value ?? cluster.apiServers[index].name
         }
-      let hosts = (missing + new).map { BalancerChange.NewBackend(name: $0, host: $0) }
+      let usesAddresses = backends.contains { EndpointURL.parse($0.text.value)?.isNamed == false }
+      let hosts = (missing + new).map {
+        BalancerChange.NewBackend(name: $0, host: usesAddresses ? address(of: $0) ?? $0 : $0)
+      }
       let removed = backends.indices.filter { index in
         backends[index].apiServer.map { server in
           !option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
@@ -231,5 +222,17 @@ extension TopologyChange.Machine {
     case .etcdMember: .members
     case .balancer: .balancers
     }
+  }
+}
+
+extension [TextEdit] {
+  /// The edits, with the most indented new lines first. At one offset, a line that extends an item must
+  /// come before the line that starts the next item.
+  fileprivate var innermostFirst: [TextEdit] {
+    func depth(_ edit: TextEdit) -> Int {
+      let lines = edit.replacement.drop(while: \.isNewline)
+      return lines.count == edit.replacement.count ? .max : lines.prefix { $0 == " " }.count
+    }
+    return sorted { depth($0) > depth($1) }
   }
 }

@@ -11,6 +11,8 @@ package struct SpecBuilder {
   package var sources: [(path: String, node: String?)] = []
   /// The meaning of each placeholder, for the `replace:` comment on its lines.
   package var placeholders: [String: String] = [:]
+  /// The values that a fix made up, which keep their marks.
+  package var madeUp: [MadeUpValue]
 
   let cluster: Cluster
   let flags: ComponentFlags
@@ -19,9 +21,7 @@ package struct SpecBuilder {
 
   package init(_ cluster: Cluster) {
     self.cluster = cluster
-    for value in cluster.stated.marks.compactMap(\.madeUpValue) {
-      placeholders[value.text] = value.note
-    }
+    madeUp = cluster.stated.marks.compactMap(\.madeUpValue)
     flags = ComponentFlags(cluster)
     policies = cluster.apiServers.map { server in
       if case .policy(let policy) = server.servers.source { return policy }
@@ -39,7 +39,7 @@ package struct SpecBuilder {
 
   /// The document as YAML.
   package var yaml: String {
-    SpecYAML(document, isCompact: isCompact, placeholders: placeholders).text
+    SpecYAML(document, isCompact: isCompact, placeholders: placeholders, madeUp: madeUp).text
   }
 
   /// The whole document.

@@ -20,12 +20,17 @@ struct SpecMap {
 struct SpecYAML {
   private(set) var text = ""
   private let isCompact: Bool
-  private let placeholders: [String: String]
+  private var placeholders: [String: String]
+  private let guesses: [MadeUpValue]
 
   /// Writes a document whose root is a mapping. `SpecBuilder` describes the options.
-  init(_ root: JSONValue, isCompact: Bool, placeholders: [String: String]) {
+  init(_ root: JSONValue, isCompact: Bool, placeholders: [String: String], madeUp: [MadeUpValue]) {
     self.isCompact = isCompact
     self.placeholders = placeholders
+    guesses = madeUp.filter { $0.placedMachines != nil }
+    for value in madeUp where value.placedMachines == nil {
+      self.placeholders[value.text] = placeholders[value.text] ?? value.note
+    }
     if case .object(let entries) = root { write(entries, indent: 0) }
   }
 
@@ -39,12 +44,14 @@ struct SpecYAML {
         || isCompact
           && (["metadata", "failureDomains", "workers"].contains(key)
             || indent > 2 && fitsLine(value))
+      let guess = MadeUpValue.comment(
+        on: guesses.filter { indent == 2 && $0.placedMachines?.rawValue == key })
       switch value {
       case .object(let entries) where !isShort:
-        text += "\n"
+        text += guess + "\n"
         write(entries, indent: indent + 2)
       case .list(let items) where !isShort:
-        text += "\n"
+        text += guess + "\n"
         for item in items { write(item: item, indent: indent + 2) }
       default: text += " " + line(value)
       }

@@ -33,12 +33,29 @@ package enum Improving {
     for reading: Reading, surviving asked: [Requirements.Survive], findings: [Finding]? = nil,
     isDetailed: Bool = false
   ) -> [ImproveReport.Entry] {
-    reading.evaluate(reading.clusters, findings: findings).map { assessment in
-      let entry = entry(assessment, asked, isDetailed: isDetailed)
+    let isSelective = asked.isEmpty && reading.clusters.count > 1
+    let options = reading.options.withConfiguredBaseline
+    let findings =
+      findings
+      ?? Checking.report(of: reading, options: options, detail: isSelective ? .findings : .errors)
+      .findings
+    let faults = Dictionary(grouping: findings.filter { $0.severity > .note }, by: \.cluster)
+    return reading.evaluate(reading.clusters, findings: findings).map { assessment in
+      let cluster = assessment.cluster
+      let isSkipped = isSelective && !needsChanges(cluster, faults: faults[cluster.name] ?? [])
+      let entry = entry(assessment, asked, isDetailed: isDetailed, isSkipped: isSkipped)
       if case .change(_, let best, _) = entry.answer {
         assessment.rules?.usedNames?.reserve(namesOf: best)
       }
       return entry
+    }
+  }
+
+  /// Returns whether a cluster's errors and warnings justify changing it along with other clusters. A
+  /// single node is a lab, which a fault in its flags is no reason to enlarge.
+  private static func needsChanges(_ cluster: Cluster, faults: [Finding]) -> Bool {
+    faults.contains {
+      cluster.controlPlaneNodes.count > 1 || $0.concernsTopology || !$0.helpSteps.isEmpty
     }
   }
 
@@ -66,7 +83,8 @@ package enum Improving {
   }
 
   private static func entry(
-    _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool
+    _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool,
+    isSkipped: Bool = false
   ) -> ImproveReport.Entry {
     let asked = asked.named(like: described.cluster.levels)
     // Startup failures are for the rules' fixes to resolve, so they are assumed to be fixed.
@@ -100,6 +118,11 @@ package enum Improving {
     case .works: break
     }
     let goals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
+    if isSkipped, goals != nil {
+      var skipped = entry(.kept(open: nil), nil)
+      skipped.isSkipped = true
+      return skipped
+    }
     if assessment.cluster.isOnOneComputer, goals != nil {
       return entry(
         .impossible(
@@ -197,9 +220,11 @@ package enum Improving {
     if let obstacle = improvement.flatMap(ImprovementWording.obstacle) {
       return .impossible("\(obstacle).")
     }
+    let blocked =
+      improvement.map(ImprovementWording.blockedGoals)
+      ?? "none of the changes that haplan tried meets the requirements."
     let limit = improvement.flatMap(ImprovementWording.limit).map { " \($0)" } ?? ""
     return .impossible(
-      "the search found no small set of changes that meets the requirements.\(limit) Run `haplan plan` to design a new "
-        + "topology.")
+      "\(blocked)\(limit) Run `haplan plan` to design a new topology.")
   }
 }

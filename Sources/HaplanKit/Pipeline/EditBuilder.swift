@@ -29,7 +29,19 @@ struct EditBuilder {
     }
     // Offsets in a filtered dump or a rendered template do not apply to the original file.
     if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
-    return edits.withoutOverlap ?? []
+    return marked(edits.withoutOverlap ?? [])
+  }
+
+  /// Returns the edits with a mark on each made-up address or DNS name that they copy.
+  private func marked(_ edits: [TextEdit]) -> [TextEdit] {
+    let copied = cluster.stated.marks.compactMap(\.madeUpValue).uniqued.filter { value in
+      value.text.hasSubstring(".") && edits.contains(where: value.isWritten)
+    }
+    guard !copied.isEmpty, Set(edits.map(\.span.file)) == [cluster.anchor.file],
+      let file = files[cluster.anchor.file]
+    else { return edits }
+    return MadeUpMarking(file).commenting(
+      edits, on: copied.filter { !$0.text.hasPrefix(MadeUpValue.prefix) })
   }
 
   private func edits(of change: Change) -> [TextEdit]? {

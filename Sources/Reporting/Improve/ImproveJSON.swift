@@ -72,9 +72,7 @@ package enum ImproveJSON {
     _ entry: ImproveReport.Entry, _ option: (Improvement) -> Improvement.Option?
   ) -> [Change] {
     guard let improvement = entry.improvement, let option = option(improvement) else { return [] }
-    return ImprovementWording(improvement, option).steps.map {
-      ($0.text, $0.change, improvement.level)
-    }
+    return ImprovementWording(improvement, option).steps
   }
 
   private static func change(_ files: FileTexts) -> JSONForm<Change> {

@@ -28,6 +28,8 @@ package struct ImproveReport {
 
     /// The warnings and errors that `check` reports for the cluster.
     package var findings: [Finding] = []
+    /// Whether the cluster could be improved, but is one of several and has no finding that asks for it.
+    package var isSkipped = false
 
     package init(assessment: Assessment, asked: [String], answer: Answer) {
       self.assessment = assessment

@@ -55,7 +55,7 @@ package enum ImproveText {
     case .kept(let improvement):
       return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
-    case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
+    case .impossible(let reason): return terminal.paragraph("No change found: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
       return change(entry, improvement, best, files, terminal)
@@ -66,6 +66,9 @@ package enum ImproveText {
   /// Says that no machine has to change, and claims no more than `check` shows.
   private static func unchanged(_ entry: ImproveReport.Entry) -> String {
     let assessment = entry.assessment.onceStarted ?? entry.assessment
+    if entry.isSkipped {
+      return "Skipped, because the topology has no error or warning. To change it, pass --survive."
+    }
     guard entry.asked.isEmpty else {
       let loss = ImprovementWording.loss(of: entry.asked)
       if assessment.standing == .fatal {

@@ -1,25 +1,76 @@
 /// A value that a fix had to invent, such as the name of a third zone. A comment on its line marks it:
 /// `# replace: c with a real zone`. Where a comment is impossible, the value starts with `prefix`.
 public struct MadeUpValue: Hashable, Sendable {
+  /// A kind of machine, by the key of its section in a spec.
+  public enum Machines: String, CaseIterable, Sendable {
+    case controlPlane, etcd, loadBalancers
+
+    fileprivate var noun: String {
+      switch self {
+      case .controlPlane: "control-plane nodes"
+      case .etcd: "etcd members"
+      case .loadBalancers: "load balancers"
+      }
+    }
+  }
+
   public let text: String
   /// The value that the user must supply, such as `a real zone`.
   public let wanted: String
+  /// For a real failure domain, the machines that a fix had to guess are in it. One comment marks that
+  /// guess for all of them: `# confirm: where the load balancers are`.
+  public let placedMachines: Machines?
 
   /// A new VIP, from the range that is reserved for documentation.
   public static let vip = MadeUpValue("192.0.2.10", replaceWith: "your VIP")
+  /// A value of a new machine that only the user knows, such as its MAC address.
+  public static let unknown = MadeUpValue("TODO", replaceWith: "the real value")
   /// The start of a name that is its own mark, in a format without comments.
   public static let prefix = "replace-this-"
   private static let separator = " with "
+  private static let confirmationMarker = "# confirm: "
   /// Bounds the work on a very long line.
   private static let maxPerLine = 100
 
   public init(_ text: String, replaceWith wanted: String) {
     self.text = text
     self.wanted = wanted
+    placedMachines = nil
   }
 
-  /// The value's part of a `# replace:` comment.
-  public var note: String { text + Self.separator + wanted }
+  /// Creates the name of a new machine that has no address.
+  public init(host: String) { self.init(host, replaceWith: "a real host") }
+
+  /// Creates the guess that machines are in a failure domain.
+  public init(_ domain: String, placing machines: Machines) {
+    text = domain
+    wanted = "the real location of the \(machines.noun)"
+    placedMachines = machines
+  }
+
+  /// The value's part of its comment.
+  public var note: String {
+    placedMachines.map { "where the \($0.noun) are" } ?? text + Self.separator + wanted
+  }
+
+  /// The user's task, such as `replace c with a real zone` or `confirm where the load balancers are`.
+  public var instruction: String { (placedMachines == nil ? "replace " : "confirm ") + note }
+
+  /// Returns the comments, with the spaces before them, for a line that has these values.
+  public static func comment(on values: [MadeUpValue]) -> String {
+    let replaced = values.filter { $0.placedMachines == nil }.map(\.note).uniqued
+    let guessed = values.filter { $0.placedMachines != nil }.map(\.note).uniqued
+    return guessed.map { "  " + confirmationMarker + $0 }.joined()
+      + MarkedPlaceholder.comment(describing: replaced)
+  }
+
+  /// Returns the user's tasks for several values as one imperative.
+  public static func instruction(for values: [MadeUpValue], list: ([String]) -> String) -> String {
+    let replaced = values.filter { $0.placedMachines == nil }.map(\.note).uniqued
+    let guessed = values.filter { $0.placedMachines != nil }.map(\.instruction).uniqued
+    return ((replaced.isEmpty ? [] : ["replace " + list(replaced)]) + guessed)
+      .joined(separator: ", and ")
+  }
 
   /// Returns the ranges at which the value is a whole word.
   public func ranges(in bytes: ArraySlice<UInt8>) -> [Range<Int>] {
@@ -32,6 +83,29 @@ public struct MadeUpValue: Hashable, Sendable {
   /// Returns the values that the user has not replaced yet. Changing a value or deleting its comment
   /// clears it.
   public static func all(in bytes: [UInt8]) -> [(value: MadeUpValue, range: Range<Int>)] {
+    (replacements(in: bytes) + placements(in: bytes)).sorted {
+      $0.range.lowerBound < $1.range.lowerBound
+    }
+  }
+
+  /// Returns the guessed placements, each with the text before its comment. Only haplan's exact words
+  /// count, because users write `# confirm:` comments of their own.
+  private static func placements(in bytes: [UInt8]) -> [(value: MadeUpValue, range: Range<Int>)] {
+    guard ByteSearch.contains("# confirm: where", in: bytes) else { return [] }
+    return bytes.split(separator: UInt8(ascii: "\n")).flatMap { line in
+      let end = line.rangeOfSubstring(" #")?.lowerBound ?? line.endIndex
+      let code = line[..<end].drop { $0.isBlank || $0 == UInt8(ascii: "-") }
+      return Machines.allCases.compactMap { machines -> (MadeUpValue, Range<Int>)? in
+        let value = MadeUpValue("", placing: machines)
+        guard code.first != UInt8(ascii: "#"), let last = code.lastIndex(where: { !$0.isBlank }),
+          line[end...].rangeOfSubstring(confirmationMarker + value.note) != nil
+        else { return nil }
+        return (value, code.startIndex..<last + 1)
+      }
+    }
+  }
+
+  private static func replacements(in bytes: [UInt8]) -> [(value: MadeUpValue, range: Range<Int>)] {
     guard ByteSearch.contains("replace", in: bytes) else { return [] }
     let lines = bytes.split(separator: UInt8(ascii: "\n")).filter { line in
       line.withUnsafeBufferPointer { ByteSearch.contains("replace", in: $0) }
@@ -68,7 +142,8 @@ public struct MadeUpValue: Hashable, Sendable {
     }
   }
 
-  private static func isWordPart(_ byte: UInt8) -> Bool {
+  /// Returns whether a byte can be part of a name or an address.
+  public static func isWordPart(_ byte: UInt8) -> Bool {
     byte.isNamePart || byte == UInt8(ascii: "-") || byte == UInt8(ascii: ".")
   }
 }

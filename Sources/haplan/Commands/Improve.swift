@@ -106,7 +106,7 @@ struct Improve: ParsableCommand {
         throw .impossible
       }
       guard case .impossible(let reason) = entry.answer else { continue }
-      if output == .yaml || write { Output.notice("\(entry.name): not possible: \(reason)") }
+      if output == .yaml || write { Output.notice("\(entry.name): no change found: \(reason)") }
       throw .found
     }
   }

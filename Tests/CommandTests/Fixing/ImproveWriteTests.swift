@@ -29,6 +29,8 @@ import Testing
     let result = try Haplan.shell(
       "exec \"$0\" \(command.1)", [Haplan.binary.path], cwd: directory.url)
     #expect(before.status == 1 && result.status == 0, "\(result.stderr)")
+    // A new host is a placeholder until the user confirms it.
+    try directory.write(name, directory.read(name).replacing(/\s+# replace: .*/, with: ""))
     #expect(try Haplan.run(check, cwd: directory.url).status == 0)
   }
 
@@ -42,6 +44,38 @@ import Testing
       #expect(result.status == 0 && result.stderr.contains(notice), "\(result.stderr)")
       #expect(try directory.read("c.yaml") == Self.twoNodes.replacing("2", with: "3"))
     }
+  }
+
+  @Test func `a passing lab among several clusters changes only with --survive`() throws {
+    let text =
+      "clusters:\n  - {name: dev, masters: 1, etcd: stacked}\n"
+      + "  - {name: prod, masters: 3, etcd: stacked}\n"
+    try directory.write("c.yaml", text)
+    #expect(try run("improve", "c.yaml").stdout.contains("Skipped, because"))
+    #expect(try run("improve", "--write", "c.yaml").status == 0)
+    #expect(try directory.read("c.yaml") == text)
+    #expect(try run("improve", "--write", "--survive", "1 node", "c.yaml").status == 0)
+    #expect(try directory.read("c.yaml") == text.replacing("1", with: "3"))
+  }
+
+  @Test
+  func
+    `changes for several requirements are not called the fewest, and a failure names its obstacle`()
+    throws
+  {
+    let masters = ["m1, rack: r1, power: a", "m2, rack: r1, power: b", "m3, rack: r2, power: a"]
+    try directory.write(
+      "c.yaml", "etcd: stacked\nmasters:\n" + masters.map { "  - {name: \($0)}\n" }.joined())
+    func improve(_ second: String) throws -> String {
+      try run("improve", "c.yaml", "--survive", "1 rack", "--survive", second).stdout
+        .replacing(/\s+/, with: " ")
+    }
+    let both = try improve("1 power")
+    #expect(both.contains("2 changes are enough") && both.contains("from power feed a"), "\(both)")
+    let blocked = try improve("20 nodes")
+    #expect(
+      blocked.contains("No change found: the cluster can survive the loss of any 1 rack, but")
+        && blocked.contains("also survive the loss of 20 nodes"), "\(blocked)")
   }
 
   @Test func `standard input goes to standard output`() throws {

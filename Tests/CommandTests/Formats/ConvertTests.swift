@@ -181,6 +181,44 @@ import Testing
     #expect(spec.contains("etcd-servers: https://10.0.0.1:2379,https://10.0.0.2:2379\n"))
   }
 
+  @Test(arguments: [
+    "# Owned by the platform team\nname: shop\nmasters: 3\netcd: stacked\n",
+    "name: shop\nmasters: 3\netcd: stacked\ncni: cilium\n",
+    "name: shop\nmasters: 3\netcd: stacked\n---\nkind: ConfigMap\napiVersion: v1\ndata: {a: b}\n",
+  ])
+  func `a file that would lose something in place is backed up`(text: String) throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", text)
+    try directory.write("c.yaml.bak", "an older backup")
+    let words = ["convert", "c.yaml", "--output-file", "c.yaml"]
+    let result = try Haplan.run(words, cwd: directory.url)
+    #expect(result.status == 0 && result.stderr.contains("c.yaml.2.bak"), "\(result)")
+    #expect(try directory.read("c.yaml").contains("kind: Cluster"))
+    #expect(try directory.read("c.yaml.2.bak") == text)
+    #expect(try directory.read("c.yaml.bak") == "an older backup")
+    #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 0)
+  }
+
+  @Test func `a file that loses nothing in place gets no backup`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("c.yaml", "name: shop\nmasters: [m1, m2, m3]\netcd: stacked\n")
+    for _ in 1...2 {
+      let words = ["convert", "c.yaml", "--output-file", "c.yaml"]
+      #expect(try Haplan.run(words, cwd: directory.url).status == 0)
+    }
+    #expect(try FileManager.default.contentsOfDirectory(atPath: directory.url.path) == ["c.yaml"])
+  }
+
+  @Test func `a guessed placement keeps its mark`() throws {
+    let mark = "  # confirm: where the load balancers are\n"
+    let text =
+      "masters: {count: 3, zones: [a, b, c]}\netcd: stacked\n"
+      + "lb: {count: 2, vip: 10.0.0.9, zones: [a, b]}\(mark)"
+    let spec = try Haplan.run(["convert", "-"], text: text).stdout
+    #expect(spec.contains("loadBalancers:" + mark), "\(spec)")
+    #expect(try Haplan.run(["check", "-"], text: spec).stdout.contains("placeholder-left"))
+  }
+
   @Test func `the output file is written in full`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("in.yaml", Specs.sound)

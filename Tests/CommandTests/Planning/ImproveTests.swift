@@ -73,8 +73,11 @@ import Testing
       named: "n", "controlPlane:", "  nodes: [{name: m1, address: 10.0.0.1}]",
       "  scheduler: {flags: {master: \"https://10.0.0.1:6443\"}}", "etcd: stacked")
     let grown = try Haplan.run(["improve", "-", "-o", "yaml"], text: spec).stdout
+    #expect(grown.contains("- name: m2  # replace: m2 with a real host"), "\(grown)")
+    let confirmed = grown.replacing(/\s+# replace: .*/, with: "")
     #expect(
-      try Haplan.run(["check", "--fail-on", "warning", "-"], text: grown).status == 0, "\(grown)")
+      try Haplan.run(["check", "--fail-on", "warning", "-"], text: confirmed).status == 0,
+      "\(grown)")
   }
 
   @Test func `a fault that no machine can fix is named`() throws {
@@ -193,7 +196,10 @@ import Testing
       "hosts.ini",
       "[all]\nm1 ansible_host=10.0.0.1\nm2 ansible_host=10.0.0.2\nw1\n\n[kube_control_plane]\nm[1:2]\n\n"
         + "[etcd]\nm1\nm2\n\n[kube_node]\nw1\nm1\n",
-      [" m2 ansible_host=10.0.0.2\n+m3\n w1\n", " m[1:2]\n+m3\n", " m2\n+m3\n \n"]
+      [
+        " m2 ansible_host=10.0.0.2\n+m3 ansible_host=192.0.2.11  # replace: ", " m[1:2]\n+m3\n",
+        " m2\n+m3\n \n",
+      ]
     ),
     (
       "hosts.yaml",
@@ -214,7 +220,8 @@ import Testing
               m2:
       """,
       [
-        "       ansible_host: 10.0.0.2\n+    m3:\n   children:\n",
+        "       ansible_host: 10.0.0.2\n+    m3:\n",
+        "+      ansible_host: 192.0.2.11  # replace: 192.0.2.11 with the address of m3\n   children:\n",
         "         m2:\n+        m3:\n     etcd:",
         "         m2:\n+        m3:\n",
       ]

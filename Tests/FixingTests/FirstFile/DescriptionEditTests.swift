@@ -4,10 +4,14 @@ import Testing
 /// `--fix` and `improve --diff` keep the notation of a description.
 @Suite struct DescriptionEditTests {
   @Test(arguments: [
-    ("lease_duration: 10\nrenew_deadline: 15", "lease_duration: 23\nrenew_deadline: 15"),
+    ("lease_duration: 10\nrenew_deadline: 15", "lease_duration: 25\nrenew_deadline: 15"),
     ("leaseDurationMs: 9000", "leaseDurationMs: 15000"),
-    ("lease: 8 seconds", "lease: 15s"),
-    ("renewDeadline: 20s", "renewDeadline: 20s\nleader-elect-lease-duration: 30s"),
+    ("lease: 8 seconds", "lease: 15 seconds"),
+    ("lease: 9000ms", "lease: 15000ms"),
+    ("lease: 40s\nrenew_deadline: 45s", "lease: 70s\nrenew_deadline: 45s"),
+    ("lease: 1m\nrenew_deadline: 1m", "lease: 1m30s\nrenew_deadline: 1m"),
+    ("renew_deadline_ms: 16000", "renew_deadline_ms: 16000\nlease_duration_ms: 25000"),
+    ("renewDeadline: 20s", "renewDeadline: 20s\nleaseDuration: 30s"),
   ])
   func `a duration keeps its unit`(before: String, after: String) {
     let head = "masters: 3\netcd: stacked\n"
@@ -20,12 +24,14 @@ import Testing
     ("masters: m1,m2,m3,m4", "masters: m1,m2,m3"),
     (
       "masters:\n  m1: 10.0.0.1\n  m2: 10.0.0.2",
-      "masters:\n  m1: 10.0.0.1\n  m2: 10.0.0.2\n  m3: {}"
+      "masters:\n  m1: 10.0.0.1\n  m2: 10.0.0.2\n  m3: 192.0.2.11"
+        + "  # replace: 192.0.2.11 with the address of m3"
     ),
     ("pools: [{role: master, count: 4}]", "pools: [{role: master, count: 3}]"),
     (
       "masters: [{host: m1, az: a}, {host: m2, az: b}]",
-      "masters: [{host: m1, az: a}, {host: m2, az: b}, {host: m3, az: c}]" + Self.mark("c")
+      "masters: [{host: m1, az: a}, {host: m2, az: b}, {host: m3, az: c}]"
+        + "  # replace: m3 with a real host, c with a real zone"
     ),
     (
       "masters: [{name: m1, az: a}, {name: m2, az: a}, {name: m3, az: b}]",
@@ -45,7 +51,7 @@ import Testing
     ),
     (
       "pools:\n  - {role: master, count: 2, zone: a}\n  - {role: master, count: 1, zone: b}",
-      "pools:\n  - {role: master, count: 1, zone: a}\n  - {role: master, count: 1, zone: b}\n  - {zone: c, role: master, count: 1}"
+      "pools:\n  - {role: master, count: 1, zone: a}\n  - {role: master, count: 1, zone: b}\n  - {role: master, count: 1, zone: c}"
         + Self.mark("c")
     ),
   ])
@@ -57,8 +63,8 @@ import Testing
   @Test func `no endpoint is removed on a guess`() {
     let urls = (1...4).map { "https://10.0.0.\($0):2379" }.joined(separator: ",")
     let text = "masters: [a1, a2, a3, a4]\netcd: stacked\nflags: --etcd-servers=\(urls)\n"
-    let expected = text.replacing("a4]", with: "a4, a5]").replacing(
-      urls, with: urls + ",https://a5:2379  # replace: https://a5:2379 with the URL of a5")
+    let expected = text.replacing("a4]", with: "a4, a5]  # replace: a5 with a real host").replacing(
+      urls, with: urls + ",https://192.0.2.11:2379  # replace: 192.0.2.11 with the address of a5")
     #expect(TypedFile(text).improved.text == expected)
   }
 
@@ -66,6 +72,12 @@ import Testing
   func `leader election is turned on in the file's own spelling`(off: String, on: String) {
     let head = "masters: 3\netcd: stacked\nscheduler:\n  leader_elect: "
     #expect(TypedFile("\(head)\(off)\n").fixed.text == "\(head)\(on)\n")
+  }
+
+  @Test func `a lease is not rounded if that would miss the required takeover time`() {
+    let text =
+      "masters: 3\netcd: stacked\nlease: 5s\nrenew_deadline: 11s\nrequirements: {controllerTakeover: 27s}\n"
+    #expect(TypedFile(text).fixed.text == text.replacing("lease: 5s", with: "lease: 17s"))
   }
 
   @Test func `a lease fix meets the required takeover time`() {
@@ -83,7 +95,7 @@ import Testing
   func `a count of load balancers gets its racks`(before: String, after: String) {
     let head =
       "masters: [{name: a, rack: r1}, {name: b, rack: r2}, {name: c, rack: r3}]\netcd: stacked\n"
-    let mark = "  # replace: r1 with the real rack of the load balancer\n"
+    let mark = "  # confirm: where the load balancers are\n"
     #expect(TypedFile(head + before + "\n").improved.text == head + after + mark)
   }
 
@@ -92,7 +104,8 @@ import Testing
       .improved
     #expect(
       file.text.hasSuffix(
-        "  hosts: [10.0.0.5, lb-2]\n  vip: 192.0.2.10  # replace: 192.0.2.10 with your VIP\n"))
+        "  hosts: [10.0.0.5, 192.0.2.11]  # replace: 192.0.2.11 with a real address\n"
+          + "  vip: 192.0.2.10  # replace: 192.0.2.10 with your VIP\n"))
     #expect(file.findings.map { "\($0.severity) \($0.rule)" } == ["warning placeholder-left"])
   }
 
@@ -120,7 +133,7 @@ import Testing
       + "\(prefix)lease_duration=10s\n\(prefix)renew_deadline=12s\n"
     let file = TypedFile(text, path: "hosts.ini")
     #expect(file.findings.map(\.rule).contains("leader-elect-lease-not-greater-than-renew"))
-    #expect(file.fixed.text == text.replacing("=10s", with: "=18s"))
+    #expect(file.fixed.text == text.replacing("=10s", with: "=20s"))
   }
 
   private static func mark(_ zone: String) -> String { "  # replace: \(zone) with a real zone" }

@@ -44,8 +44,8 @@ import Testing
       }
       guard truth.areEndpointsMatched || truth.missing.isEmpty else { continue }
       let after = file.fixed.improved
-      // The endpoint of a new member is marked, because its address is unknown.
-      let isMarked = ["with the URL of", "https://replace-this-"].contains(
+      // A new member is marked, because its address is unknown.
+      let isMarked = ["# replace: ", "replace-this-"].contains(
         where: after.text.contains)
       let left = after.findings.filter { $0.severity > .note }.map(\.rule)
         .filter { $0 != "placeholder-left" || !isMarked }

@@ -59,7 +59,12 @@ import Testing
       "clusters:\n  a: {masters: [n1, n2], etcd: stacked}\n  b: {masters: [n3, n4], etcd: stacked}\n"
     #expect(
       TypedFile(text).improved.text
-        == text.replacing("n2", with: "n2, n5").replacing("n4", with: "n4, n6"))
+        == """
+        clusters:
+          a: {masters: [n1, n2, n5], etcd: stacked}  # replace: n5 with a real host
+          b: {masters: [n3, n4, n6], etcd: stacked}  # replace: n6 with a real host
+
+        """)
   }
 
   @Test func `a host that leaves etcd keeps its variables and its other groups`() {
@@ -74,6 +79,6 @@ import Testing
       "[kube_control_plane]\nm1\nm2\n[etcd:children]\nkube_control_plane\n[nfs]\nm1\nm2\n[kube_node]\nw1\n"
     #expect(
       TypedFile(text, path: "hosts.ini").improved.text
-        == text.replacing("m2\n[etcd", with: "m2\nm3\n[etcd"))
+        == text.replacing("m2\n[etcd", with: "m2\nm3  # replace: m3 with a real host\n[etcd"))
   }
 }

@@ -57,7 +57,8 @@ struct SpecEditing {
 
   private func edit(_ list: DataNode, _ changes: [MachineEdit]) -> [TextEdit]? {
     var edits: [TextEdit] = []
-    var (added, removed): ([String], [Range<Int>]) = ([], [])
+    var added: [NewChild] = []
+    var removed: [EditedText.RemovedMachine] = []
     func item(_ name: String) -> DataNode? {
       list.children.enumerated().first { index, item in
         guard item.kind == .mapping else {
@@ -69,50 +70,101 @@ struct SpecEditing {
     }
     for change in changes {
       guard change.action != .add else {
-        added.append(entry(for: change, like: list.item(0)))
+        added.append(newItem(for: change, in: list))
         continue
       }
       guard let item = item(change.name) else { return nil }
       if change.action == .remove {
-        removed.append(item.span.range)
+        removed.append((item.span.range, change.name))
       } else {
-        guard let own = place(item, in: change.domains) else { return nil }
+        guard let own = place(item, of: list, in: change.domains) else { return nil }
         edits += own
       }
     }
-    guard let last = list.item(list.count - 1) else { return nil }
-    return edits + text.removal(ofItems: removed)
-      + text.addition(ofItems: added, after: last.span.range)
+    guard let last = list.resolved.writtenChildren.last else { return nil }
+    return edits + text.removal(ofMachines: removed, from: list.resolved)
+      + text.addition(ofSiblings: added, after: last)
   }
 
-  /// Returns a new entry, with `kind` and `vip` copied from an existing one.
-  private func entry(for change: MachineEdit, like other: DataNode?) -> String {
-    var parts = [(key: "name", value: text.scalar(change.name))]
-    if let node = change.node { parts.append(("node", text.scalar(node))) }
-    for shared in ["kind", "vip"] {
-      if let value = other?[shared], value.isNonEmptyScalar {
-        parts.append((shared, text.scalar(value.text)))
+  /// The keys that describe the state of one machine, or the place where it runs.
+  private static let ownKeys = ["certificates", "learner", "started", "runs", "node"]
+
+  /// Returns a new machine in the form of the last ordinary one. `settings` has the formatted values that
+  /// it needs whatever its siblings have.
+  func newItem(
+    for change: MachineEdit, in list: DataNode, settings: [(key: String, value: String)] = []
+  ) -> NewChild {
+    let items = list.resolved.writtenChildren
+    let ordinary = items.filter { $0.value["learner"] == nil && $0.value["runs"] == nil }
+    guard let model = ordinary.last ?? items.last else {
+      return NewChild(value: text.scalar(change.name))
+    }
+    let old = model.value
+    let reference = (old.kind == .mapping ? old["name"] : old)?.located.map(HostReference.init)
+    let address = ["address", "clientURL", "peerURL"].firstResult { old[$0]?.oneOrMore.first }
+    var values = NewMachineValues(
+      name: change.name, address: change.address, oldName: reference?.name.value,
+      oldHost: address.map { HostReference($0).name.value } ?? reference?.host?.value)
+    var settings = settings
+    if let node = change.node {
+      // A member without `node` runs on the node with its name or address.
+      if old["node"] != nil || node != change.name && address == nil {
+        settings.append(("node", text.scalar(node, like: old["node"])))
+      }
+      if let oldNode = old["node"]?.text, oldNode != reference?.name.value {
+        values.replace(oldNode, by: node)
       }
     }
-    if change.node == nil, !change.domains.isEmpty {
-      parts.append(("domains", text.mapping(text.entries(change.domains))))
+    let domains = old["domains"]
+    if domains == nil, change.node == nil, !change.domains.isEmpty {
+      settings.append(("domains", text.mapping(text.entries(change.domains))))
     }
-    return text.mapping(parts)
+    let copy = SiblingCopy(text: text, values: values) { entry in
+      let key = entry.key?.text ?? ""
+      guard entry.parent == old.resolved else { return nil }
+      if let own = settings.first(where: { $0.key == key }) { return .value(own.value) }
+      if key == "domains" { return .value(newDomains(of: change, like: entry.value)) }
+      if key == "kind" { return .value(text.file.text(entry.value.bodySpan)) }
+      return Self.ownKeys.contains(key) ? .omitted : nil
+    }
+    let missing = settings.filter { old[$0.key] == nil }
+    let item = copy.item(
+      like: model, others: items.map(\.value).filter { $0 != old },
+      adding: missing.map { NewChild(key: $0, value: $1) })
+    guard old.kind != .mapping, !missing.isEmpty else { return NewChild(value: item, model: model) }
+    let name = (key: "name", value: text.scalar(change.name, like: old))
+    return NewChild(value: text.mapping([name] + missing, replacing: model), model: model)
   }
 
-  private func place(_ item: DataNode, in domains: [MachineEdit.Domain]) -> [TextEdit]? {
+  private func newDomains(of change: MachineEdit, like model: DataNode) -> String {
+    var entries = model.entries.map { key, value in
+      NewChild(
+        key: key.text, value: SiblingCopy.domain(key.text, of: change, like: value, in: text),
+        model: WrittenChild(parent: model, key: key, value: value))
+    }
+    entries += text.entries(change.domains).filter { model[$0.key] == nil }.map {
+      NewChild(key: $0, value: $1)
+    }
+    return text.collection(entries, like: model)
+  }
+
+  private func place(_ item: DataNode, of list: DataNode, in domains: [MachineEdit.Domain])
+    -> [TextEdit]?
+  {
     let entry = (key: "domains", value: text.mapping(text.entries(domains)))
     guard item.kind == .mapping else {
       // As a `name`, an address or a URL would lose its meaning.
       guard item.located.flatMap({ HostReference($0).host }) == nil else { return nil }
-      return [TextEdit(item.bodySpan, text.mapping([("name", text.scalar(item.text)), entry]))]
+      let name = (key: "name", value: text.file.text(item.bodySpan))
+      let child = WrittenChild(parent: list.resolved, key: nil, value: item)
+      return [TextEdit(item.bodySpan, text.mapping([name, entry], replacing: child))]
     }
     guard let old = item["domains"], item.span.contains(old.span) else {
       return text.addition(of: [entry], to: item)
     }
     guard !old.isAlias else { return nil }
     let replaced = domains.compactMap { domain in
-      old[domain.level].map { TextEdit($0.bodySpan, text.scalar(domain.name)) }
+      old[domain.level].map { TextEdit($0.bodySpan, text.scalar(domain.name, like: $0)) }
     }
     return text.addition(of: text.entries(domains.filter { old[$0.level] == nil }), to: old)
       .map { replaced + $0 }

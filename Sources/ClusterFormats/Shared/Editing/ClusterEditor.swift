@@ -44,8 +44,11 @@ package final class ClusterEditor {
   }
 
   /// Returns the edits that give a spec the changes between two converted versions of it.
-  package func edits(from old: JSONValue, to new: JSONValue, at anchor: Span) -> [TextEdit]? {
-    spec(at: anchor).flatMap { SpecPatch(text: text).edits(ofSpec: $0, from: old, to: new) }
+  package func edits(
+    from old: JSONValue, to new: JSONValue, adding additions: [MachineEdit], at anchor: Span
+  ) -> [TextEdit]? {
+    let patch = SpecPatch(text: text, additions: additions.filter { $0.action == .add })
+    return spec(at: anchor).flatMap { patch.edits(ofSpec: $0, from: old, to: new) }
   }
 
   /// Returns whether the cluster is written in the user's own keys.

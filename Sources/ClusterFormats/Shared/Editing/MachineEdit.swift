@@ -24,16 +24,19 @@ package struct MachineEdit {
   let origin: String?
   /// The failure domains that the machine gets, starting with the type that the change is about.
   let domains: [Domain]
+  /// For a new machine, the placeholder to write where its siblings have an IP address.
+  let address: String?
 
   package init(
     _ action: Action, _ name: String, on node: String? = nil, from origin: String? = nil,
-    to domains: [Domain] = []
+    to domains: [Domain] = [], address: String? = nil
   ) {
     self.action = action
     self.name = name
     self.node = node
     self.origin = origin
     self.domains = domains
+    self.address = address
   }
 
   var destination: String? { domains.first?.name }

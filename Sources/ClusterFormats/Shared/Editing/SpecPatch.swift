@@ -4,6 +4,8 @@ internal import Syntax
 /// in both keeps its text.
 struct SpecPatch {
   let text: EditedText
+  /// The new machines, which are written like their siblings.
+  let additions: [MachineEdit]
   /// The keys that stand for a list of machines, and have to go once the list is written out.
   private static let shorthands = ["count", "zones"]
 
@@ -88,30 +90,61 @@ struct SpecPatch {
       guard case .object(let entries) = item else { return flow(item) }
       return flow(entries.first { $0.key == "name" }?.value ?? item)
     }
-    let items = node.children
-    guard items.count == old.count, let last = items.last,
+    let items = node.writtenChildren
+    guard items.count == old.count, let last = items.last, let lastValue = old.last,
       old.contains(where: { new.map(name).contains(name($0)) })
     else { return nil }
     var edits: [TextEdit] = []
-    var removed: [Range<Int>] = []
+    var removed: [EditedText.RemovedMachine] = []
     for (item, before) in zip(items, old) {
       guard let after = new.first(where: { name($0) == name(before) }) else {
-        removed.append(item.span.range)
+        removed.append((item.span.range, name(before)))
         continue
       }
-      edits += self.edits(of: item, before, after) ?? [TextEdit(item.span, flow(after))]
+      edits +=
+        self.edits(of: item.value, before, after) ?? [TextEdit(item.span, written(after, at: item))]
     }
-    let added = new.filter { !old.map(name).contains(name($0)) }.map(flow)
-    return edits + text.removal(ofItems: removed)
-      + text.addition(ofItems: added, after: last.span.range)
+    let added = new.filter { !old.map(name).contains(name($0)) }.map { item -> NewChild in
+      guard let change = additions.first(where: { text.scalar($0.name) == name(item) }) else {
+        return NewChild(value: written(item, at: last))
+      }
+      let settings = entries(of: item).filter { key, value in
+        !["name", "domains", "node"].contains(key)
+          && !entries(of: lastValue).contains { $0 == key && $1 == value }
+      }
+      return SpecEditing(spec: node, text: text, level: "zone")
+        .newItem(for: change, in: node, settings: settings)
+    }
+    return edits + text.removal(ofMachines: removed, from: node)
+      + text.addition(ofSiblings: added, after: last)
   }
 
-  /// Returns `key: value`. In a block mapping at `indent`, each item of a list of mappings has a line.
+  /// Returns a value for the place of a list's item.
+  private func written(_ value: JSONValue, at item: WrittenChild) -> String {
+    switch value {
+    case .object: text.mapping(entries(of: value), replacing: item)
+    case .text(let string): text.scalar(string, like: item.value)
+    default: flow(value)
+    }
+  }
+
+  /// Returns the entries of an object, each with its value on one line.
+  private func entries(of value: JSONValue) -> [(key: String, value: String)] {
+    guard case .object(let entries) = value else { return [] }
+    return entries.map { ($0.key, flow($0.value)) }
+  }
+
+  /// Returns `key: value`. In a block mapping at `indent`, a list of mappings is a block list.
   private func entry(_ key: String, _ value: JSONValue, indent: Int?) -> String {
     let lead = indent.map { text.lineBreak(at: 0) + String(repeating: " ", count: $0 + 2) }
     switch (value, lead, indent) {
     case (.list(let items), let lead?, _) where items.contains { flow($0).hasPrefix("{") }:
-      return "\(text.scalar(key)):" + items.map { "\(lead)- \(flow($0))" }.joined()
+      let texts = items.map { item in
+        let lines = entries(of: item).map { "\(text.scalar($0)): \($1)" }
+        return text.hasFlowItems || lines.isEmpty
+          ? flow(item) : lines.joined(separator: lead + "  ")
+      }
+      return "\(text.scalar(key)):" + texts.map { "\(lead)- \($0)" }.joined()
     case (.object(let entries), let lead?, let indent?) where flow(value).count > 60:
       return "\(text.scalar(key)):"
         + entries.map { lead + entry($0.key, $0.value, indent: indent + 2) }.joined()

@@ -14,8 +14,9 @@ struct PlaceholderLeft: Rule {
       A value such as $(ADDRESS), <address> or an IP address reserved for documentation does not \
       describe a real cluster. Checks that need the missing value are skipped, and a unit or \
       manifest fails if it is deployed with the placeholder. Values that no check needs, such as a \
-      cluster's name or an OIDC client ID, are not reported. A zone or an address that `improve` made \
-      up is a placeholder for as long as its `# replace:` comment names it.
+      cluster's name or an OIDC client ID, are not reported. A host, a zone or an address that \
+      `improve` made up is a placeholder for as long as its `# replace:` comment names it. A placement \
+      that it guessed is reported until you delete its `# confirm:` comment.
       """,
     remedy: "Replace the placeholder, or render the template and check the result.",
     sources: ["RFC 5737 and RFC 3849: addresses for documentation"],
@@ -58,17 +59,24 @@ struct PlaceholderLeft: Rule {
   private func violation(ofMadeUp marks: [TextMark]) -> Violation? {
     guard let first = marks.first else { return nil }
     let values = marks.compactMap(\.madeUpValue).uniqued
-    let names = values.map(\.text).uniqued
+    let names = values.filter { $0.placedMachines == nil }.map(\.text).uniqued
+    let fault =
+      names.isEmpty
+      ? "a fix guessed \(Words.listed(values.map(\.note)))"
+      : "\(Words.few(names)) \(names.count == 1 ? "is a placeholder" : "are placeholders") from a fix"
     var violation = Violation(
-      "\(Words.few(names)) \(names.count == 1 ? "is a placeholder" : "are placeholders") from a fix, so the "
-        + "verdict may not hold for the real cluster",
-      at: first.span)
-    violation.label = "placeholder"
-    violation.related = marks.dropFirst().map { .init("another placeholder", at: $0.span) }
-    violation.help =
-      "replace \(Words.few(values.map(\.note)))"
-      + (names.allSatisfy { $0.hasPrefix(MadeUpValue.prefix) }
-        ? "" : "; if a value is already right, delete its `# replace:` comment")
+      "\(fault), so the verdict may not hold for the real cluster", at: first.span)
+    func noun(_ mark: TextMark) -> String {
+      mark.madeUpValue?.placedMachines == nil ? "placeholder" : "guess"
+    }
+    violation.label = noun(first)
+    violation.related = marks.dropFirst().map { .init("another \(noun($0))", at: $0.span) }
+    let cleanup =
+      values.contains { $0.placedMachines != nil }
+      ? ", then delete the \(Words.noun("comment", for: marks.count))"
+      : names.allSatisfy { $0.hasPrefix(MadeUpValue.prefix) }
+        ? "" : "; if a value is already right, delete its `# replace:` comment"
+    violation.help = MadeUpValue.instruction(for: values) { Words.few($0) } + cleanup
     violation.grade = Self.madeUpGrade
     return violation
   }

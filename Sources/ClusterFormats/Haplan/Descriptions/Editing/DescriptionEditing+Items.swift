@@ -5,21 +5,38 @@ internal import Syntax
 extension DescriptionEditing {
   func itemEdits(_ steps: [Step]) -> [TextEdit]? {
     var edits: [[TextEdit]?] = []
-    var removed: [WrittenChild] = []
+    var added: [NewChild] = []
+    var removed: [EditedText.RemovedMachine] = []
+    var moved: [WrittenChild] = []
     for step in steps {
-      guard case .item(let list, let key, let item) = step.origin else { return nil }
-      let child = WrittenChild(parent: list, key: key, value: item)
+      guard let child = step.origin.child else { return nil }
       switch step.change.action {
-      case .add:
-        let entry = (key: key.map { _ in step.hostName }, value: newItem(step))
-        edits.append(text.addition(of: [entry], after: child))
+      case .add: added.append(newChild(step))
       case .place: edits.append(placementEdits(of: child, step))
       case .remove:
-        let roles = roleEdits(of: item, step)
-        if roles == nil { removed.append(child) } else { edits.append(roles) }
+        if let roles = roleEdits(of: child.value, step) {
+          edits.append(roles)
+        } else if step.isMove {
+          moved.append(child)
+        } else {
+          removed.append((child.span.range, step.hostName))
+        }
       }
     }
-    return (edits + [text.removal(of: removed)]).allJoined
+    if let step = steps.first(where: { $0.change.action == .add }),
+      let last = siblings(of: step).last
+    {
+      edits.append(text.addition(ofSiblings: added, after: last))
+    }
+    edits.append(text.removal(ofMachines: removed, from: steps[0].origin.container.resolved))
+    return (edits + [text.removal(of: moved)]).allJoined
+  }
+
+  /// Returns the items that have a step's role in its list, in the order of the text.
+  private func siblings(of step: Step) -> [WrittenChild] {
+    let origins = (cluster.lists[step.role]?.machines ?? []).flatMap(\.origins)
+    return origins.filter { $0.container.resolved == step.origin.container.resolved }
+      .compactMap(\.child).uniqued(by: \.span).sorted { $0.span < $1.span }
   }
 
   // MARK: Failure domains
@@ -42,9 +59,14 @@ extension DescriptionEditing {
     guard item.isNonEmptyScalar, !entries.isEmpty else {
       return text.addition(of: entries, to: item).map { edits + $0 }
     }
-    let key =
-      step.machine.address?.span == item.valueSpan ? "address" : child.key == nil ? "name" : "role"
-    return [TextEdit(item.bodySpan, text.mapping([(key, text.scalar(item.text))] + entries))]
+    let first = (key: scalarKey(of: child, step), value: text.file.text(item.bodySpan))
+    return [TextEdit(item.bodySpan, text.mapping([first] + entries, replacing: child))]
+  }
+
+  /// Returns the key that an item's scalar gets when the item becomes a mapping.
+  private func scalarKey(of child: WrittenChild, _ step: Step) -> String {
+    step.machine.address?.span == child.value.valueSpan
+      ? "address" : child.key == nil ? "name" : "role"
   }
 
   // MARK: Roles
@@ -68,9 +90,14 @@ extension DescriptionEditing {
 
   /// Returns a value that lists these roles in the notation of `model`.
   private func roleValue(_ words: [Located<String>], like model: DataNode) -> String {
-    model.kind == .sequence
-      ? text.list(words.map { text.scalar($0.value) })
-      : text.scalar(words.map(\.value).joined(separator: ", "))
+    guard model.kind == .sequence else {
+      let isWhole = words.count == roleWords(in: model).count
+      return isWhole
+        ? text.file.text(model.bodySpan)
+        : text.scalar(words.map(\.value).joined(separator: ", "), like: model)
+    }
+    let items = words.map { NewChild(value: text.scalar($0.value, like: model.item(0))) }
+    return text.collection(items, like: model)
   }
 
   /// Returns the edits that take one role from a machine, or `nil` if it has no other and so goes entirely.
@@ -104,53 +131,90 @@ extension DescriptionEditing {
 
   // MARK: New items
 
-  /// Returns an item with the keys that another one uses for its name, roles and failure domains.
-  func newItem(_ step: Step) -> String {
-    if let item = step.movedItem { return item.flowText }
-    guard case .item(_, let key, let model) = step.origin else { return text.scalar(step.hostName) }
-    let unplaced = step.change.domains.filter { domain in
-      !step.machine.domains.contains { $0.level == domain.level }
+  /// Returns a machine in the form of the one that it imitates.
+  func newChild(_ step: Step) -> NewChild {
+    let values = values(of: step)
+    guard let model = step.origin.child else {
+      return NewChild(value: text.scalar(hostText(of: step)))
     }
-    var entries = copiedFields(of: model, for: step) + text.entries(unplaced)
-    if key != nil, model.kind != .mapping {
-      let roles = roleWords(in: model).filter { isRole($0, of: step) }
-      if !roles.isEmpty, entries.isEmpty { return roleValue(roles, like: model) }
-      if !roles.isEmpty { entries.insert(("role", roleValue(roles, like: model)), at: 0) }
+    if let moved = step.movedItem {
+      return NewChild(key: moved.key?.text, value: movedText(of: moved, to: model), model: model)
     }
-    guard key == nil else { return text.mapping(entries) }
-    guard model.kind == .mapping || !entries.isEmpty else { return text.scalar(step.hostName) }
-    let keys = model.entries.compactMap { field in
-      KeyTerms(field.key.text).map { (field.key.text, $0) }
+    let unplaced = text.entries(
+      step.change.domains.filter { domain in
+        !step.machine.domains.contains { $0.level == domain.level }
+      })
+    let others = siblings(of: step).filter { $0.span != model.span }.map(\.value)
+    let roles = model.key == nil ? [] : roleWords(in: model.value).filter { isRole($0, of: step) }
+    var value =
+      roles.isEmpty
+      ? copy(for: step).item(
+        like: model, others: others, adding: unplaced.map { NewChild(key: $0, value: $1) })
+      : roleValue(roles, like: model.value)
+    if model.value.kind != .mapping, !unplaced.isEmpty {
+      let own = model.value.isNull ? [] : [(key: scalarKey(of: model, step), value: value)]
+      value = text.mapping(own + unplaced, replacing: model)
     }
-    let nameKey =
-      keys.first { $1.has(.name) } ?? keys.first { $1.has(.machines) || $1.has(.address) }
-    let name = (key: nameKey?.0 ?? "name", value: text.scalar(step.hostName))
-    return text.mapping([name] + entries.filter { $0.key != name.key })
+    return NewChild(key: model.key.map { values.renamed($0.text) }, value: value, model: model)
   }
 
-  /// Returns the fields of a machine that apply to a new one, with the new one's failure domains.
-  func copiedFields(of model: DataNode, for step: Step) -> [(key: String, value: String)] {
-    model.entries.compactMap { key, value -> (key: String, value: String)? in
-      // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
-      let known = KeyTerms(String(key.text.split(separator: "/").last ?? ""))
-      if value.kind != .mapping,
-        let level = known?.level ?? Description.Machine.types(of: key.text).first?.name
-      {
-        return step.change.domains.first { $0.level == level }.map {
-          (key.text, text.scalar($0.name))
-        }
-      }
-      guard let terms = known else { return nil }
-      if value.kind == .mapping {
-        let inner = copiedFields(of: value, for: step)
-        return inner.isEmpty ? nil : (key.text, text.mapping(inner))
-      }
-      if value.boolean == true, terms.subject != nil {
-        return isRole(terms.subjects, of: step) ? (key.text, value.text) : nil
-      }
-      guard terms.has(.role) || terms.has(.layout) || terms.has(.vip) else { return nil }
-      let roles = roleWords(in: value).filter { isRole($0, of: step) }
-      return (key.text, roles.isEmpty ? value.flowText : roleValue(roles, like: value))
+  /// Returns an item's own text if it fits the place of another, and otherwise its value on one line.
+  private func movedText(of item: WrittenChild, to model: WrittenChild) -> String {
+    func column(_ child: WrittenChild) -> Int { text.prefix(of: Int(child.span.start)).count }
+    let fits =
+      item.parent.style == model.parent.style && item.value.style == model.value.style
+      && (item.value.style != .block || column(item) == column(model)) && !text.isFlowOnly
+    let rest = text.suffix(of: Int(item.span.end))
+    let keepsComment = model.parent.style == .block && text.endsLine(at: Int(item.span.end))
+    return (fits ? text.file.text(item.value.bodySpan) : item.value.flowText)
+      + (keepsComment && item.parent.style == .block && !text.isFlowOnly ? rest : "")
+  }
+
+  func values(of step: Step) -> NewMachineValues {
+    let old = step.machine
+    let node = old.node.flatMap { cluster.lists[.nodes]?.machines[$0].name?.value }
+    // A stacked member may have a name of its own.
+    let hasOwnName = node != nil && node != old.name?.value
+    var values = NewMachineValues(
+      name: hasOwnName ? step.change.name : step.hostName, address: step.change.address,
+      oldName: old.name?.value, oldHost: old.host?.value)
+    if let node, hasOwnName { values.replace(node, by: step.hostName) }
+    return values
+  }
+
+  func copy(for step: Step) -> SiblingCopy {
+    SiblingCopy(text: text, values: values(of: step)) { field($0, of: step) }
+  }
+
+  /// Returns a new machine's own failure domain, role or state, or `nil` for any other entry.
+  func field(_ model: WrittenChild, of step: Step) -> SiblingCopy.Field? {
+    let value = model.value
+    guard let key = model.key?.text, value.kind != .mapping else { return nil }
+    // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
+    let terms = KeyTerms(String(key.split(separator: "/").last ?? ""))
+    let level = terms?.level ?? Description.Machine.types(of: key).first?.name
+    let domain = step.machine.domains.first {
+      value.span.contains($0.span) || $0.level == level && $0.names == value.oneOrMore.map(\.value)
     }
+    if let domain {
+      return .value(SiblingCopy.domain(domain.level, of: step.change, like: value, in: text))
+    }
+    if step.machine.isLearner.map({ $0.value && value.span.contains($0.span) }) == true
+      || step.machine.status.map({ $0.state == .down && value.span.contains($0.text.span) }) == true
+    {
+      return .omitted
+    }
+    guard let terms else { return nil }
+    // A new node is also a worker only if all of its siblings are.
+    let others = siblings(of: step).map { $0.value[key]?.flowText }
+    let isShared = step.role == .nodes && others.count > 1 && Set(others).count == 1
+    if let isOn = value.boolean, terms.subject != nil {
+      let isKept = isRole(terms.subjects, of: step) || isShared
+      return .value(isOn && !isKept ? "false" : value.text)
+    }
+    guard terms.has(.role) || terms.has(.layout) else { return nil }
+    let roles = roleWords(in: value).filter { isRole($0, of: step) || isShared }
+    if !roles.isEmpty { return .value(roleValue(roles, like: value)) }
+    return value.kind == .scalar ? .value(text.file.text(value.bodySpan)) : nil
   }
 }

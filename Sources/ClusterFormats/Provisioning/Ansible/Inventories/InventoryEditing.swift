@@ -45,29 +45,73 @@ package struct InventoryEditing {
     return (groups + hosts).sorted { ($0.span, $0.keyPath) < ($1.span, $1.keyPath) }
   }
 
-  /// Returns edits that add a host with the roles of `model`. If `all` defines that host, it gets the
-  /// new one too. Each of the `domains` is written like the failure domain that it is paired with.
+  /// Returns edits that add a host with the roles and variables of `model`. If `all` defines that host, it
+  /// gets the new one too. Each of the `domains` is written like the failure domain that it is paired with.
   package func add(
-    _ name: String, like model: String, roles: [Span],
+    _ name: String, like model: String, roles: [Span], address: String? = nil,
     domains: [(name: String, like: FailureDomain)] = []
   ) -> [TextEdit]? {
     let isNew = !hostNames.contains(name)
     let definitions = inventory.groups.filter { isNew && ["all", "ungrouped"].contains($0.name) }
       .flatMap(\.hosts).filter { $0.value == model }.map(\.span)
-    guard let variables = variables(for: domains) else { return nil }
-    return (definitions + roles).uniqued.enumerated().map { index, span -> [TextEdit]? in
-      let own = index == 0 ? variables : []
+    guard let places = variables(for: domains) else { return nil }
+    let known = inventory.hostVariables[model] ?? [:]
+    let host = ["ansible_host", "ip"].firstResult { known[$0]?.text?.value }
+    let values = NewMachineValues(
+      name: name, address: address, oldName: model,
+      oldHost: IPAddress.parse(model) == nil ? host : model)
+    let newName = isNew ? values.renamed(model) : name
+    let peers = inventory.groups.filter { $0.hosts.contains { roles.first == $0.span } }
+      .flatMap(\.hosts).map(\.value).filter { $0 != model }
+    let spans = (definitions + roles).uniqued
+    // A failure domain that the model inherits goes on the first entry.
+    let inherited = places.filter { place in
+      !spans.contains { span in
+        known[place.key].map { extent(of: span).contains($0.nameSpan) } == true
+      }
+    }
+    return spans.enumerated().map { index, span -> [TextEdit]? in
+      let extra = index == 0 ? inherited : []
       guard let entry = entry(at: span) else {
         let indent = text.prefix(of: Int(span.start))
-        let line = ([name] + own.map { "\($0.key)=\($0.value)" }).joined(separator: " ")
         guard root == nil, indent.allSatisfy(\.isWhitespace) else { return nil }
+        let own = known.values.filter { isNew && extent(of: span).contains($0.nameSpan) }
+        let copied = own.sorted { $0.nameSpan < $1.nameSpan }.compactMap { variable in
+          let value =
+            places.first { $0.key == variable.name }?.value
+            ?? newValue(of: variable, values, peers: peers)
+          return value.map { blanks(before: variable.nameSpan) + "\(variable.name)=\($0)" }
+        }
+        let line = newName + copied.joined() + extra.map { " \($0.key)=\($0.value)" }.joined()
         return [text.insertionOfLines([indent + line], below: Int(span.end))]
       }
-      guard entry.parent.style == .block, own.isEmpty else {
-        return text.addition(of: [(name, text.mapping(own))], after: entry)
+      let copy = SiblingCopy(text: text, values: values) { child in
+        places.first { $0.key == child.key?.text }.map { .value($0.value) }
       }
-      return text.addition(ofLines: ["\(text.scalar(name)):"], after: entry.span.range)
+      let others = peers.compactMap { entry.parent[$0] }
+      let value =
+        isNew && entry.value.kind == .mapping
+        ? copy.item(like: entry, others: others, adding: extra.map { NewChild(key: $0, value: $1) })
+        : entry.parent.style == .block && extra.isEmpty ? "" : text.mapping(extra)
+      let model = isNew || entry.value.kind != .mapping ? entry : nil
+      return text.addition(
+        ofSiblings: [NewChild(key: newName, value: value, model: model)], after: entry)
     }.allJoined
+  }
+
+  /// Returns a new host's value for a variable on an INI line, or `nil` if it does without the variable.
+  private func newValue(of variable: InventoryVariable, _ values: NewMachineValues, peers: [String])
+    -> String?
+  {
+    func written(_ variable: InventoryVariable) -> String {
+      String(text.file.text(variable.entrySpan).drop { $0 != "=" }.dropFirst())
+    }
+    let others = peers.map { inventory.hostVariables[$0]?[variable.name].map(written) }
+    return values.value(like: written(variable), key: variable.name, others: others)
+  }
+
+  private func blanks(before span: Span) -> String {
+    String(text.prefix(of: Int(span.start)).reversed().prefix(while: \.isWhitespace))
   }
 
   /// Returns edits that give one host other failure domains, without changing a value that it shares.
@@ -88,8 +132,13 @@ package struct InventoryEditing {
   package func remove(_ name: String, roles: [Span]) -> [TextEdit]? {
     let own = ownEntries(of: name)
     guard roles.allSatisfy(own.contains) else { return nil }
-    let removals = roles.uniqued.flatMap { span in
-      entry(at: span).map { text.removal(of: [$0]) } ?? [text.removalOfLines(of: span.range)]
+    let removals = roles.uniqued.flatMap { span -> [TextEdit] in
+      if let entry = entry(at: span) {
+        return text.removal(ofMachines: [(entry.span.range, name)], from: entry.parent)
+      }
+      let hosts =
+        inventory.groups.map { $0.hosts.map(\.span) }.first { $0.contains(span) } ?? [span]
+      return text.removal(ofMachines: [(span.range, name)], among: hosts.uniqued.map(\.range))
     }
     let lost = (inventory.hostVariables[name] ?? [:]).values.filter { variable in
       roles.contains { span in
