@@ -46,7 +46,7 @@ extension FixResult {
       mark.madeUpValue.flatMap { spans.contains(mark.span) ? (mark.span, $0) : nil }
     }
     if finding.rule == Catalog.placeholder.name, !placeholders.isEmpty {
-      return placeholders.map { task("replace \($1.note)", at: $0) }
+      return placeholders.map { task($1.instruction, at: $0) }
     }
     if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {
       return [task("\(fix.title) (skipped: \(obstacle.text))", at: finding.span)]

@@ -13,6 +13,11 @@ package struct ImprovementWording {
 
   private var level: String { DomainType(improvement.level ?? "").noun }
 
+  /// The wording of each stage; empty if the option has only one.
+  private var stages: [ImprovementWording] {
+    option.stages.isEmpty ? [] : improvement.stages(of: option).map(ImprovementWording.init)
+  }
+
   // MARK: In a sentence
 
   /// The changes as one imperative: `move cp2 to a third zone and lb2 to zone b`.
@@ -23,6 +28,9 @@ package struct ImprovementWording {
 
   /// Returns the imperatives for some of the option's changes, with the updates that they imply.
   package func clauses(of changes: [TopologyChange]) -> [String] {
+    guard stages.isEmpty else {
+      return stages.flatMap { $0.clauses(of: $0.option.changes.filter(changes.contains)) }.uniqued
+    }
     let addsMember = changes.contains { $0.action == "add" && $0.machine?.kind != .balancer }
     let isImplied = addsMember && extendsLists && !changes.contains(.listMembers)
     let places = changes.contains { $0.action == "place" }
@@ -30,10 +38,13 @@ package struct ImprovementWording {
       + (places ? distributionClauses : [])
   }
 
-  /// Returns the imperatives for some of the option's changes alone.
+  /// Returns the imperatives for some of the option's changes alone. The option must have one stage.
   package func ownClauses(of changes: [TopologyChange]) -> [String] {
     let changes = changes.filter { $0.requiresWork || $0.machine == nil || improvement.domains > 0 }
-    var clauses = changes.filter { $0.machine == nil }.map(step)
+    // A VIP for a new load balancer follows that load balancer.
+    let addsBalancer = changes.contains { $0.action == "add" && $0.machine?.kind == .balancer }
+    let later = changes.filter { $0 == .shareEndpoint && addsBalancer }
+    var clauses = changes.filter { $0.machine == nil && !later.contains($0) }.map(step)
     var mentioned: Set<TopologyChange.Target> = []
     for action in ["move", "add", "remove", "place"] {
       let groups = Self.groups(changes.filter { $0.action == action })
@@ -45,7 +56,7 @@ package struct ImprovementWording {
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    return clauses
+    return clauses + later.map(step)
   }
 
   /// The imperative for `--etcd-servers`. It names the members if every list gains the same known ones.
@@ -151,7 +162,7 @@ package struct ImprovementWording {
     let domain: String?
   }
 
-  /// Returns where a machine that moves or is removed is now, if haplan made up its name.
+  /// Returns where a machine that is placed, moved or removed is now, if haplan made up its name.
   private func unnamedOrigin(_ change: TopologyChange) -> Origin? {
     let cluster = improvement.original
     func isUnnamed(_ machine: TopologyChange.Machine) -> Bool {
@@ -161,6 +172,11 @@ package struct ImprovementWording {
     switch change {
     case .move(let machine, let from, _) where isUnnamed(machine):
       return Origin(kind: machine.kind, domain: from)
+    case .place(let machine, _)
+    where isUnnamed(machine)
+      || cluster.balancers.count > 1
+        && cluster.balancers.contains { $0.isUnnamed && $0.name == machine.name }:
+      return Origin(kind: machine.kind, domain: nil)
     case .remove(let machine, let from)
     where isUnnamed(machine)
       || cluster.etcd.members.contains { !$0.isNameStated && $0.name == machine.name }
@@ -241,9 +257,11 @@ package struct ImprovementWording {
 
   // MARK: One by one
 
-  /// Each change as an imperative: `move cp2 from zone a to a third zone`.
-  package var steps: [(text: String, change: TopologyChange)] {
-    option.changes.map { (step($0) + hostedBalancer($0), $0) }
+  /// Each change as an imperative, such as `move cp2 from zone a to a third zone`, with the
+  /// failure-domain type that it concerns.
+  package var steps: [(text: String, change: TopologyChange, level: String?)] {
+    guard stages.isEmpty else { return stages.flatMap(\.steps) }
+    return option.changes.map { (step($0) + hostedBalancer($0), $0, improvement.level) }
   }
 
   /// Returns the words for the load balancer that comes or goes with a node.
@@ -309,11 +327,13 @@ package struct ImprovementWording {
     case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
     case .shareEndpoint where option.cluster.sharedEndpoint?.needsBalancer == true:
       "set up a load balancer or VIP, and point the endpoint at it instead of one machine"
+    case .shareEndpoint where option.cluster.sharedEndpoint?.isPlaceholder == true:
+      "point clients at a new VIP"
     case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
     case .promote(let members):
       "promote etcd \(Words.noun("learner", for: members.count)) \(Words.listed(members))"
     case .forget(let member): "remove the missing member \(member) from etcd"
-    case .place(let machine, let to): "place \(name(of: machine)) in \(named(to))"
+    case .place(_, let to): "place \(subject(of: [change])) in \(named(to))"
     case .move(_, _, let to) where unnamedOrigin(change) != nil:
       "move \(subject(of: [change])) to \(named(to))"
     case .move(let machine, let from, let to):
@@ -331,6 +351,20 @@ package struct ImprovementWording {
     guard improvement.best == nil, !improvement.blockingRules.isEmpty else { return nil }
     return "the topology changes that help would cause new errors "
       + "(\(Words.listed(improvement.blockingRules))); fix their cause first"
+  }
+
+  /// Returns a sentence that names the goals for which the search found no changes.
+  package static func blockedGoals(of improvement: Improvement) -> String {
+    func loss(_ goals: [Requirements.Survive]) -> String {
+      Self.loss(of: goals.map { spoken($0.failures) }.uniqued)
+    }
+    let blocked = improvement.blockedGoals
+    let met = improvement.goals.unmet.filter { !blocked.contains($0) }
+    let goal = blocked.isEmpty ? "meet the required availability" : "survive \(loss(blocked))"
+    return met.isEmpty
+      ? "none of the changes that haplan tried lets the cluster \(goal)."
+      : "the cluster can survive \(loss(met)), but none of the changes that haplan tried lets it "
+        + "also \(goal)."
   }
 
   /// Returns a sentence that says there are too few failure domains, if that is so.

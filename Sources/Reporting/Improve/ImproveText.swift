@@ -54,7 +54,7 @@ package enum ImproveText {
     case .kept(let improvement):
       return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
-    case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
+    case .impossible(let reason): return terminal.paragraph("No change found: \(reason)")
     case .unknown
     where entry.assessment.cluster.controlPlaneNodes.count == 1
       && !entry.assessment.cluster.isControlPlaneComplete:
@@ -71,6 +71,9 @@ package enum ImproveText {
   /// Says that no machine has to change, and claims no more than `check` shows.
   private static func unchanged(_ entry: ImproveReport.Entry) -> String {
     let assessment = entry.assessment.onceStarted ?? entry.assessment
+    if entry.isSkipped {
+      return "Skipped, because the topology has no error or warning. To change it, pass --survive."
+    }
     guard entry.asked.isEmpty else {
       let loss = ImprovementWording.loss(of: entry.asked)
       if assessment.standing == .fatal {

@@ -49,7 +49,7 @@ struct Elision {
   static func apply(to line: [UInt8], _ context: Context) -> [UInt8] {
     var elision = Elision(line, context)
     guard let comment = elision.scan(),
-      !["# replace:", "# haplan:"].contains(where: line[comment...].begins),
+      !["# replace:", "# confirm:", "# haplan:"].contains(where: line[comment...].begins),
       (context.subjects + context.faults).allSatisfy({ $0.upperBound <= comment })
     else { return elision.result }
     return Array(elision.result[..<comment])

@@ -23,8 +23,11 @@ enum Vocabulary {
   /// Returns whether the value of a key consists of more flags, variables or, in the `replace:`
   /// comments that `plan` writes, names.
   static func holdsArguments(key: some Collection<UInt8>) -> Bool {
-    ["arg", "args", "opts", "options", "flags", "exec", "command", "cmd", "environment", "replace"]
-      .contains(where: normalized(key).hasSuffix)
+    [
+      "arg", "args", "opts", "options", "flags", "exec", "command", "cmd", "environment", "replace",
+      "confirm",
+    ]
+    .contains(where: normalized(key).hasSuffix)
   }
 
   /// Returns whether a word is a keyword of a format, or another word with a fixed meaning.

@@ -16,8 +16,7 @@ extension Unknown {
     case .clientAccess(balancersFound: 0):
       return "the load balancer"
     case .clientAccess(let count):
-      return "how clients reach the API (found \(Words.counted(count, "load balancer")), but there "
-        + "may be more)"
+      return "the number of load balancers (found \(count), but there may be more)"
     case .balancerRedundancy: return "the load balancer's redundancy"
     case .endpoint: return "which machine clients use, since there is no load balancer or VIP"
     case .zones: return "zones"

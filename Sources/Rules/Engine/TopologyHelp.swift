@@ -6,7 +6,8 @@ internal import Syntax
 package struct ChangeAttribution {
   private let improvement: Improvement
   private let option: Improvement.Option
-  /// For each part of the option, the cluster with all other parts. It is empty if there is only one part.
+  /// For each part of the option, the cluster with all other parts. It is empty if there is only one part, or
+  /// if the option has a stage for each type of failure domain.
   private let without: [ClusterView?]
   private let after: ClusterView
 
@@ -14,7 +15,8 @@ package struct ChangeAttribution {
   package init(_ improvement: Improvement, _ option: Improvement.Option, like view: ClusterView) {
     self.improvement = improvement
     self.option = option
-    let clusters = option.parts.count > 1 ? improvement.clusters(omittingEachPartOf: option) : []
+    let isDivisible = option.parts.count > 1 && improvement.stages(of: option).count == 1
+    let clusters = isDivisible ? improvement.clusters(omittingEachPartOf: option) : []
     without = clusters.map { $0.map(view.showing) }
     after = view.showing(option.cluster)
   }
@@ -24,6 +26,12 @@ package struct ChangeAttribution {
 
   /// Returns the changes without which a finding would remain, or all of them if no single part is needed.
   package func changes(resolving finding: Finding) -> [TopologyChange] {
+    let stages = improvement.stages(of: option)
+    guard stages.count == 1 else {
+      let types = finding.risk.type.split(separator: " ").map(String.init)
+      let own = stages.filter { types.contains($0.improvement.level ?? "") }
+      return own.isEmpty ? option.changes : own.flatMap(\.option.changes)
+    }
     // A requirement is not proven until every machine has a failure domain.
     let needsPlaces = finding.rule == Catalog.unmetRequirement.name
     let needed = zip(option.parts, without).filter { part, rest in

@@ -31,21 +31,30 @@ package final class ClusterEditor {
     return MachineEdit.List.allCases.map { editing.edits($0, changes[$0] ?? []) }.allJoined
   }
 
-  /// Returns the edits that point a description's endpoint at a shared address.
+  /// Returns the edits that point the endpoint at a shared address. In a spec, they can only add a
+  /// new VIP to a count of load balancers.
   package func edits(
     sharingEndpoint host: String, isNewVIP: Bool, needsBalancer: Bool, at anchor: Span
   )
     -> [TextEdit]?
   {
-    description(at: anchor).flatMap {
-      DescriptionEditing($0, text: text, level: "zone")
+    if let description = description(at: anchor) {
+      return DescriptionEditing(description, text: text, level: "zone")
         .endpointEdits(host: host, isNewVIP: isNewVIP, needsBalancer: needsBalancer)
     }
+    guard isNewVIP, !needsBalancer, let spec = spec(at: anchor),
+      spec["controlPlane"]?["endpoint"] == nil,
+      let balancers = spec["loadBalancers"], balancers.kind == .mapping
+    else { return nil }
+    return text.addition(of: [(key: "vip", value: text.scalar(host))], to: balancers)
   }
 
   /// Returns the edits that give a spec the changes between two converted versions of it.
-  package func edits(from old: JSONValue, to new: JSONValue, at anchor: Span) -> [TextEdit]? {
-    spec(at: anchor).flatMap { SpecPatch(text: text).edits(ofSpec: $0, from: old, to: new) }
+  package func edits(
+    from old: JSONValue, to new: JSONValue, adding additions: [MachineEdit], at anchor: Span
+  ) -> [TextEdit]? {
+    let patch = SpecPatch(text: text, additions: additions.filter { $0.action == .add })
+    return spec(at: anchor).flatMap { patch.edits(ofSpec: $0, from: old, to: new) }
   }
 
   /// Returns whether the cluster is written in the user's own keys.
