@@ -53,6 +53,7 @@ package enum Explanation {
 
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
+    let name = ["topology", "stacked", "external"].contains(name) ? "topologies" : name
     let topics = Topics.all + [inputProblem, Topics.recovery(named: name)].compactMap(\.self)
     if let topic = topics.first(where: {
       $0.name == name || $0.name == name + "s"

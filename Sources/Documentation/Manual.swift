@@ -220,7 +220,7 @@ package enum Manual {
     - JSON keys and enum values. Ignore keys that you do not recognize.
     - `x` and `?` at the start of a [summary](answers.md#the-summary-block), and `passed:` and `failed:`
     - `yes:`, `no:` and the [reason codes](running-cluster.md#reason-codes) of `can-drain`
-    - Specs, plan requests, `.haplan.yaml`, suppression comments, baselines, saved reports and tables
+    - Specs with or without their header, plan requests, `.haplan.yaml`, suppression comments, baselines, saved reports and tables
 
     A [description](descriptions.md) is not stable, because a release may understand more of it. Neither
     are layouts and sentences, including `message` and `verdict` in JSON. Rewording does not invalidate a

@@ -8,7 +8,7 @@ package struct Topics: Sendable {
 
   /// All topics.
   package static let all = [
-    quorum, classes, domains, timings, profiles, survive, descriptions, recovery,
+    quorum, topologies, classes, domains, timings, profiles, survive, descriptions, recovery,
   ]
 
   private static let descriptions = Topics(
@@ -30,15 +30,38 @@ package struct Topics: Sendable {
       Compare these lines of `haplan check` with what you meant:
 
         Read as    the topology that haplan understood
-        Not read   keys that did not reach the model; workers, owners, pod networks
-                   and keys that start with x- cannot matter, and are not listed
+        Not read   keys that did not reach the model and might matter; -v lists
+                   the other unknown keys too
         Assumed    how each ambiguity was settled
 
       If a directory scan names the file as not checked, add
       `apiVersion: haplan.dev/v1alpha1` to it.
 
-      A later release may understand more of a description. For CI, commit the spec
-      that `haplan convert FILE` prints.
+      A later release may understand more of a description. A file with a `name` and
+      only the keys of a spec is that spec; see `haplan explain spec`.
+      """)
+
+  private static let topologies = Topics(
+    name: "topologies", title: "stacked or external etcd, and three or five members",
+    text: """
+      Stacked etcd runs a member on each control-plane node. It needs the fewest
+      machines, but losing a node loses an API server and an etcd member at once, and
+      etcd shares the node's disk and CPU.
+
+      External etcd runs on its own hosts. It takes more machines, and quorum
+      stays the same: 3 members tolerate 1 failure either way. In return, you can
+      drain or rebuild a control-plane node without touching etcd.
+
+      Three members are enough to survive 1 failure. Choose five to survive 2, or 1
+      while another machine is in maintenance. Five members in three zones still
+      survive the loss of only 1 zone.
+
+      To compare designs, write a spec for each and put them side by side:
+
+        haplan plan --survive '1 node' --topology stacked -o yaml >stacked.yaml
+        haplan plan --survive '1 node' --topology external -o yaml >external.yaml
+        haplan plan --survive '2 nodes' --topology stacked -o yaml >five.yaml
+        haplan table --compare stacked.yaml external.yaml five.yaml
       """)
 
   private static let quorum = Topics(

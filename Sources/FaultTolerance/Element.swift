@@ -1,5 +1,5 @@
 package import ClusterModel
-internal import Syntax
+package import Syntax
 
 /// A machine, component, failure domain or dependency that can fail.
 package struct Element: Hashable, Sendable {
@@ -44,9 +44,17 @@ extension Cluster {
     let named = elements.filter { !unnamed.contains($0) }.map { element in
       title(of: element)
         ?? (isMachine(element)
-          ? element.name : "\(Words.noun(of: element.failureClass)) \(element.name)")
+          ? element.name : Words.named(Words.noun(of: element.failureClass), [element.name]))
     }
     let counted = unnamed.isEmpty ? [] : [Words.counted(unnamed.count, "control-plane node")]
     return (named + counted).joined(separator: " plus ")
+  }
+}
+
+extension Words {
+  /// Returns alternative names after their noun, unless they start with it: `zone a or b`, but `zone-a`.
+  package static func named(_ noun: String, _ names: [String]) -> String {
+    let isRepeated = names.first?.inLowercase.hasPrefix(noun.inLowercase) == true
+    return (isRepeated ? "" : noun + " ") + listed(names, "or")
   }
 }

@@ -18,7 +18,9 @@ package struct DesignReview {
     self.list = list
     self.reading = reading
     self.options = options.withConfiguredBaseline
-    check = Checking.report(of: reading, options: self.options).mergingDuplicates
+    check =
+      FixAdvice(list, reading: reading, options: self.options)
+      .added(to: Checking.report(of: reading, options: self.options)).mergingDuplicates
   }
 
   /// Returns the report with a review of each cluster.
@@ -27,7 +29,7 @@ package struct DesignReview {
     var reviews = Dictionary(clusters.map { ($0.name, ClusterReview()) }) { first, _ in first }
     for finding in check.findings where finding.severity > .note {
       for name in owners(of: finding, among: clusters) {
-        reviews[name]?.findings.append((finding, finding.fixes.first?.title ?? finding.help))
+        reviews[name]?.findings.append(finding)
       }
     }
     for entry in check.suppressed where entry.finding.severity > .note {
@@ -93,18 +95,12 @@ package struct DesignReview {
       let changes = steps[cluster.name].map { $0.joined(separator: "; ") }
       var isFixed = changes != nil
       review.otherChanges = changes
-      for (index, (finding, _)) in review.findings.enumerated() {
+      for finding in review.findings {
         let path = files.path(finding.span.file)
-        let edits = applied[finding.rule, default: []].filter { $0.changed.contains(path) }
+        let isEdited = applied[finding.rule, default: []].contains { $0.changed.contains(path) }
         let isGone = !remaining[finding.cluster, default: []].contains { $0.rule == finding.rule }
-        isFixed = isFixed || !edits.isEmpty && isGone
-        if edits.count == 1, isGone, !finding.fixes.isEmpty {
-          // The edit may differ from the finding's own, because it follows the changes to the topology.
-          review.findings[index].fix = edits[0].title
-        } else if let changes,
-          finding.concernsTopology || !finding.helpSteps.isEmpty || isGone && edits.isEmpty
-        {
-          review.findings[index].fix = changes
+        isFixed = isFixed || isEdited && isGone
+        if finding.concernsTopology || !finding.helpSteps.isEmpty || isGone && !isEdited {
           review.otherChanges = nil
         }
       }

@@ -4,6 +4,7 @@ import Discovery
 import HaplanKit
 import Planning
 import Reporting
+import Syntax
 
 /// The options that `table` and `report` share.
 struct ReviewOptions: ParsableArguments {
@@ -33,6 +34,28 @@ struct ReviewOptions: ParsableArguments {
     transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
+  @Option(
+    help:
+      "Show the availability, given the fraction of time that a type is down: machine=0.004. Repeatable.",
+    transform: PlanFlag.failing)
+  var assume: [(name: String, failing: Assumptions.FailureRate)] = []
+
+  /// Adds these options to a request.
+  func apply(to request: inout InputRequest) {
+    request.options.survive = survive
+    request.options.failureRates = Dictionary(assume.map { ($0.name, $0.failing) }) { $1 }
+  }
+
+  /// Throws if `--assume` names a type that none of the clusters has, because it would change nothing.
+  func validate(for clusters: [Cluster]) throws(Refusal) {
+    let known = FailureClass.names + clusters.flatMap(\.levels).uniqued
+    guard !clusters.isEmpty, let name = assume.map(\.name).first(where: { !known.contains($0) })
+    else { return }
+    throw Refusal(
+      "--assume: unknown component type or failure domain `\(name)`; expected one of "
+        + known.joined(separator: ", "))
+  }
+
   /// Reads each path of the request. Exits with status 2 if one has a problem or no cluster.
   func designs(of request: InputRequest) throws -> [Design] {
     let paths = request.options.paths.isEmpty ? ["."] : request.options.paths
@@ -47,6 +70,7 @@ struct ReviewOptions: ParsableArguments {
       guard !design.table.clusters.isEmpty else { throw Refusal("\(path) describes no cluster") }
       return design
     }
+    try validate(for: designs.flatMap(\.reading.describedClusters))
     guard designs.flatMap(\.table.clusters).count > 1 else {
       throw Refusal("--compare needs at least two designs, such as: stacked.yaml external.yaml")
     }

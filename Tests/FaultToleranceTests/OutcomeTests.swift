@@ -53,7 +53,7 @@ import Testing
       let after = Simulator(sketch: it.sketch, failed: failed)
       let place = "cluster \(round) after \(Self.elements(failed))"
       #expect(outcomes.map(\.service) == Service.allCases)
-      #expect(outcomes.map(\.status.name) == Self.words(after.services), "\(place)")
+      #expect(outcomes.map(\.status.name) == Self.words(after.outcomes), "\(place)")
       for outcome in outcomes { check(outcome, after, "\(place), \(outcome)") }
       down += outcomes.count { $0.status == .down }
     }

@@ -12,7 +12,7 @@ struct Simulator {
   /// The component types and the names of their elements, sorted by name.
   var classes: [(name: String, elements: [String])] {
     let masters = sketch.machines.prefix(sketch.masters).map(\.name)
-    let balancers = sketch.balancers.filter(canFail)
+    let balancers = sketch.balancers.filter(canFailAlone)
     let hosts = balancers.filter { isSelfHosted($0) && $0.machine == nil }.map(\.name)
     let machines = sketch.machines.map(\.name)
     var classes: [(String, [String])] = [
@@ -48,6 +48,11 @@ struct Simulator {
 
   private func canFail(_ balancer: Sketch.Balancer) -> Bool {
     isSelfHosted(balancer) || !balancer.places.isEmpty
+  }
+
+  /// A managed load balancer that spans its failure domains fails only with them.
+  private func canFailAlone(_ balancer: Sketch.Balancer) -> Bool {
+    isSelfHosted(balancer) || balancer.places.contains { $0.names.count == 1 }
   }
 
   private func isInFailedDomain(_ places: [Sketch.Place]) -> Bool {
@@ -149,6 +154,28 @@ struct Simulator {
     ]
     if parts.contains(false) { return known(parts) + [false] }
     return parts + [parts.contains { $0 == nil } ? nil : true]
+  }
+
+  /// Whether a running node that may hold the VIP has lost its API server. A spec does not say whether
+  /// the VIP then leaves.
+  private var mayKeepVIP: Bool {
+    let holders = sketch.balancers.filter(\.isBareVIP).compactMap(\.machine)
+    return holders.count > 1
+      && holders.contains { server in
+        let listed = sketch.lists[server].map { sketch.members[$0] }
+        let hasLostEtcd =
+          listed.map(\.machine) == [server] && hasFailed("etcd-member", listed[0].name)
+        return Simulator(sketch: sketch).serves(server) && isUp(machine: server)
+          && (hasFailed("api-server", sketch.machines[server].name) || hasLostEtcd)
+      }
+  }
+
+  /// The services in one scenario. Those that need the VIP are unknown while a node may keep it.
+  var outcomes: [Bool?] {
+    let needsVIP = [
+      false, true, true, sketch.schedulersUseEndpoint, sketch.managersUseEndpoint, true,
+    ]
+    return zip(services, needsVIP).map { $0 == true && $1 && mayKeepVIP ? nil : $0 }
   }
 
   /// Without quorum every service is down, regardless of other unknowns.

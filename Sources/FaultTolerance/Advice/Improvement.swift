@@ -77,7 +77,7 @@ package struct Improvement: Sendable {
     self.goals = goals
     level = goals.level(in: cluster)
     let layout = MachineLayout(cluster, level: level, usedNames: verifier.rules?.usedNames)
-    domains = layout.places.count { $0 != [""] }
+    domains = layout.places.count { $0.count == 1 && $0 != [""] }
     var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
     var best = search.first(besides: nil, atMost: limit)

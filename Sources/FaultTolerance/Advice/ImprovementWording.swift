@@ -148,7 +148,7 @@ package struct ImprovementWording {
       let noun =
         count == 1
         ? Self.withIndefiniteArticle(origin.kind) : Words.counted(count, origin.kind.noun)
-      return noun + (origin.domain.map { " from \(level) \($0)" } ?? "")
+      return noun + (origin.domain.map { " from \(Words.named(level, [$0]))" } ?? "")
     }
     return Words.listed(
       phrases + changes.filter { unnamedOrigin($0) == nil }.compactMap(\.machine).map(name(of:)))
@@ -215,7 +215,7 @@ package struct ImprovementWording {
 
   /// Refers to an existing failure domain by name, and to a new one by position: `a third zone`.
   private func place(_ target: TopologyChange.Target, isFirstMention: Bool) -> String {
-    guard target.isNew, improvement.domains > 0 else { return "\(level) \(target.name)" }
+    guard target.isNew, improvement.domains > 0 else { return Words.named(level, [target.name]) }
     let new = option.changes.compactMap(\.target).filter(\.isNew).map(\.name).uniqued
     let earlier = new.count { Element.precedes($0, target.name) }
     guard let ordinal = Self.ordinal(improvement.domains + earlier + 1) else {
@@ -245,7 +245,7 @@ package struct ImprovementWording {
         }
       }
       if counts.count == 1 {
-        placed.append("\(Words.listed(some)) in \(level) \(first)")
+        placed.append("\(Words.listed(some)) in \(Words.named(level, [first]))")
       } else {
         spreads.append(
           "\(Words.listed(some)) across \(Words.counted(counts.count, level)) (\(spread))")
@@ -337,12 +337,12 @@ package struct ImprovementWording {
     case .move(_, _, let to) where unnamedOrigin(change) != nil:
       "move \(subject(of: [change])) to \(named(to))"
     case .move(let machine, let from, let to):
-      "move \(machine.name) from \(level) \(from) to \(named(to))"
+      "move \(machine.name) from \(Words.named(level, [from])) to \(named(to))"
     case .add(let machine, let to):
       "add \(Self.withIndefiniteArticle(machine.kind))" + (to.map { " in \(named($0))" } ?? "")
     case .remove where unnamedOrigin(change) != nil: "remove \(subject(of: [change]))"
     case .remove(let machine, let from):
-      "remove \(machine.name)" + (from.map { " from \(level) \($0)" } ?? "")
+      "remove \(machine.name)" + (from.map { " from \(Words.named(level, [$0]))" } ?? "")
     }
   }
 

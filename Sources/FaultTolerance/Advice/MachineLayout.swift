@@ -42,7 +42,7 @@ struct MachineLayout {
     self.usedNames = usedNames
     self.cluster = cluster
     self.level = level
-    clientBalancers = Self.clientBalancers(of: cluster)
+    clientBalancers = Self.clientBalancers(of: cluster, at: level)
     backends = clientBalancers.map { cluster.apiServers(behind: cluster.balancers[$0]) }
     gone = cluster.etcd.members.indices.filter { !cluster.etcd.members[$0].canVote }
     places = level.map { Self.places(of: cluster, at: $0) } ?? [[""]]
@@ -130,13 +130,17 @@ struct MachineLayout {
   }
 
   /// Returns the load balancers that clients would use if the endpoint were not a single machine.
-  private static func clientBalancers(of cluster: Cluster) -> [Int] {
+  private static func clientBalancers(of cluster: Cluster, at level: String?) -> [Int] {
     var stated = cluster.stated
     stated.isEndpointShared = true
     let shared = cluster.with(stated: stated, endpointNode: { _ in nil })
     guard case .balancers(let balancers) = ClientPath(of: shared) else { return [] }
-    let canAllFail = balancers.allSatisfy {
-      ElementCatalog.canFail(cluster.balancers[$0], cluster.stated.assumptions)
+    let canAllFail = balancers.map { cluster.balancers[$0] }.allSatisfy { balancer in
+      // A managed load balancer in several failure domains is not a machine to add or move.
+      let isSpread =
+        balancer.kind == .cloud
+        && balancer.domains.contains { $0.level == level && $0.names.count > 1 }
+      return !isSpread && ElementCatalog.canFail(balancer, cluster.stated.assumptions)
     }
     return canAllFail ? balancers : []
   }

@@ -3,6 +3,7 @@ package import Syntax
 
 /// What clients connect to. The summary, the rules, the tables and the timings all ask this value.
 package struct EntryPoint: Sendable {
+  /// How the clients' address is served.
   package enum Kind: Sendable {
     /// A service that has no machines of its own, such as a cloud load balancer.
     case managed

@@ -27,7 +27,7 @@ package struct ComponentState: Sendable {
   /// Whether there is an instance whose loss is survived, so that a failover can happen.
   package let canFailOver: Bool
   /// The number of instances that would be enough if any would do: a quorum, or one.
-  let minimum: Int
+  package let minimum: Int
 
   /// Whether fewer instances can fail than that suggests, as when an API server lists one etcd member.
   package var needsParticularInstances: Bool {
@@ -55,11 +55,13 @@ extension Assessment {
     let scenario = ScenarioState(working.model, failed: [])
     let learners = cluster.etcdClusters.flatMap(\.members).count(where: \.isLearner)
     let total = elements(of: component).count - (component == .etcdMember ? learners : 0)
+    let counted = cluster.etcdClusters.filter { !$0.voters.isEmpty }
+    let quorum = counted.count > 1 ? counted.reduce(0) { $0 + $1.quorum } : total / 2 + 1
     let up = scenario.runningCount(of: component)
     func state(_ tolerance: ComponentState.Tolerance, canFailOver: Bool = true) -> ComponentState {
       ComponentState(
         total: total, up: up, tolerance: tolerance, canFailOver: canFailOver,
-        minimum: component == .etcdMember ? total / 2 + 1 : 1)
+        minimum: component == .etcdMember ? quorum : 1)
     }
     if let fault = scenario.fault(of: component) { return state(.down(fault), canFailOver: false) }
     if component == .loadBalancer, !entryPoint.isComplete {

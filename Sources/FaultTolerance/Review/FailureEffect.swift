@@ -13,8 +13,6 @@ package struct FailureEffect: Sendable {
   package fileprivate(set) var outage: Aftermath?
   /// The dependency whose loss causes that outage.
   package fileprivate(set) var dependency: Dependency?
-  /// Whether one more node failure can then cause an outage.
-  package fileprivate(set) var leavesNoRedundancy = false
   /// Whether a load balancer keeps sending requests to a failed API server.
   package fileprivate(set) var isDegraded = false
   /// For a cut link, the sides that can keep quorum.
@@ -58,9 +56,6 @@ extension Assessment {
         kind.failureClass == nil ? figures(of: service, among: elements) : row?.figures,
         after: count, isUpperBound: row?.isUpperBound ?? false)
     }
-    var failures = [Requirements.Failures(className: elements[0].failureClass.name, count: count)]
-    failures = failures.adding(.init(className: FailureClass.node.name, count: 1))
-    if case .fails = survives(failures, service: .controlPlane) { effect.leavesNoRedundancy = true }
     effect.isDegraded = !misrouting(of: .apiWrite, afterFailingAnyOf: elements).isEmpty
     return effect
   }
@@ -74,10 +69,6 @@ extension Assessment {
     var effect = effect(witness: fatal.map { [$0] }) { service in
       MatrixOutcome(
         ofAll: states.map { MatrixOutcome($0.plain[service], worst: $0.worst[service]) })
-    }
-    let nodes = self.elements(of: .node)
-    effect.leavesNoRedundancy = elements.contains {
-      left(of: .controlPlane, among: nodes, afterFailing: [$0]) == 0
     }
     effect.isDegraded = !misrouting(of: .apiWrite, afterFailingAnyOf: elements).isEmpty
     return effect

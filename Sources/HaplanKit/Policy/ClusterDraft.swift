@@ -176,7 +176,8 @@ package struct ClusterDraft {
     }
     let count = cluster.controlPlaneNodes.count
     if let source = cluster.stated.countSource {
-      let groups = source.groups?.map { YAMLText.scalar($0) }
+      // The key cannot select a group of an inventory that is quoted on a page.
+      let groups = PathName.isPage(source.path) ? nil : source.groups?.map { YAMLText.scalar($0) }
       let value = groups.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
       let key = value.map { "control-plane-group: \($0)" } ?? "control-planes: found"
       lines.append("\(key)  # guess: \(source.text)")

@@ -69,7 +69,7 @@ package struct CheckReport {
   /// Returns each cluster's summary for a format that shows the findings with their fixes.
   func summariesBesideFindings(isWhole: Bool = false) -> [SummaryList.Entry] {
     let faulty = Set(findings.filter { $0.severity > .note }.map(\.cluster))
-    let accepted = Set(suppressed.map(\.finding.cluster))
+    let accepted = Dictionary(grouping: suppressed, by: \.finding.cluster)
     return clusters.map { cluster in
       var summary = cluster.summary
       if faulty.contains(cluster.name) {
@@ -77,9 +77,15 @@ package struct CheckReport {
           $0.isControlPlaneComplete && !$0.hasSupposed ? Assessment($0).titleOnceStarted : nil
         }
         summary.afterFix = after == summary.title ? nil : after
-      } else if let fix = summary.fix, !accepted.contains(cluster.name) {
+      } else if let fix = summary.fix, accepted[cluster.name] == nil {
         summary.next.insert(.change(fix), at: 0)
       }
+      // A baseline may have many findings, so they appear only if they explain the verdict.
+      let isFatal = summary.overallStanding == .fatal
+      summary.accepted =
+        accepted[cluster.name, default: []]
+        .filter { $0.finding.severity > .note && ($0.isInSource || isFatal) }
+        .map { "\($0.finding.rule), \($0.terms)" }.uniqued
       summary.fixSteps = []
       summary.listsEveryKey = isWhole
       if isWhole { summary.next += summary.furtherSteps }

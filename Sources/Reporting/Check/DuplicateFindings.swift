@@ -189,9 +189,12 @@ private struct DuplicateGroup {
     }
     mergedFinding.mergedSpans = others.flatMap(\.occurrences)
     mergedFinding.fixes = fixes
-    let all = [first] + others
-    let isOwnPlan = all.allSatisfy { $0.plannedFix == nil || $0.plannedFix == $0.fixes.first }
-    let plans = all.compactMap(\.plannedFix)
+    let planned = ([first] + others).filter { $0.plannedFix != nil }
+    // A change of topology that follows an edit for the same fault would say that edit again.
+    let edited = planned.filter { $0.plannedFix?.edits.isEmpty == false }
+    let deciding = edited.isEmpty ? planned : edited
+    let isOwnPlan = deciding.allSatisfy { $0.plannedFix == $0.fixes.first }
+    let plans = deciding.compactMap(\.plannedFix)
     mergedFinding.plannedFix = plans.first.flatMap { plan in
       let title = plans.map(\.title).uniqued.joined(separator: "; ")
       return isOwnPlan ? fixes.first : .init(title: title, safety: plan.safety, edits: [])

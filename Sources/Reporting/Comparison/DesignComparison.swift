@@ -16,7 +16,7 @@ package struct DesignComparison {
     var figures: [DesignFigure?]
 
     var values: [String?] { figures.map { $0?.text } }
-    var differs: Bool { Set(figures.map { $0?.key }).count > 1 }
+    var differs: Bool { Set(values).count > 1 }
     var cells: [String] { values.map { $0 ?? "–" } }
   }
 
@@ -39,12 +39,16 @@ package struct DesignComparison {
   /// The designs that lack facts which could change their tolerance.
   private(set) var incompleteDesigns: [String] = []
 
-  /// The rows by section, without empty sections.
+  /// The rows for people by section, without empty sections. The smallest outage is omitted, because
+  /// it may count machines for one design and zones for another.
   var groups: [(title: String, rows: [Row])] {
-    Group.allCases.map { group in (group.rawValue, rows.filter { $0.group == group }) }.filter {
-      !$0.1.isEmpty
-    }
+    let shown = allRows.filter { $0.id != "smallestOutage" }
+    return Group.allCases.map { group in (group.rawValue, shown.filter { $0.group == group }) }
+      .filter { !$0.1.isEmpty }
   }
+
+  /// Every row in the order of the sections, for JSON and CSV.
+  var allRows: [Row] { Group.allCases.flatMap { group in rows.filter { $0.group == group } } }
 
   /// `costs` has the cost of each design, if they were planned.
   package init(_ designs: [(name: String, assessment: Assessment)], costs: [String] = []) {

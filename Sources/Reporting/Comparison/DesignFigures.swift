@@ -12,15 +12,18 @@ struct DesignFigure {
   }
 
   let text: String
-  /// The text without remarks such as `(default)`, which do not make two designs different.
-  let key: String
   /// `nil` if the value is unknown or only a bound, or if the conclusion does not use it.
   let meaning: Meaning?
 
-  init(_ text: String, key: String? = nil, meaning: Meaning? = nil) {
+  init(_ text: String, meaning: Meaning? = nil) {
     self.text = text
-    self.key = key ?? text
     self.meaning = meaning
+  }
+
+  /// Returns a number of failures. An upper bound of 0 is exact.
+  static func tolerance(_ count: Int, isUpperBound: Bool) -> DesignFigure {
+    isUpperBound && count > 0
+      ? DesignFigure("at most \(count)") : DesignFigure("\(count)", meaning: .count(count))
   }
 
   var count: Int? { if case .count(let count) = meaning { count } else { nil } }
@@ -34,14 +37,15 @@ struct DesignFigures {
   private(set) var caveats: [String] = []
   /// The assumptions without which the design would survive fewer failures.
   private(set) var decisiveAssumptions: [String] = []
-  /// The reason why etcd's failover takes longer than an election, if it does.
+  /// The time that API servers need to leave a dead etcd member, if they list several.
   private(set) var etcdFailoverNote: String?
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
 
   init(_ described: Assessment) {
     let assessment = described.typicalTopology?.assessment ?? described
-    let components = assessment.isPartial ? [] : ComponentTable(assessment).rows
+    let table = assessment.isPartial ? nil : ComponentTable(assessment)
+    let components = table?.rows ?? []
     isIncomplete = described.typicalTopology != nil || !assessment.coversClientAccess
     addSize(assessment)
     addTolerance(assessment, components: components)
@@ -49,12 +53,10 @@ struct DesignFigures {
       guard let failover = row.failover else { continue }
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        DesignFigure(failover.text, key: failover.time))
-      if failover.kind == .memberDropped {
-        etcdFailoverNote =
-          "An API server that uses only its local etcd member waits just for a leader election. One that lists "
-          + "several members must also give up on a dead member, so etcd failover takes longer"
-      }
+        DesignFigure(failover.time))
+    }
+    etcdFailoverNote = table?.reconnection.map {
+      "An API server that lists several etcd members can take \($0) to leave a dead one"
     }
     let isDown = assessment.status(of: .controlPlane) == .down
     let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
@@ -132,8 +134,10 @@ struct DesignFigures {
       }
       guard let text = figure?.value.spoken else { continue }
       let row = assessment.tolerance(of: .controlPlane, against: type)
-      let exact = row?.isUpperBound == true ? nil : row?.figures?.guaranteed
-      var value = down ?? DesignFigure(text, meaning: exact.map { .count($0) })
+      let count = row?.figures?.guaranteed
+      var value =
+        down ?? count.map { .tolerance($0, isUpperBound: row?.isUpperBound == true) }
+        ?? DesignFigure(text)
       // A component keeps its own figure in a faulty cluster, as do load balancers from a partial list.
       if down != nil || type == .loadBalancer && cluster.stated.balancersStatedAt == nil,
         let component = components.first(where: { $0.failureClass == type })
@@ -156,9 +160,7 @@ struct DesignFigures {
     let nodes = ReviewGroup.machines(of: assessment.cluster).first { $0.kind == .controlPlaneNode }
     let isBound = assessment.tolerance(of: .controlPlane, against: .node)?.isUpperBound == true
     return assessment.figures(of: .controlPlane, among: nodes?.elements ?? []).map {
-      isBound
-        ? DesignFigure("≤ \($0.guaranteed)")
-        : DesignFigure("\($0.guaranteed)", meaning: .count($0.guaranteed))
+      .tolerance($0.guaranteed, isUpperBound: isBound)
     }
   }
 }

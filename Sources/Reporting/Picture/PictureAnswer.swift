@@ -94,7 +94,8 @@ extension PictureModel.Band {
     canvas.open(title(level) ?? "\(DomainType(level).noun) unknown", showing: element(level))
     defer { canvas.close() }
     if name != nil {
-      canvas.box(left, y, right - left, height, isFatal ? "hp-bad" : "hp-tab", radius: 6)
+      canvas.box(
+        left, y, right - left, height, (isFatal ? "hp-bad" : "hp-tab") + " hp-sheer", radius: 6)
       if let answer {
         canvas.openDesignResult()
         defer { canvas.close() }
@@ -103,7 +104,7 @@ extension PictureModel.Band {
       }
       y += canvas.lines(left + 12, y + 20, heading(frame, level), .answer, ink)
     } else {
-      canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper")
+      canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper hp-sheer")
       canvas.mark(left + 18, y + 15, .question, "hp-mark", size: 6)
       y += canvas.lines(left + 32, y + 20, heading(frame, level), .answer, "hp-ink")
       if let answer {

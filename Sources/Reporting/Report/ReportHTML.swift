@@ -21,8 +21,13 @@ package enum ReportHTML {
   ) -> [UInt8] {
     var findings = inputs.map(\.check.findings)
     var hasStyle = true
+    let tables = inputs.map { input in
+      var table = input.table
+      table.hasExcerpts = true
+      return table
+    }
     let page = TableHTML.page(
-      inputs.map(\.table), title: "control plane report", comparison: comparison,
+      tables, title: "control plane report", comparison: comparison,
       isInteractive: inputs.contains { $0.arguments != nil },
       end: {
         // The remaining findings belong to files rather than clusters.
@@ -34,7 +39,10 @@ package enum ReportHTML {
         let (_, check, arguments) = inputs[source]
         let own = findings[source].filter { $0.cluster == assessment.cluster.name }
         findings[source].removeAll { $0.cluster == assessment.cluster.name }
-        let part = CheckHTML.part(heading, "Findings in detail", [], own, check.files)
+        let part = TableHTML.collapsed(
+          "Findings in the config",
+          [CheckHTML.part(heading, "Findings in detail", [], own, check.files)]
+        ).joined(separator: "\n")
         let picture = DiagramSVG.markup(assessment, hasStyle: hasStyle)
         hasStyle = false
         let data = arguments.flatMap { ExplorerData.markup(assessment, review, arguments: $0) }

@@ -83,7 +83,7 @@ extension Cluster {
     else { return "" }
     let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
     return names.count == 1
-      ? " in \(DomainType(level).noun) \(names[0])"
+      ? " in \(Words.named(DomainType(level).noun, names))"
       : " in \(Words.counted(names.count, DomainType(level).noun))"
   }
 }

@@ -95,15 +95,22 @@ struct Headline {
 
   static func title(_ headline: String, demands: [String], isSurvival: Bool) -> String {
     guard !demands.isEmpty else { return headline }
-    return headline + (isSurvival ? ", but must " : "; it must ") + Words.listed(demands)
+    return headline + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(demands)
+  }
+
+  /// Whether the title starts with a verb whose subject is the cluster.
+  private var isPredicate: Bool {
+    claim == .outcome && outage == nil && assessment.machineTolerance ?? 0 > 0
+      && assessment.coversClientAccess
   }
 
   /// The title as a sentence about the named cluster.
-  var sentence: String {
-    let isPredicate =
-      claim == .outcome && outage == nil && assessment.machineTolerance ?? 0 > 0
-      && assessment.coversClientAccess
-    return "\(cluster.name)\(isPredicate ? "" : ":") \(title)."
+  var sentence: String { "\(cluster.name)\(isPredicate ? "" : ":") \(title)." }
+
+  /// The title as a clause with a subject of its own.
+  var clause: String {
+    let isFault = claim == .outcome && (outage != nil || assessment.machineTolerance == 0)
+    return (isPredicate ? "the cluster " : isFault ? "the cluster is " : "") + title
   }
 
   /// Returns whether the headline itself reports that this fact is missing.
@@ -253,7 +260,8 @@ struct Headline {
   }
 
   private func notSurvivedClause(_ level: String) -> String {
-    ", but not of \(DomainType(level).noun) \(Words.listed(singlePoints(.domain(level), rest: "others"), "or"))"
+    ", but not of "
+      + Words.named(DomainType(level).noun, singlePoints(.domain(level), rest: "others"))
   }
 
   /// Returns the names of the single points of failure of one type; of many, only the first two.

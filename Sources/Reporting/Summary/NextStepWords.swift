@@ -29,10 +29,7 @@ extension NextStep {
       }
     case .editSpec(let settings, let path, let hasHeader):
       let place = path + (hasHeader ? " under `spec`" : "")
-      return switch settings[0] {
-      case .balancers(_, 0, _, _, _, _) where settings.count == 1: "add it to \(place)\(example)"
-      default: "add \(Words.listed(settings.map(\.subject))) to \(place)\(example)"
-      }
+      return "add \(Words.listed(settings.map(\.subject))) to \(place)\(example)"
     case .mergeSpec: return "state the missing facts in a spec\(example), and pass it with --merge"
     case .passNodeCount: return "pass the number of nodes with --control-planes N"
     case .add(let listing, let config): return "add \(listing.text) to \(input(config))"

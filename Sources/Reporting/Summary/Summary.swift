@@ -60,6 +60,8 @@ package struct Summary: Hashable, Sendable {
   var listsEveryKey = false
   /// The headline once the findings are fixed. Only `check` has it.
   var afterFix: String?
+  /// The suppressed findings, with their terms. Only `check` has them.
+  var accepted: [String] = []
   /// The command that applies `fixSteps`.
   var command: SuggestedCommand?
 
@@ -96,6 +98,7 @@ package struct Summary: Hashable, Sendable {
       labelled("Found", [found])
       + labelled("Now", [now == headline ? nil : now])
     lines += [outlook, hypothetical].compactMap(\.self)
+    lines += labelled("Accepted", accepted)
     lines += labelled("Assumed", assumed.map(\.text)) + labelled("Unknown", unknown.map(\.text))
     lines += labelled("Not checked", notChecked.map(\.text))
     let numbered = fixSteps.enumerated().map { "\($0 + 1). \($1)" }

@@ -4,8 +4,8 @@ internal import Syntax
 
 /// The findings of one cluster, and its state once they are fixed.
 package struct ClusterReview {
-  /// The errors and warnings, each with the change that corrects it, if one is known.
-  package var findings: [(finding: Finding, fix: String?)] = []
+  /// The errors and warnings, with the fixes that `check` shows.
+  package var findings: [Finding] = []
   /// The errors and warnings that a comment or a baseline suppresses.
   package var accepted: [SuppressedFinding] = []
   /// The changes to the topology, if the fix has some that no finding calls for.
@@ -15,37 +15,22 @@ package struct ClusterReview {
 
   package init() {}
 
-  /// The table of findings, errors first, and then the accepted risks.
-  var grid: ReviewGrid {
-    func row(_ label: String, _ finding: Finding, _ tone: ReviewGrid.Tone, _ answer: String)
-      -> ReviewGrid.Row
-    {
-      .init(cells: [
-        .init(label, detail: "\(finding.message) (`\(finding.rule)`)", tone), .init(answer),
-      ])
+  /// Returns the table of findings, errors first, and then the accepted risks.
+  func grid(namingRules: Bool) -> ReviewGrid {
+    func row(_ severity: ReviewGrid.Cell, _ finding: Finding, _ answer: String) -> ReviewGrid.Row {
+      let rule = namingRules ? " (`\(finding.rule)`)" : ""
+      return .init(cells: [severity, .init(finding.message + rule), .init(answer)])
     }
     let sorted =
-      findings.filter { $0.finding.severity == .error }
-      + findings.filter { $0.finding.severity != .error }
-    let open = sorted.enumerated().map { index, entry in
-      let isError = entry.finding.severity == .error
-      let earlier = sorted[..<index].lastIndex { $0.fix == entry.fix }
-      let fix = entry.fix.map { text in
-        earlier.map { $0 == index - 1 ? "The same change" : "As for `\(sorted[$0].finding.rule)`" }
-          ?? text.sentenceCased
-      }
-      return row(
-        isError ? "Error" : "Warning", entry.finding, isError ? .alarm : .plain, fix ?? "–")
+      findings.filter { $0.severity == .error } + findings.filter { $0.severity != .error }
+    let open = sorted.map(\.withOneRemedy).map { finding in
+      row(
+        finding.severity == .error ? .init("Error", .alarm) : .init("Warning"), finding,
+        (finding.fixes.first?.title ?? finding.help ?? "–").sentenceCased)
     }
-    let risks = accepted.map { risk in
-      let source = risk.isInSource ? "Suppressed" : "In the baseline"
-      return row(
-        "Accepted risk", risk.finding, .plain,
-        risk.reason.isEmpty ? "\(source), with no reason given" : "\(source): \(risk.reason)")
-    }
+    let risks = accepted.map { row(.init("Accepted risk"), $0.finding, "Accepted \($0.terms)") }
+    let answer = risks.isEmpty ? "Fix" : open.isEmpty ? "Reason" : "Fix or reason"
     return ReviewGrid(
-      kind: .findings,
-      headings: ["Finding", risks.isEmpty ? "Fix" : open.isEmpty ? "Reason" : "Fix or reason"],
-      rows: open + risks)
+      kind: .findings, headings: ["Severity", "Finding", answer], rows: open + risks)
   }
 }

@@ -14,25 +14,19 @@ struct ComponentTable {
     let failover: Failover?
   }
 
-  /// The event that ends a component's failover.
+  /// The time that a component's failover takes.
   struct Failover {
-    let kind: TimelineEvent.Kind
     let time: String
-    let label: String?
-    let isDefault: Bool
     let isKnown: Bool
-
-    var text: String { text(markingDefault: true) }
-
-    func text(markingDefault: Bool) -> String {
-      let remarks = [label, isDefault && markingDefault ? "default" : nil].compactMap(\.self)
-      return time + (remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))")
-    }
   }
 
   let rows: [Row]
   /// The sentences that say how to read the figures.
   let notes: [String]
+  /// The time that an API server may need to leave a dead etcd member, if it lists several.
+  let reconnection: String?
+  /// Whether a VIP stays on a node whose API server has stopped.
+  private let keepsVIP: Bool
   private let cluster: Cluster
   private let entryPoint: EntryPoint
   private let errors: [Finding]
@@ -44,31 +38,31 @@ struct ComponentTable {
     let cluster = assessment.cluster
     let events = assessment.timelineEvents
     /// The events are sorted, so the last one that a power loss causes is the bound.
-    func failover(_ kinds: TimelineEvent.Kind..., label: String? = nil) -> Failover? {
+    func failover(_ kinds: TimelineEvent.Kind...) -> Failover? {
       guard
         let event = events.last(where: {
           kinds.contains($0.kind) && $0.triggers.contains(where: \.unless.isEmpty)
         })
       else { return nil }
-      return Failover(
-        kind: event.kind, time: event.time.spoken ?? "unknown", label: label,
-        isDefault: event.isDefault, isKnown: event.time != .unknown)
+      return Failover(time: event.time.spoken ?? "unknown", isKnown: event.time != .unknown)
     }
+    reconnection = failover(.memberDropped).flatMap { $0.isKnown ? $0.time : nil }
+    keepsVIP = !assessment.holdersKeepingVIP.isEmpty
     let topology =
       ["unknown": "", "mixed": " (partly stacked)"][EtcdFacts(cluster).topology]
       ?? " (\(EtcdFacts(cluster).topology))"
     let hasProxy = events.contains { [.backendDropped, .backendKept].contains($0.kind) }
     let components: [(String, FailureClass, Failover?)] = [
-      ("etcd\(topology)", .etcdMember, failover(.etcdElection, .memberDropped)),
+      ("etcd\(topology)", .etcdMember, failover(.etcdElection)),
       (
         "API servers", .apiServer,
         hasProxy
           ? failover(.backendDropped, .backendKept, .connectionsTimeOut)
-          : failover(.vipMoves, label: "VIP")
+          : failover(.vipMoves)
       ),
       ("controller manager", .controllerManager, failover(.controllerManagerTakeover)),
       ("scheduler", .scheduler, failover(.schedulerTakeover)),
-      (Self.title(ofBalancersIn: cluster), .loadBalancer, failover(.vipMoves, label: "VIP")),
+      (Self.title(ofBalancersIn: cluster), .loadBalancer, failover(.vipMoves)),
     ]
     let working = assessment.ofWorkingServices
     let hasManaged = cluster.balancers.contains { $0.kind != .nodeLocal }
@@ -79,20 +73,7 @@ struct ComponentTable {
         failureClass: failureClass, state: state, title: title,
         failover: state.canFailOver ? failover : nil)
     }
-    let cause =
-      assessment.holdersKeepingVIP.isEmpty
-      ? "some components depend on particular instances of others"
-      : "the VIP stays on a node whose API server has stopped"
-    let worstCase = "\"Needed\" is the worst case, because \(cause)."
-    notes =
-      (working.gone.isEmpty ? [] : ["The figures are for the machines that are still up."])
-      + (rows.contains(where: \.state.needsParticularInstances) ? [worstCase] : [])
-  }
-
-  /// Whether every known time follows from defaults, which the page then says only once.
-  var hasOnlyDefaultTimes: Bool {
-    let known = rows.compactMap(\.failover).filter { $0.isKnown && $0.kind != .memberDropped }
-    return !known.isEmpty && known.allSatisfy(\.isDefault)
+    notes = working.gone.isEmpty ? [] : ["The figures are for the machines that are still up."]
   }
 
   /// The grid, in which the controller manager and the scheduler share a row if their figures agree.
@@ -125,22 +106,69 @@ struct ComponentTable {
     if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
     if row.failureClass == .loadBalancer, entryPoint.isUncounted { instances = "unknown" }
     if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
-    var figures: [ReviewGrid.Cell] =
-      switch state.tolerance {
-      case .down(let fault): [none, .init("down", detail: fault.text, .alarm)]
-      case .unknown: [none, .init("unknown")]
-      case .exact(let spare), .atMost(let spare), .amongFound(let spare):
-        [
-          .init("\(state.up - spare)"),
-          spare == 0 ? .init("none", .alarm) : .init(state.tolerance.text),
-        ]
+    let figures = [.init("\(state.minimum)"), toleranceCell(of: row), failoverCell(of: row)]
+    return [
+      titleCell(of: row, looksHealthy: !figures.contains { $0.tone == .alarm }), .init(instances),
+    ]
+      + figures
+  }
+
+  /// Whether the API servers need particular etcd members, which is not etcd's fault.
+  private var isEtcdUnderused: Bool {
+    cluster.etcdClusters.count == 1
+      && rows.contains { $0.failureClass == .etcdMember && $0.state.needsParticularInstances }
+  }
+
+  private func titleCell(of row: Row, looksHealthy: Bool) -> ReviewGrid.Cell {
+    if row.failureClass == .apiServer, isEtcdUnderused {
+      let used = Set(cluster.apiServers.flatMap(\.servers.members)).count
+      let total = cluster.etcd.voters.count
+      if used < total {
+        return .init(row.title, detail: "use only \(used) of \(total) etcd members", .alarm)
       }
-    figures.append(failoverCell(of: row))
-    let looksHealthy = !figures.contains { $0.tone == .alarm }
-    let hasError = errors.contains { cluster.component(atFaultIn: $0) == row.failureClass }
-    let title: ReviewGrid.Cell =
-      looksHealthy && hasError ? .init(row.title, detail: "has an error", .alarm) : .init(row.title)
-    return [title, .init(instances)] + figures
+    }
+    if looksHealthy,
+      errors.contains(where: { cluster.component(atFaultIn: $0) == row.failureClass })
+    {
+      return .init(row.title, detail: "see the error above", .alarm)
+    }
+    let delay = row.failureClass == .apiServer && row.state.up > 0 ? reconnection : nil
+    return .init(row.title + (delay.map { " (switch etcd members in \($0))" } ?? ""))
+  }
+
+  private func toleranceCell(of row: Row) -> ReviewGrid.Cell {
+    let state = row.state
+    func count(_ spare: Int, because cause: String? = nil) -> ReviewGrid.Cell {
+      spare == 0 ? .init("none", detail: cause, .alarm) : .init("\(spare)", detail: cause)
+    }
+    switch state.tolerance {
+    case .down(let fault): return .init(fault.text, .alarm)
+    case .unknown: return .init("unknown")
+    case .atMost(let spare): return spare == 0 ? count(0) : .init(state.tolerance.text)
+    case .exact where row.failureClass == .etcdMember && isEtcdUnderused:
+      return count(state.up - state.minimum)
+    case .exact(let spare) where state.needsParticularInstances:
+      return count(spare, because: limitation(of: row.failureClass))
+    case .exact(let spare), .amongFound(let spare): return count(spare)
+    }
+  }
+
+  /// Returns whether clients use the address of one instance of a component, and so cannot fail over.
+  private func isBypassed(_ component: FailureClass) -> Bool {
+    entryPoint.kind == .oneMachine
+      && component == (entryPoint.balancers.isEmpty ? .apiServer : .loadBalancer)
+  }
+
+  /// Returns the reason why a component can lose fewer instances than it has to spare.
+  private func limitation(of component: FailureClass) -> String? {
+    switch component {
+    case .etcdMember: nil
+    case .apiServer where keepsVIP: "the VIP stays on a node whose API server has stopped"
+    case _ where isBypassed(component): "clients connect to only one of them"
+    case .apiServer: "clients or controllers reach only some of them"
+    case .loadBalancer: "only some of them lead to an API server"
+    default: "only some of them reach an API server"
+    }
   }
 
   private func failoverCell(of row: Row) -> ReviewGrid.Cell {
@@ -149,10 +177,9 @@ struct ComponentTable {
     if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
       return .init("no election", detail: "replicas conflict", .alarm)
     }
-    guard let failover = row.failover, failover.isKnown else { return .init("–") }
+    if isBypassed(row.failureClass) { return .init("–") }
     return .init(
-      failover.text(markingDefault: !hasOnlyDefaultTimes)
-        + (failover.kind == .memberDropped ? " to drop a dead member" : ""))
+      row.failover?.time ?? (row.state.canFailOver && row.state.up > 1 ? "unknown" : "–"))
   }
 
   private static func title(ofBalancersIn cluster: Cluster) -> String {
@@ -181,7 +208,7 @@ extension ComponentState.Tolerance {
   var text: String {
     switch self {
     case .exact(let count), .amongFound(let count): "\(count)"
-    case .atMost(let count): "≤ \(count)"
+    case .atMost(let count): count == 0 ? "0" : "at most \(count)"
     case .unknown: "unknown"
     case .down: "down"
     }

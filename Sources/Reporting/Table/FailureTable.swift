@@ -6,23 +6,36 @@ internal import Syntax
 struct FailureTable {
   private let now: Assessment
   private let fixed: Assessment?
+  /// Whether a component will not start, so that the results are those once it does.
+  private let awaitsStart: Bool
 
   init(_ assessment: Assessment, fixed: Assessment?) {
-    now = assessment.ofWorkingServices
-    self.fixed = fixed?.ofWorkingServices
+    let started = assessment.cluster.failures.isEmpty ? assessment.onceStarted : nil
+    awaitsStart = started != nil
+    now = (started ?? assessment).ofWorkingServices
+    self.fixed = fixed.map { ($0.onceStarted ?? $0).ofWorkingServices }
   }
 
+  /// The table. It has no column for the fix if that changes no result.
   var grid: ReviewGrid {
+    let both = grid(of: [now] + [fixed].compactMap(\.self))
+    let differs = both.rows.contains {
+      Set($0.cells.dropFirst().map { $0.joined($0.text) }).count > 1
+    }
+    return fixed == nil || differs ? both : grid(of: [now])
+  }
+
+  private func grid(of columns: [Assessment]) -> ReviewGrid {
     // A cluster that is down altogether has no failures of its own to list.
     let own = now.reviewedFailures
-    let source = own.isEmpty ? fixed ?? now : now
+    let source = own.isEmpty ? columns.last ?? now : now
     let failures =
       (now.excludedServices.isEmpty ? [] : [.nothing])
       + (own.isEmpty ? source.reviewedFailures : own)
     let rows = failures.map { failure in
       (
         failure: failure,
-        cells: ([now] + [fixed].compactMap(\.self)).map { cell(for: failure, in: $0) }
+        cells: columns.map { cell(for: failure, in: $0) }
       )
     }
     // Single failures share a row if their results agree.
@@ -41,7 +54,8 @@ struct FailureTable {
     let isUrgent = { (row: ReviewGrid.Row) in row.mark == "x" }
     return ReviewGrid(
       kind: .failures,
-      headings: ["Failure"] + (fixed == nil ? ["Result"] : ["Now", "After the fix"]),
+      headings: ["Failure", awaitsStart ? "Once it starts" : columns.count == 1 ? "Result" : "Now"]
+        + (columns.count == 1 ? [] : ["After the fix"]),
       rows: merged.filter(isUrgent) + merged.filter { !isUrgent($0) })
   }
 
@@ -60,15 +74,31 @@ struct FailureTable {
     }
     if outcomes.contains(.unknown) { return .init("unknown", .doubtful) }
     if outcomes.contains(.worksIfElsewhere) {
-      return .init("up, unless it also has a machine whose location is unknown", .doubtful)
+      guard let machines = Self.unplacedMachines(of: assessment) else {
+        return .init("unknown", detail: "no file says where every component runs", .doubtful)
+      }
+      return .init("up, unless \(machines) there too", .doubtful)
     }
-    if case .link = failure {
-      let side = effect.sides.count == 1 ? Words.spoken(effect.sides[0]) : "the etcd leader"
-      return .init("up on \(side)'s side", .good)
+    if case .link = failure, effect.sides.count == 1 {
+      return .init("up on \(Words.spoken(effect.sides[0]))'s side", .good)
     }
     if effect.isDegraded { return .init("up, but some requests fail", .bad) }
-    return .init(
-      effect.leavesNoRedundancy && fixed == nil ? "up, with no redundancy left" : "up", .good)
+    return .init("up", .good)
+  }
+
+  /// Returns the machines without a failure domain as a subject with its verb: `lb1 or lb2 is`.
+  /// It is `nil` if there are none.
+  private static func unplacedMachines(of assessment: Assessment) -> String? {
+    let cluster = assessment.cluster
+    let names = cluster.levels.flatMap(assessment.unplaced).map(\.name).uniqued
+    guard !names.isEmpty else { return nil }
+    let areBalancers = names.allSatisfy { name in cluster.balancers.contains { $0.name == name } }
+    if areBalancers {
+      return names.count == 1
+        ? "the load balancer is" : "\(names.count == 2 ? "both" : "all") load balancers are"
+    }
+    return names.count <= 3
+      ? "\(Words.listed(names, "or")) is" : "machines with an unknown location are"
   }
 
   /// Returns the services that are lost, as a user would notice them.
@@ -125,7 +155,7 @@ struct FailureTable {
 
   private static func phrase(for failure: ReviewedFailure, in assessment: Assessment) -> String {
     switch failure {
-    case .nothing: return "no failure"
+    case .nothing: return "the current state"
     case .restart: return "a restart of all machines"
     case .link(let one, let other): return "the link between \(one.name) and \(other.name)"
     case .together(let failures):
@@ -139,7 +169,7 @@ struct FailureTable {
       }
       let isOfMachines = kind == .controlPlaneNode || kind == .etcdMachine
       return "any \(Words.counted(count, noun))"
-        + (count == 2 && isOfMachines ? ", or 1 while another is in maintenance" : "")
+        + (count == 2 && isOfMachines ? ", or 1 during maintenance" : "")
     case .other(let failureClass, let named):
       let which =
         named.isEmpty
@@ -151,7 +181,7 @@ struct FailureTable {
       let more = elements.count > 4 ? ["\(elements.count - 3) others"] : []
       guard elements[0].failureClass == .machine else {
         let noun = Words.noun(of: elements[0].failureClass)
-        return "\(noun) \(Words.listed(names.map(\.name) + more, "or"))"
+        return Words.named(noun, names.map(\.name) + more)
       }
       if cluster.unnamedSubject(for: elements.map(\.name)) != nil {
         return "\([1: "the only", 2: "either"][elements.count] ?? "any 1") control-plane node"

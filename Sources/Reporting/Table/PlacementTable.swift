@@ -10,11 +10,13 @@ struct PlacementTable {
   private let cluster: Cluster
   private let machines: [Machine]
 
-  init(_ cluster: Cluster) {
-    self.cluster = cluster
-    machines = PictureMachines(cluster).all.filter {
-      // A managed load balancer is not a machine.
-      !$0.tiers.isEmpty && $0.element.failureClass != .loadBalancer
+  init(_ assessment: Assessment) {
+    cluster = assessment.cluster
+    let isUncounted = assessment.entryPoint.isUncounted
+    machines = PictureMachines(assessment.cluster).all.filter { machine in
+      // A managed load balancer is not a machine, and one that is only mentioned may not be one.
+      let isMentioned = isUncounted && machine.tiers == [.balancer] && machine.places.isEmpty
+      return !machine.tiers.isEmpty && machine.element.failureClass != .loadBalancer && !isMentioned
     }
   }
 

@@ -63,7 +63,7 @@ package struct RequirementResult {
       )
       demand = "be \(Self.percent(1 - limit)) available"
       detail =
-        expected.map { "expected: \(Self.minutes($0))" }
+        expected.map { "down \(Self.minutes($0))" }
         ?? (status == .notMet
           ? Self.detail(.fails(witness: []), in: cluster) : assessment.status(of: .apiWrite).reason)
         ?? "no failure rate under assumptions applies"

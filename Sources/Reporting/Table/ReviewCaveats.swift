@@ -17,7 +17,7 @@ struct ReviewCaveats {
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     let gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
     let localEtcd = gaps.filter { $0.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal }
-    var assumed = summary.assumed.map(\.text)
+    var assumed = summary.assumed.filter { !$0.isAboutReading }.map(\.text)
     if !localEtcd.isEmpty { assumed.append("each API server uses its local etcd member") }
     if cluster.levels.isEmpty, cluster.nodes.count > 1, !assessment.isPartial,
       !summary.unknown.contains(.zones)
@@ -25,7 +25,6 @@ struct ReviewCaveats {
       assumed.append("machines share no zone, rack or hypervisor")
       hints.append(MissingFactHints.domains("zone", of: cluster))
     }
-    if components?.hasOnlyDefaultTimes == true { assumed.append("timings are defaults") }
     hints += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
     let times = components == nil ? [] : evaluated.timelineEvents
     if times.contains(where: \.needsBalancerConfig) {
@@ -36,28 +35,36 @@ struct ReviewCaveats {
       hints.append(
         "Machines in the same zone may share a rack or hypervisor, which is not modeled.")
     }
+    hints += summary.assumed.filter(\.isAboutReading).map { "Assumed that \($0.text)." }
     let unread = cluster.stated.unreadKeys
     let harmless = unread.filter { $0.concern == nil }.map(\.name.value)
     if !harmless.isEmpty { hints.append("Not read: \(Words.truncated(harmless, after: 6)).") }
 
     let doubtful = unread.filter { $0.concern != nil }.map(\.name.value)
+    // A verdict without the load balancer says so itself, and is certain as far as it goes.
+    let noBalancer = gaps.filter {
+      $0.topic == .clientAccess && cluster.balancers.isEmpty && cluster.endpoint == nil
+    }
+    let uncovered = (summary.unknown + noBalancer.map { _ in .clientAccess(balancersFound: 0) })
+      .compactMap(\.uncoveredPart).uniqued
     let doubts = Self.labeled([
-      ("Unknown", summary.unknown.map(\.text)),
+      ("Unknown", summary.unknown.filter { $0.uncoveredPart == nil }.map(\.text)),
       ("Not read", doubtful.isEmpty ? [] : [Words.truncated(doubtful, after: 6)]),
       ("Source", [summary.source].compactMap(\.self)),
     ])
-    let isUncertain = summary.standing == .open
+    let isUncertain = summary.standing == .open && !doubts.isEmpty
     if isUncertain {
       let isClaim = assessment.machineTolerance != nil || assessment.isEtcdOnly
       opening = (isClaim ? ["This verdict is uncertain."] : []) + doubts.map { "\($0): \($1)" }
     }
     // The placement shows the machines that lack a failure domain.
-    let others = gaps.filter { !localEtcd.contains($0) && !cluster.levels.contains($0.fact) }.map(
-      \.message
-    ).uniqued
+    let others = gaps.filter {
+      !localEtcd.contains($0) && !noBalancer.contains($0) && !cluster.levels.contains($0.fact)
+    }.map(\.message).uniqued
     closing =
       Self.labeled([("Assumed", assumed)]) + (isUncertain ? [] : doubts)
       + Self.labeled([
+        ("Not covered", uncovered + (cluster.spansSites ? ["latency between sites"] : [])),
         ("Not checked", summary.notChecked.map(\.text)),
         ("Caveats", others + (components == nil ? [] : ReviewFacts.timeCaveats(evaluated))),
       ])
@@ -103,6 +110,30 @@ extension Cluster {
     apiServers.allSatisfy { server in
       guard case .assumed = server.servers.source else { return false }
       return server.servers.members.map { etcd.members[$0].node } == [server.node]
+    }
+  }
+}
+
+extension Unknown {
+  /// The part of the cluster that the verdict leaves out, if this is one.
+  fileprivate var uncoveredPart: String? {
+    switch self {
+    case .clientAccess(balancersFound: 0): "the load balancer, which the input does not describe"
+    case .clientAccess, .balancerRedundancy:
+      "the load balancer's redundancy, which the input does not give"
+    default: nil
+    }
+  }
+}
+
+extension Assumption {
+  /// Whether the assumption is about the meaning of a file's keys, which only its author can judge.
+  fileprivate var isAboutReading: Bool {
+    switch self {
+    case .keyIsEtcdServers, .keyIsControlPlane, .keyIsRequirement, .keysAreZones, .sameOrder,
+      .sharedLeaseFlags, .secondsWithoutUnit, .repeatedEntries, .groupIsDomain, .variableIsDomain:
+      true
+    default: false
     }
   }
 }

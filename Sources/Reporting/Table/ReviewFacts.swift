@@ -136,22 +136,14 @@ enum ReviewFacts {
   static let unknownTimeCaveat =
     "for failover times, also pass the load balancer's config"
 
-  /// Returns the caveats on failover times and latency.
+  /// Returns the caveats on failover times that have no bound.
   static func timeCaveats(_ assessment: Assessment) -> [String] {
     guard
       (assessment.ofWorkingServices.tolerance(of: .controlPlane, against: .node)?.figures?.bestCase
         ?? 0) > 0
     else { return [] }
-    let caveats = assessment.timelineEvents.compactMap { event -> String? in
-      if event.needsBalancerConfig {
-        return assessment.cluster.balancers.isEmpty
-          ? nil : "the failover time of the API endpoint is unknown"
-      }
-      return event.time.isUnbounded
-        ? "the load balancer can keep trying a failed API server: \(event.setting)" : nil
-    }
-    return caveats.uniqued
-      + (assessment.cluster.spansSites ? ["latency between sites is not modeled"] : [])
+    return assessment.timelineEvents.filter { $0.time.isUnbounded && !$0.needsBalancerConfig }
+      .map { "the load balancer can keep trying a failed API server: \($0.setting)" }.uniqued
   }
 
   /// Returns the events that end a failover, each with its time and the setting behind it.

@@ -22,6 +22,8 @@ struct ReviewTable {
   let qualification: String
   /// The rest of the page.
   private(set) var blocks: [Block] = []
+  /// The blocks that follow those, if the page has the details.
+  private(set) var details: [Block] = []
   /// The matrix by service; `nil` unless the page has the details.
   let scenarios: ScenarioTable?
 
@@ -34,7 +36,7 @@ struct ReviewTable {
     var summary = assessment.summaryWithoutFix
     summary.unknown.removeAll { if case .moreInputs = $0 { true } else { false } }
     summary.assumed += assessment.reviewAssumptions
-    let errors = review?.findings.map(\.finding).filter { $0.severity == .error } ?? []
+    let errors = review?.findings.filter { $0.severity == .error } ?? []
     let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
     let caveats = ReviewCaveats(assessment, summary: summary, components: components)
     let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
@@ -45,26 +47,38 @@ struct ReviewTable {
     qualification = (caveats.opening + Self.outlook(assessment, summary, review)).joined(
       separator: " ")
 
-    add(RequirementResult.grid(of: requirements))
-    add(review?.grid)
+    // An unmet requirement has its row among the findings, with its fix.
+    let reported = ((review?.findings ?? []) + (review?.accepted ?? []).map(\.finding))
+      .count { $0.rule == Catalog.unmetRequirement.name }
+    let isReported = reported == requirements.count { $0.status == .notMet }
+    add(RequirementResult.grid(of: requirements.filter { $0.status != .notMet || !isReported }))
+    add(review?.grid(namingRules: report.isDetailed && !report.hasExcerpts))
     if let changes = review?.otherChanges { blocks.append(.paragraph("Fix: \(changes).")) }
     let facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
     if components == nil { add(facts, title: "Topology") }
     add(components?.grid)
     blocks += (components?.notes ?? []).map { .paragraph($0) }
-    add(PlacementTable(assessment.cluster).grid)
+    add(PlacementTable(assessment).grid)
     let fixed = review?.fixed.map { $0.typicalTopology?.assessment ?? $0 }
     add(FailureTable(evaluated, fixed: fixed).grid)
     add(assessment.availabilityFacts, title: "Availability")
     add(caveats.closing, title: nil)
     guard let scenarios else { return }
-    add(scenarios.grid)
-    blocks += scenarios.footnotes.map { .paragraph($0) }
-    if components != nil {
-      add(ReviewFacts.timeGrid(evaluated))
-      add(facts, title: "Topology")
+    details = Self.details(
+      scenarios, times: components == nil ? nil : ReviewFacts.timeGrid(evaluated),
+      topology: components == nil ? [] : facts, hints: caveats.hints)
+  }
+
+  private static func details(
+    _ scenarios: ScenarioTable, times: ReviewGrid?, topology: [ReviewFacts.Fact], hints: [String]
+  ) -> [Block] {
+    func block(_ grid: ReviewGrid?) -> [Block] {
+      grid.flatMap { $0.rows.isEmpty ? nil : [.grid($0)] } ?? []
     }
-    if !caveats.hints.isEmpty { blocks.append(.list(caveats.hints, title: "Notes for the author")) }
+    var blocks = block(scenarios.grid) + scenarios.footnotes.map(Block.paragraph) + block(times)
+    if !topology.isEmpty { blocks.append(.facts(topology, title: "Topology")) }
+    if !hints.isEmpty { blocks.append(.list(hints, title: "Notes for the author")) }
+    return blocks
   }
 
   private mutating func add(_ grid: ReviewGrid?) {
@@ -86,10 +100,14 @@ struct ReviewTable {
       ? "an etcd member on each control-plane node" : "3 control-plane nodes"
     let lines: [String?] = [
       summary.now.flatMap { $0 == summary.headline ? nil : "Now: \($0)." },
-      summary.onceFixed.flatMap { review?.fixed == nil ? "Once fixed: \($0)." : nil },
+      summary.onceFixed.map { text in
+        summary.awaitsRepair
+          ? "Once repaired: \(text)."
+          : "Once it starts, \(assessment.onceStarted.map { Headline($0).clause } ?? text)."
+      },
       assessment.typicalTopology.map { _ in "The figures below assume \(supposition)." },
       summary.hypothetical.map { "In that case, \($0.text)." },
-      review?.grid.rows.isEmpty == true ? "No findings." : nil,
+      review.map { $0.findings.isEmpty && $0.accepted.isEmpty } == true ? "No findings." : nil,
     ]
     return lines.compactMap(\.self)
   }

@@ -269,7 +269,7 @@ struct ScenarioTable {
     case .each(let elements, _):
       let names = Words.listed(elements.map { cluster.title(of: $0) ?? $0.name }, "or")
       if case .domain(let level)? = elements.first?.failureClass {
-        return "\(DomainType(level).noun) \(names)"
+        return Words.named(DomainType(level).noun, [names])
       }
       if case .dependency(let kind)? = elements.first?.failureClass {
         return "\(kind.noun) \(names)"

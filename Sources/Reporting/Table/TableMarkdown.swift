@@ -50,7 +50,7 @@ package enum TableMarkdown {
         "## \(Markdown.escaped(table.title))",
         verdict.filter { !$0.isEmpty }.joined(separator: " "),
       ]
-      + table.blocks.flatMap(paragraphs)
+      + (table.blocks + table.details).flatMap(paragraphs)
     return parts.joined(separator: "\n\n") + "\n"
   }
 

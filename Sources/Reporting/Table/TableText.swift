@@ -9,7 +9,7 @@ package enum TableText {
     let headlines = tables.map {
       (
         name: $0.name,
-        summary: Summary(standing: $0.summary.standing, headline: $0.summary.headline)
+        summary: Summary(standing: $0.summary.standing, headline: $0.summary.title)
       )
     }
     var pages = zip(tables, headlines).map { table, headline in
@@ -17,7 +17,8 @@ package enum TableText {
         headline.summary.text(name: table.name, on: terminal)
         + (table.qualification.isEmpty ? [] : terminal.paragraph(table.qualification, rest: "  "))
       return Array(
-        ([opening] + table.blocks.map { lines(of: $0, terminal) }).joined(separator: [""]))
+        ([opening] + (table.blocks + table.details).map { lines(of: $0, terminal) }).joined(
+          separator: [""]))
     }
     if tables.count > 1 {
       pages.insert(

@@ -52,7 +52,7 @@ extension Words {
     switch element.failureClass {
     case .node: element.name
     case .etcdMember where element.name.hasPrefix("etcd"): element.name
-    default: "\(noun(of: element.failureClass)) \(element.name)"
+    default: named(noun(of: element.failureClass), [element.name])
     }
   }
 }

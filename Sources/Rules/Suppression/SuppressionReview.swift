@@ -56,10 +56,11 @@ package struct SuppressionReview {
         let suppression = files[file]?.entries[entry].suppression
       else { return true }
       files[file]?.entries[entry].usedNameIndices.insert(name)
-      accepted.append(
-        SuppressedFinding(
-          finding, isInSource: true, reason: suppression.reason,
-          wording: suppression.wording(of: suppression.names[name])))
+      var risk = SuppressedFinding(
+        finding, isInSource: true, reason: suppression.reason,
+        wording: suppression.wording(of: suppression.names[name]))
+      if case .until(let day) = suppression.limit { risk.expiry = day }
+      accepted.append(risk)
       return false
     }
   }

@@ -36,8 +36,9 @@ struct Report: ParsableCommand {
 
   func run() throws {
     var request = input.request(live)
-    request.options.survive = review.survive
+    review.apply(to: &request)
     let designs = try review.compare ? review.designs(of: request) : [.init(request)]
+    try review.validate(for: designs.flatMap(\.reading.describedClusters))
     let inputs = designs.map { design in
       let review = DesignReview(design.list, reading: design.reading, options: design.options)
       var table = review.added(to: design.table)

@@ -21,6 +21,7 @@ struct Table: ParsableCommand {
       EXAMPLES
         haplan table cluster.yaml
         haplan table -v cluster.yaml                    add the details by service
+        haplan table --assume machine=0.004 cluster.yaml   add the availability
         haplan table --summary clusters/                one row per cluster
         haplan table --compare stacked.yaml external.yaml
         haplan table -o markdown cluster.yaml >> design.md
@@ -91,7 +92,7 @@ struct Table: ParsableCommand {
 
   func run() throws {
     var request = input.request(live)
-    request.options.survive = review.survive
+    review.apply(to: &request)
     let isTerminalOutput = request.outputFile == nil && System.isTerminal(1)
     let format = output ?? (isTerminalOutput ? .text : .markdown)
     if review.compare {
@@ -103,6 +104,7 @@ struct Table: ParsableCommand {
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)
     try request.requireInputs(reading)
+    try review.validate(for: reading.describedClusters)
     lazy var designReview = DesignReview(list, reading: reading, options: request.options)
     var report = TableReporter.report(
       of: reading, jobs: request.options.jobs, advises: check == nil && format == .json)

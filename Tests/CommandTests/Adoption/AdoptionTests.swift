@@ -127,7 +127,7 @@ import Testing
     #expect(worse.status == 1)
     // git forwards a hook's output to standard error.
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
+    #expect(words.contains("prod (worse)"), "\(worse.stderr)")
     try directory.write("c.yaml", "# words\n" + DiffTests.before)
     #expect(try Haplan.shell(commit, [], cwd: directory.url).status == 0)
   }

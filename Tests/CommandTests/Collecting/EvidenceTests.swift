@@ -142,14 +142,14 @@ import Testing
       "{kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: \"\(pem)\"}}"
     let text = try check(Self.dump([map]))
     #expect(text.contains("certificates on a, b and c expire on"), "\(text)")
-    #expect(text.contains("Not checked certificates"), "\(text)")
+    #expect(text.contains("Not checked  certificates"), "\(text)")
   }
 
   @Test func `a running cluster says what was not checked, and a spec does not`() throws {
     let line =
-      "Not checked certificates, etcd database size (pass --ssh a,b,c)\n"
-      + "                the machines' config files, such as kubeconfigs\n"
-      + "                webhooks (run `haplan check live:`)\n"
+      "Not checked  certificates, etcd database size (pass --ssh a,b,c)\n"
+      + "                 the machines' config files, such as kubeconfigs\n"
+      + "                 webhooks (run `haplan check live:`)\n"
     #expect(try check(Self.dump()).contains(line))
     #expect(try !check(["cluster.yaml": Self.spec]).contains("Not checked"))
   }

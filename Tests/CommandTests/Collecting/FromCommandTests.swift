@@ -18,7 +18,7 @@ import Testing
     try directory.write("cluster.yaml", "apiVersion: haplan/v1\nkind: Cluster\nspec: [")
     let result = try check(["--from-command", "cat members", "-v"], in: directory)
     #expect(result.status == 0, "\(result.stderr)")
-    #expect(result.stderr.contains("etcdctl from command:cat\n"))
+    #expect(result.stderr.contains("from command:cat (etcdctl)\n"))
   }
 
   @Test(arguments: [

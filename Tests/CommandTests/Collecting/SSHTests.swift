@@ -53,7 +53,7 @@ import Testing
     let result = try trees.run("check -v --ssh cp1,lb1")
     let text = result.stdout + result.stderr
     #expect(result.status == 2 && text.contains("cannot read /etc/kubernetes/manifests"), "\(text)")
-    #expect(text.contains("haproxy from lb1:/etc/haproxy/haproxy.cfg"), "\(text)")
+    #expect(text.contains("from lb1:/etc/haproxy/haproxy.cfg (haproxy)"), "\(text)")
   }
 
   @Test func `a failed host rules out a yes`() throws {
@@ -135,7 +135,7 @@ import Testing
   {
     let result = try HostTrees(.kubeadm).run("status --ssh cp1,cp2,cp3")
     #expect(
-      result.status != 2 && result.stdout.contains("Not checked the Kubernetes API"),
+      result.status != 2 && result.stdout.contains("Not checked  the Kubernetes API"),
       "\(result.stdout)")
   }
 

@@ -235,7 +235,7 @@ import Testing
   @Test func `a patch has the machines, and a marked VIP for the endpoint`() throws {
     let text = "masters: 3\netcd: stacked\nlbs: [{name: p1, ip: 10.0.0.5}]\nendpoint: 10.0.0.5:6443"
     let result = try run(["improve", "--diff", "c.yaml"], ["c.yaml": text])
-    #expect(result.status == 1 && result.stdout.contains("{name: p2}"), "\(result)")
+    #expect(result.status == 1 && result.stdout.contains("{name: p2, ip: 192.0.2.11}"), "\(result)")
     #expect(
       result.stdout.contains("+endpoint: 192.0.2.10:6443  # replace: 192.0.2.10 with your VIP"))
   }

@@ -111,7 +111,7 @@ import Testing
     let text = try Haplan.run(["check", "-"], text: spec).stdout
     #expect(
       text.contains("x n: not highly available: m1 is a single point of failure\n"), "\(text)")
-    #expect(text.contains("settings that keep kube-controller-manager on m2"), "\(text)")
+    #expect(text.contains("fix: raise --leader-elect-lease-duration to 15s"), "\(text)")
     #expect(!text.contains("leader-elect-durations-differ"), "\(text)")
   }
 

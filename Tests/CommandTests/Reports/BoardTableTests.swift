@@ -58,7 +58,7 @@ import Testing
     let table = try Self.run(["table", ".", "--merge", "-o", "markdown"], Self.pair(advert: 2))
       .stdout
     #expect(
-      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | 4–7 s (VIP) |"),
+      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | 4–7 s |"),
       "\(table)")
   }
 
@@ -86,7 +86,7 @@ import Testing
     let table = try Self.run(
       ["table", ".", "-o", "markdown"], ["nodes.txt": nodes, "vip.yaml": daemonSet]
     ).stdout
-    #expect(table.contains("\(time) (VIP)") && table.contains("timings are defaults"), "\(table)")
+    #expect(table.contains("| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | \(time) |"), "\(table)")
   }
 
   @Test func `a slower VIP is a change, but not a regression`() throws {
@@ -115,8 +115,9 @@ import Testing
       "controlPlane: {count: 3, apiServer: {flags: {etcd-servers: \"https://10.0.1.1:2379\"}}}",
       "etcd: {topology: external, members: [\(members)]}")
     #expect(
-      table.contains("| etcd (external) | 3 | 3 | **none** |")
-        && table.contains("| **API servers**: has an error | 3 | 1 | 2 |"), "\(table)")
+      table.contains("| etcd (external) | 3 | 2 | 1 |")
+        && table.contains("| **API servers**: use only 1 of 3 etcd members | 3 | 1 | 2 |"),
+      "\(table)")
   }
 
   @Test func `a cut link names the side that keeps working`() throws {

@@ -40,15 +40,17 @@ import Testing
     }
   }
 
-  @Test func `equal outages are no difference, and a note explains the failover times`() throws {
+  @Test func `each row compares like with like, and a note explains the failover times`() throws {
     let table = try compare(["stacked", "external"], with: ["table"])
-    #expect(table.contains("| outage after losing | 2 machines | 2 machines |"), "\(table)")
-    #expect(table.contains("give up on a dead member"))
-    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead member"))
+    #expect(table.contains("| etcd member | up to 2 s | up to 2 s |"), "\(table)")
+    #expect(!table.contains("outage after losing"))
+    #expect(table.contains("to leave a dead one"))
+    #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead one"))
   }
 
   @Test func `the report folds each design`() throws {
     let page = try compare(["stacked", "external"], with: ["report"])
-    #expect(page.ranges(of: "<details class=\"design\">").count == 2)
+    let titles = page.matches(of: /<details class="design">\s*<summary>(.*?)<\/summary>/).map(\.1)
+    #expect(titles.count { $0.contains(/stacked|external/) } == 2, "\(titles)")
   }
 }

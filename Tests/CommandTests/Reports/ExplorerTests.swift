@@ -225,7 +225,7 @@ import Testing
     let plain = try Haplan.run(["report", "--static", "repo"], cwd: directory.url).stdout
     #expect(!plain.contains("<script") && !plain.contains("`") && plain.contains("99.95%"))
     #expect(
-      Set(plain.matches(of: /(?:expected:|writes down) ([\d.]+) minutes/).map(\.1)).count == 1)
+      Set(plain.matches(of: /down ([\d.]+) minutes/).map(\.1)).count == 1)
     #expect(plain.ranges(of: "run vault on 3 machines").count == 1)
   }
 

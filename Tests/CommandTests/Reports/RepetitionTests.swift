@@ -28,19 +28,20 @@ import Testing
     for finding in findings { #expect(text.contains(finding.prefix { $0 != ":" }), "\(finding)") }
   }
 
-  @Test func `one cause gets one piece of advice and one command`() throws {
+  @Test func `the findings of one cause have the same fix and one command`() throws {
     let nodes = ["a", "b", "c", "a"].enumerated().map { "- {name: n\($0), zone: \($1)}\n" }.joined()
     try directory.write(
       "c.yaml", "masters:\n\(nodes)etcd: stacked\nsurvive: [1 zone]\n")
     let text = try run("check c.yaml", columns: 400).stdout
     #expect(
-      text.ranges(of: "remove n3").count == 1 && text.ranges(of: "haplan improve").count == 1,
+      text.ranges(of: "fix: remove n3\n").count == 3
+        && text.ranges(of: "haplan improve").count == 1,
       "\(text)")
-    #expect(try run("check -q --fail-on warning c.yaml").stdout.ranges(of: "remove n3").count == 1)
+    #expect(try run("check -q --fail-on warning c.yaml").stdout.ranges(of: "remove n3").count == 3)
     #expect(try run("check -o json c.yaml").stdout.ranges(of: "\"help\": \"remove n3").count == 3)
   }
 
-  @Test func `one Next block declares every cluster, and it can be pasted`() throws {
+  @Test func `one Next step covers every cluster, and following it gives each a verdict`() throws {
     for name in ["east", "west"] {
       try directory.write(
         "\(name)/kubeadm.yaml",
@@ -49,13 +50,14 @@ import Testing
     }
     let parts = try run("check .").stdout.components(separatedBy: "Next")
     try #require(parts.count == 2, "\(parts)")
-    let yaml = parts[1].components(separatedBy: "\n").dropFirst().prefix { !$0.isEmpty }
-    let pasted = yaml.joined(separator: "\n") + "\n"
-    try directory.write(".haplan.yaml", pasted)
+    #expect(parts[1].contains("haplan init --clusters"))
+    #expect(try run("init --clusters").status == 0)
     #expect(try run("check .").stdout.ranges(of: ": fault tolerance unknown").count == 2)
-    let own = pasted.replacing("# control-planes: 1", with: "control-planes: 3")
+    let own = try directory.read(".haplan.yaml")
+      .replacing("# control-planes: N", with: "control-planes: 3")
       .replacing(
-        "# load-balancers: {count: 1}", with: "load-balancers: {count: 2, vip: 192.0.2.10}")
+        "# load-balancers: {count: N, vip: IP}", with: "load-balancers: {count: 2, vip: 192.0.2.10}"
+      )
     try directory.write(".haplan.yaml", own)
     #expect(try run("check .").stdout.ranges(of: ": survives the loss of any 1 machine").count == 2)
   }
@@ -64,7 +66,7 @@ import Testing
     try directory.write(
       "c.yaml", "masters: 4\netcd: stacked\nscheduler: {lease: 5s}\nload_balancer: managed\n")
     let result = try run("check --fix c.yaml", columns: 50)
-    #expect(result.stderr.contains("fixed") && result.stdout.contains("passed: "))
+    #expect(result.stderr.contains("Changed c.yaml:") && result.stdout.contains("passed: "))
     for line in (result.stderr + result.stdout).split(separator: "\n") {
       #expect(line.count <= 50, "\(line)")
     }

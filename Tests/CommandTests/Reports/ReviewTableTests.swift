@@ -21,9 +21,9 @@ import Testing
     (
       kubeVIP, "table",
       [
-        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | – |",
+        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | unknown |",
         "| controller manager, scheduler | 3 | 1 | 2 | 13–24 s |",
-        "| Any 2 control-plane nodes, or 1 while another is in maintenance | down: no quorum |",
+        "| Any 2 control-plane nodes, or 1 during maintenance | down: no quorum |",
       ], ["lb-1", "After the fix", "API writes", "provide"]
     ),
     (
@@ -34,8 +34,8 @@ import Testing
     (kubeVIP, "what-if --fail load-balancer=lb-1-cp1", ["without kube-vip on cp1"], ["lb-1"]),
     (stacked + "endpoint: 10.0.0.9:6443\nvip: kube-vip\n", "check", ["survives"], ["share no VIP"]),
     (stacked + "loadBalancers: 1\n", "check", ["the load balancer is a single point"], ["lb-1"]),
-    (stacked, "table", ["This verdict is uncertain. Unknown: how clients reach"], []),
-    (stacked, "table -o html", ["This verdict is uncertain."], []),
+    (stacked, "table", ["Not covered: the load balancer, which"], ["uncertain"]),
+    (stacked, "table -o html", ["the load balancer, which"], ["uncertain"]),
     (
       kubeVIP + "scheduler: {leader_elect: false}\n", "table -v",
       ["| scheduler | 3 | 1 | 2 | **no election**", "(`leader-elect-disabled`) | Set"],
@@ -43,12 +43,14 @@ import Testing
     ),
     (
       kubeVIP + "controller_manager: {lease_duration: 5s}\n", "table",
-      ["**down**: will not start", "| No failure | **controllers down** | up |"], []
+      ["| **will not start** |", "| Failure | Once it starts |", "| Any 1 machine | up |"],
+      ["No failure", "controllers down"]
     ),
     (
       "masters: 4  # haplan: ignore[etcd-even-member-count] a spare for upgrades\netcd: stacked\n",
       "table",
-      ["| Accepted risk: ", "Suppressed: a spare for upgrades"], ["No findings", "After the fix"]
+      ["| Accepted risk | ", "Accepted with no expiry date: a spare for upgrades"],
+      ["No findings", "After the fix"]
     ),
     (
       sites, "table",
@@ -60,11 +62,56 @@ import Testing
     (sites, "diagram", ["[\"site oslo\"]", "inner2[\"rack r2\"]"], []),
     (
       large, "table",
-      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines | up", "| Any 2 zones | up |"], ["m25"]
+      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines or any 2 zones | up |"], ["m25"]
     ),
     (
       "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n", "table", ["| a | 2 machines |"],
       ["master-"]
+    ),
+    (
+      "masters: 4  # haplan: ignore[etcd-even-member-count] a spare until=2999-01-31\netcd: stacked\n",
+      "check", ["Accepted", "until 2999-01-31: a spare"], []
+    ),
+    (
+      "masters: 4  # haplan: ignore[etcd-even-member-count] a spare until=2999-01-31\netcd: stacked\n",
+      "table", ["| Accepted until 2999-01-31: a spare |"], []
+    ),
+    // Two of three machines are down for 3 × 0.01² × 0.99 + 0.01³ = 0.000298 of the time.
+    (kubeVIP, "table --assume machine=0.01", ["99.97% ", "160 minutes a year"], []),
+    (kubeVIP, "report --assume machine=0.01", ["99.97% ", "<details"], ["<details open"]),
+    (stacked + "vip: 10.0.0.9\n", "report", [">Unknown<"], ["Stays up"]),
+    (
+      "masters: 3\netcd: {topology: external, count: 3}\n", "table",
+      ["| etcd (external) | 3 | 2 | 1 | up to 2 s |", "(switch etcd members in up to 40 s) | 3 |"],
+      ["worst case"]
+    ),
+    (
+      "masters: [{name: m1, ip: 10.0.0.1}, m2, m3]\netcd: stacked\nendpoint: 10.0.0.1:6443\n",
+      "table", ["| API servers | 3 | 1 | **none**: clients connect to only one of them | – |"], []
+    ),
+    (
+      "masters: 3\netcd: {topology: stacked, heartbeatInterval: 250ms, electionTimeout: 2.5s}\n",
+      "table", ["No findings.", "| etcd (stacked) | 3 | 2 | 1 | 2–5 s |"], []
+    ),
+    (
+      stacked + "loadBalancers: [{name: lb1}]\nsurvive: [1 machine]\n", "table",
+      ["lb1 is a single point of failure; the cluster must survive"], []
+    ),
+    (
+      stacked + "haproxy: [{name: lb1, ip: 10.0.0.5}, {name: lb2}]\nendpoint: 10.0.0.5\n", "table",
+      ["| 2 | 1 | **none**: clients connect to only one of them |"], []
+    ),
+    (
+      "masters: [{rack: r1}, {rack: r2}, {rack: r3}]\netcd: stacked\nvip: 10.0.0.9\n", "table",
+      ["| r3 | 1 machine |"], ["| unknown | – |"]
+    ),
+    (
+      "masters: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancer: {type: NLB, zones: [a, b]}\n",
+      "improve", ["to a third zone"], ["add a load balancer"]
+    ),
+    (
+      stacked + "loadBalancer:\n  host: lb01\n  ip: 10.0.0.5\n", "improve --diff",
+      ["host: [lb01, lb02]"], []
     ),
   ]
 

@@ -39,7 +39,7 @@ import Testing
     #expect(try status("Failover", "Takeover") == 0)
     #expect(try status("control-plane nodes", "hosts") == 0)
     #expect(try status("| 1 |", "| 2 |") == 1)
-    #expect(try status("| up,", "| down,") == 1)
+    #expect(try status("| up |", "| down |") == 1)
     #expect(try status("any 1 zone", "any 2 zones") == 1)
     #expect(try status("control-plane works", "control-plane down") == 1)
     #expect(try status("cluster prod\n", "cluster test\n") == 1)
@@ -151,7 +151,7 @@ import Testing
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\sMove .*/) != nil && text.contains("AFTER THE FIX"))
     #expect(text.firstMatch(of: /Your assumptions +each node down/) != nil)
-    #expect(text.contains("the failover time of the API endpoint is unknown"))
+    #expect(text.contains(/load balancers +2 +1 +1 +unknown/))
   }
 
   @Test func `a requirement on an undefined failure domain is not verified`() throws {

@@ -37,7 +37,7 @@ import Testing
   {
     let result = try run("check", "--profile", "prod", in: directory([path: text]))
     #expect(result.stdout.contains(source) && result.status == 0, "\(result.stdout)")
-    #expect(result.stdout.contains("  control-plane"))
+    #expect(result.stdout.contains(/Next +run `haplan init --clusters`, then set `/))
   }
 
   @Test func `confirming the guess that init drafts makes it an error`() throws {
@@ -62,9 +62,9 @@ import Testing
     #expect(try directory.read(".haplan.yaml").contains("The groups are heads (1)"))
     let after = try run("check", in: directory).stdout
     // Only the steps change, because the entries exist now.
-    let steps = #/\nNext .*\n( {6}.*\n)*/#
+    let steps = #/( +|\n)Next .*\n/#
     #expect(after.replacing(steps, with: "") == before.replacing(steps, with: ""))
-    #expect(after.contains("set in the entry lab of .haplan.yaml"), "\(after)")
+    #expect(after.contains("complete the entry lab in .haplan.yaml"), "\(after)")
   }
 
   @Test func `a cluster takes the value of cluster_name`() throws {

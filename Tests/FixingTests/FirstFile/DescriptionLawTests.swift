@@ -152,8 +152,8 @@ extension TypedFile {
 
   /// The `Not read` lines of the summaries.
   var notRead: String {
-    reading.describedClusters.flatMap { Assessment($0).designSummary.lines }
-      .filter { $0.label == "Not read" }.map(\.text).joined(separator: "; ")
+    reading.describedClusters.flatMap { Assessment($0).designSummary.notRead }
+      .joined(separator: "; ")
   }
 
   fileprivate var answer: [String] {

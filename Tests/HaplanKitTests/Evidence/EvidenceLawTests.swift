@@ -57,7 +57,7 @@ import Testing
         case .etcdConfig, .kubeconfigs, .loadBalancers: "config files"
         }
       return gaps.contains {
-        $0.contains(words) || place == .loadBalancers && $0.contains("how clients")
+        $0.contains(words) || place == .loadBalancers && $0 == "the load balancer"
       }
     }
   }

@@ -178,7 +178,7 @@ import Testing
         // The taker fills in the least number of nodes and zones.
         #expect(
           zip(counts(cluster), counts(after)).allSatisfy { $1 <= max(1, $0) },
-          "\(step.text) \(item.comment)")
+          "\(counts(cluster)) became \(counts(after)): \(step.yaml ?? "") \(item.comment)")
       }
     }
     Sample.expectCases(pasted, atLeast: 100)

@@ -33,11 +33,7 @@ import Testing
       let pair = [tables[start], tables[start + 1]]
       let json = DesignComparison.form.render(DesignComparison(pair.map { (path: "x", table: $0) }))
       let rows = try JSONDecoder().decode(Comparison.self, from: Data(json)).rows
-      for row in rows {
-        // The origin of a failover time does not count as a difference.
-        let values = row.values.map { $0?.replacing(/\ \((VIP|default|VIP, default)\)/, with: "") }
-        #expect(row.differs == (values[0] != values[1]), "\(row)")
-      }
+      for row in rows { #expect(row.differs == (row.values[0] != row.values[1]), "\(row)") }
       for (column, table) in pair.enumerated() {
         let own = String(decoding: TableMarkdown.render(table), as: UTF8.self).filter {
           !"*\\".contains($0)
@@ -84,10 +80,7 @@ import Testing
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
-    case "failover":
-      // The table says only once that times are defaults, and has a dash for an unknown one.
-      let time = value.prefix { $0 != "(" }.trimmingCharacters(in: .whitespaces)
-      return cells(type)[4].hasPrefix(time == "unknown" ? "–" : time)
+    case "failover": return cells(type)[4] == value
     case "smallestOutage":
       let kind = value.drop { $0 != " " }.dropFirst().replacing(/s$/, with: "")
       let types = ["machine"] + assessment.cluster.levels

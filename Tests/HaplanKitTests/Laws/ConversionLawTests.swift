@@ -57,6 +57,7 @@ import Testing
   private static func exceedsSpec(_ cluster: Cluster, of item: LawCase) -> Bool {
     cluster.dependencies.contains { $0.kind != .external && $0.kind != .webhook }
       || cluster.balancers.contains { !$0.vrrp.isEmpty || $0.kubeVIP != nil }
+      || !Assessment(cluster).holdersKeepingVIP.isEmpty
       || cluster.stated.hasKubeletsOnOneMachine || !cluster.stated.versions.isEmpty
       || item.check.findings.contains { $0.severity > .note && !$0.concernsTopology }
   }

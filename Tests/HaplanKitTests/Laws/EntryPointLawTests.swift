@@ -92,7 +92,7 @@ import Testing
   @Test(arguments: Array(BalancerDesign.all.filter { $0.loss == .down }.sampled))
   func `the fixed file has one address for clients`(design: BalancerDesign) throws {
     let runner = CommandRunner(repository: try TestRepository([("cluster.yaml", design.text)]))
-    let result = runner.improve([runner.repository.path])
+    let result = runner.run(try #require(runner.check.improveCommand))
     let text = String(decoding: try #require(result.changes.first).after, as: UTF8.self)
     let fixed = try LawCase("fixed", spec: text)
     let cluster = try #require(fixed.cluster, fixed.comment)

@@ -10,7 +10,9 @@ import Testing
 @Suite struct HeaderLawTests {
   /// Returns the file with the header removed from each spec; `nil` if it has another document or none.
   private static func withoutHeader(_ text: String) -> String? {
-    guard text.contains("haplan.dev/v1alpha1"), !text.contains("# haplan:") else { return nil }
+    // The copy has no comments, and these ones have a meaning.
+    let hasMarks = ["# haplan:", "# replace:"].contains(where: text.contains)
+    guard text.contains("haplan.dev/v1alpha1"), !hasMarks else { return nil }
     let bodies = YAMLTree.documents(text).map { document -> String? in
       guard document["kind"]?.string == "Cluster", let spec = document["spec"],
         let name = document["metadata"]?["name"]

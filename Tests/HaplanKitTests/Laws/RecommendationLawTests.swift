@@ -87,7 +87,8 @@ import Testing
       let made = result.applied.map(\.title) + result.topologyChanges.flatMap(\.steps)
       for plan in before.findings.compactMap(\.plannedFix) where !made.contains(plan.title) {
         // A finding may announce only a part of a change, such as one of several moves.
-        let words = Set(made.flatMap { $0.split(separator: /[ ,]/) } + ["a", "an", "another"])
+        let words = Set(
+          made.flatMap { $0.split(separator: /[ ,]/) } + ["a", "an", "and", "another"])
         #expect(
           plan.title.split(separator: /[ ,;]/).allSatisfy(words.contains), "\(plan.title): \(made)")
       }

@@ -72,8 +72,8 @@ import Testing
       }
       // A cluster that is down meets no requirement, which its headline need not repeat.
       let headline = text.prefix { $0 != "\n" }
-      #expect(
-        headline.contains(" must ") == (unmet > 0) || headline.contains(" down"), item.comment)
+      let isDown = headline.contains(/\sdown|will not start/)
+      #expect(headline.contains(" must ") == (unmet > 0) || isDown, "\(headline) \(item.comment)")
     }
     return (
       all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }

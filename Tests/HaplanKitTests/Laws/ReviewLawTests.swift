@@ -14,7 +14,7 @@ import Testing
   private struct Page {
     let markdown: String
     let assessment: Assessment
-    let rules: [String]
+    let messages: [String]
     /// The JSON of the service `control-plane`.
     let service: [String: Any]
 
@@ -28,7 +28,7 @@ import Testing
       let report = review.added(to: TableReporter.report(of: reading))
       markdown = String(decoding: TableMarkdown.render(report), as: UTF8.self)
       assessment = try #require(report.clusters.first)
-      rules = review.check.findings.filter { $0.severity > .note }.map(\.rule)
+      messages = review.check.findings.filter { $0.severity > .note }.map(\.message)
       let json = try JSONSerialization.jsonObject(
         with: Data(TableJSON.form(report.files).render(report)))
       let cluster = ((json as? [String: Any])?["clusters"] as? [[String: Any]])?.first
@@ -71,13 +71,13 @@ import Testing
       let named = ((kinds["machine"] ?? []) + (kinds["zone"] ?? [])).filter {
         words.contains($0.name[...])
       }
-      return counted + named.map { [$0] } + (title == "no failure" ? [[]] : [])
+      return counted + named.map { [$0] } + (title == "the current state" ? [[]] : [])
     }
 
     /// Checks a cell against every scenario of its row, and returns their number.
     func verify(_ cell: String, for title: String, _ comment: Comment) -> Int {
       let lost = scenarios(of: title).map { failed in
-        let states = assessment.afterFailing(failed)
+        let states = (assessment.onceStarted ?? assessment).afterFailing(failed)
         return FailureEffect.services.count { states[$0] == .down }
       }
       if cell.hasPrefix("up") {
@@ -98,10 +98,8 @@ import Testing
       let repository = try TestRepository([(file.path, file.text)])
       let page = try Page(repository)
       let comment: Comment = "seed \(seed)\n\(file.text)\(page.markdown)"
-      let named = page.rows(under: "Finding").compactMap {
-        $0[0].firstMatch(of: /\(`([\w-]+)`\)$/)?.1
-      }
-      #expect(named.map { String($0) }.sorted() == page.rules.sorted(), comment)
+      let named = page.rows(under: "Severity").map { $0[1].filter { $0 != "\\" } }
+      #expect(named.sorted() == page.messages.sorted(), comment)
       let rows = page.rows(under: "Failure")
       for row in rows { scenarios += page.verify(row[1], for: row[0], comment) }
       verifyJSON(of: page, rows, comment)
@@ -110,12 +108,12 @@ import Testing
         SuggestedCommand(arguments: ["improve", "--write", "--unsafe-fixes", repository.path]))
       guard result.obstacles.isEmpty, !result.changes.isEmpty, !named.isEmpty else { continue }
       let fixed = try Page(repository)
-      #expect(rows.allSatisfy { $0.count == 3 }, comment)
-      for row in rows where row.count == 3 {
-        scenarios += fixed.verify(row[2], for: row[0], comment)
+      for row in rows {
+        // A table without a column for the fix promises that no result changes.
+        let promised = row[row.count - 1]
+        scenarios += fixed.verify(promised, for: row[0], comment)
         let own = fixed.rows(under: "Failure").first { $0[0] == row[0] }?[1]
-        #expect(
-          (own?.replacing(", with no redundancy left", with: "") ?? row[2]) == row[2], comment)
+        #expect((own ?? promised) == promised, comment)
       }
       fixes += 1
     }

@@ -80,7 +80,7 @@ struct StepTaker {
           return yaml.replacing("control-planes: N", with: "control-planes: \(count)")
         case .nodeZones(let zones):
           let counts = Set(zones).sorted().map { zone in "\(zone): \(zones.count { $0 == zone })" }
-          return yaml.replacing("ZONE: N", with: counts.joined(separator: ", "))
+          return yaml.replacing("ZONE: N", with: counts.joined(separator: ", "), maxReplacements: 1)
         default: return yaml
         }
       }

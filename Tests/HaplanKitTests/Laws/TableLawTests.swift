@@ -37,6 +37,9 @@ import Testing
       ("haproxy", "load balancer", "load-balancer", "api-write"),
     ]
 
+  /// The headings of the short table of failures, which has no column for each service.
+  private static let results = ["Result", "Once it starts"]
+
   private static let startupErrors = [
     "etcd": "election-timeout: 60000", "kube-apiserver": "secure-port: many",
     "kube-controller-manager": "leader-elect-renew-deadline: 20s",
@@ -59,16 +62,17 @@ import Testing
     for component in Self.components {
       guard let row = rows.first(where: { $0.count == 5 && $0[0].contains(component.title) })
       else { continue }
-      cells[component.program] = String(row[3].prefix { $0 != ":" })
-      #expect(
-        row[3].hasPrefix("down") == row[3].contains(": "), "only a fault has a reason: \(comment)")
+      cells[component.program] = row[3]
+      let instances = try #require(Int(row[1].prefix(while: \.isNumber)), comment)
+      let quorum = component.program == "etcd" ? instances / 2 + 1 : 1
+      #expect(row[2] == "\(quorum)", "Needed is the component's own quorum: \(comment)")
       guard working.contains(where: { $0.name == component.service }) else { continue }
       let least = working.flatMap(\.tolerance)
         .filter { $0.class == component.type && $0.weakestCut != nil }.compactMap(\.guaranteed)
         .min()
       #expect(row[3] == least.map { $0 == 0 ? "none" : "\($0)" }, "\(row) \(comment)")
     }
-    let headings = rows.first { $0[0] == "Failure" && $0[1] != "Result" } ?? []
+    let headings = rows.first { $0[0] == "Failure" && !Self.results.contains($0[1]) } ?? []
     #expect(headings.isEmpty == working.isEmpty, comment)
     for (heading, service) in [("API writes", "api-write"), ("Scheduling", "scheduling")] {
       #expect(headings.contains(heading) == working.contains { $0.name == service }, comment)
@@ -90,9 +94,26 @@ import Testing
     let programs = Self.startupErrors.keys.sorted()
     for mask in 1..<1 << programs.count {
       let broken = programs.indices.filter { mask >> $0 & 1 == 1 }.map { programs[$0] }
-      let expected = healthy.merging(broken.map { ($0, "down") }) { $1 }
+      let expected = healthy.merging(broken.map { ($0, "will not start") }) { $1 }
       #expect(try verifiedCells(of: description(breaking: broken)) == expected, "\(broken)")
     }
+  }
+
+  @Test(arguments: [3, 5].sampled)
+  func `API servers that list one member do not change what etcd needs`(members: Int) throws {
+    let addresses = (1...members).map { "{name: e\($0), address: 10.0.0.\($0)}" }
+    let item = try LawCase(
+      "one of \(members) members listed",
+      spec:
+        "masters: 3\netcd: {topology: external, members: [\(addresses.joined(separator: ", "))]}\n"
+        + "kube-apiserver-flags: {etcd-servers: \"https://10.0.0.1:2379\"}\n")
+    var report = TableReporter.report(of: item.reading)
+    report.isDetailed = true
+    let markdown = String(decoding: TableMarkdown.render(report), as: UTF8.self)
+    #expect(
+      markdown.contains("| etcd (external) | \(members) | \(members / 2 + 1) | \(members / 2) |"),
+      "\(markdown)")
+    #expect(markdown.contains("use only 1 of \(members) etcd members"), "\(markdown)")
   }
 
   @Test(arguments: [3, 5].sampled, ["", "kube-scheduler", "kube-controller-manager"])
@@ -112,9 +133,10 @@ import Testing
       let cells = try verifiedCells(of: item)
       let spare = total / 2 - down
       #expect(
-        cells["etcd"] == (spare < 0 ? "down" : spare == 0 ? "none" : "\(spare)"), item.comment)
+        cells["etcd"] == (spare < 0 ? "no quorum" : spare == 0 ? "none" : "\(spare)"), item.comment)
       for program in ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
-        #expect((cells[program] == "down") == (program == crashing), "\(program) \(item.comment)")
+        let isDown = cells[program] == "not running"
+        #expect(isDown == (program == crashing), "\(program) \(item.comment)")
       }
     }
   }

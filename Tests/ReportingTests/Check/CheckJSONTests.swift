@@ -68,7 +68,7 @@ import Testing
             "notChecked": null,
             "fix": null,
             "next": [
-              "add it to the spec under `spec`, as in `loadBalancers: {count: N, vip: IP}`"
+              "add the load balancer to the spec under `spec`, as in `loadBalancers: {count: N, vip: IP}`"
             ]
           },
           "conditions": []

@@ -34,7 +34,7 @@ import Testing
 
         ? prod: etcd and the API servers survive the loss of any 1 machine
             Unknown  the load balancer
-            Next     add it to the spec under `spec`, as in
+            Next     add the load balancer to the spec under `spec`, as in
                      `loadBalancers: {count: N, vip: IP}`
 
         failed: 1 error in 1 file

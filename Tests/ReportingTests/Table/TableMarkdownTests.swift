@@ -46,9 +46,9 @@ import Testing
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
       ["1 control-plane node while another is in maintenance"] + stops,
       ["etcd (stacked)", "3", "2", "1", "up to 2 s"],
-      ["API servers", "3", "1", "2", "–"],
+      ["API servers", "3", "1", "2", "unknown"],
       ["Zone a", "**down**: no quorum"],
-      ["Any 1 machine, or zone b", "up, with no redundancy left"],
+      ["Any 1 machine, or zone b", "up"],
       ["Both load balancers", "API unreachable"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
@@ -77,8 +77,9 @@ import Testing
           + "1 more control-plane node"
       ] + works,
       ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
-      ["etcd (external)", "5", "3", "2", "up to 40 s to drop a dead member"],
-      ["Any 2 machines or any 1 zone", "up, with no redundancy left"],
+      ["etcd (external)", "5", "3", "2", "up to 2 s"],
+      ["API servers (switch etcd members in up to 40 s)", "3", "1", "2", "unknown"],
+      ["Any 2 machines or any 1 zone", "up"],
       ["Any 3 etcd hosts", "down: no quorum"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
@@ -111,7 +112,7 @@ import Testing
 
   @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
-    #expect(text.hasSubstring("| up, unless it also has a machine whose location is unknown |"))
+    #expect(text.hasSubstring("| up, unless master-3 is there too |"))
     #expect(
       text.hasSubstring("This verdict is uncertain. Unknown: zone tolerance (master-3 has no zone)")
     )

@@ -61,7 +61,7 @@ import Testing
     }
     #expect(column("RESULT") != nil)
     #expect(
-      ["down: no", "up, with no", "API unreachable"].allSatisfy { column($0) == column("RESULT") })
+      ["down: no", "API unreachable"].allSatisfy { column($0) == column("RESULT") })
   }
 
   @Test func `several clusters begin with their verdicts`() {

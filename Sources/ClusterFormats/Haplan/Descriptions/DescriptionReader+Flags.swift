@@ -131,6 +131,11 @@ extension DescriptionReader {
     } else if [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains(name) {
       if let unit, let number = Double(value), (0..<1e6).contains(number) {
         value = String(Int64((number * Double(unit) / 1e6).rounded()))
+      } else if !entry.key.text.hasSuffix(name), Double(value) == nil,
+        let nanoseconds = try? GoDuration.parse(value).get()
+      {
+        // etcd refuses a unit, but a key such as `heartbeatInterval` is not the flag itself.
+        value = String(nanoseconds / 1_000_000)
       }
     } else if LeaderElection.Timing(rawValue: name) != nil
       || unit != nil && Self.knownFlagNames.contains(name)

@@ -46,9 +46,11 @@ struct UnreadPart {
     let last = KeyTerms.words(of: key.text).last.flatMap { KeyTerms($0) }
     // Such a number may count machines: `regions: {north: 2}`.
     let section = context.path.last.flatMap { KeyTerms($0) }
+    let types = DomainType.known.map(\.name)
+    let level = context.path.last.flatMap { DomainType.meant(by: $0, among: types) }
     let mayCount =
       value.number.map((0...9).contains) == true && last == nil
-      && (section?.level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
+      && (level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
     return isRequirement || mayCount
       || (last?.terms ?? []).contains { term in
         switch term {

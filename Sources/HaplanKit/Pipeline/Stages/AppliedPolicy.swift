@@ -16,11 +16,14 @@ struct AppliedPolicy {
 
   /// `examples` are the files that only illustrate a cluster.
   init(
-    _ models: Models, files: [SourceFile], configurations: [FileID: Configuration],
+    _ given: Models, files: [SourceFile], configurations: [FileID: Configuration],
     examples: Set<FileID>, _ options: Options
   ) {
-    (self.models, self.files, self.configurations) = (models, files, configurations)
+    (self.models, self.files, self.configurations) = (given, files, configurations)
     settings = RuleSettings(options, configurations: configurations, files: files)
+    if !options.failureRates.isEmpty {
+      self.models = given.replacing(with: given.all.map { $0.assuming(options.failureRates) })
+    }
     let hasPolicy = configurations.values.contains { $0.hasClusterPolicy }
     guard hasPolicy || !options.survive.isEmpty || options.profile != nil else { return }
     let flags = Self.requirements(ofFlags: options.survive)
@@ -84,6 +87,15 @@ struct AppliedPolicy {
 }
 
 extension Cluster {
+  /// Returns the cluster with these failure rates in place of its own for the same types.
+  fileprivate func assuming(_ rates: [String: Assumptions.FailureRate]) -> Cluster {
+    var stated = stated
+    stated.assumptions = Assumptions(
+      classes: rates.merging(stated.assumptions?.classes ?? [:]) { given, _ in given },
+      elements: (stated.assumptions?.elements ?? [:]).filter { rates[$0.key] == nil })
+    return with(supposed: { $0.assuming(rates) }, stated: stated)
+  }
+
   /// Returns the cluster with these requirements added to its own.
   func requiring(_ added: [Requirements], profile: Profile?) -> Cluster {
     var stated = stated

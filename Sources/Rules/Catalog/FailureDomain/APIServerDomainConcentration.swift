@@ -42,7 +42,7 @@ struct APIServerDomainConcentration: Rule {
         Set(cluster.places.filter { $0.level == level }.flatMap(\.names)).count >= 2
       else { return nil }
       var violation = Violation(
-        "all \(cluster.apiServers.count) API servers are in \(DomainType(level).noun) \(name), which is a single "
+        "all \(cluster.apiServers.count) API servers are in \(Words.named(DomainType(level).noun, [name])), which is a single "
           + "point of failure", at: first.span)
       violation.setTopologyHelp(
         "run API servers in at least 2 \(Words.plural(DomainType(level).noun))")

@@ -36,7 +36,7 @@ struct EtcdDomainLosesQuorum: Rule {
         else { return nil }
         let left = etcd.voters.count - largestDomain.count
         var violation = Violation(
-          "\(DomainType(level).noun) \(largestDomain.domain) has \(largestDomain.count) of \(etcd.voters.count) "
+          "\(Words.named(DomainType(level).noun, [largestDomain.domain])) has \(largestDomain.count) of \(etcd.voters.count) "
             + "\(etcd.memberNoun)s, so losing it loses quorum",
           of: etcd.title, at: largestDomain.place)
         violation.risk = Risk(

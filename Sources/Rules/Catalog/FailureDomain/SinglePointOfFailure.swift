@@ -103,7 +103,7 @@ struct SinglePointOfFailure: Rule {
       if let advice = view.advice, advice.topology == nil { violation.help = advice.text }
     }
     if balancers != nil {
-      violation.notes = ["every load balancer is in \(noun) \(first.name)"]
+      violation.notes = ["every load balancer is in \(Words.named(noun, [first.name]))"]
       violation.help = "run load balancers in at least 2 \(Words.plural(noun))"
     }
     if !isMachine, view.assessment.elements(of: failureClass).count == 1,

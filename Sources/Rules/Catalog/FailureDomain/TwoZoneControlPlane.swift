@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+internal import Syntax
 
 struct TwoZoneControlPlane: Rule {
   private static let requiredLevelGrade = Grade(
@@ -39,7 +40,8 @@ struct TwoZoneControlPlane: Rule {
         let fatal = places.voters.filter { $0.count > etcd.tolerance }.map(\.domain)
         let name =
           fatal.count == 2
-          ? "either \(DomainType(level).noun)" : "\(DomainType(level).noun) \(largestDomain.domain)"
+          ? "either \(DomainType(level).noun)"
+          : Words.named(DomainType(level).noun, [largestDomain.domain])
         var violation = Violation(
           "the members span only 2 \(places.title(2)) (\(places.counts)), so losing \(name) "
             + "blocks \(view.writes(of: etcd))",
