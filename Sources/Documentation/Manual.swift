@@ -64,7 +64,8 @@ package enum Manual {
         """
         The header (`apiVersion`, `kind`, `metadata` and `spec`) is optional. Without it, put `name` \
         and the keys of `spec` at the top level. With it, an unknown key is an error; without it, \
-        such a file is read as a [description](descriptions.md).
+        such a file is read as a [description](descriptions.md). A spec without `controlPlane`, \
+        `etcd` or `sources` needs the header, because nothing else identifies it.
         """), "", "## Examples",
     ] + forms + [
       "", "### Existing config files", "",

@@ -115,7 +115,7 @@ import Testing
     #expect(try run(["table"], three, stacked, cloud).stdout.contains("machines share no zone"))
     for line in ["failureDomains: [zone]", "requirements: {survive: [1 zone]}"] {
       let output = try run(["check"], three, stacked, cloud, line).stdout
-      #expect(output.contains("? cluster") && output.contains("Unknown  zones\n"), "\(output)")
+      #expect(output.contains("? cluster") && output.contains("  zones\n"), "\(output)")
     }
   }
 

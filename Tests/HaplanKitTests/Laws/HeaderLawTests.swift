@@ -15,7 +15,9 @@ import Testing
     guard text.contains("haplan.dev/v1alpha1"), !hasMarks else { return nil }
     let bodies = YAMLTree.documents(text).map { document -> String? in
       guard document["kind"]?.string == "Cluster", let spec = document["spec"],
-        let name = document["metadata"]?["name"]
+        let name = document["metadata"]?["name"],
+        // Without one of these keys, only the header identifies a spec.
+        ["controlPlane", "etcd", "sources"].contains(where: { spec[$0] != nil })
       else { return nil }
       return YAMLTree.mapping([("name", name)]).merging(spec).document
     }
