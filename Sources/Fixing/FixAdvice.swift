@@ -89,7 +89,7 @@ package struct FixAdvice {
       && report.clusters.allSatisfy { $0.cluster.isControlPlaneComplete && !$0.cluster.hasSupposed }
       && reading.files.allSatisfy { !reading.isRepeated($0.path) && isLocal($0.path) }
     return improve(
-      coversRun ? (options.paths.isEmpty ? ["."] : options.paths.sorted()) : files.map(path),
+      coversRun ? (options.paths.isEmpty ? ["."] : options.paths) : files.map(path),
       coversRun ? report.clusters : files.flatMap { clustersByFile[$0] ?? [] },
       changingOnly: faulty, unsafe: allowsUnsafeFixes(report))
   }

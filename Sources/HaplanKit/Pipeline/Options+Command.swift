@@ -8,7 +8,8 @@ internal import Syntax
 extension Options {
   /// Returns a command that runs with these options. `words` are its name and its own flags.
   package func command(_ words: [String]) -> SuggestedCommand {
-    let inputs = paths.map { $0.hasPrefix("-") && $0 != "-" ? "./" + $0 : $0 }
+    // The order of the paths changes no result, so it must not change the command.
+    let inputs = paths.sorted().map { $0.hasPrefix("-") && $0 != "-" ? "./" + $0 : $0 }
     return SuggestedCommand(arguments: words + inputFlags + checkFlags + inputs)
   }
 
