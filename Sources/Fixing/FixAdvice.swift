@@ -61,8 +61,8 @@ package struct FixAdvice {
       after: result.report)
   }
 
-  /// Returns whether the run may apply unsafe fixes, which notes alone are no reason for. One fix may
-  /// bring a finding whose fix is unsafe, so the command has the flag only if the run turns out to use it.
+  /// Returns whether the run may apply unsafe fixes. Notes alone do not justify them. One fix may
+  /// cause a finding whose fix is unsafe, so the command has the flag only if the run turns out to use it.
   private func allowsUnsafeFixes(_ report: CheckReport) -> Bool {
     let unsafe = report.findings.filter(\.needsUnsafeFix)
     return unsafe.isEmpty || unsafe.contains { $0.severity > .note }

@@ -1,6 +1,6 @@
 public import Syntax
 
-/// What happens to a VIP without a proxy when its holder's API server stops, but the node stays up.
+/// The behavior of a VIP without a proxy when its holder's API server stops, but the node stays up.
 public enum VIPRelease: Hashable, Sendable {
   /// The reason why the holder keeps the VIP.
   public enum Cause: Hashable, Sendable {

@@ -1,7 +1,7 @@
 package import ClusterModel
 package import Syntax
 
-/// What clients connect to. The summary, the rules, the tables and the timings all ask this value.
+/// The clients' entry point to the API. The summary, the rules, the tables and the timings all use it.
 package struct EntryPoint: Sendable {
   /// How the clients' address is served.
   package enum Kind: Sendable {
@@ -100,7 +100,7 @@ package struct EntryPoint: Sendable {
 }
 
 extension Assessment {
-  /// What clients connect to.
+  /// The clients' entry point to the API.
   package var entryPoint: EntryPoint { model.entryPoint }
 
   /// The holders that keep the clients' VIP after their API server has stopped, each with the cause.

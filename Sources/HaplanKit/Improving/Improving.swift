@@ -52,7 +52,7 @@ package enum Improving {
   }
 
   /// Returns whether a cluster's errors and warnings justify changing it along with other clusters. A
-  /// single node is a lab, which a fault in its flags is no reason to enlarge.
+  /// single node is treated as a lab, so a faulty flag alone does not add machines to it.
   private static func needsChanges(_ cluster: Cluster, faults: [Finding]) -> Bool {
     faults.contains {
       cluster.controlPlaneNodes.count > 1 || $0.concernsTopology || !$0.helpSteps.isEmpty

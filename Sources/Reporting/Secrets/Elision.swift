@@ -281,7 +281,7 @@ struct Elision {
       else { continue }
       result[part] = line[part]
       hideCredentials(in: part)
-      // The name of a flag is no secret if its value is the subject.
+      // Keep a harmless flag's name visible when the finding is about its value.
       let name = line[value.lowerBound..<part.lowerBound].split { $0.isSeparator }.last ?? []
       if name.endIndex == part.lowerBound, name.begins("--"), name.ends("="),
         Vocabulary.isHarmless(key: name.dropLast())

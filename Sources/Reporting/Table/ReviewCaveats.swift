@@ -127,7 +127,7 @@ extension Unknown {
 }
 
 extension Assumption {
-  /// Whether the assumption is about the meaning of a file's keys, which only its author can judge.
+  /// Whether the assumption is about the meaning of a file's keys, which only its author can confirm.
   fileprivate var isAboutReading: Bool {
     switch self {
     case .keyIsEtcdServers, .keyIsControlPlane, .keyIsRequirement, .keysAreZones, .sameOrder,

@@ -28,7 +28,7 @@ package struct Finding: Sendable {
   package var concernsTopology = false
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
-  /// What the command that `check` recommends does about the finding. It may differ from `fixes`,
+  /// The fix that the recommended command applies to this finding. It may differ from `fixes`,
   /// because the command changes the topology first.
   package var plannedFix: FixEdits?
 

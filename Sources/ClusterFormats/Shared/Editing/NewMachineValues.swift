@@ -33,7 +33,7 @@ struct NewMachineValues {
     }
     if let oldName, IPAddress.parse(oldName) == nil {
       replacements.append((oldName, name))
-      // A short name stands beside a qualified one.
+      // Other fields may use the short form of a fully qualified name.
       replacements.append((Self.label(of: oldName), Self.label(of: name)))
     }
     numbers = oldName.flatMap(Self.number).flatMap { old in Self.number(in: name).map { (old, $0) }
@@ -54,7 +54,7 @@ struct NewMachineValues {
     if renamed != old { return renamed }
     if others.contains(nil) { return nil }
     if old == "true", !words.isDisjoint(with: Self.singularWords) { return "false" }
-    // keepalived starts with one master.
+    // Only one keepalived instance starts in the `MASTER` state.
     if old == "MASTER", words.contains("state") { return "BACKUP" }
     if others.contains(old) || YAMLText.words.contains(old.inLowercase) { return old }
     // A new machine ranks below the others.
