@@ -102,6 +102,13 @@ struct EditLog {
         result.append(nearest(to: machine.span, "remove the \(machine.kind.noun) \(machine.name)"))
         rest.removeAll { $0 == change }
       }
+      if rest.contains(.shareEndpoint),
+        let vip = edit.option.cluster.sharedEndpoint?.address.host,
+        let item = edit.edits.last(where: { $0.replacement.hasSubstring(vip) })
+      {
+        result += wording.ownClauses(of: [.shareEndpoint]).map { Change($0, by: item, word: vip) }
+        rest.removeAll { $0 == .shareEndpoint }
+      }
       let place = rest.firstResult(\.machine).flatMap {
         $0.span ?? cluster.lastMachine(of: $0.kind)
       }

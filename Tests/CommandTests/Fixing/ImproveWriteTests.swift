@@ -158,3 +158,16 @@ import Testing
       result.status == 2 && result.stderr.contains("Did you mean 'haplan \(meant)'"), "\(result)")
   }
 }
+
+/// The list of changes gives the line of each one in the edited file.
+@Suite struct ChangedLineTests {
+  @Test func `a new VIP is reported at the line that has it`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write(
+      "c.yaml", "masters: [m1, m2, m3]\nloadBalancers: [{name: lb1}]\netcd: stacked\n")
+    let result = try Haplan.run(["improve", "--write", "c.yaml"], cwd: directory.url)
+    let lines = try directory.read("c.yaml").split(separator: "\n")
+    let number = try #require(lines.firstIndex { $0.hasPrefix("vip:") }) + 1
+    #expect(result.stderr.contains("\(number)  pointed clients at a new VIP"), "\(result)")
+  }
+}
