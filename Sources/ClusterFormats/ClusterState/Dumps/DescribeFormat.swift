@@ -161,7 +161,7 @@ struct DescribedObject {
     var open: Int?
     for line in entries.filter({ $0.key == "Containers" }).flatMap(\.lines) {
       if let indent = open, line.indent > indent {
-        commands[commands.count - 1].words += RunningCommand.words(line.text.span.range, file)
+        commands[commands.count - 1].words += file.wordRanges(in: line.text.span.range)
         continue
       }
       open = nil

@@ -52,7 +52,7 @@ package enum DqliteFormat: Format {
       let text = file.text(line)
       let isVoter = text.hasSubstring("datastore master nodes:")
       guard isVoter || text.hasSubstring("datastore standby nodes:") else { return [] }
-      return RunningCommand.words(line, file).dropFirst(3).compactMap { range in
+      return file.wordRanges(in: line).dropFirst(3).compactMap { range in
         let word = file.located(range)
         // Skip `none`, and the rest of a script line that searches for this text.
         guard HostPort.parse(word.value)?.port != nil else { return nil }

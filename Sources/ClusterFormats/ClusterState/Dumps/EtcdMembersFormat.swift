@@ -159,7 +159,7 @@ struct EtcdV2MembersText {
 
   init(_ file: SourceFile) {
     for line in file.lines {
-      let words = RunningCommand.words(line, file).map(file.located)
+      let words = file.wordRanges(in: line).map(file.located)
       guard words.count > 1 else { continue }
       if words[0].value == "member", words.count > 5, words[2].value == "is" {
         readHealth(words)

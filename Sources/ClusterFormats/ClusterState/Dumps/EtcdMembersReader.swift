@@ -155,18 +155,6 @@ extension MemberFact {
     member.clientURLs = clientURLs.map { RedactedName.told($0, number) }
     return member
   }
-
-  /// Creates a member. `node` is the machine that it runs on.
-  init(
-    id: String? = nil, name: Located<String>? = nil, node: Located<String>? = nil,
-    peers: [Located<String>?] = [], clients: [Located<String>?] = [], isLearner: Bool = false,
-    isStarted: Bool = true, at span: Span
-  ) {
-    self.init(span: span)
-    (self.id, self.name, self.node) = (id, name, node)
-    (peerURLs, clientURLs) = (peers.compactMap(\.self), clients.compactMap(\.self))
-    (self.isLearner, self.isStarted) = (isLearner, isStarted)
-  }
 }
 
 /// Conditions in which etcd rejects writes although all members run: a missing leader, or an alarm,

@@ -21,12 +21,12 @@ package enum EtcdOperatorFormat: Format {
     // Several conditions repeat the message. The last one wins.
     let lines = file.lines.filter { Array(file.bytes[$0]).contains(availabilityMarker) }
     guard let line = lines.last else { return ReadResult() }
-    let words = RunningCommand.words(line, file).map(file.located)
+    let words = file.wordRanges(in: line).map(file.located)
     let silent = zip(words, words.dropFirst(2)).filter { $1.value.hasPrefix("unhealthy") }.map(\.0)
     // `3 members are available`, `2 of 3 members are available`
     let number = zip(words, words.dropFirst()).first { $1.value == "members" }?.0
     guard let total = number.flatMap({ Int($0.value) }),
-      (1...ClusterSchema.maxListCount).contains(total)
+      (1...MachineLimit.most).contains(total)
     else { return ReadResult() }
     let members =
       silent.map { MemberFact(name: $0, node: $0, at: $0.span) }

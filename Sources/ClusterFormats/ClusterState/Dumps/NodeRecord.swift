@@ -53,9 +53,8 @@ struct NodeRecord {
 
   /// Reads a label in `key=value` form.
   mutating func read(label: Located<String>) {
-    let halves = label.value.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-    guard halves.count == 2 else { return }
-    read(label: String(halves[0]), label.map { _ in String(halves[1]) }, at: label.span)
+    guard let (key, value) = NodeLabels.split(label) else { return }
+    read(label: key, value, at: label.span)
   }
 
   /// Reads a label's role, failure domain or managed service.
@@ -69,16 +68,7 @@ struct NodeRecord {
       isControlPlane = true
       isOfMicroK8s = true
     }
-    for (level, names) in Self.levels where names.contains(key) && !value.value.isEmpty {
-      guard !domains.contains(where: { $0.level == level }) else { continue }
-      domains.append(FailureDomain(level: level, names: [value.value], span: value.span))
-    }
-    if key.hasPrefix(FailureDomain.labelPrefix), !value.value.isEmpty {
-      let level = String(key.dropFirst(FailureDomain.labelPrefix.count))
-      if !(domains.map(\.level) + FailureClass.names + [""]).contains(level) {
-        domains.append(FailureDomain(level, value))
-      }
-    }
+    domains.add(label: key, value)
     if manager == nil,
       let entry = Self.managedServiceLabelPrefixes.first(where: { key.hasPrefix($0.key) })
     {
@@ -91,16 +81,6 @@ struct NodeRecord {
     if role == "arbiter" { isArbiter = true }
     if role == "etcd" || isArbiter { etcdRole = place }
   }
-
-  /// The well-known topology labels, widest domain first, each followed by its deprecated name
-  /// (k8s.io/api/core/v1 well_known_labels.go), and the physical host of the Sovereign Cloud Stack.
-  static let levels: [(level: String, labels: [String])] =
-    ["region", "zone"].map { level in
-      (
-        level: level,
-        labels: ["topology", "failure-domain.beta"].map { "\($0).kubernetes.io/\(level)" }
-      )
-    } + [("hypervisor", ["topology.scs.community/host-id"])]
 
   /// The label prefixes of managed Kubernetes services.
   private static let managedServiceLabelPrefixes = [
@@ -160,7 +140,7 @@ extension ClusterFragment {
     }
     var part = ClusterFragment(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
-    part.stated.levels = NodeRecord.levels.map(\.level)
+    part.stated.levels = NodeLabels.levels.map(\.level)
     let controlPlaneNodes = records.filter(\.isControlPlane)
     // Such builds also run in self-managed clusters, such as EKS Anywhere.
     part.stated.managedProvider =

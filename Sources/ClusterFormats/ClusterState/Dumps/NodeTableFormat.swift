@@ -52,7 +52,7 @@ package enum NodeTableFormat: Format {
         let isList =
           headings.contains("NAME") && !Set(["ROLE", "ROLES"]).isDisjoint(with: headings)
         return isList
-          ? ServerTable.isPrinted(headings, in: input)
+          ? TextTable.isPrinted(headings, in: input)
           : !identifyingHeadings.isDisjoint(with: headings)
       },
       implied: { input.isPage ? nil : headings(above: $0) })

@@ -33,7 +33,7 @@ enum DatabaseSizes {
   private static func fields(in file: SourceFile) -> [EtcdDatabase] {
     var record: [String: Located<String>] = [:]
     return file.lines.compactMap { line in
-      let words = RunningCommand.words(line, file).map(file.located)
+      let words = file.wordRanges(in: line).map(file.located)
       guard words.count == 3 else { return nil }
       record[words[0].value.filter(\.isLetter)] = words[2].map { $0.filter { $0 != "\"" } }
       guard let endpoint = record["Endpoint"] else { return nil }
@@ -66,7 +66,7 @@ enum DatabaseSizes {
   /// Reads a row that starts with an endpoint and a member ID. Its sizes are those of the file, the part
   /// in use and the quota, in this order.
   private static func row(_ line: Range<Int>, in file: SourceFile) -> EtcdDatabase? {
-    let words = RunningCommand.words(line, file).map(file.located)
+    let words = file.wordRanges(in: line).map(file.located)
       .map { $0.map { $0.filter { !",|│".contains($0) } } }.filter { !$0.value.isEmpty }
     guard words.count > 4, UInt64(words[1].value, radix: 16) != nil else { return nil }
     let sizes = zip(words, words.dropFirst()).compactMap { figure, unit in

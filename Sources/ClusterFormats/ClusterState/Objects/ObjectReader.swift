@@ -52,7 +52,7 @@ package struct ObjectReader {
         namespace: metadata["namespace"]?.text ?? "default", name: name.value)
       objects.endpoints[service] = [Dependency.Replica(machine: nil)]
     case "Node":
-      let domains = NodeRecord.levels.compactMap { level, labels in
+      let domains = NodeLabels.levels.compactMap { level, labels in
         labels.firstResult { metadata["labels"]?.located($0) }.map {
           FailureDomain(level: level, names: [$0.value], span: $0.span)
         }

@@ -33,7 +33,7 @@ struct EmbeddedFiles {
       let isIndented = [" ---\n", "\t---\n", "\n\t"].contains {
         ByteSearch.contains($0, in: text.bytes)
       }
-      return isIndented ? PastedText.withoutIndentation(text) ?? text : text
+      return isIndented ? text.withoutIndentation ?? text : text
     }
     var bytes = [UInt8](repeating: 0x20, count: last.upperBound)
     for range in ranges {

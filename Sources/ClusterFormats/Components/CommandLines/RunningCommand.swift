@@ -7,7 +7,7 @@ enum RunningCommand {
   /// Returns the offset of the command in a line of a process listing, or `nil` for any other line.
   static func start(in line: Range<Int>, of file: SourceFile) -> Int? {
     if let place = startInProcessTree(line, file) { return place }
-    let words = words(line, file)
+    let words = file.wordRanges(in: line)
     func isNumber(_ index: Int) -> Bool {
       words.indices.contains(index)
         && file.bytes[words[index]].allSatisfy { $0.isDigit || $0 == 0x2E }
@@ -47,7 +47,7 @@ enum RunningCommand {
   /// Returns the words of a stopped unit's last command: `Process: 812 ExecStart=/usr/bin/etcd …
   /// (code=exited)`, or `argv[]=/usr/bin/etcd … ; ignore_errors=no` from `systemctl show`.
   static func exitedCommandWords(in line: Range<Int>, of file: SourceFile) -> [Range<Int>]? {
-    let words = words(line, file)
+    let words = file.wordRanges(in: line)
     let mark = words.firstIndex { word in
       file.bytes[word].starts(with: "argv[]=".utf8)
         || file.bytes[word].starts(with: "ExecStart=/".utf8)
@@ -68,7 +68,7 @@ enum RunningCommand {
     guard let start = start(in: line, of: file),
       // systemd quotes a name that contains spaces.
       var part = Self.part(
-        of: words(start..<line.upperBound, file).map { word in
+        of: file.wordRanges(in: start..<line.upperBound).map { word in
           let isQuote = { (place: Int) in file.bytes[place] == UInt8(ascii: "\"") }
           return word.prefix { !isQuote($0) || $0 == word.lowerBound }.drop(while: isQuote)
         }.filter { !$0.isEmpty }, in: file)
@@ -107,13 +107,6 @@ enum RunningCommand {
     }
   }
 
-  /// Returns the ranges of the whitespace-separated words.
-  static func words(_ line: Range<Int>, _ file: SourceFile) -> [Range<Int>] {
-    file.bytes[line].indices.split { file.bytes[$0].isWhitespace }.map { word in
-      (word.first ?? line.lowerBound)..<((word.last ?? line.lowerBound) + 1)
-    }
-  }
-
   /// Returns the node fragment for a command, or `nil` if it runs no control-plane component.
   static func part(of ranges: [Range<Int>], in file: SourceFile) -> ClusterFragment? {
     part(of: ranges.map { Word(file, $0) }, in: file)
@@ -131,41 +124,8 @@ enum RunningCommand {
     let isMarked = found.arguments.last.map { word in
       word.isEllipsis || ["…", "...", ">"].contains(where: word.text.hasSuffix)
     }
-    set = truncatedFlags(set, isMarked: isMarked == true) ?? set
+    set = TruncatedCommand.reliableFlags(of: set, isMarked: isMarked == true) ?? set
     return ComponentFacts.part(of: CommandLayers(set, facts: facts))
-  }
-
-  /// Returns the reliable flags of a truncated command, or `nil` if the command looks complete.
-  static func truncatedFlags(_ set: FlagSet, isMarked: Bool = false) -> FlagSet? {
-    let looksTruncated = isMarked || set.flags.last.map(looksTruncated) == true
-    // The component could not run without these flags.
-    let lacks =
-      set.component == .apiServer && set.flag("etcd-servers") == nil
-      || set.component == .etcd && set.flag("initial-cluster") != nil && set.flag("name") == nil
-    guard looksTruncated || lacks else { return nil }
-    return (looksTruncated ? set.withoutLast : set).withAbsence(
-      .isUnknown("the command line is truncated"))
-  }
-
-  /// Returns whether a flag looks truncated. `ps` silently cuts lines at the terminal width.
-  private static func looksTruncated(_ flag: Flag) -> Bool {
-    guard let text = flag.text else { return false }
-    if flag.isBare { return !ArgumentReader.isBoolean(flag.name) }
-    if ArgumentReader.isBoolean(flag.name) { return !["true", "false"].contains(text) }
-    let isTime = ["-duration", "-deadline", "-period"].contains(where: flag.name.hasSuffix)
-    if isTime { return text.last?.isNumber == true }
-    let urls = text.split(separator: ",", omittingEmptySubsequences: false)
-    guard let first = urls.first, first.hasSubstring("://"), let last = urls.last else {
-      return false
-    }
-    let port = port(last)
-    return port.isEmpty || port != self.port(first) && self.port(first).hasPrefix(port)
-  }
-
-  /// Returns the URL's port, or an empty string if it has none.
-  private static func port(_ url: Substring) -> Substring {
-    let end = url.split(separator: ":", omittingEmptySubsequences: false).last ?? ""
-    return end.allSatisfy(\.isNumber) ? end : ""
   }
 }
 

@@ -95,7 +95,7 @@ enum StaticPodReader {
       // A file that ends inside the command, before `name` and `image`, is truncated.
       if container["name"] == nil, container["image"] == nil,
         let last = set.flags.last?.entrySpan, Int(last.end) == facts.input.file.bytes.count,
-        let rest = RunningCommand.truncatedFlags(set)
+        let rest = TruncatedCommand.reliableFlags(of: set)
       {
         set = rest
         facts.report("the file appears to be truncated here", last)

@@ -16,12 +16,12 @@ extension DescribedCluster {
       var sections: [(value: DataNode, level: String?)] = []
       for (key, value) in entries {
         let terms = KeyTerms(String(key.text.fields(at: "/").last ?? ""))
-        let level = (terms?.level ?? Description.Machine.types(of: key.text).first?.name).flatMap {
+        let level = (terms?.level ?? MachineRow.types(of: key.text).first?.name).flatMap {
           levels.contains($0) && terms?.has(.count) != true ? $0 : nil
         }
         if let level, value.kind == .scalar {
           guard value.number == nil, let name = value.located, !value.text.hasSubstring(","),
-            !retired.contains(name.span), !Description.Machine.isUnknown(name.value)
+            !retired.contains(name.span), !MachineRow.isUnknown(name.value)
           else { continue }
           own.append(FailureDomain(level, name))
         } else if value.kind != .scalar, Section(key: key.text) != .foreign,

@@ -4,7 +4,7 @@ internal import Syntax
 /// Decides where the etcd members run.
 extension DescribedCluster {
   /// With stacked etcd, a machine that has only the etcd role is a witness, not the only member.
-  mutating func takeEtcdOnlyMachines() -> [Description.Machine] {
+  mutating func takeEtcdOnlyMachines() -> [MachineRow] {
     guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes],
       members.span == nodes.span,
       members.machines.allSatisfy({
@@ -16,7 +16,7 @@ extension DescribedCluster {
   }
 
   /// Adds the witnesses, and applies what control-plane nodes say about their own members.
-  mutating func settleMembers(witnesses: [Description.Machine]) {
+  mutating func settleMembers(witnesses: [MachineRow]) {
     let nodes = lists[.nodes]?.machines ?? []
     let isStacked = topology?.value == .stacked
     let hasExceptions =
@@ -26,7 +26,7 @@ extension DescribedCluster {
       lists[.members]?.machines.first?.label == nil
     {
       var members = nodes.indices.filter { nodes[$0].lacksEtcd == nil }.map {
-        Description.Machine(name: nodes[$0].label, node: $0, span: nodes[$0].span)
+        MachineRow(name: nodes[$0].label, node: $0, span: nodes[$0].span)
       }
       // A number of members may include the witnesses. Any other number leaves the exceptions unread.
       if let counted = lists[.members]?.machines, !members.isEmpty {
@@ -65,7 +65,7 @@ extension DescribedCluster {
     lists[.members]?.machines = members
   }
 
-  mutating func settleTopology(witnesses: [Description.Machine]) {
+  mutating func settleTopology(witnesses: [MachineRow]) {
     // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes.
     if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
       topology?.value != .external

@@ -13,7 +13,7 @@ struct DescribedCluster {
   var guesses: [Located<Assumption>]
   var problems: [InputProblem]
   /// The machines that are disabled, retired or planned.
-  private(set) var uncounted: [Description.Machine] = []
+  private(set) var uncounted: [MachineRow] = []
   private(set) var version: Located<String>?
   private(set) var endpoint: Located<String>?
   let description: Description
@@ -112,7 +112,7 @@ struct DescribedCluster {
     description.countsPerDomain.compactMap { each in
       guard let names = spreads(for: each.role).first(where: { $0.level == each.level })?.names
       else { return nil }
-      let machine = Description.Machine(span: each.count.span, evidence: [each.count.span])
+      let machine = MachineRow(span: each.count.span, evidence: [each.count.span])
       var machines = Array(
         repeating: machine, count: min(each.count.value * names.count, MachineLimit.most + 1))
       _ = machines.spread(over: names, level: each.level)
@@ -121,7 +121,7 @@ struct DescribedCluster {
   }
 
   /// Returns the machines that count, and records the others.
-  private mutating func inService(_ machines: [Description.Machine]) -> [Description.Machine] {
+  private mutating func inService(_ machines: [MachineRow]) -> [MachineRow] {
     uncounted += machines.filter { $0.outOfService != nil }
     guesses += machines.compactMap(\.absence)
     return machines.filter { $0.outOfService == nil }
@@ -320,53 +320,4 @@ struct DescribedCluster {
 extension Description.MachineList {
   /// The number of machines, with and without those that are out of service.
   fileprivate var sizes: [Int] { [machines.count, machines.count { $0.outOfService == nil }] }
-}
-
-extension Description.Machine {
-  /// Adds the facts from another mention of the machine. A fact that disagrees is left unread.
-  mutating func absorb(_ other: Description.Machine) {
-    let before = [name, address]
-    name = name ?? other.name
-    if address == nil
-      || other.address.map({ !EndpointURL.isBareHost($0.value) }) == true
-        && address.map({ EndpointURL.isBareHost($0.value) }) == true
-    {
-      address = other.address
-    }
-    evidence += (before + [other.name, other.address]).compactMap(\.self).filter {
-      isSame(as: .init(address: $0, span: $0.span))
-    }.map(\.span)
-    isLearner = isLearner ?? other.isLearner
-    lacksEtcd = lacksEtcd ?? other.lacksEtcd
-    outOfService = outOfService ?? other.outOfService
-    status = status ?? other.status
-    balancer = balancer.completed(by: other.balancer)
-    origins += other.origins
-    if absorb(other.domains) { evidence += other.evidence }
-  }
-
-  /// Adds the failure domains of the types that the machine lacks, and returns whether all others agree.
-  @discardableResult
-  fileprivate mutating func absorb(_ others: [FailureDomain]) -> Bool {
-    domains += others.filter { new in !domains.contains { $0.level == new.level } }
-    let agreeing = others.filter { new in
-      domains.contains { $0.level == new.level && $0.names == new.names }
-    }
-    evidence += agreeing.map(\.span)
-    return agreeing.count == others.count
-  }
-
-  /// Returns whether the two have the same name or address.
-  func isSame(as other: Description.Machine) -> Bool { [self].firstIndex(ofSame: other) != nil }
-}
-
-extension [Description.Machine] {
-  /// Returns the machine with the same name or address.
-  func firstIndex(ofSame machine: Description.Machine) -> Int? {
-    let keys = machine.hostKeys
-    guard !keys.isEmpty else { return nil }
-    return firstIndex { other in
-      other.hostKeys.contains { key in keys.contains { HostName.areEquivalent($0, key) } }
-    }
-  }
 }

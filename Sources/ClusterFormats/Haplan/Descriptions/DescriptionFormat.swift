@@ -1,5 +1,5 @@
 internal import ClusterModel
-package import Syntax
+internal import Syntax
 
 /// A cluster that is described in the user's own words, in YAML or JSON.
 package enum DescriptionFormat: Format {
@@ -38,7 +38,7 @@ package enum DescriptionFormat: Format {
       return ["etcd", "stacked", "k3s", "rke2"].contains(where: text.hasSubstring)
         || ["master", "plane"].contains(where: text.hasSubstring)
           && RoleWords.mentions(RoleWords.controlPlane, in: node.text)
-          && (!text.hasSubstring(" ") || MachineItem.roles(in: text) != nil)
+          && (!text.hasSubstring(" ") || RoleWords.roles(in: text) != nil)
     }
     guard depth < maxDepth, !node.isAlias else { return false }
     return isRelevant(node) || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
@@ -138,52 +138,7 @@ package enum DescriptionFormat: Format {
     }
     result.problems = found.flatMap { $0.doubts + $0.otherProblems }.uniqued
     result.readTypedAddresses(of: input.file)
-    result.problems += Formats.addresses(in: result, of: input.file.id)
+    result.problems += result.invalidAddresses(in: input.file.id)
     return result
-  }
-
-  /// Returns the reason why a named file that resembles a description is not one.
-  package static func nearMiss(in input: FormatInput) -> InputProblem? {
-    let start = Span(input.file.id, 0, 0)
-    if let list = ServerList(input.file),
-      list.problems.isEmpty && !list.addresses.isEmpty || input.isSpreadsheet
-    {
-      return list.problems.first
-        ?? InputProblem(
-          "this is a list of servers without roles; to choose their roles, run `haplan plan \(ShellWord.quoted(input.file.path))`",
-          start)
-    }
-    let documents = input.documents.documents.map(\.root).filter { DocumentOwner(of: $0) == nil }
-    guard detect(input) != .none, input.documents.problems.isEmpty,
-      let description = DescriptionFinder(input, documents: documents).groups.joined().first(
-        where: { $0.statesNodes || $0.statesEtcd })
-    else { return nil }
-    let reading = DescriptionReading(description, in: input)
-    guard !reading.namesOtherProduct, !reading.countsUnknownParts else { return nil }
-    let typo = reading.marks.firstResult { mark -> InputProblem? in
-      guard case .unreadKey(let concern) = mark.kind, case .spelling(let word) = concern?.hint
-      else { return nil }
-      return InputProblem("`\(mark.text)` was not understood; did you mean `\(word)`?", mark.span)
-    }
-    let missing = description.statesNodes ? "etcd: stacked" : "controlPlane: {count: 3}"
-    return typo ?? reading.doubts.first
-      ?? InputProblem(
-        "nothing shows that this is a Kubernetes control plane; if it is, add a line such as `\(missing)`",
-        start)
-  }
-
-  /// Returns whether another format certainly owns a file that lists machines.
-  static func isOtherConfig(_ input: FormatInput) -> Bool {
-    // If no format has any facts, the file need not be read as a description once more.
-    if !input.hasObjects, !ScriptLimit.isExceeded(by: input),
-      Formats.readFixedSchemas(input).parts.isEmpty
-    {
-      return false
-    }
-    let other = Formats.read(input)
-    guard other.parts.contains(where: { !$0.stated.isDescription }) else {
-      return other.parts.isEmpty && input.hasObjects && !input.hasOurHeader
-    }
-    return other.template != nil || ClaimResolver(input, formats: other).isFormatCertain
   }
 }

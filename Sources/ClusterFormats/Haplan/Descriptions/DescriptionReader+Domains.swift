@@ -11,7 +11,7 @@ extension DescriptionReader {
     }
     /// Returns the scope in a domain. Its `body` can name others, as a hypervisor names its rack.
     func inner(_ name: Located<String>, body: DataNode? = nil) -> Scope {
-      var place = Description.Machine(domains: [FailureDomain(level, name)], span: name.span)
+      var place = MachineRow(domains: [FailureDomain(level, name)], span: name.span)
       for field in body.map({ Array($0.entries) }) ?? [] where !field.key.text.hasSuffix("s") {
         guard let key = field.key.located, ServerColumn(heading: key.value) == .domain else {
           continue
@@ -124,13 +124,7 @@ extension DescriptionReader {
   }
 }
 
-extension FailureDomain {
-  init(_ level: String, _ name: Located<String>) {
-    self.init(level: level, names: [name.value], span: name.span)
-  }
-}
-
-extension [Description.Machine] {
+extension [MachineRow] {
   /// Assigns the failure domains in turn, and returns that assumption.
   mutating func spread(over names: [Located<String>], level: String) -> Assumption {
     for index in indices {

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Reads lists and counts of machines.
 extension DescriptionReader {
-  private typealias Machine = Description.Machine
+  private typealias Machine = MachineRow
 
   /// Returns whether a mapping has host names as its keys, rather than settings.
   func listsHosts(_ mapping: DataNode, _ own: KeyTerms, _ scope: Scope) -> Bool {
@@ -19,8 +19,8 @@ extension DescriptionReader {
               || ServerColumn(heading: field.key.text) == .domain
           }
       }
-      return HostReference(text).host != nil || MachineItem.roles(in: text.value) != nil
-        || own.has(.machines) && MachineItem.nearestRole(to: text.value) != nil
+      return HostReference(text).host != nil || RoleWords.roles(in: text.value) != nil
+        || own.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
     }
   }
 
@@ -48,13 +48,13 @@ extension DescriptionReader {
       for index in items.indices { items[index].roles.append(subject) }
     } else if !areServers, !items.contains(where: \.statesRole) {
       let names = items.map { $0.machine.name?.value ?? "" }
-      isGuess = names.allSatisfy { MachineItem.roles(inName: $0).isEmpty }
+      isGuess = names.allSatisfy { RoleWords.roles(inName: $0).isEmpty }
       for (index, name) in names.enumerated() {
-        let roles = isGuess ? [.controlPlane] : MachineItem.roles(inName: name)
+        let roles = isGuess ? [.controlPlane] : RoleWords.roles(inName: name)
         // A name that is almost a role gets none, so that it is reported.
         items[index].roles =
           roles.isEmpty
-            && !KeyTerms.words(of: name).contains { MachineItem.nearestRole(to: $0) != nil }
+            && !KeyTerms.words(of: name).contains { RoleWords.nearestRole(to: $0) != nil }
           ? [.worker] : roles
       }
       if !isGuess {
@@ -229,8 +229,8 @@ extension DescriptionReader {
 
   /// Returns unnamed machines, or none if the number is out of range.
   mutating func counted(
-    _ number: Int, _ node: DataNode, origin: Description.Origin, _ domains: [FailureDomain]
-  ) -> [Description.Machine] {
+    _ number: Int, _ node: DataNode, origin: MachineRow.Origin, _ domains: [FailureDomain]
+  ) -> [MachineRow] {
     guard (0...MachineLimit.most).contains(number) else {
       result.problems.report("a count must be from 0 to \(MachineLimit.most)", node.span)
       return []
@@ -247,7 +247,7 @@ extension DescriptionReader {
   }
 
   mutating func add(
-    _ machines: [Description.Machine], as role: MachineEdit.List, _ entry: Entry, isPart: Bool,
+    _ machines: [MachineRow], as role: MachineEdit.List, _ entry: Entry, isPart: Bool,
     isGuess: Bool
   ) {
     let span = entry.value.number == nil ? entry.key.span : entry.value.span

@@ -5,7 +5,7 @@ internal import Syntax
 struct MachineItem {
   typealias Entry = DescriptionReader.Entry
 
-  var machine: Description.Machine
+  var machine: MachineRow
   /// The whole item, including a name that is its key.
   let span: Span
   var roles: [Term.Subject] = []
@@ -75,7 +75,7 @@ struct MachineItem {
       machine.span = machine.label?.span ?? node.span
     } else if name != nil,
       node.oneOrMore.contains(where: {
-        Self.roles(in: $0.value) != nil || Self.nearestRole(to: $0.value) != nil
+        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
       })
     {
       readRoles(node)
@@ -131,7 +131,7 @@ struct MachineItem {
           ? 0
           : address != nil
             ? (isPrivate ? 1 : 2)
-            : key.hasSuffix("name") ? 3 : 4 + Description.Machine.order(ofKey: key),
+            : key.hasSuffix("name") ? 3 : 4 + MachineRow.order(ofKey: key),
         key
       )
     }
@@ -145,7 +145,7 @@ struct MachineItem {
   private mutating func readCell(_ field: Entry, isServer: Bool) -> Bool {
     guard let key = field.key.located else { return false }
     // In a description, `host` is the machine's address, unless it has another.
-    if !isServer, Description.Machine.hostKeys.contains(key.value.inLowercase),
+    if !isServer, MachineRow.hostKeys.contains(key.value.inLowercase),
       machine.address == nil || field.value.located.flatMap({ HostReference($0).host }) != nil
     {
       return false
@@ -183,7 +183,7 @@ struct MachineItem {
     } else if own.hasOnly(.role, .layout, .machines), own.has(.role) || own.has(.layout) {
       machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
       let namesRole = value.oneOrMore.contains {
-        Self.roles(in: $0.value) != nil || Self.nearestRole(to: $0.value) != nil
+        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
       }
       if own.has(.role) || namesRole { readRoles(value) }
     } else if value.number != nil, own.hasOnly(.count, .machines), !own.hasOnly() {
@@ -236,19 +236,19 @@ struct MachineItem {
     for text in node.oneOrMore {
       let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)
       let terms = words.compactMap { KeyTerms($0) }.reduce(KeyTerms(), +)
-      roles += Self.roles(in: text.value) ?? words.flatMap { Self.roles(in: $0) ?? [] }
+      roles += RoleWords.roles(in: text.value) ?? words.flatMap { RoleWords.roles(in: $0) ?? [] }
       if terms.has(.witness) { isWitness = true }
       if terms.has(.learner) { machine.isLearner = Located(true, text.span) }
-      if Self.roles(in: text.value) != nil {
+      if RoleWords.roles(in: text.value) != nil {
         machine.evidence.append(text.span)
         continue
       }
       if Self.otherServices.contains(text.value.inLowercase) {
         machine.evidence.append(text.span)
-        if node.oneOrMore.contains(where: { Self.roles(in: $0.value) != nil }) { continue }
+        if node.oneOrMore.contains(where: { RoleWords.roles(in: $0.value) != nil }) { continue }
       }
       hasUnknownRole = true
-      if let meant = words.firstResult(Self.nearestRole) {
+      if let meant = words.firstResult(RoleWords.nearestRole) {
         problems.report("unknown role; did you mean `\(meant)`?", text.span)
       }
     }
@@ -259,40 +259,4 @@ struct MachineItem {
     "nfs", "nas", "ceph", "minio", "backup", "db", "database", "postgres", "postgresql", "mysql",
     "mongodb", "redis", "dns", "ntp", "logging", "harbor", "jenkins",
   ]
-
-  /// Roles of machines outside the control plane.
-  private static let otherRoles: Set = [
-    "node", "infra", "bastion", "storage", "ingress", "gpu", "monitoring", "registry",
-  ]
-
-  /// Returns the roles in a text such as `master, etcd`, or `nil` unless every word is one.
-  static func roles(in text: String) -> [Term.Subject]? {
-    let name = text.inLowercase
-    // k3s and RKE2 call a control-plane node a server.
-    if name == "server" { return [.controlPlane] }
-    if otherRoles.contains(name) { return [.worker] }
-    if let terms = KeyTerms(phrase: name) {
-      if !terms.subjects.isEmpty, !name.hasPrefix("server") { return terms.subjects }
-      if terms.has(.witness) || terms.has(.learner) || name == "voter" {
-        return [.component(.etcd)]
-      }
-    }
-    let words = name.split { $0 == "," || $0 == " " }
-    let all = words.count > 1 ? words.map { roles(in: String($0)) } : [nil]
-    return all.contains(nil) ? nil : all.flatMap { $0 ?? [] }
-  }
-
-  /// Returns the role that a word misspells. A word with a number is a host name.
-  static func nearestRole(to word: String) -> String? {
-    let known = [
-      "master", "control-plane", "controlplane", "controller", "server", "etcd", "loadbalancer",
-      "load-balancer", "haproxy", "witness", "arbiter", "learner", "worker",
-    ]
-    guard roles(in: word) == nil, !word.contains(where: \.isNumber) else { return nil }
-    return Spelling.nearest(to: word, among: known, most: word.count > 8 ? 2 : 1)
-  }
-
-  static func roles(inName name: String) -> [Term.Subject] {
-    KeyTerms.words(of: String(name.prefix { $0 != "." })).flatMap { KeyTerms($0)?.subjects ?? [] }
-  }
 }

@@ -14,7 +14,7 @@ struct Remainder {
   private var lists: [Span: DataNode] = [:]
 
   init(
-    of entries: [DescriptionReader.Entry], used spans: [Span], machines: [Description.Machine] = []
+    of entries: [DescriptionReader.Entry], used spans: [Span], machines: [MachineRow] = []
   ) {
     for range in spans.sorted().map(\.range) where !range.isEmpty {
       if let last = used.last, range.lowerBound <= last.upperBound {

@@ -72,7 +72,7 @@ extension UnreadPart {
     case nil:
       // Beside a control plane, a pool without a role has workers.
       return known.counts[.nodes] != nil && context.list == nil && !own.has(.role)
-        && MachineItem.roles(inName: value.text).allSatisfy { $0 == .worker }
+        && RoleWords.roles(inName: value.text).allSatisfy { $0 == .worker }
         && context.path.contains { ["pool", "group"].contains(where: $0.inLowercase.hasSubstring) }
     default: return false
     }
@@ -305,7 +305,7 @@ extension UnreadPart {
 
   /// Returns the failure-domain type that a key such as `tor_switch` or `esx_id` suggests.
   static func suggestedType(ofKey key: String) -> DomainType? {
-    Description.Machine.types(of: key).first
+    MachineRow.types(of: key).first
       ?? KeyTerms.words(of: key).map(\.inLowercase).last {
         !["id", "name", "no", "number"].contains($0)
       }
@@ -331,7 +331,7 @@ extension UnreadPart {
     // A key beside a count of machines applies to them all.
     let isOfAll =
       context.list == nil && MachineEdit.List(context.terms.subject) == .nodes
-      && Description.Machine.types(of: key.text).contains { !$0.has(.linked) }
+      && MachineRow.types(of: key.text).contains { !$0.has(.linked) }
     guard
       namesMachine
         ? value.count > 1 || value.isString && !context.path.isEmpty

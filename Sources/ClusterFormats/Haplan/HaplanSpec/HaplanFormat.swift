@@ -108,7 +108,7 @@ struct ClusterSpecReader {
     let facts = FactReader(input, isRunnable: false)
     var result = ReadResult()
     result.parts = [read(body: root, facts)]
-    return facts.problems.isEmpty && Formats.addresses(in: result, of: input.file.id).isEmpty
+    return facts.problems.isEmpty && result.invalidAddresses(in: input.file.id).isEmpty
   }
 
   private static func read(
@@ -208,7 +208,7 @@ struct ClusterSpecReader {
       part.endpointPolicy = Located(value, policy.span)
     }
     readNodes(node, key: key)
-    for (name, component) in Self.componentKeys {
+    for (name, component) in Component.sectionKeys {
       guard let settings = node[name] else { continue }
       readFlags(of: settings, component: component, machines: .all)
       if let path = settings.located("connectsTo"),
@@ -231,10 +231,6 @@ struct ClusterSpecReader {
         ? String($0.prefix { $0 != "/" }) : HostPort(host: url.host, port: url.port).text
     }
   }
-
-  static let componentKeys: [(String, Component)] = [
-    ("apiServer", .apiServer), ("controllerManager", .controllerManager), ("scheduler", .scheduler),
-  ]
 
   private mutating func readNodes(_ node: DataNode, key: DataNode?) {
     if let list = node.entry("nodes"), list.value.kind == .sequence {
@@ -278,7 +274,7 @@ struct ClusterSpecReader {
       EndpointPolicy(rawValue: policy.value).map { Located($0, policy.span) }
     }
     part.nodes.append(fact)
-    for (key, component) in Self.componentKeys {
+    for (key, component) in Component.sectionKeys {
       if let settings = item[key] {
         readFlags(of: settings, component: component, machines: .named(name.value))
       }

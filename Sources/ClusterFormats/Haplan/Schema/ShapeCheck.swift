@@ -175,7 +175,7 @@ package struct ShapeCheck {
     let isQuoted = node.kind == .scalar && node.style != .plain && Self.rejectsStrings(shape)
     problems.report(
       "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
-        + Self.describe(node) + hint(node, shape), node.span)
+        + node.summary + hint(node, shape), node.span)
   }
 
   /// Returns the valid word that was probably meant, or an example of the right form.
@@ -261,14 +261,6 @@ package struct ShapeCheck {
     switch shape {
     case .integer, .boolean: true
     default: false
-    }
-  }
-
-  static func describe(_ node: DataNode) -> String {
-    switch node.kind {
-    case .mapping: "a mapping"
-    case .sequence: "a list"
-    case .scalar: node.isNull ? "empty" : "`\(node.text.prefix(60))`"
     }
   }
 }

@@ -27,7 +27,7 @@ package struct ServerList {
 
   /// Returns the role that a name such as `cp1` suggests: an empty list for a worker, and `nil` for none.
   package static func roles(suggestedBy name: String) -> [MachineEdit.List]? {
-    let subjects = MachineItem.roles(inName: name)
+    let subjects = RoleWords.roles(inName: name)
     return subjects.isEmpty ? nil : subjects.compactMap { MachineEdit.List($0) }
   }
 
@@ -161,9 +161,9 @@ package struct ServerList {
 
   /// Returns the named machines that have a role, each once, and their roles.
   private static func assigned(in description: Description) -> (
-    [Description.Machine], [[MachineEdit.List]]
+    [MachineRow], [[MachineEdit.List]]
   ) {
-    var machines: [Description.Machine] = []
+    var machines: [MachineRow] = []
     var roles: [[MachineEdit.List]] = []
     for role in MachineEdit.List.allCases {
       let listed =
@@ -189,7 +189,7 @@ package struct ServerList {
   }
 
   /// Returns the problems of single rows, before rows with the same name or address would be merged.
-  private static func problems(inRows rows: [(machine: Description.Machine, isUsable: Bool)])
+  private static func problems(inRows rows: [(machine: MachineRow, isUsable: Bool)])
     -> [InputProblem]
   {
     var seen: [String: (name: String, span: Span)] = [:]

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Turns the hosts of an Ansible inventory or the machines in Terraform variables into the rows of a table.
 enum ServerRows {
-  typealias Cell = Description.Machine.Cell
+  typealias Cell = MachineRow.Cell
 
   /// Returns a row for each host of an inventory, with its effective variables and the role of its group.
   static func of(_ inventory: Inventory, in input: FormatInput) -> [DataTree.Row] {
@@ -25,29 +25,11 @@ enum ServerRows {
       let cells =
         [cell("name", host)] + own
         + [role.map { cell("role", Located($0, host.span)) }].compactMap(\.self)
-        + cells(ofGroups: groups).map { cell($0.key.value, Located($0.value.value, host.span)) }
+        + groups.cells.map { cell($0.key.value, Located($0.value.value, host.span)) }
       return (
         input.file.span(input.file.line(at: Int(host.span.start))), cells.uniqued(by: \.key.value)
       )
     }
-  }
-
-  /// Returns what a host's groups say about it: `rack1` or `dc2_masters` is a place, and `maintenance` a status.
-  static func cells(ofGroups groups: [Inventory.Group]) -> [Cell] {
-    groups.reversed().compactMap { group -> Cell? in
-      if ![nil, .inService].contains(MachineState(word: group.name)), group.name != "spare" {
-        return cell("status", Located(group.name, group.span))
-      }
-      let words = group.name.split(separator: "_").prefix {
-        KeyTerms(String($0))?.hasOnly(.machines) != true
-      }
-      let name = words.joined(separator: "_")
-      let word = String(name.prefix(while: \.isLetter))
-      guard word != name, let type = DomainType.stated(by: word).first, type.has(.section) else {
-        return nil
-      }
-      return cell(type.name, Located(name, group.span))
-    }.uniqued(by: \.key.value)
   }
 
   /// Returns a row for each object with an address in the lists and maps of a variables file.
@@ -70,11 +52,10 @@ enum ServerRows {
 }
 
 extension Description {
-  /// The command that a server list is read for.
-  enum Use { case check, plan }
-
   /// Reads rows, or else a bare list in YAML or JSON, as a description of servers.
-  init?(rows: [DataTree.Row] = [], list: DataNode? = nil, in input: FormatInput, for use: Use) {
+  init?(
+    rows: [DataTree.Row] = [], list: DataNode? = nil, in input: FormatInput, for use: ServerListUse
+  ) {
     let table = DataTree.document(key: "servers", rows: rows, in: input.file)
     guard let root = table.documents.first?.root, let entry = root.entry("servers") else {
       return nil

@@ -40,7 +40,7 @@ struct ClusterAPIReader {
   private static func objects(beside input: FormatInput) -> [ClusterAPIObject] {
     let names = input.companionNames(inDirectory: PathName.directory(of: input.file.path) ?? ".")
       .files
-      .filter { $0 != input.file.name && PlaybookFiles.isYAML($0) }
+      .filter { $0 != input.file.name && PathName.isYAML($0) }
     guard names.count <= maxNeighbors else { return [] }
     return names.sorted().compactMap { input.peek(input.directory + $0) }
       .filter { $0.bytes.contains("cluster.x-k8s.io") }

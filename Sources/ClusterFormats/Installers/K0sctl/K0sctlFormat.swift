@@ -209,7 +209,7 @@ struct K0sctlReader {
   /// sets more flags than the config shows.
   private mutating func readFlags() {
     let more = FlagSet.Absence.isUnknown("k0s sets additional flags")
-    for (key, component) in ClusterSpecReader.componentKeys where component.electsLeader {
+    for (key, component) in Component.sectionKeys where component.electsLeader {
       part.addDerived(component, [("leader-elect", single == nil ? "true" : "false")])
       part.add(
         mapping: config?[key]?.entry("extraArgs"), "\(key).extraArgs", of: component, by: "k0s",

@@ -106,7 +106,7 @@ extension FactReader {
   func groupReference(_ node: DataNode?, _ key: String) -> Located<String>? {
     guard let node, node.text.hasSubstring("$") else { return fact(node, key) }
     let names = input.companionNames(inDirectory: PathName.directory(of: file.path) ?? ".").files
-    let others = names.filter(PlaybookFiles.isYAML).compactMap { input.peek(input.directory + $0) }
+    let others = names.filter(PathName.isYAML).compactMap { input.peek(input.directory + $0) }
     let isDefined = ([file] + others).lazy.filter { $0.bytes.contains("InstanceGroup") }
       .flatMap { YAMLParser.parse($0).documents }
       .contains { $0.root["metadata"]?["name"]?.text == node.text }

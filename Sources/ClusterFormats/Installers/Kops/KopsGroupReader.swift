@@ -52,7 +52,7 @@ enum KopsGroupReader {
     case .apiServers:
       // An autoscaling group counts as its minimum size.
       guard let size = group.minimumSize ?? group.maximumSize,
-        size.value <= ClusterSchema.maxListCount
+        size.value <= MachineLimit.most
       else { return }
       for number in 1...max(1, size.value) {
         let suffix = size.value > 1 ? "-\(number)" : ""

@@ -136,7 +136,7 @@ struct KubeOneReader {
 
   private mutating func readFlags() {
     let components = facts.mapping(root["controlPlaneComponents"], "controlPlaneComponents")
-    for (key, component) in ClusterSpecReader.componentKeys {
+    for (key, component) in Component.sectionKeys {
       // kubeadm enables leader election (cmd/kubeadm/app/phases/controlplane/manifests.go).
       if component.electsLeader { part.addDerived(component, [("leader-elect", "true")]) }
       part.add(

@@ -54,7 +54,7 @@ struct KubeadmClusterReader {
   }
 
   private mutating func readComponents() {
-    for (key, component) in ClusterSpecReader.componentKeys {
+    for (key, component) in Component.sectionKeys {
       let settings = facts.mapping(document?[key], key)
       for volume in settings?["extraVolumes"]?.children ?? [] {
         guard let mount = volume.known("mountPath") else { continue }

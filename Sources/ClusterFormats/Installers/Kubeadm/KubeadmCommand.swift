@@ -62,7 +62,7 @@ struct KubeadmCommand {
   private static func controlPlaneNodeNames(in file: SourceFile) -> [Located<String>] {
     guard ByteSearch.contains("Marking the node ", in: file.bytes) else { return [] }
     return file.lines.compactMap { line in
-      let words = RunningCommand.words(line, file).drop { file.text($0) != "Marking" }
+      let words = file.wordRanges(in: line).drop { file.text($0) != "Marking" }
       return words.dropFirst(3).first.map(file.located)
     }.uniqued(by: \.value)
   }
@@ -128,18 +128,5 @@ struct KubeadmCommand {
       part.etcdAnchor = place
     }
     return part
-  }
-}
-
-extension [Located<String>] {
-  /// Returns the value of an option written as `--option=value` or `--option value`.
-  func value(of option: String) -> Located<String>? {
-    for (index, word) in enumerated() {
-      if word.value == option, index + 1 < count { return self[index + 1] }
-      if word.value.hasPrefix("\(option)=") {
-        return word.map { String($0.dropFirst(option.count + 1)) }
-      }
-    }
-    return nil
   }
 }

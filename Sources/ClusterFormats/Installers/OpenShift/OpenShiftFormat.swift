@@ -105,7 +105,7 @@ struct InstallConfigReader {
   private mutating func readArbiter() {
     guard let pool = facts.mapping(document["arbiter"], "arbiter"),
       let replicas = facts.number(pool["replicas"], "arbiter.replicas"),
-      (1...ClusterSchema.maxListCount).contains(replicas.value)
+      (1...MachineLimit.most).contains(replicas.value)
     else { return }
     let name = facts.fact(pool["name"], "arbiter.name")?.value ?? "arbiter"
     for number in 0..<replicas.value {

@@ -172,9 +172,9 @@ struct TalhelperReader {
       let first = address?.map { String($0.prefix { $0 != "," }) }
       return [Machine(host: host, address: first)]
     }
-    guard replicaAddresses.count <= ClusterSchema.maxListCount else {
+    guard replicaAddresses.count <= MachineLimit.most else {
       facts.report(
-        "ipAddress lists more than \(ClusterSchema.maxListCount) machines", replicaAddresses[0].span
+        "ipAddress lists more than \(MachineLimit.most) machines", replicaAddresses[0].span
       )
       return []
     }

@@ -48,7 +48,7 @@ struct HAProxyEdits {
   /// Adds `server` lines after the last one, modeled on the last active server.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     let used = pool.servers.filter { $0.options.receivesConnections && !$0.options.isBackup }
-    let port = BalancerEditing.mostCommonPort(used.map { $0.address?.port })
+    let port = NewBackend.mostCommonPort(used.map { $0.address?.port })
     guard let last = pool.servers.last,
       let sibling = used.last(where: { $0.address?.port == port }) ?? pool.servers.last
     else { return nil }
@@ -57,7 +57,7 @@ struct HAProxyEdits {
     guard indent.allSatisfy(\.isWhitespace) else { return nil }
     var added: [String] = []
     for backend in new {
-      let label = BalancerEditing.label(for: backend.name, besides: labels)
+      let label = NewBackend.label(for: backend.name, besides: labels)
       labels.append(label)
       guard Self.isName(label), let line = line(like: sibling, label, backend.host) else {
         return nil

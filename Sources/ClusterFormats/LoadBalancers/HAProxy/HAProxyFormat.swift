@@ -65,7 +65,7 @@ package enum HAProxyFormat: Format {
     for pool in pools {
       guard let place = pool.firstSkippedServer else { continue }
       result.problems.report(
-        "\(pool.name.value) has more than \(ClusterSchema.maxListCount) servers; the rest were "
+        "\(pool.name.value) has more than \(MachineLimit.most) servers; the rest were "
           + "skipped", place)
     }
     result.problems += own.uniqued(by: \.header.span).compactMap(HAProxyRequest.limitProblem)
@@ -201,7 +201,7 @@ struct HAProxyReader {
 
   /// Returns the health check that all servers of a template share, although their addresses are unknown.
   private func checkOfUnknownServers(in pool: HAProxyPool) -> HealthCheck? {
-    func isUnknown(_ text: String) -> Bool { text.hasSubstring(PlainVariables.unknown) }
+    func isUnknown(_ text: String) -> Bool { text.hasSubstring(PlaceholderWords.unknown) }
     let options = pool.servers.map {
       $0.line.words.dropFirst(3).map(\.text).filter { $0 != "backup" }
     }

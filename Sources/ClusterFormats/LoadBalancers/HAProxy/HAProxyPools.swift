@@ -5,7 +5,7 @@ internal import Syntax
 struct HAProxyPool {
   let section: HAProxyConfig.Section
   let settings: HAProxySettings
-  /// The servers, at most `ClusterSchema.maxListCount`.
+  /// The servers, at most `MachineLimit.most`.
   let servers: [HAProxyServer]
   /// The first server beyond the limit.
   let firstSkippedServer: Span?
@@ -224,7 +224,7 @@ struct HAProxyPool {
     var names: Set<String> = []
     let found = servers.compactMap { server -> InputProblem? in
       let label = server.label
-      if !names.insert(label.value).inserted, !label.value.hasSubstring(PlainVariables.unknown) {
+      if !names.insert(label.value).inserted, !label.value.hasSubstring(PlaceholderWords.unknown) {
         return InputProblem(
           "HAProxy rejects the duplicate server name \(label.value)", label.span)
       }
@@ -271,7 +271,7 @@ struct HAProxyPool {
         line.keyword == "server"
           || line.keyword.hasPrefix("s") && Spelling.distance(line.keyword, "server") == 1
       else { continue }
-      guard servers.count < ClusterSchema.maxListCount else { return (servers, line.span) }
+      guard servers.count < MachineLimit.most else { return (servers, line.span) }
       if let server = HAProxyServer(line, defaults: options) { servers.append(server) }
     }
     return (servers, nil)

@@ -28,7 +28,7 @@ struct KeepalivedEdits {
   /// address replaced throughout.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     func port(_ server: BlockConfig.Directive) -> Int? { server.port.flatMap { Int($0.text) } }
-    let usual = BalancerEditing.mostCommonPort(servers.map(port))
+    let usual = NewBackend.mostCommonPort(servers.map(port))
     // If the checks have per-server targets other than the address, a block cannot be copied.
     let healthCheckTargets = servers.map {
       Self.healthCheckTargets($0, of: $0.argument?.text ?? "")

@@ -30,7 +30,7 @@ struct NginxEdits {
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     let used = servers.filter { !$0.words.contains("backup") && !$0.words.contains("down") }
     guard let last = servers.last, let sibling = used.last ?? servers.last,
-      let port = BalancerEditing.mostCommonPort(used.map { $0.endpoint?.port })
+      let port = NewBackend.mostCommonPort(used.map { $0.endpoint?.port })
         ?? sibling.endpoint?.port
     else { return nil }
     let end = Int(last.directive.span.end)

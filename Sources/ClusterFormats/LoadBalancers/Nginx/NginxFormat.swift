@@ -28,7 +28,7 @@ package enum NginxFormat: Format {
       source.problems
       + pools.compactMap(\.firstListenOverLimit).prefix(1).map { place in
         InputProblem(
-          "more than \(ClusterSchema.maxListCount) `listen` lines route to one "
+          "more than \(MachineLimit.most) `listen` lines route to one "
             + "upstream; the rest "
             + "were skipped", place)
       }

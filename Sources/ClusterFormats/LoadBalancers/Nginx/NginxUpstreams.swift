@@ -256,7 +256,7 @@ struct NginxPools {
     var found: [Located<String>] = []
     for listen in passes.map(\.server).uniqued(by: \.span).flatMap({ $0.all("listen") }) {
       guard let word = listen.argument, !word.text.hasPrefix("unix:") else { continue }
-      guard found.count < ClusterSchema.maxListCount else { return (found, word.span) }
+      guard found.count < MachineLimit.most else { return (found, word.span) }
       let isPort = word.text.allSatisfy(\.isNumber)
       // `[::]` accepts only IPv6 connections unless `ipv6only=off` is set.
       let isBoth = listen.arguments.contains { $0.text == "ipv6only=off" }

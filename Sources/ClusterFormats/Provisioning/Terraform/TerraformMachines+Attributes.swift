@@ -22,7 +22,7 @@ extension TerraformMachines {
   }
 
   /// Returns the attributes that have a literal value.
-  static func cells(_ fields: [Setting]) -> [Description.Machine.Cell] {
+  static func cells(_ fields: [Setting]) -> [MachineRow.Cell] {
     fields.compactMap { key, value in
       if case .bool(let isOn) = value { return (key, isOn.map { String($0) }) }
       return value.text.map { (key, $0) }
@@ -30,8 +30,7 @@ extension TerraformMachines {
   }
 
   /// Returns the failure domains and the status in the attributes of a machine.
-  func row(_ fields: [Setting], name: Located<String>? = nil, at span: Span) -> Description.Machine
-  {
+  func row(_ fields: [Setting], name: Located<String>? = nil, at span: Span) -> MachineRow {
     // A location is a zone at Hetzner, but a region in Azure.
     let isRegion = words.usesAzure || fields.contains { $0.key.value.hasSuffix("zone") }
     let meanings = [

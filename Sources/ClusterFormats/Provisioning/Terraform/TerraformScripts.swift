@@ -30,7 +30,7 @@ enum TerraformScripts {
           let text = files.file(
             of: WrittenFile(path: "\(directory)\(name.value)-1", places: places))
         else { continue }
-        var plain = PastedText.withoutIndentation(text) ?? text
+        var plain = text.withoutIndentation ?? text
         if !plain.bytes.contains("#cloud-config") {
           // Put a shebang in the leading padding so that the text is read as a script.
           let bytes = Array("#!\n".utf8) + plain.bytes.dropFirst(3)
@@ -50,7 +50,7 @@ enum TerraformScripts {
   ) -> [ClusterFragment] {
     guard !part.isWhole else { return [part] }
     let count = body["count"].map { $0.int?.value } ?? (body["for_each"] == nil ? 1 : nil)
-    return (1...max(1, min(count ?? 1, ClusterSchema.maxListCount))).map { number in
+    return (1...max(1, min(count ?? 1, MachineLimit.most))).map { number in
       var own = part
       own.machineHint = count ?? 1 == 1 ? name : name.map { "\($0)-\(number)" }
       own.stated.isPartialView = count == nil

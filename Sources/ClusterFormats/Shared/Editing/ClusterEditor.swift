@@ -68,8 +68,3 @@ package final class ClusterEditor {
     isDescription(at: anchor) ? nil : specs[anchor] ?? descriptions[anchor]?.root
   }
 }
-
-extension [[TextEdit]?] {
-  /// All of the edits, or `nil` if a part is missing.
-  package var allJoined: [TextEdit]? { contains(nil) ? nil : flatMap { $0 ?? [] } }
-}

@@ -32,19 +32,7 @@ package struct DataValue {
     return content(self) == content(new)
   }
 
-  /// Returns the values in the order of the text, or none if the file has another syntax.
-  package static func all(in file: SourceFile) -> [DataValue] {
-    let input = FormatInput(file)
-    if input.isPage || input.looksLikeScript { return [] }
-    guard input.documents.problems.isEmpty,
-      input.documents.documents.contains(where: { $0.root.kind != .scalar })
-    else { return InventoryEditing(file)?.values ?? [] }
-    var values: [DataValue] = []
-    for document in input.documents.documents { collect(document.root, keys: [], into: &values) }
-    return values
-  }
-
-  private static func collect(
+  static func collect(
     _ node: DataNode, keys: [Located<String>], overridden: Set<String> = [],
     into values: inout [DataValue]
   ) {

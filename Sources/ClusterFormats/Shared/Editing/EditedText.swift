@@ -180,3 +180,13 @@ extension [TextEdit] {
     return result
   }
 }
+
+extension [[TextEdit]?] {
+  /// All of the edits, or `nil` if a part is missing.
+  package var allJoined: [TextEdit]? { contains(nil) ? nil : flatMap { $0 ?? [] } }
+}
+
+extension FlagSet {
+  /// The flag that appears last in the file.
+  var lastFlag: Flag? { flags.max { $0.entrySpan.end < $1.entrySpan.end } }
+}

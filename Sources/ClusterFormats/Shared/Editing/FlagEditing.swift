@@ -121,9 +121,6 @@ package enum FlagEditing {
 }
 
 extension FlagSet {
-  /// The flag that appears last in the file.
-  var lastFlag: Flag? { flags.max { $0.entrySpan.end < $1.entrySpan.end } }
-
   /// Returns the flag's name in this file: a field name for kOps, a variable name in an environment
   /// list, and otherwise the flag's own name.
   func spelling(of flag: String) -> String {

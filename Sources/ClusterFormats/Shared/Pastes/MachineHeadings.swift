@@ -42,7 +42,7 @@ struct MachineHeadings {
   private static func hostInCommandOutput(_ line: Range<Int>, _ file: SourceFile) -> Located<
     String
   >? {
-    let words = RunningCommand.words(line, file).prefix(8).map(file.located)
+    let words = file.wordRanges(in: line).prefix(8).map(file.located)
     if words.count > 3, words[1].value == "|", words.last?.value == ">>" { return words[0] }
     let host = words.drop { $0.value != "ssh" }.dropFirst().first { !$0.value.hasPrefix("-") }
     return host?.map { String($0.split(separator: "@").last ?? "") } ?? file.host(inPromptOf: line)
@@ -68,18 +68,5 @@ struct MachineHeadings {
     let start = line.lowerBound + text.utf8.distance(from: text.startIndex, to: name.startIndex)
     let span = Span(file.id, start, start + name.utf8.count)
     return (Located(String(name), span), text[..<name.startIndex] + stem)
-  }
-}
-
-extension SourceFile {
-  /// Returns the host in a shell prompt such as `root@m1:~#` or `[root@m1 ~]#`.
-  func host(inPromptOf line: Range<Int>) -> Located<String>? {
-    let rest = bytes[line].prefix(100)
-    let prompt = rest.prefix { !"$#%='\"".utf8.contains($0) }
-    guard prompt.endIndex < rest.endIndex, "$#%".utf8.contains(rest[prompt.endIndex]),
-      let at = prompt.firstIndex(of: UInt8(ascii: "@"))
-    else { return nil }
-    let name = prompt[(at + 1)...].prefix { $0 != UInt8(ascii: ":") && !$0.isBlank }
-    return name.isEmpty ? nil : located(name.startIndex..<name.endIndex)
   }
 }

@@ -148,7 +148,7 @@ enum PasteCleanup {
   private static func readDocument(in input: FormatInput) -> ReadResult? {
     PastedDocument.ranges(in: input.file).firstResult { range in
       let excerpt = input.file.excerpt(range)
-      let block = PastedText.withoutIndentation(excerpt)
+      let block = excerpt.withoutIndentation
       let text = input.with(block ?? excerpt)
       let result = Formats.readWholeFile(text)
       let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty

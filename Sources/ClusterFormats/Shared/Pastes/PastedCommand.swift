@@ -56,7 +56,7 @@ struct PastedCommand {
     var commands: [PastedCommand] = []
     var standing: Located<String>?
     for line in file.lines.prefix(maxLines) where line.count < maxLineLength {
-      let words = RunningCommand.words(line, file).map(file.located)
+      let words = file.wordRanges(in: line).map(file.located)
       let configuration = words.value(of: "--kubeconfig") ?? words.value(of: "KUBECONFIG")
       let context = words.value(of: "--context") ?? configuration?.map(PathName.stem)
       if let other = words.value(of: "use-context") ?? words.value(of: "kubectx") {

@@ -62,7 +62,7 @@ enum PastedEvidence {
       return nil
     }
     return file.lines.prefix(maxLines).filter { $0.count < 2000 }.firstResult { line in
-      let words = RunningCommand.words(line, file).map(file.located)
+      let words = file.wordRanges(in: line).map(file.located)
       let path = (words.value(of: "--cacert") ?? words.value(of: "ETCDCTL_CACERT"))?.value
       return path.flatMap { ManagingTool(certificatePath: String($0.drop { "'\"".contains($0) })) }
     }

@@ -8,10 +8,6 @@ enum PastedText {
   /// The number of bytes within which the first separator must appear.
   private static let maxFirstSeparatorOffset = 1 << 14
   private static let maxLines = 20_000
-  /// The commands that are recognized without a prompt.
-  private static let promptlessCommands: Set<String> = [
-    "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
-  ]
   private static let fileViewerCommands: Set<String> = ["cat", "less", "more", "head", "tail"]
 
   /// Returns each text in a paste, at its original offsets, with the command that printed it.
@@ -84,43 +80,15 @@ enum PastedText {
     guard lines.contains(where: { file.bytes[$0].starts(with: "> ".utf8) }),
       isAll || !FormatInput(file.blanked(Array(lines))).hasSignature
     else { return nil }
-    return text(of: Array(lines), behind: "> ", in: file)
+    return file.removingMargin("> ", from: Array(lines))
   }
 
   /// Returns the new side of a unified diff, or `nil` if the file is not a diff.
   static func newSideOfDiff(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("\n@@ -", in: file.bytes) else { return nil }
     let lines = Array(file.lines.drop { !file.bytes[$0].starts(with: "@@ -".utf8) })
-    return text(
-      of: lines.filter { file.bytes[$0].first.map(" +".utf8.contains) ?? false }, behind: "+ ",
-      in: file)
-  }
-
-  /// Removes the common indentation, or returns `nil` if any line is not indented.
-  static func withoutIndentation(_ file: SourceFile) -> SourceFile? {
-    let lines = file.lines.filter { !file.bytes[$0].allSatisfy(isBlank) }
-    return lines.allSatisfy { " \t".utf8.contains(file.bytes[$0.lowerBound]) }
-      ? text(of: Array(lines), behind: " \t", in: file) : nil
-  }
-
-  /// Removes the lines' common prefix. To preserve byte offsets, each line break moves to the end
-  /// of the next line's prefix.
-  private static func text(
-    of lines: [Range<Int>], behind marks: String, in file: SourceFile
-  ) -> SourceFile {
-    func width(_ line: Range<Int>) -> Int {
-      file.bytes[line].prefix(while: marks.utf8.contains).count
-    }
-    let margin = lines.filter { width($0) < $0.count }.map(width).min() ?? 0
-    var bytes = [UInt8](repeating: 0x20, count: file.bytes.count)
-    for line in lines {
-      let start = min(line.lowerBound + margin, line.upperBound)
-      if start > 0 { bytes[start - 1] = 0x0A }
-      let text = max(start, line.lowerBound + width(line))..<line.upperBound
-      bytes.replaceSubrange(text, with: file.bytes[text])
-    }
-    if let last = lines.last, last.upperBound < bytes.count { bytes[last.upperBound] = 0x0A }
-    return SourceFile(id: file.id, path: file.path, bytes: bytes)
+    let kept = lines.filter { file.bytes[$0].first.map(" +".utf8.contains) ?? false }
+    return file.removingMargin("+ ", from: kept)
   }
 
   /// Blanks out a leading title (`hosts.ini:`, `Our cluster:`, `--> cluster.yml`) and a trailing
@@ -196,7 +164,7 @@ enum PastedText {
   }
 
   private static let firstLetters = Set(
-    (promptlessCommands + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
+    (ShellPrompt.promptlessCommands + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
 
   /// A separator line between texts. `continues` is set if it continues on the next line, and `file`
   /// is the file that its command prints.
@@ -206,7 +174,6 @@ enum PastedText {
     var command: String?
     /// The separator's length, if a text starts on the same line.
     var length: Int?
-
   }
 
   private static func parseSeparator(_ line: String, continues: Bool, isFirst: Bool) -> Separator? {
@@ -221,7 +188,7 @@ enum PastedText {
       return Separator(length: isInfo && !text.hasSubstring("  ") ? nil : length)
     }
     if isHeading(text) { return Separator() }
-    if let command = command(in: text) {
+    if let command = ShellPrompt.command(in: text) {
       let words = command.split(separator: " ").map(String.init)
       let isReading = words.contains { fileViewerCommands.contains($0) }
       return Separator(
@@ -233,42 +200,6 @@ enum PastedText {
     let isBetween = text.hasSuffix(":") && line.first?.isWhitespace == false
     if isFirst || isBetween, isTitle(text) { return Separator() }
     return nil
-  }
-
-  /// Returns whether a byte can mark a prompt, which is a quick test before `command(in:)`.
-  static func mayBeInPrompt(_ byte: UInt8) -> Bool { byte >= 0x80 || "$#%\\".utf8.contains(byte) }
-
-  /// Returns the command on a line, with or without a prompt. A bare prompt returns an empty string.
-  static func command(in text: Substring) -> Substring? {
-    for mark in ["$", "%", "❯", "➜", "λ", "+", "++"] where text.hasPrefix(mark) {
-      let rest = text.dropFirst(mark.count)
-      if rest.isEmpty || rest.hasPrefix(" ") { return rest.trimmed }
-    }
-    if let end = text.utf8.firstIndex(where: "$#%>".utf8.contains), end > text.startIndex {
-      let head = text[..<end]
-      let rest = text[text.index(after: end)...]
-      let isOfWindows = head.dropFirst().hasPrefix(":\\")
-      let isPrompt =
-        head.hasSubstring("@") || head.hasPrefix("PS ") || head.hasPrefix("bash-")
-        || head.hasPrefix("sh-")
-        || head.trimmed.hasSuffix("~") || head == "/ " || isOfWindows
-        // Match the macOS prompt in `mini:lb jo$ cat nginx.conf`, with or without a command.
-        || text[end] == "$" && head.last?.isWhitespace == false && !head.hasSubstring("^")
-          && head.split(separator: " ").count == 2
-          && (rest.trimmed.isEmpty
-            || promptlessCommands.contains(String(rest.split(separator: " ").first ?? "")))
-      if isPrompt, !head.hasSubstring(": "), !head.hasSubstring("="),
-        rest.isEmpty || rest.hasPrefix(" ") || isOfWindows
-      {
-        return rest.trimmed
-      }
-    }
-    let words = text.split(separator: " ").drop { $0 == "sudo" || $0.hasPrefix("ETCDCTL_") }
-    guard words.count > 1, let program = words.first, promptlessCommands.contains(String(program))
-    else {
-      return nil
-    }
-    return text
   }
 
   /// Whether the line is a per-file or per-host header, or wiki markup for a code block:

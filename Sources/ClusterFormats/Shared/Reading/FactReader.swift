@@ -180,6 +180,6 @@ final class FactReader {
       addMissingFact(name, "\(name) is an unresolved placeholder", node.span)
       return
     }
-    report("\(name) must be \(expected), not \(ShapeCheck.describe(node))", node.span)
+    report("\(name) must be \(expected), not \(node.summary)", node.span)
   }
 }

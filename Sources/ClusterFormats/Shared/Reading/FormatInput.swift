@@ -42,7 +42,7 @@ package final class FormatInput {
   /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
   package var isNamed = false
   /// Set if the file is read as a list of servers.
-  var serverListUse: Description.Use?
+  var serverListUse: ServerListUse?
   /// The node label or inventory variable that the user has declared for each failure-domain type.
   package var domainKeys: [String: String] = [:]
 

@@ -87,7 +87,7 @@ extension Formats {
     cutShort(&result, input)
     result.readTypedAddresses(of: input.file)
     result.problems += FlagListLimit.problems(in: result.parts)
-    result.problems += addresses(in: result, of: input.file.id)
+    result.problems += result.invalidAddresses(in: input.file.id)
     let misspelt = KindSpelling.problems(in: input)
     result.problems += misspelt.filter { !result.problems.contains($0) }
     if result.isRecognized, result.problems.isEmpty, input.outline.contains(where: \.isCut) {
@@ -97,34 +97,6 @@ extension Formats {
     }
     result.isRecognized = result.isRecognized || !misspelt.isEmpty
     return result
-  }
-
-  /// Reports invalid node and load balancer addresses such as 10.0.0.300. kubeadm and keepalived
-  /// files have their own checks.
-  static func addresses(in result: ReadResult, of file: FileID) -> [InputProblem] {
-    var others: [Located<String>] = []
-    func add(_ text: Located<String>?) {
-      guard let text, text.span.file == file, IPAddress.parse(text.value) == nil else { return }
-      others.append(text)
-    }
-    let parts = result.parts.indices.filter { !result.parts[$0].format.has(.checksAddresses) }
-    for part in parts {
-      let nodes = result.parts[part].nodes
-      for index in nodes.indices {
-        add(nodes[index].address)
-        for address in nodes[index].otherAddresses { add(address) }
-      }
-    }
-    for part in parts {
-      let balancers = result.parts[part].balancers
-      for index in balancers.indices {
-        add(balancers[index].vip)
-        add(balancers[index].address)
-      }
-    }
-    if others.isEmpty { return [] }
-    return others.uniqued(by: \.span)
-      .compactMap { InputProblem(noAddress: $0.value.prefix { $0 != ":" }, $0.span) }
   }
 
   /// Marks the fragments of a truncated document, and those linked to others, as incomplete.

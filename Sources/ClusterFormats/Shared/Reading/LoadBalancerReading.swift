@@ -10,7 +10,7 @@ extension FormatInput {
 extension ReadResult {
   /// Truncates a file's load balancers to the limit, and reports the first one beyond it.
   mutating func limited<Balancer>(_ all: [Balancer], place: (Balancer) -> Span) -> [Balancer] {
-    let most = ClusterSchema.maxListCount
+    let most = MachineLimit.most
     if all.count > most {
       problems.report("more than \(most) load balancers; the rest were skipped", place(all[most]))
     }

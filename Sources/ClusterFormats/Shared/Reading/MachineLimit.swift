@@ -4,7 +4,7 @@ package import Syntax
 /// Rejects inputs with more control-plane machines than haplan evaluates.
 package enum MachineLimit {
   /// The maximum number of control-plane nodes, and of etcd members, in a cluster.
-  package static let most = ClusterSchema.maxListCount
+  package static let most = Shape.maxItems
 
   /// Returns the problem of an input that exceeds the limit.
   package static func problem(at span: Span?) -> InputProblem {

@@ -78,13 +78,13 @@ extension DescriptionEditing {
   }
 
   private func isRole(_ word: Located<String>, of step: Step) -> Bool {
-    isRole(MachineItem.roles(in: word.value) ?? [], of: step)
+    isRole(RoleWords.roles(in: word.value) ?? [], of: step)
   }
 
   /// Returns the roles that a value lists. A phrase such as `control plane` is one role.
   private func roleWords(in value: DataNode) -> [Located<String>] {
     guard value.kind == .scalar else { return value.oneOrMore }
-    let isPhrase = !value.text.hasSubstring(",") && MachineItem.roles(in: value.text)?.count == 1
+    let isPhrase = !value.text.hasSubstring(",") && RoleWords.roles(in: value.text)?.count == 1
     return isPhrase ? value.oneOrMore : value.listedWords
   }
 
@@ -192,7 +192,7 @@ extension DescriptionEditing {
     guard let key = model.key?.text, value.kind != .mapping else { return nil }
     // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
     let terms = KeyTerms(String(key.split(separator: "/").last ?? ""))
-    let level = terms?.level ?? Description.Machine.types(of: key).first?.name
+    let level = terms?.level ?? MachineRow.types(of: key).first?.name
     let domain = step.machine.domains.first {
       value.span.contains($0.span) || $0.level == level && $0.names == value.oneOrMore.map(\.value)
     }

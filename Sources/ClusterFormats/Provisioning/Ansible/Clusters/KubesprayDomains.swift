@@ -4,18 +4,18 @@ internal import Syntax
 /// Reads the failure domains and the status of hosts from their variables and groups.
 extension KubesprayReader {
   /// Returns the variables and groups of a host that may give a failure domain or a status.
-  func cells(of host: Located<String>) -> [ServerRows.Cell] {
-    let own = variables.names(of: host.value).compactMap { name -> ServerRows.Cell? in
-      guard Description.Machine.mayRead(name) || MachineState(word: name) != nil,
+  func cells(of host: Located<String>) -> [MachineRow.Cell] {
+    let own = variables.names(of: host.value).compactMap { name -> MachineRow.Cell? in
+      guard MachineRow.mayRead(name) || MachineState(word: name) != nil,
         !facts.input.domainKeys.values.contains(name), let value = known(name, of: host.value)
       else { return nil }
       return (value.map { _ in name }, value)
     }
-    return (own + ServerRows.cells(ofGroups: variables.groups(of: host.value))).uniqued(
+    return (own + variables.groups(of: host.value).cells).uniqued(
       by: \.key.value)
   }
 
-  func row(of host: Located<String>, cells: [ServerRows.Cell]) -> Description.Machine {
+  func row(of host: Located<String>, cells: [MachineRow.Cell]) -> MachineRow {
     .init(name: host, address: addresses(of: host).first, cells: cells, at: host.span)
   }
 
@@ -25,7 +25,7 @@ extension KubesprayReader {
     let all = hosts.map(cells)
     let settings = (all.first ?? []).filter { key, value in
       all.allSatisfy { $0.contains { $0.value.span == value.span } }
-        && !Description.Machine.types(of: key.value).contains {
+        && !MachineRow.types(of: key.value).contains {
           $0.has(.crossing) || $0.rank ?? 0 >= DomainType("rack").rank ?? 0
         }
     }

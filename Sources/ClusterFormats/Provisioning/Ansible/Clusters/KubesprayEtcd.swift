@@ -71,11 +71,11 @@ extension KubesprayReader {
       return type.value == "kubeadm" ? type.span : nil
     }
     guard let old = fact("etcd_kubeadm_enabled") else { return nil }
-    return InventoryVariable.bool(old.value) == true ? old.span : nil
+    return LooseBoolean.parse(old.value) == true ? old.span : nil
   }
 
   private mutating func addMembers(_ hosts: [Located<String>]) {
-    for (index, host) in hosts.prefix(ClusterSchema.maxListCount).enumerated() {
+    for (index, host) in hosts.prefix(MachineLimit.most).enumerated() {
       part.members.append(member(host, index, suffix: ""))
       if !controlPlaneNames.contains(host.value) { part.etcdHosts.append(node(host)) }
     }
@@ -93,12 +93,12 @@ extension KubesprayReader {
   /// Adds the separate etcd cluster for events if `etcd_events_cluster_enabled` is set.
   private mutating func addEventsCluster(_ hosts: [Located<String>], _ place: Span) {
     guard groups.tool == .kubespray, let enabled = fact("etcd_events_cluster_enabled"),
-      InventoryVariable.bool(enabled.value) == true
+      LooseBoolean.parse(enabled.value) == true
     else { return }
     var events = OverrideFact(name: "events", span: enabled.span)
     events.resources = [Located("/events", enabled.span)]
     events.topology = part.topology
-    events.members = hosts.prefix(ClusterSchema.maxListCount).enumerated().map {
+    events.members = hosts.prefix(MachineLimit.most).enumerated().map {
       member($1, $0, suffix: "-events")
     }
     events.memberList = .complete(place)

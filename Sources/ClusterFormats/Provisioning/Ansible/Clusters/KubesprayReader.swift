@@ -27,7 +27,7 @@ struct KubesprayReader {
   /// The names of the hosts in `controlPlane`.
   private(set) var controlPlaneNames: Set<String> = []
   /// The failure domains and the status of the control-plane and etcd hosts, by name.
-  var rows: [String: Description.Machine] = [:]
+  var rows: [String: MachineRow] = [:]
 
   init(
     _ inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput
@@ -178,7 +178,7 @@ struct KubesprayReader {
       facts.addMissingFact(fact, "no hosts are listed in \(group)", span)
       return nil
     }
-    let most = ClusterSchema.maxListCount
+    let most = MachineLimit.most
     if all.count > most, Set(all.map(\.value)).count > most {
       facts.report("\(group) has more than \(most) hosts", span)
       return nil
@@ -195,7 +195,7 @@ struct KubesprayReader {
       part.stated.countSource = .name(
         variable.map { .inventoryVariable($0) } ?? .inventoryGroups(names), at: place)
     }
-    let hosts = controlPlane.prefix(ClusterSchema.maxListCount)
+    let hosts = controlPlane.prefix(MachineLimit.most)
     part.nodes = hosts.map(node)
     for host in hosts {
       for name in Self.addressVariables {

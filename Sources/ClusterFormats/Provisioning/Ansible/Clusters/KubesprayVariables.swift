@@ -50,7 +50,7 @@ extension KubesprayReader {
 
   /// Returns a cluster-wide Boolean variable, or `standard` if it is unset or unknown.
   mutating func flag(_ name: String, default standard: Bool) -> Bool {
-    fact(name).flatMap { InventoryVariable.bool($0.value) } ?? standard
+    fact(name).flatMap { LooseBoolean.parse($0.value) } ?? standard
   }
 }
 

@@ -44,7 +44,7 @@ struct INIInventoryReader {
     guard let first = lines.firstIndex(where: begins), let last = lines.lastIndex(where: begins)
     else { return lines[...] }
     let areHosts = lines[..<first].allSatisfy { line in
-      let words = RunningCommand.words(line, file)
+      let words = file.wordRanges(in: line)
       return words.count == 1 || file.bytes[words[1]].contains(UInt8(ascii: "="))
     }
     func word(_ line: Range<Int>) -> Substring {

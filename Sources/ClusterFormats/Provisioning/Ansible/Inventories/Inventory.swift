@@ -259,14 +259,4 @@ struct InventoryVariable {
   static func isExpression(_ text: String) -> Bool {
     text.hasSubstring("{{") || text.hasSubstring("{%")
   }
-
-  /// Parses a Boolean as Ansible's `bool` filter does (module_utils/parsing/convert_bool.py), or
-  /// returns `nil` for any other text.
-  static func bool(_ text: String) -> Bool? {
-    switch text.inLowercase {
-    case "true", "yes", "on", "1", "y", "t", "1.0": true
-    case "false", "no", "off", "0", "n", "f", "0.0": false
-    default: nil
-    }
-  }
 }

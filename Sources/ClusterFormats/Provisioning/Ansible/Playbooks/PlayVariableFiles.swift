@@ -7,7 +7,7 @@ package struct PlayVariableFiles: Sendable {
 
   package init(_ inputs: [SourceFile]) {
     for file in inputs
-    where PlaybookFiles.isYAML(file.name)
+    where PathName.isYAML(file.name)
       && (file.bytes.contains("vars_files:") || file.bytes.contains("include_vars:"))
     {
       let directories = PathName.ancestorDirectories(from: PathName.directory(of: file.path) ?? ".")

@@ -54,7 +54,7 @@ final class PlaybookFiles {
       input.companionNames(inDirectory: home).directories.map { Self.path(home, $0) }
     }
     return (homes + own + nested).flatMap { directory in
-      input.companionNames(inDirectory: directory).files.filter(Self.isYAML).flatMap { name in
+      input.companionNames(inDirectory: directory).files.filter(PathName.isYAML).flatMap { name in
         let path = Self.path(directory, name)
         let isPlaybook = input.peek(path)?.bytes.contains("hosts:") == true
         return ((isPlaybook ? root(path) : nil)?.children ?? []).map { ($0, directory) }
@@ -79,10 +79,6 @@ final class PlaybookFiles {
       || roots.values.compactMap { $0?.tree.file }.contains { Self.mayDefine(name, in: $0) }
     definedNames[name] = result
     return result
-  }
-
-  static func isYAML(_ name: String) -> Bool {
-    name.hasSuffix(".yml") || name.hasSuffix(".yaml")
   }
 
   /// Joins two paths, and resolves the leading `./` and `../` of the second.
@@ -136,7 +132,7 @@ final class PlaybookFiles {
 
   /// Returns a file of a role, whose extension may be omitted.
   func root(_ kind: String, named name: String = "main", ofRole directory: String) -> DataNode? {
-    let names = Self.isYAML(name) ? [name] : ["\(name).yml", "\(name).yaml"]
+    let names = PathName.isYAML(name) ? [name] : ["\(name).yml", "\(name).yaml"]
     return names.firstResult { root("\(directory)/\(kind)/\($0)") }
   }
 

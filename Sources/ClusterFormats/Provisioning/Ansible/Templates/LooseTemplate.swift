@@ -23,7 +23,7 @@ package struct LooseTemplate {
 
   /// Returns the file itself if `isTemplate`, and otherwise the text of its `copy` and `blockinfile` tasks.
   package static func all(in file: SourceFile, isTemplate: Bool) -> [LooseTemplate] {
-    let isYAML = PlaybookFiles.isYAML(file.name)
+    let isYAML = PathName.isYAML(file.name)
     let hasTasks = isYAML && (file.bytes.contains("blockinfile:") || file.bytes.contains("copy:"))
     guard hasTasks || isTemplate && !isYAML, let name = configName(of: file.bytes) else {
       return []

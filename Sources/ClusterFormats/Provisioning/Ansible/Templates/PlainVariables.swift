@@ -3,8 +3,6 @@ internal import Syntax
 
 /// Evaluates Jinja expressions with a host's variables. A result is what Ansible computes, or `nil`.
 struct PlainVariables {
-  /// The text that replaces an unknown expression. Every format treats it as a placeholder.
-  static let unknown = "__unknown__"
   /// The host name that stands for any host, whose own name is unknown.
   static let anyHost = ""
   /// The most operations for one expression, which ends cycles and exponential growth.

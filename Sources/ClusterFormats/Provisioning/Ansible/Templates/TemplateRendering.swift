@@ -71,7 +71,7 @@ struct TemplateRendering {
         }
       }
       if end > position {
-        origin.text.append(PlainVariables.unknown.utf8, from: source.span(of: position..<end))
+        origin.text.append(PlaceholderWords.unknown.utf8, from: source.span(of: position..<end))
       } else {
         origin.text.append(source.bytes[position], source.places[position])
       }
@@ -98,7 +98,7 @@ struct TemplateRendering {
 
   private mutating func addUnknown(at range: Range<Int>, isLine: Bool) {
     let start = origin.text.count
-    origin.text.append(PlainVariables.unknown.utf8, from: template.source.span(of: range))
+    origin.text.append(PlaceholderWords.unknown.utf8, from: template.source.span(of: range))
     markUncertain(from: start)
     if isLine { unknownLines.append(start..<origin.text.count) }
   }

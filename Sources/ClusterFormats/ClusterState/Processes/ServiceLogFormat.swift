@@ -72,7 +72,7 @@ package enum ServiceLogFormat: Format {
       case componentStartMarker:
         guard let end = end(of: componentStartMarker, in: line, file) else { continue }
         let start = end - "kube-".utf8.count
-        let words = RunningCommand.words(start..<line.upperBound, file).map { range in
+        let words = file.wordRanges(in: start..<line.upperBound).map { range in
           let isLast = file.bytes[range.upperBound - 1] == UInt8(ascii: "\"")
           return Word(file, range.lowerBound..<(range.upperBound - (isLast ? 1 : 0)))
         }
@@ -123,7 +123,7 @@ package enum ServiceLogFormat: Format {
 
   /// Returns the host name that journald prints before `etcd[812]:`.
   private static func host(of line: Range<Int>, _ file: SourceFile) -> Located<String>? {
-    let words = RunningCommand.words(line, file).prefix(6)
+    let words = file.wordRanges(in: line).prefix(6)
     let tag = words.firstIndex { file.bytes[$0].reversed().starts(with: ":]".utf8) }
     return tag.flatMap { $0 > 0 ? file.located(words[$0 - 1]) : nil }
   }

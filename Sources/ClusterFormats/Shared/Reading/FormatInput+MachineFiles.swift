@@ -2,13 +2,6 @@ internal import Syntax
 
 /// Locates the files that accompany a unit or a manifest on its machine.
 extension FormatInput {
-  /// The `NAME.service.d/*.conf` files in systemd's search path, sorted by name. If two have the
-  /// same name, the first takes precedence.
-  var dropIns: [SourceFile] {
-    UnitPath(file.path).places.flatMap { companionsInDirectory("\($0).d", ".conf") }
-      .uniqued(by: \.name).sorted { ByteSearch.isOrdered($0.name, $1.name) }
-  }
-
   /// Finds the local copy of a file given by its path on the machine. Tries the full path under
   /// each ancestor directory (`root/etc/kubernetes/x` for `root/etc/systemd/system/x.service`), and
   /// then the file name in nearby directories.
@@ -46,4 +39,9 @@ extension FormatInput {
     "etcd", "kubernetes", "systemd", "manifests", "etc", "env", "environment", "conf", "config",
     "default", "sysconfig", "pki", "ssl", "certs", "cfg",
   ]
+}
+
+extension PathName {
+  /// Returns whether a file name ends in `.yaml` or `.yml`.
+  static func isYAML(_ name: String) -> Bool { name.hasSuffix(".yml") || name.hasSuffix(".yaml") }
 }

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Helpers that the readers of installer configs share.
+/// Facts that many readers record in the same way.
 extension ClusterFragment {
   /// Records stacked etcd, with each API server using its local member.
   mutating func setStacked(at place: Span) {
@@ -15,7 +15,7 @@ extension ClusterFragment {
   mutating func setNodes(
     _ count: Located<Int>, _ field: String, named base: String, from first: Int, _ facts: FactReader
   ) -> Bool {
-    let most = ClusterSchema.maxListCount
+    let most = MachineLimit.most
     guard (0...most).contains(count.value) else {
       facts.report("\(field) must be an integer from 0 to \(most)", count.span)
       return false
@@ -91,6 +91,10 @@ extension LoadBalancerFact {
 }
 
 extension FailureDomain {
+  init(_ level: String, _ name: Located<String>) {
+    self.init(level: level, names: [name.value], span: name.span)
+  }
+
   /// Returns the zone with the given name.
   static func zone(_ name: Located<String>) -> FailureDomain {
     FailureDomain(level: "zone", names: [name.value], span: name.span)
@@ -119,4 +123,25 @@ extension Located<String> {
   func withPort(_ port: String) -> Located<String> {
     map { $0.hasSubstring(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
   }
+}
+
+extension MemberFact {
+  /// Creates a member. `node` is the machine that it runs on.
+  init(
+    id: String? = nil, name: Located<String>? = nil, node: Located<String>? = nil,
+    peers: [Located<String>?] = [], clients: [Located<String>?] = [], isLearner: Bool = false,
+    isStarted: Bool = true, at span: Span
+  ) {
+    self.init(span: span)
+    (self.id, self.name, self.node) = (id, name, node)
+    (peerURLs, clientURLs) = (peers.compactMap(\.self), clients.compactMap(\.self))
+    (self.isLearner, self.isStarted) = (isLearner, isStarted)
+  }
+}
+
+extension Component {
+  /// The keys under which specs, kubeadm and other installers configure the Kubernetes components.
+  static let sectionKeys: [(String, Component)] = [
+    ("apiServer", .apiServer), ("controllerManager", .controllerManager), ("scheduler", .scheduler),
+  ]
 }

@@ -12,7 +12,7 @@ struct HostList {
   let field: String
   private(set) var entries: [HostEntry] = []
   /// The listed machines with their status, including those that are left out of `entries`.
-  var rows: [Description.Machine] = []
+  var rows: [MachineRow] = []
   private var controlPlaneCount = 0
   /// The first host beyond the limit.
   private var firstHostOverLimit: Span?
@@ -103,74 +103,5 @@ struct HostList {
     fact.domains = entry.domains
     fact.hasPlaceholderName = entry.name == nil && entry.addresses.isEmpty
     return fact
-  }
-}
-
-/// One host in an installer's list.
-struct HostEntry {
-  /// The name that the document gives it.
-  var name: Located<String>?
-  /// The host's non-loopback addresses, in order of preference.
-  var addresses: [Located<String>] = []
-  /// The addresses that must be unique to this host. Excludes any that hosts share by using
-  /// different ports.
-  var exclusiveAddresses: [Located<String>] = []
-  /// The display name for a host that has no name of its own.
-  var label: Located<String>?
-  var isControlPlane = false
-  var isEtcd = false
-  var isWorker = false
-  var domains: [FailureDomain] = []
-  /// The span of the entry.
-  var place: Span
-
-  init(place: Span) { self.place = place }
-
-  /// Adds an address, unless it is loopback, unspecified or already listed.
-  mutating func add(address: Located<String>?, isOwn: Bool = true) {
-    guard let address, Self.isSpecific(address.value) else { return }
-    guard !addresses.contains(where: { $0.value == address.value }) else { return }
-    addresses.append(address)
-    if isOwn { exclusiveAddresses.append(address) }
-  }
-
-  /// Returns whether a host identifies one machine, that is, it is neither loopback nor
-  /// unspecified.
-  static func isSpecific(_ host: String) -> Bool {
-    guard let address = IPAddress.parse(host) else { return host.inLowercase != "localhost" }
-    return !address.isLoopback && !address.isUnspecified
-  }
-
-  /// Returns the zone and region in node labels: a mapping, or `key=value` strings in a list or
-  /// separated by commas.
-  static func domains(_ labels: DataNode?) -> [FailureDomain] {
-    guard let labels else { return [] }
-    guard labels.kind == .mapping else {
-      return domains(
-        labels.kind == .sequence ? labels.texts : [Located(labels.text, labels.valueSpan)])
-    }
-    let own = labels.entries.filter { $0.key.text.hasPrefix(FailureDomain.labelPrefix) }.compactMap
-    { key, value in
-      value.located?.map { "\(key.text)=\($0)" }
-    }
-    return domains(own)
-      + NodeRecord.levels.compactMap { level, keys in
-        guard let value = keys.compactMap({ labels.located($0) }).first,
-          !Placeholder.isUnknown(value.value)
-        else { return nil }
-        return FailureDomain(level: level, names: [value.value], span: value.span)
-      }
-  }
-
-  /// Returns the zone and region in labels of the form that `--node-labels` takes.
-  static func domains(_ labels: [Located<String>]) -> [FailureDomain] {
-    guard let first = labels.first else { return [] }
-    var record = NodeRecord(name: first)
-    for text in labels {
-      for label in text.value.split(separator: ",") where !Placeholder.isUnknown(String(label)) {
-        record.read(label: text.map { _ in String(label) })
-      }
-    }
-    return record.domains
   }
 }

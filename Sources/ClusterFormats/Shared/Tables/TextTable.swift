@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// A kubectl-style table: an uppercase header followed by one row per object. Pasted tables may
@@ -41,8 +42,8 @@ struct TextTable {
           tables.append(TextTable(headings: headings.map(\.text), isCut: sorted != nil))
         }
       } else if columns != nil, line.count < 1000,
-        file.bytes[line].contains(where: PastedText.mayBeInPrompt),
-        PastedText.command(in: file.text(line)[...]) != nil
+        file.bytes[line].contains(where: ShellPrompt.mayContain),
+        ShellPrompt.command(in: file.text(line)[...]) != nil
       {
         columns = nil
       } else if let columns, !words.isEmpty {
@@ -232,5 +233,20 @@ struct TextTable {
       found.append(last)
     }
     return found.count == headings.count ? found : nil
+  }
+}
+
+extension TextTable {
+  /// Returns whether headings are those of kubectl or a similar tool, rather than a person's capitals.
+  static func isPrinted(_ headings: [String], in input: FormatInput) -> Bool {
+    guard headings.contains("NAME"), !headings.joined().contains(where: \.isLowercase) else {
+      return false
+    }
+    let isOwn = headings.contains { heading in
+      ServerColumn(heading: heading) == .address && heading != "INTERNAL-IP"
+        || DomainType.stated(by: heading).contains { !$0.has(.labeled) }
+    }
+    return headings.contains(where: ["AGE", "VERSION", "READY", "TAINTS"].contains)
+      || !isOwn && !input.isSpreadsheet
   }
 }

@@ -27,6 +27,15 @@ extension DataNode {
   /// The node's value as a list, whether it is written as one scalar or several.
   var oneOrMore: [Located<String>] { located.map { [$0] } ?? texts }
 
+  /// The node as a message names it: `a list`, or the start of a scalar's text.
+  var summary: String {
+    switch kind {
+    case .mapping: "a mapping"
+    case .sequence: "a list"
+    case .scalar: isNull ? "empty" : "`\(text.prefix(60))`"
+    }
+  }
+
   /// The non-empty scalars of a list.
   var texts: [Located<String>] { children.compactMap(\.located) }
 }

@@ -3,6 +3,8 @@ internal import Syntax
 /// Rewrites placeholders as single words of the same length, for formats that split at spaces and
 /// braces. This covers `{{ ip }}`, `<internal ip>`, `{NAME}` and, in .cfg and .conf files, `#NAME#`.
 enum PlaceholderWords {
+  /// The text that replaces an unknown expression. Every format treats it as a placeholder.
+  static let unknown = "__unknown__"
   private static let maxPlaceholderLength = 100
 
   /// Returns the rewritten file, or `nil` if it has no such placeholder or has template control flow.

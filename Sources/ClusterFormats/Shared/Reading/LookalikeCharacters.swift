@@ -32,33 +32,6 @@ enum LookalikeCharacters {
     return SourceFile(id: file.id, path: file.path, bytes: bytes)
   }
 
-  /// Reports the lookalike if one caused a problem or prevented the file from being recognized.
-  static func explain(_ result: ReadResult, of input: FormatInput) -> ReadResult {
-    let file = input.file
-    guard !ByteSearch.isASCII(file.bytes) else { return result }
-    var result = result
-    if result.isRecognized {
-      let lines = LineMap(file.bytes)
-      result.problems = result.problems.map { problem in
-        guard let span = problem.span else { return problem }
-        let line = lines.position(of: Int(span.start)).line
-        let range =
-          lines.range(ofLine: max(1, line - 1)).lowerBound..<lines.range(ofLine: line).upperBound
-        return self.problem(in: file, range) ?? spaceAfterColonProblem(in: file, range.lowerBound)
-          ?? problem
-      }
-    } else if mayHideDocument(input),
-      let problem = problem(in: file, file.byteOrderMarkLength..<file.bytes.count),
-      let meant = meant(by: file),
-      !Formats.isCertain(input) && Formats.isCertain(input.with(meant))
-        || indentation(in: file) != nil && Formats.read(input.with(meant)).isRecognized
-    {
-      result.isRecognized = true
-      result.problems = [problem]
-    }
-    return result
-  }
-
   /// Reports a Unicode space before or after a key, which YAML and Ansible treat as part of the key.
   static func indentation(in file: SourceFile) -> InputProblem? {
     guard !ByteSearch.isASCII(file.bytes) else { return nil }
@@ -79,18 +52,9 @@ enum LookalikeCharacters {
     }
   }
 
-  /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`
-  /// rule that out.
-  private static func mayHideDocument(_ input: FormatInput) -> Bool {
-    !input.outline.contains {
-      !$0.kind.isEmpty && !$0.apiVersion.isEmpty
-        && ($0.kind + $0.apiVersion).utf8.allSatisfy { $0 < 0x80 }
-    }
-  }
-
   /// Reports an earlier non-breaking space after a colon. YAML treats both as part of the key and
   /// fails only on a later line.
-  private static func spaceAfterColonProblem(in file: SourceFile, _ end: Int) -> InputProblem? {
+  static func spaceAfterColonProblem(in file: SourceFile, _ end: Int) -> InputProblem? {
     let bytes = file.bytes
     guard ByteSearch.contains(":\u{A0}", in: bytes) else { return nil }
     let colon = bytes.indices.prefix(end).last { place in

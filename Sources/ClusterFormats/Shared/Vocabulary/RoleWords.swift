@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// The words that people use for the roles of machines, in keys, group names, tables and scripts.
@@ -62,7 +63,7 @@ enum RoleWords {
       let words = KeyTerms.words(of: String(part)).map(\.inLowercase)
       guard !namesOtherProduct(words.joined()) else { return [] }
       let phrase = ["主节点": "master", "节点": "node"][String(part.trimmed)] ?? String(part.trimmed)
-      if let roles = MachineItem.roles(in: phrase) ?? MachineItem.roles(in: words.joined()) {
+      if let roles = RoleWords.roles(in: phrase) ?? RoleWords.roles(in: words.joined()) {
         return roles
       }
       guard skipsOtherWords, Section(key: phrase) != .foreign, !phrase.hasSubstring("{") else {
@@ -72,7 +73,7 @@ enum RoleWords {
         "master", "controlplane", "cp", "apiserver", "etcd", "worker", "haproxy", "loadbalancer",
       ]
       .filter { $0.count > 4 ? words.joined().hasSubstring($0) : words.contains($0) }
-      .flatMap { MachineItem.roles(in: $0) ?? [] }
+      .flatMap { RoleWords.roles(in: $0) ?? [] }
     }
   }
 
@@ -91,5 +92,43 @@ enum RoleWords {
 
   private static func singular(_ word: String) -> String {
     word.hasSuffix("s") ? String(word.dropLast()) : word
+  }
+}
+
+extension RoleWords {
+  /// Roles of machines outside the control plane.
+  private static let otherRoles: Set = [
+    "node", "infra", "bastion", "storage", "ingress", "gpu", "monitoring", "registry",
+  ]
+
+  /// Returns the roles in a text such as `master, etcd`, or `nil` unless every word is one.
+  static func roles(in text: String) -> [Term.Subject]? {
+    let name = text.inLowercase
+    // k3s and RKE2 call a control-plane node a server.
+    if name == "server" { return [.controlPlane] }
+    if otherRoles.contains(name) { return [.worker] }
+    if let terms = KeyTerms(phrase: name) {
+      if !terms.subjects.isEmpty, !name.hasPrefix("server") { return terms.subjects }
+      if terms.has(.witness) || terms.has(.learner) || name == "voter" {
+        return [.component(.etcd)]
+      }
+    }
+    let words = name.split { $0 == "," || $0 == " " }
+    let all = words.count > 1 ? words.map { roles(in: String($0)) } : [nil]
+    return all.contains(nil) ? nil : all.flatMap { $0 ?? [] }
+  }
+
+  /// Returns the role that a word misspells. A word with a number is a host name.
+  static func nearestRole(to word: String) -> String? {
+    let known = [
+      "master", "control-plane", "controlplane", "controller", "server", "etcd", "loadbalancer",
+      "load-balancer", "haproxy", "witness", "arbiter", "learner", "worker",
+    ]
+    guard roles(in: word) == nil, !word.contains(where: \.isNumber) else { return nil }
+    return Spelling.nearest(to: word, among: known, most: word.count > 8 ? 2 : 1)
+  }
+
+  static func roles(inName name: String) -> [Term.Subject] {
+    KeyTerms.words(of: String(name.prefix { $0 != "." })).flatMap { KeyTerms($0)?.subjects ?? [] }
   }
 }

@@ -4,13 +4,13 @@ internal import Syntax
 /// Limits the number of items in a list-valued flag.
 enum FlagListLimit {
   /// The reason that an oversized value is unknown.
-  private static let reason = "the list exceeds the limit of \(ClusterSchema.maxListCount) items"
+  private static let reason = "the list exceeds the limit of \(Shape.maxItems) items"
 
   /// Returns an unknown value if the text has too many items, or else `nil`.
   static func value(for text: String) -> Flag.Value? {
-    guard text.utf8.count > ClusterSchema.maxListCount else { return nil }
+    guard text.utf8.count > Shape.maxItems else { return nil }
     let commas = text.utf8.count { $0 == UInt8(ascii: ",") }
-    return commas < ClusterSchema.maxListCount ? nil : .unknown(reason)
+    return commas < Shape.maxItems ? nil : .unknown(reason)
   }
 
   /// Returns a problem for each flag that exceeds the limit.
@@ -18,7 +18,7 @@ enum FlagListLimit {
     let sets = parts.flatMap(\.flagSets).filter { !$0.isBuiltIn }
     return sets.flatMap { $0.flags.filter { $0.value == .unknown(reason) } }.map {
       InputProblem(
-        "--\($0.name) has more than \(ClusterSchema.maxListCount) items and was skipped",
+        "--\($0.name) has more than \(Shape.maxItems) items and was skipped",
         $0.valueSpan)
     }
   }

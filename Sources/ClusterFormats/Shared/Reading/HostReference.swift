@@ -59,3 +59,13 @@ extension [MemberFact] {
     }
   }
 }
+
+extension String {
+  /// The port of an address or a URL, unless it is only a default.
+  var writtenPort: Int? {
+    guard let port = EndpointURL.parse(self)?.port, !EndpointURL.isBareHost(self) else {
+      return nil
+    }
+    return hasSuffix(":\(port)") || hasSubstring(":\(port)/") ? port : nil
+  }
+}

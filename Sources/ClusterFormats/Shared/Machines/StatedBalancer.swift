@@ -1,0 +1,75 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The statements about one load balancer, or about all of them. If there are several of a kind,
+/// the choice among them does not depend on their order.
+struct StatedBalancer {
+  var kinds: [Located<LoadBalancer.Kind>] = []
+  var addresses: [Located<String>] = []
+  var vips: [Located<String>] = []
+  /// The address that is called a host, and so may be the only machine.
+  var calledHost: Located<String>?
+  /// The value of a `name` key, unless it is an address.
+  var name: Located<String>?
+  /// The ports that are written as part of an address or a VIP, by host.
+  var ports: [String: Int] = [:]
+  var backends: Located<[Located<String>]>?
+  var port: Located<Int>?
+  /// The value that says that the VIP is announced by BGP.
+  var bgp: Span?
+
+  var isEmpty: Bool { kinds.isEmpty && addresses.isEmpty && vips.isEmpty && backends == nil }
+
+  /// The kind that decides how it fails. keepalived usually moves the VIP of a proxy, and a proxy
+  /// in a cloud is still a machine.
+  var kind: Located<LoadBalancer.Kind>? {
+    ([.haproxy, .nginx, .envoy, .kubeVIP] + LoadBalancer.Kind.allCases).firstResult { kind in
+      kinds.first { $0.value == kind }
+    }
+  }
+
+  var address: Located<String>? { addresses.min { $0.value < $1.value } }
+
+  var vip: Located<String>? {
+    vips.min { $0.value < $1.value } ?? (kind?.value == .kubeVIP ? address : nil)
+  }
+
+  var usesKeepalived: Bool { kinds.contains { $0.value == .keepalived } }
+
+  /// The address of the one machine that the statements are about: a proxy's `host`, or an address
+  /// with a name. It is `nil` if the address may be one that several machines share.
+  var host: Located<String>? {
+    guard let own = calledHost ?? address, own.value != vip?.value else { return nil }
+    let isProxy = [.haproxy, .nginx, .envoy].contains(kind?.value)
+    if isProxy, calledHost != nil { return own }
+    guard let name, isProxy || [.other, nil].contains(kind?.value), vip != nil || !usesKeepalived
+    else { return nil }
+    let isOwn = IPAddress.parse(own.value) != nil || HostName.areEquivalent(name.value, own.value)
+    return isOwn ? own : nil
+  }
+
+  /// Records an address or a VIP, and returns its host.
+  @discardableResult
+  mutating func add(_ text: Located<String>, parsed url: EndpointURL, isVIP: Bool) -> Located<
+    String
+  > {
+    let host = Located(url.host, text.span)
+    if isVIP { vips.append(host) } else { addresses.append(host) }
+    if let port = text.value.writtenPort { ports[url.host] = port }
+    return host
+  }
+
+  /// Returns these statements, with those of `outer` for each fact that they lack.
+  func completed(by outer: StatedBalancer) -> StatedBalancer {
+    StatedBalancer(
+      kinds: kinds.isEmpty ? outer.kinds : kinds,
+      addresses: addresses.isEmpty ? outer.addresses : addresses,
+      vips: vips.isEmpty ? outer.vips : vips, calledHost: calledHost ?? outer.calledHost,
+      name: name ?? outer.name, ports: ports.merging(outer.ports) { own, _ in own },
+      backends: backends ?? outer.backends, port: port ?? outer.port, bgp: bgp ?? outer.bgp)
+  }
+
+  var spans: [Span] {
+    kinds.map(\.span) + (addresses + vips + (backends?.value ?? [])).map(\.span)
+  }
+}
