@@ -33,9 +33,7 @@ final class FileCache: @unchecked Sendable {
   /// The paths of the files from each SSH host, by the host.
   private let hostFiles: [InputList.Source: [String]]
   private let sources: InputList.Sources
-  /// The Terraform modules of the inputs. They span files, so they are read first and only once.
-  fileprivate private(set) var terraform: TerraformWorkspace?
-  fileprivate let playVariables: PlayVariableFiles
+  fileprivate private(set) var provisioning: ProvisioningContext?
 
   init(
     _ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false,
@@ -50,10 +48,9 @@ final class FileCache: @unchecked Sendable {
     files = inputs
     isRead = Array(repeating: false, count: inputs.count)
     self.texts = texts
-    playVariables = PlayVariableFiles(inputs)
     pthread_mutex_init(lock, nil)
     pthread_cond_init(turnCondition, nil)
-    terraform = TerraformWorkspace(
+    provisioning = ProvisioningContext(
       inputs: inputs, companions: CompanionFiles(cache: self, input: 0))
   }
 
@@ -167,8 +164,7 @@ private final class CompanionFiles: Companions {
     self.input = input
   }
 
-  var terraform: TerraformWorkspace? { cache.terraform }
-  var playVariables: PlayVariableFiles? { cache.playVariables }
+  var runContext: AnyObject? { cache.provisioning }
 
   func file(_ path: String) -> SourceFile? {
     hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)

@@ -9,6 +9,7 @@ package enum DescribeFormat: Format {
     .any(
       "Roles:", .all("Containers:", .components), .all("kubernetes", .any("Endpoints:", "Subsets:"))
     ))
+  package static let traits: [ReaderTrait] = [.longOutput]
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.looksLikeJSON || input.looksLikeScript ? .none : .possible

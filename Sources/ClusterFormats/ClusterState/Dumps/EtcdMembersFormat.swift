@@ -12,6 +12,7 @@ package enum EtcdMembersFormat: Format {
     .all(.key("Endpoint", "endpoint"), .key("Status", "status", "health")), talosHeadings,
     .all("ALARM", "MEMBER"), "[{\"Endpoint\"", EtcdV2MembersText.signature,
     EtcdMembersText.signature)
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     if input.looksLikeJSON, input.outline.contains(where: hasDistinctiveContent) {

@@ -23,6 +23,7 @@ package enum NodeTableFormat: Format {
     .all("kubernetes ", ":6443"))
   private static let talosMembers = Signature.words(["\(talosMembersResourceType)"])
   package static let signature: Signature = .any(headings, rows, talosMembers)
+  package static let traits: [ReaderTrait] = [.longOutput]
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isObject = input.outline.contains { $0.has("node") && $0.has("metadata") }

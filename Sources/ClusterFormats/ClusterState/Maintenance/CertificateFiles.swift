@@ -69,7 +69,7 @@ struct CertificateFiles {
 
   private mutating func readKubeconfig(of set: FlagSet) {
     guard let flag = set.flag("kubeconfig"), let path = flag.text, let file = find(path),
-      let root = FormatInput(file).documents.documents.first?.root
+      let root = FormatInput(parsing: file).documents.documents.first?.root
     else { return }
     let current = root["current-context"]?.text
     let context = root["contexts"]?.children.first { $0["name"]?.text == current }?["context"]

@@ -7,6 +7,7 @@ package enum InspectFormat: Format {
   private static let container: Signature = .all(
     .components, .any("\"Args\"", "\"runtimeSpec\"", "\"ociVersion\""))
   package static let signature: Signature = .any(container, "[\"etcd\",", "[\"kube-")
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.looksLikeJSON && input.matches(container) || isCommand(input) ? .possible : .none

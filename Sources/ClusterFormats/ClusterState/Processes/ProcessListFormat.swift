@@ -5,6 +5,7 @@ internal import Syntax
 /// ps`, which show no flags.
 package enum ProcessListFormat: Format {
   package static let signature: Signature = .all(.servers, .commands)
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,

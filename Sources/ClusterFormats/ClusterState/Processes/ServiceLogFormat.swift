@@ -24,6 +24,7 @@ package enum ServiceLogFormat: Format {
     "initial cluster = ", "\"added-peer-id\"", "remote-peer-id\"")
   private static let flags: Signature = .any("--etcd-servers=", "--initial-cluster=")
   package static let signature: Signature = .any(messages, flags)
+  package static let traits: [ReaderTrait] = [.neverEmbedded, .longOutput]
 
   package static func detect(_ input: FormatInput) -> Detection {
     (input.matches(messages) || containsOnlyFlags(input)) && !input.isPage && !input.looksLikeScript

@@ -11,6 +11,7 @@ package enum CloudInitFormat: Format {
 
   package static let signature: Signature = .any(
     "#cloud-config", .all(.key("variant"), .key("systemd", "storage")), playbook)
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     // Other formats extract the configs that are embedded in documentation, scripts and Terraform.

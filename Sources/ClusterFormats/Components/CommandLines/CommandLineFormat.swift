@@ -11,6 +11,7 @@ package enum CommandLineFormat: Format {
     .all(
       .any(EmbeddedFiles.signature, .key("kind")),
       .test { !hasDataExtension($0) && $0.looksLikeScript }))
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     if input.mayBe(CloudInitFormat.self) { return .none }

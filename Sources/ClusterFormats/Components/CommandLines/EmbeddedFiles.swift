@@ -8,9 +8,13 @@ struct EmbeddedFiles {
   static let maxBytes = 1 << 24
 
   private let file: SourceFile
+  private let formats: any FormatCatalog.Type
   private var remainingBytes = EmbeddedFiles.maxBytes
 
-  init(of file: SourceFile) { self.file = file }
+  init(of file: SourceFile, formats: any FormatCatalog.Type) {
+    self.file = file
+    self.formats = formats
+  }
 
   /// Returns a written file as a source file that ends at its last span, or `nil` if over budget.
   mutating func file(of item: WrittenFile) -> SourceFile? {
@@ -75,11 +79,10 @@ struct EmbeddedFiles {
     guard Self.signature.appears(in: item.text?.bytes ?? []), let file = file(of: item) else {
       return result
     }
-    let input = FormatInput(file)
-    for format in Formats.detected(in: input)
-    where !Self.excludedFormats.contains(where: { $0 == format })
-      // In documentation, these formats are only examples. They count if a script writes them.
-      && (item.path != nil || !Self.files.contains { $0 == format })
+    let input = FormatInput(file, formats: formats)
+    for format in formats.detected(in: input)
+    where !format.traits.contains(.neverEmbedded)
+      && (item.path != nil || !format.traits.contains(.embeddedOnlyAsFile))
     {
       result.merge(format.read(input))
     }
@@ -92,13 +95,4 @@ struct EmbeddedFiles {
     "datastore-endpoint", "backend ", "listen ", "upstream", "vrrp_instance", "cluster_init",
     "controlplane", "controlPlane:", "kube_control_plane", "kube-master", "[etcd", "[master",
     "[server", "ETCD_INITIAL_CLUSTER")
-
-  /// The line-based formats that are read separately or are never embedded in a script.
-  private static let excludedFormats: [any Format.Type] = [
-    SystemdUnitFormat.self, CommandLineFormat.self, CloudInitFormat.self, ProcessListFormat.self,
-    ServiceLogFormat.self, InspectFormat.self, ArgumentFileFormat.self, EtcdMembersFormat.self,
-  ]
-  private static let files: [any Format.Type] = [
-    EnvironmentFileFormat.self, AnsibleInventoryFormat.self,
-  ]
 }

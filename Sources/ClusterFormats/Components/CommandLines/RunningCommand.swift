@@ -114,7 +114,7 @@ enum RunningCommand {
 
   /// Returns the node fragment for a command that is already split into words.
   static func part(of words: [Word], in file: SourceFile) -> ClusterFragment? {
-    let input = FormatInput(file)
+    let input = FormatInput(parsing: file)
     if let server = K3sCommand(words) { return server.part(in: input, isTitle: true) }
     guard let first = words.first, !["grep", "vi", "vim", "less", "tail"].contains(first.program),
       let found = ComponentCommand.find(in: words), found.arguments.contains(where: \.isFlag)

@@ -22,7 +22,7 @@ final class ScriptFiles: Companions {
   init(_ written: [WrittenFile], in script: SourceFile, beside: FormatInput) {
     self.script = script
     self.beside = beside
-    embedded = EmbeddedFiles(of: script)
+    embedded = EmbeddedFiles(of: script, formats: beside.formats)
     var places: [FileKey: Int] = [:]
     for file in written {
       guard let path = file.path else { continue }

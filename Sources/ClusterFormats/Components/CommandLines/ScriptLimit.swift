@@ -40,10 +40,7 @@ package enum ScriptLimit {
   }
 
   private static func isCommandOutput(_ input: FormatInput) -> Bool {
-    let formats: [any Format.Type] = [
-      NodeTableFormat.self, DescribeFormat.self, ServiceLogFormat.self,
-    ]
-    return input.hasObjects || formats.contains(where: input.mayBe)
+    input.hasObjects || input.formats.detects(input, as: .longOutput)
   }
 
   /// Counts words, and stops just past the limit. Operators, variables and escapes also start a word.

@@ -44,7 +44,7 @@ struct ScriptReader {
     self.input = input
     self.machine = machine
     mentionsVariables = ByteSearch.contains("ETCD_", in: input.file.bytes)
-    documents = EmbeddedFiles(of: input.file)
+    documents = EmbeddedFiles(of: input.file, formats: input.formats)
   }
 
   private var file: SourceFile { input.file }
@@ -60,7 +60,7 @@ struct ScriptReader {
     }
     if let start = unitStart(text), !text.bytes[..<start].contains(UInt8(ascii: "<")) {
       let files = ScriptFiles(otherFiles, in: file, beside: input)
-      var units = UnitReader(FormatInput(file, companions: files))
+      var units = UnitReader(FormatInput(file, formats: input.formats, companions: files))
       parts += units.read(text.slice(start..<text.count))
       return
     }
@@ -142,7 +142,7 @@ struct ScriptReader {
     let commands = RemoteCommand.all(in: script)
     let texts = written + WrittenFile.all(by: commands)
     let files = ScriptFiles(otherFiles + texts, in: file, beside: self.input)
-    let input = FormatInput(file, companions: files)
+    let input = FormatInput(file, formats: self.input.formats, companions: files)
     if ByteSearch.contains("kubeadm", in: text.bytes) {
       for item in commands where !item.isWrapper {
         guard let command = KubeadmCommand.find(in: item.command.words, of: file) else { continue }
@@ -167,7 +167,7 @@ struct ScriptReader {
         !texts.contains(where: { $0.text != nil && PathName.stem($0.path ?? "") == server.unit }),
         hosts.insert(files.host).inserted
       else { continue }
-      add(server.part(in: input, script: files), of: item)
+      add(server.part(in: input, mayJoin: files.mayJoin), of: item)
     }
     readWrittenFiles(texts, by: text, files: files, input: input)
   }
@@ -194,7 +194,8 @@ struct ScriptReader {
         let own = command.assignments.map { ($0.name, $0.value.text) }
         add(
           server.part(
-            in: input, environment: variables.merging(own) { $1 }, script: files), of: item)
+            in: input, environment: variables.merging(own) { $1 }, mayJoin: files.mayJoin), of: item
+        )
       } else if !item.isWrapper, let controller = K0sCommand(command.words) {
         add(controller.part(in: input), of: item)
       } else if !item.isNested, let part = part(of: command, input, isShown: isPage) {

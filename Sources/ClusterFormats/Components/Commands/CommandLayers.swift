@@ -46,7 +46,7 @@ struct CommandLayers {
   /// flag itself cannot be combined with that setting.
   private mutating func addAnonymousAccess() {
     guard let file = own.flag("authentication-config")?.text.flatMap(facts.input.environmentFile),
-      let setting = FormatInput(file).documents.documents.firstResult({
+      let setting = FormatInput(parsing: file).documents.documents.firstResult({
         $0.root["anonymous"]?["enabled"]
       }), setting.bool() == false
     else { return }
@@ -110,7 +110,8 @@ struct CommandLayers {
     if let file = facts.input.environmentFile(path),
       let root = ComponentConfigFormat.document(in: file)
     {
-      let reader = ComponentConfigReader(facts: FactReader(FormatInput(file), isRunnable: true))
+      let reader = ComponentConfigReader(
+        facts: FactReader(FormatInput(parsing: file), isRunnable: true))
       isPrimaryComponent = ComponentConfigReader.isPrimaryComponent(root)
       sets.insert(reader.read(root), at: 0)
       facts.copyMarks(reader.facts)

@@ -15,7 +15,7 @@ enum ConfigurationVersions {
     for set in part.flagSets where [.apiServer, .controllerManager].contains(set.component) {
       for name in files {
         guard let file = set.flag(name)?.text.flatMap(input.environmentFile) else { continue }
-        let own = FactReader(FormatInput(file), isRunnable: true)
+        let own = FactReader(FormatInput(parsing: file), isRunnable: true)
         let takesOldKMS = set.flag("feature-gates")?.text?.hasSubstring("KMSv1=true") ?? false
         for document in own.input.documents.documents {
           mark(document.root, own)

@@ -9,7 +9,7 @@ enum EncryptionConfig {
     guard let flag = set.flag("encryption-provider-config"),
       let file = flag.text.flatMap(input.environmentFile)
     else { return nil }
-    let documents = FormatInput(file).documents
+    let documents = FormatInput(parsing: file).documents
     guard documents.problems.isEmpty,
       let root = documents.documents.lazy.map(\.root).first(where: {
         $0["kind"]?.text == "EncryptionConfiguration"

@@ -5,7 +5,7 @@ internal import Syntax
 enum Kubeconfig {
   /// Returns the server address as the equivalent `--master` flag, or `nil` if the file has none.
   static func layer(of file: SourceFile, for set: FlagSet, _ facts: FactReader) -> FlagSet? {
-    guard let root = FormatInput(file).documents.documents.first?.root,
+    guard let root = FormatInput(parsing: file).documents.documents.first?.root,
       let server = server(in: root)
     else { return nil }
     let flag = Flag("master", facts.flagValue(server), at: server.span)
@@ -32,7 +32,7 @@ enum Kubeconfig {
 
   /// Returns the kubeconfig path in a scheduler's config file.
   static func path(in configuration: SourceFile) -> String? {
-    FormatInput(configuration).documents.documents.firstResult {
+    FormatInput(parsing: configuration).documents.documents.firstResult {
       $0.root["clientConnection"]?["kubeconfig"]?.text
     }
   }

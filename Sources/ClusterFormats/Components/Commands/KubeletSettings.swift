@@ -15,7 +15,7 @@ extension ClusterFragment {
       return
     }
     for file in Self.kubeletFiles.compactMap(input.environmentFile) {
-      let facts = FactReader(FormatInput(file), isRunnable: true)
+      let facts = FactReader(FormatInput(parsing: file), isRunnable: true)
       let text = MappedText(file)
       for line in text.bytes.split(separator: 0x0A) where line.first != UInt8(ascii: "#") {
         for word in line.split(whereSeparator: { $0.isWhitespace || "\"'=".utf8.contains($0) })

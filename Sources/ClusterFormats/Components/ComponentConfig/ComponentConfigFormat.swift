@@ -39,7 +39,7 @@ package enum ComponentConfigFormat: Format {
 
   /// Returns the scheduler config in a file, or `nil` if there is no valid one.
   static func document(in file: SourceFile) -> DataNode? {
-    let documents = FormatInput(file).documents
+    let documents = FormatInput(parsing: file).documents
     guard documents.problems.isEmpty else { return nil }
     return documents.documents.lazy.map(\.root).first {
       $0["kind"]?.text == ComponentConfigReader.scheduler

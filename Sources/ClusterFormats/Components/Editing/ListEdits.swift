@@ -86,7 +86,7 @@ struct ListEdits {
   private func pair(
     _ name: String, _ value: String, after last: Range<Int>, isFlow: Bool, lineBreak: String
   ) -> String {
-    let name = set.spelling(of: name)
+    let name = set.style == .variableList ? EtcdEnvironment.variable(of: name) : name
     let isFlowItem = isFlow || text.bytes[safe: last.lowerBound] == UInt8(ascii: "{")
     let written = ScalarText.write(
       value, mustBeText: true, isFlow: isFlowItem, quote: text.quote(besides: set.flags, for: value)

@@ -11,7 +11,6 @@ struct MappingEdits {
     guard let last = set.lastFlag else { return nil }
     let range = last.entrySpan.range
     let isFlow = isFlow
-    let name = set.spelling(of: name)
     let quote = text.quote(besides: set.flags, for: value)
     let written = ScalarText.write(value, mustBeText: mustBeText, isFlow: isFlow, quote: quote)
     let entry = text.isJSON ? "\"\(name)\": \(written)" : "\(name): \(written)"

@@ -6,6 +6,7 @@ internal import Syntax
 package enum ArgumentFileFormat: Format {
   package static let signature: Signature = .any(
     .all(.components, .commands), .test { Component(rawValue: $0.file.name) != nil })
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     guard Component(rawValue: input.file.name) != nil, !input.looksLikeScript else { return .none }

@@ -5,6 +5,7 @@ internal import Syntax
 /// includes the unit that uses the file, the unit's reader reads it instead.
 package enum EnvironmentFileFormat: Format {
   package static let signature: Signature = .any("ETCD_", "KUBE_")
+  package static let traits: [ReaderTrait] = [.embeddedOnlyAsFile]
 
   package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.outline.hasObjects, !["yaml", "yml"].contains(input.ending),

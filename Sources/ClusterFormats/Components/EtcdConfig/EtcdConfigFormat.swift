@@ -21,7 +21,7 @@ package enum EtcdConfigFormat: Format {
 
   /// Returns the flags that a config file sets, or `nil` if the file is invalid.
   static func layers(of file: SourceFile, facts: FactReader) -> [FlagSet]? {
-    let own = FactReader(FormatInput(file), isRunnable: true)
+    let own = FactReader(FormatInput(parsing: file), isRunnable: true)
     let documents = own.input.documents
     guard documents.problems.isEmpty, let root = documents.documents.first?.root,
       root.kind == .mapping

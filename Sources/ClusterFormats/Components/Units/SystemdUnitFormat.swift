@@ -5,6 +5,7 @@ internal import Syntax
 package enum SystemdUnitFormat: Format {
   package static let signature: Signature = .all(
     .any("xecStart", "xecstart", "[Container]"), .servers)
+  package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {
     !input.hasObjects && !input.isPage && !input.looksLikeScript && hasSection(input.file)

@@ -15,6 +15,7 @@ package enum DescriptionFormat: Format {
           !input.hasObjects
             || input.outline.contains { DocumentOwner.mayDescribeCluster(kind: $0.kind) }
         })))
+  package static let traits: [ReaderTrait] = [.readsSpecs]
 
   private static let stacked: Signature = .any("tacked", "TACKED")
 
@@ -25,9 +26,8 @@ package enum DescriptionFormat: Format {
       ? .none : .possible
   }
 
-  package static func read(_ input: FormatInput) -> ReadResult {
-    ClaimResolver(input, formats: ReadResult()).result
-  }
+  /// A description competes with the other formats for its file, so the catalog has to decide.
+  package static func read(_ input: FormatInput) -> ReadResult { input.formats.read(input) }
 
   /// Returns whether a key or a role is about the control plane or etcd. It is much faster than reading
   /// the document, and unlike the signature, it sees no comments.

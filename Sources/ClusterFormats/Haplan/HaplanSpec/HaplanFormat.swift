@@ -4,6 +4,7 @@ package import Syntax
 /// haplan's own `Cluster` documents.
 package enum HaplanFormat: Format {
   package static let signature: Signature = "haplan.dev/"
+  package static let traits: [ReaderTrait] = [.readsSpecs]
 
   package static func detect(_ input: FormatInput) -> Detection {
     hasSpec(input) ? .certain : .none
@@ -69,7 +70,7 @@ package enum HaplanFormat: Format {
     _ node: DataNode, problems: inout [InputProblem]
   ) -> [LoadBalancerFact] {
     var reader = ClusterSpecReader(
-      document: node, facts: FactReader(FormatInput(node.tree.file), isRunnable: false),
+      document: node, facts: FactReader(FormatInput(parsing: node.tree.file), isRunnable: false),
       part: ClusterFragment(format: .haplan, anchor: node.span, isWhole: false))
     reader.readBalancers(node)
     problems += reader.facts.problems

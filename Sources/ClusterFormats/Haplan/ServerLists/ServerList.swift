@@ -31,11 +31,13 @@ package struct ServerList {
     return subjects.isEmpty ? nil : subjects.compactMap { MachineEdit.List($0) }
   }
 
-  /// Returns `nil` if the file is another tool's config, or describes one or more clusters.
-  package init?(_ file: SourceFile, companions: (any Companions)? = nil) {
-    let input = FormatInput(file, companions: companions)
+  /// Returns `nil` if the file describes one or more clusters, or if `isOtherConfig` says that another
+  /// format owns it.
+  init?(_ input: FormatInput, isOtherConfig: (FormatInput) -> Bool) {
     input.isNamed = true
-    guard var description = Self.description(in: input) else { return nil }
+    guard var description = Self.description(in: input, isOtherConfig: isOtherConfig) else {
+      return nil
+    }
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
     problems = description.problems + Self.problems(inRows: description.rows)
@@ -98,7 +100,9 @@ package struct ServerList {
   }
 
   /// Reads the file as a description with rows.
-  private static func description(in input: FormatInput) -> Description? {
+  private static func description(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
+    -> Description?
+  {
     func read(_ rows: [DataTree.Row], list: DataNode? = nil, problems: [InputProblem] = [])
       -> Description?
     {
@@ -114,7 +118,8 @@ package struct ServerList {
     if input.isPage { return input.looksLikeScript ? nil : readTable() }
     if input.isSpreadsheet { return readTable() }
     if input.ending == "tfvars" {
-      return Formats.read(input).parts.isEmpty ? read(ServerRows.of(HCLFile(input.file).body)) : nil
+      return input.formats.read(input).parts.isEmpty
+        ? read(ServerRows.of(HCLFile(input.file).body)) : nil
     }
     guard
       !HaplanFormat.hasSpec(input) || input.outline.contains(where: { !$0.has("spec") })
@@ -129,7 +134,9 @@ package struct ServerList {
         && root?.entries.allSatisfy({ $0.value["hosts"] != nil }) == true
     {
       guard
-        Formats.read(input).parts.allSatisfy({ $0.format == .ansibleInventory && $0.nodes.isEmpty })
+        input.formats.read(input).parts.allSatisfy({
+          $0.format == .ansibleInventory && $0.nodes.isEmpty
+        })
       else { return nil }
       let (inventory, problems) =
         root.map { YAMLInventoryReader.read($0) }.map { ($0.inventory, $0.problems) }
@@ -138,7 +145,7 @@ package struct ServerList {
     }
     guard let root, DocumentOwner(of: root) != .playbook else { return nil }
     if let list = root.bareList {
-      let isOther = Formats.read(input).parts.contains {
+      let isOther = input.formats.read(input).parts.contains {
         $0.stated.isDescription && $0.anchor != list.span || $0.isLive
       }
       return isOther ? nil : read([], list: list)
@@ -156,7 +163,7 @@ package struct ServerList {
       description.distribution == nil || description.workers == nil && !description.statesEtcd
     else { return nil }
     input.serverListUse = nil
-    return DescriptionFormat.isOtherConfig(input) ? nil : description
+    return isOtherConfig(input) ? nil : description
   }
 
   /// Returns the named machines that have a role, each once, and their roles.

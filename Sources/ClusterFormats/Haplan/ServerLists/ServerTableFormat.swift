@@ -14,7 +14,7 @@ package enum ServerTableFormat: Format {
 
   /// Returns whether a file that a scan would skip as data is a spreadsheet of control-plane machines.
   package static func isSpreadsheet(_ file: SourceFile) -> Bool {
-    !tables(in: FormatInput(file)).isEmpty
+    !tables(in: FormatInput(parsing: file)).isEmpty
   }
 
   private static func tables(in input: FormatInput) -> [ServerTable] {

@@ -26,7 +26,7 @@ struct ClusterAPIReader {
         cluster.spec?["infrastructureRef"].map { objects.object(namedBy: $0, in: cluster) != nil }
           ?? true
       }
-    facts = FactReader(FormatInput(input.file), isRunnable: false)
+    facts = FactReader(FormatInput(parsing: input.file), isRunnable: false)
     self.objects = objects
     let clusterObjects = objects.clusters + objects.controlPlanes
     let overlay = clusterObjects.isEmpty ? nil : Overlay.containing(input)

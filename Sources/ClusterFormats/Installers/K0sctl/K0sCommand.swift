@@ -27,7 +27,7 @@ struct K0sCommand {
     let path = arguments.value(of: "--config") ?? arguments.value(of: "-c")
     let own = input.environmentFile(path?.value ?? "/etc/k0s/k0s.yaml")
     let single = arguments.first { $0.value.prefix { $0 != "=" } == "--single" }
-    let facts = FactReader(own.map { FormatInput($0) } ?? input, isRunnable: true)
+    let facts = FactReader(own.map { FormatInput(parsing: $0) } ?? input, isRunnable: true)
     let root = own.flatMap { YAMLParser.parse($0).documents.first?.root }
     var part = K0sctlReader.controller(
       root?["spec"], at: program.span, single: single?.span, facts)

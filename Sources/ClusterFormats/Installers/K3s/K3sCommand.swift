@@ -154,10 +154,12 @@ struct K3sCommand {
   var unit: String { PathName.stem(program.text.string) }
 
   /// Returns the server's node fragment, including its config file if that is in the input.
-  /// `script` holds the files that the script writes. `isTitle` is true for a process title, from
+  /// `mayJoin` returns whether a file that the script writes may name a server to join.
+  /// `isTitle` is true for a process title, from
   /// which k3s removes its flags (k3s pkg/cli/server/server.go).
   func part(
-    in input: FormatInput, environment: [String: MappedText] = [:], script: ScriptFiles? = nil,
+    in input: FormatInput, environment: [String: MappedText] = [:],
+    mayJoin: (_ program: String) -> Bool = { _ in false },
     isTitle: Bool = false
   ) -> ClusterFragment? {
     var settings = Settings(serverFlagByWrapperFlag: serverFlagByWrapperFlag)
@@ -173,7 +175,7 @@ struct K3sCommand {
     var reader = K3sReader(
       file: input.file, layers: K3sLayers(layers: layers), server: isAgent ? nil : program.span,
       isRKE2: isRKE2,
-      mayJoin: script?.mayJoin(tool) == true || settings.mayHaveMoreFlags
+      mayJoin: mayJoin(tool) || settings.mayHaveMoreFlags
         || isTitle && arguments.isEmpty
         || environment["INSTALL_K3S_SKIP_START"] != nil
         || environment["INSTALL_K3S_SKIP_ENABLE"] != nil)

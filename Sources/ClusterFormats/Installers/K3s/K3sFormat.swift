@@ -107,7 +107,7 @@ struct K3sReader {
     self.layers = layers
     keys = layers.keys
     for file in [file] + layers.layers.map(\.file) where readers[file.id] == nil {
-      readers[file.id] = FactReader(FormatInput(file), isRunnable: true)
+      readers[file.id] = FactReader(FormatInput(parsing: file), isRunnable: true)
     }
   }
 

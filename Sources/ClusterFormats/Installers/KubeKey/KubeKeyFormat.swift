@@ -44,7 +44,7 @@ struct KubeKeyConfig {
       found = [".yaml", ".yml"].flatMap {
         input.companionsInDirectory(PathName.directory(of: input.file.path) ?? "", $0)
       }
-      .filter { $0.id != input.file.id }.flatMap { documents(FormatInput($0)) }
+      .filter { $0.id != input.file.id }.flatMap { documents(FormatInput(parsing: $0)) }
     }
     guard found.count == 1, let spec = found[0].0["spec"] else { return nil }
     self.spec = spec

@@ -34,7 +34,7 @@ struct TalosPatches {
         "flags", "\(path) patches the machine configs; add that file to the input", item.valueSpan,
         file: path)
     }
-    let own = FactReader(FormatInput(file), isRunnable: false)
+    let own = FactReader(FormatInput(parsing: file), isRunnable: false)
     read(own.input.documents, own, isWritable: true, into: &part)
     facts.copyMarks(own)
     part.includedFiles.append(file.id)

@@ -162,6 +162,6 @@ struct NginxSource {
   /// flat copy of a machine's files may also contain keepalived.conf.
   private static func shouldSkipInclude(_ file: SourceFile, _ pattern: String) -> Bool {
     pattern.split(separator: "/").dropLast().last?.hasPrefix("modules") == true
-      || FormatInput(file).mayBe(KeepalivedFormat.self)
+      || FormatInput(parsing: file).mayBe(KeepalivedFormat.self)
   }
 }

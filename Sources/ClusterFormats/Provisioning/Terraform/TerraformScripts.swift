@@ -12,7 +12,7 @@ enum TerraformScripts {
     guard input.matches(signature) else { return nil }
     let parsed = HCLFile(input.file)
     var parts: [ClusterFragment] = []
-    var files = EmbeddedFiles(of: maskingInterpolations(input.file))
+    var files = EmbeddedFiles(of: maskingInterpolations(input.file), formats: input.formats)
     let directory = PathName.directory(of: input.file.path).map { "\($0)/" } ?? ""
     for resource in parsed.body.blocks where ["resource", "data"].contains(resource.type.value) {
       guard let name = resource.labels.last else { continue }
@@ -36,7 +36,7 @@ enum TerraformScripts {
           let bytes = Array("#!\n".utf8) + plain.bytes.dropFirst(3)
           plain = SourceFile(id: plain.id, path: plain.path, bytes: bytes)
         }
-        let found = Formats.read(input.with(plain))
+        let found = input.formats.read(input.with(plain))
         parts += found.parts.flatMap { machines($0, of: resource.body, called: name) }
       }
     }

@@ -24,7 +24,7 @@ package struct TerraformWorkspace: Sendable {
     let states = Dictionary(
       grouping: inputs.filter { file in
         [".json", ".tfstate"].contains(where: file.name.hasSuffix)
-          && TerraformState.isCandidate(FormatInput(file))
+          && TerraformState.isCandidate(FormatInput(parsing: file))
       }, by: TerraformLoader.directory)
     for file in own { results[file.id] = ReadResult() }
     for module in modules {
@@ -48,7 +48,7 @@ package struct TerraformWorkspace: Sendable {
   ) {
     guard let first = inputs.first else { return }
     let ids = Set(inputs.map(\.id))
-    let facts = FactReader(FormatInput(first), isRunnable: false)
+    let facts = FactReader(FormatInput(parsing: first), isRunnable: false)
     let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
     var found = ReadResult(parts: isRoot ? root.clusters() : [])
     if states.contains(where: { Self.state($0, outranks: found.parts) }) {
@@ -95,7 +95,8 @@ package struct TerraformWorkspace: Sendable {
     guard !parts.isEmpty,
       file.bytes.contains("\"root_module\"") || parts.allSatisfy(\.hasDefaultCount)
     else { return false }
-    return TerraformState.read(FormatInput(file)).parts.count(where: \.isWhole) >= parts.count
+    return TerraformState.read(FormatInput(parsing: file)).parts.count(where: \.isWhole)
+      >= parts.count
   }
 
   /// Returns whether the part of a file that could not be parsed may describe the control plane.

@@ -1,7 +1,7 @@
-internal import Syntax
+package import Syntax
 
 /// The formats that haplan reads, and the choice of those that apply to a file.
-package enum Formats {
+package enum Formats: FormatCatalog {
   /// The kind of file that a format applies to. Files of other kinds skip its detection entirely.
   enum FileCategory {
     /// Documents with a top-level `kind` or `apiVersion`. In the API groups under `checking`, a
@@ -49,21 +49,27 @@ package enum Formats {
   ]
 
   /// The signatures of the formats, and of everything else that reads a file.
-  static let signatures = Signature(
+  package static let signatures = Signature(
     all.map { $0.format.signature } + [
       TerraformScripts.signature, ObjectReader.signature, ClientReader.signature,
       KindSpelling.signature, OutputCleaner.signature,
     ])
 
-  static let scanner = WordScanner(signatures.words)
+  /// The scanner for the words of `signatures`.
+  package static let scanner = WordScanner(signatures.words)
 
   /// Returns the formats that apply to this kind of file and detect it.
-  static func detected(in input: FormatInput) -> [any Format.Type] {
+  package static func detected(in input: FormatInput) -> [any Format.Type] {
     if input.hasOnlySpecs { return [HaplanFormat.self] }
     return all.compactMap { format, category in
       category.includes(input) && input.mayBe(format)
         ? format : nil
     }
+  }
+
+  /// Returns whether a format with this trait detects the file.
+  package static func detects(_ input: FormatInput, as trait: ReaderTrait) -> Bool {
+    all.contains { $0.format.traits.contains(trait) && input.mayBe($0.format) }
   }
 
   /// Whether the file may describe a transient state, as logs and Compose files do.
@@ -87,5 +93,12 @@ extension Formats.FileCategory {
     case .others: !input.hasObjects || input.looksLikeScript
     case .unclaimed: false
     }
+  }
+}
+
+extension FormatInput {
+  /// Creates an input that every format may read. `companions` provides access to nearby files.
+  package convenience init(_ file: SourceFile, companions: (any Companions)? = nil) {
+    self.init(file, formats: Formats.self, companions: companions)
   }
 }

@@ -31,19 +31,4 @@ extension DescriptionFormat {
         "nothing shows that this is a Kubernetes control plane; if it is, add a line such as `\(missing)`",
         start)
   }
-
-  /// Returns whether another format certainly owns a file that lists machines.
-  static func isOtherConfig(_ input: FormatInput) -> Bool {
-    // If no format has any facts, the file need not be read as a description once more.
-    if !input.hasObjects, !ScriptLimit.isExceeded(by: input),
-      Formats.readFixedSchemas(input).parts.isEmpty
-    {
-      return false
-    }
-    let other = Formats.read(input)
-    guard other.parts.contains(where: { !$0.stated.isDescription }) else {
-      return other.parts.isEmpty && input.hasObjects && !input.hasOurHeader
-    }
-    return other.template != nil || ClaimResolver(input, formats: other).isFormatCertain
-  }
 }

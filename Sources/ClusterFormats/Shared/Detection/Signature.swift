@@ -74,19 +74,20 @@ package struct Signature: Sendable, ExpressibleByStringLiteral {
 
   /// Returns whether a text that is not a file of its own matches.
   func appears(in bytes: [UInt8]) -> Bool {
-    FormatInput(SourceFile(id: FileID(0), path: "", bytes: bytes)).matches(self)
+    FormatInput(parsing: SourceFile(id: FileID(0), path: "", bytes: bytes)).matches(self)
   }
 }
 
 extension FormatInput {
-  /// Returns whether the file matches a signature, which must be part of `Formats.signatures`.
+  /// Returns whether the file matches a signature, which must be part of its catalog's `signatures`.
   /// A file with only specs matches none.
   func matches(_ signature: @autoclosure () -> Signature) -> Bool {
     if hasOnlySpecs { return false }
     let signature = signature()
+    let hasCatalog = formats != NoFormats.self
     assert(
-      signature.words.allSatisfy { Self.declaredWords.contains($0.id) }, "undeclared signature")
-    let found = foundWords
+      !hasCatalog || signature.words.allSatisfy(formats.scanner.looksFor), "undeclared signature")
+    let found = hasCatalog ? foundWords : WordScanner(signature.words).scan(file.bytes)
     return signature.nodes.withUnsafeBufferPointer { nodes in
       func holds(at start: Int) -> Bool {
         switch nodes[start] {
@@ -106,11 +107,9 @@ extension FormatInput {
     }
   }
 
-  private static let declaredWords = Set(Formats.signatures.words.map(\.id))
-
   /// Returns how certain it is that the file is in a format.
   func detection(of format: any Format.Type) -> Detection {
-    let isOurs = hasOnlySpecs && (format == HaplanFormat.self || format == DescriptionFormat.self)
+    let isOurs = hasOnlySpecs && format.traits.contains(.readsSpecs)
     return isOurs || matches(format.signature) ? format.detect(self) : .none
   }
 

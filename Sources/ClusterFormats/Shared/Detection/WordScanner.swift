@@ -53,6 +53,7 @@ package struct WordScanner: Sendable {
   /// The number of hashes that share a slot.
   private static let slotWidth = 16
 
+  private var wordIDs: Set<UInt64> = []
   private var letters: [UInt8] = []
   private var entries: [Entry] = []
   /// The number of the first entry in each slot, counted from 1.
@@ -61,9 +62,7 @@ package struct WordScanner: Sendable {
   private var marks = [UInt8](repeating: 0, count: 1 << hashBits)
 
   init(_ words: [Word]) {
-    let known = Found()
-    for word in words where !known.contains(word.id) {
-      known.insert(word.id)
+    for word in words where wordIDs.insert(word.id).inserted {
       let start = letters.count
       letters += word.text.utf8
       var best = (start: start, gram: UInt32(0), score: Int.min)
@@ -95,6 +94,9 @@ package struct WordScanner: Sendable {
   @inline(__always) private static func hash(_ gram: UInt32) -> Int {
     Int((gram &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
   }
+
+  /// Returns whether a scan can find the word.
+  func looksFor(_ word: Word) -> Bool { wordIDs.contains(word.id) }
 
   /// Returns the words in a text.
   func scan(_ text: [UInt8]) -> Found {

@@ -80,7 +80,8 @@ package enum FlagEditing {
     case .argumentList, .assignmentList, .nameValueList, .variableList:
       ListEdits(set: set, text: text).add(name, value)
     case .mapping(let isText):
-      MappingEdits(set: set, text: text).add(name, value, mustBeText: isText)
+      MappingEdits(set: set, text: text).add(
+        set.format == .kops ? KopsFields.field(of: name) : name, value, mustBeText: isText)
     case .configurationFields:
       ComponentConfigReader.field(of: name).flatMap {
         let isText = name != LeaderElection.electFlag
@@ -117,14 +118,5 @@ package enum FlagEditing {
   /// Returns whether the value is free of control characters.
   private static func hasNoControlCharacters(_ value: String) -> Bool {
     value.unicodeScalars.allSatisfy { $0.value >= 0x20 && !(0x7F..<0xA0).contains($0.value) }
-  }
-}
-
-extension FlagSet {
-  /// Returns the flag's name in this file: a field name for kOps, a variable name in an environment
-  /// list, and otherwise the flag's own name.
-  func spelling(of flag: String) -> String {
-    if style == .variableList { return EtcdEnvironment.variable(of: flag) }
-    return format == .kops ? KopsFields.field(of: flag) : flag
   }
 }

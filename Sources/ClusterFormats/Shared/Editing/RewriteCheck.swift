@@ -24,7 +24,7 @@ extension SourceFile {
         count(child.value)
       }
     }
-    for document in FormatInput(self).documents.documents { count(document.root) }
+    for document in FormatInput(parsing: self).documents.documents { count(document.root) }
     return counts
   }
 }

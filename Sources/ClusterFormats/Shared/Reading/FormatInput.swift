@@ -4,6 +4,8 @@ package import Syntax
 /// task that reads the file.
 package final class FormatInput {
   package let file: SourceFile
+  /// The formats that read this file, and any file that it embeds.
+  let formats: any FormatCatalog.Type
 
   /// The YAML or JSON documents of the file.
   package private(set) lazy var documents: ParsedDocuments = {
@@ -24,13 +26,13 @@ package final class FormatInput {
     && !outline.contains { !$0.apiVersion.hasPrefix("haplan.dev/") || !$0.has("spec") }
     && !looksLikeScript
   /// The signatures' words that occur in the file.
-  private(set) lazy var foundWords: WordScanner.Found = Formats.scanner.scan(file.bytes)
+  private(set) lazy var foundWords: WordScanner.Found = formats.scanner.scan(file.bytes)
 
   /// Whether the name of a server or of kubeadm appears outside a sentence.
   private(set) lazy var mayRunProgram: Bool = Signature.hasProgramOutsideProse(self)
 
   /// Whether anything could read the file.
-  package private(set) lazy var hasSignature: Bool = hasOnlySpecs || matches(Formats.signatures)
+  package private(set) lazy var hasSignature: Bool = hasOnlySpecs || matches(formats.signatures)
 
   /// Whether any document has a `kind` or an `apiVersion`.
   private(set) lazy var hasObjects: Bool = outline.hasObjects
@@ -51,19 +53,24 @@ package final class FormatInput {
 
   /// Creates an input. `companions` provides access to nearby files.
   package init(
-    _ file: SourceFile, companions: (any Companions)? = nil, printedBy command: String? = nil
+    _ file: SourceFile, formats: any FormatCatalog.Type, companions: (any Companions)? = nil,
+    printedBy command: String? = nil
   ) {
     self.file = file
+    self.formats = formats
     self.companions = companions
     self.command = command
   }
+
+  /// Creates an input for a text that one reader parses for itself, so that no other format reads it.
+  convenience init(parsing file: SourceFile) { self.init(file, formats: NoFormats.self) }
 
   /// Whether the input is a file of its own rather than text embedded in another file.
   var isFile: Bool { companions != nil }
 
   /// Returns an input with different text and the same companion files.
   func with(_ text: SourceFile, printedBy command: String? = nil) -> FormatInput {
-    let input = FormatInput(text, companions: companions, printedBy: command)
+    let input = FormatInput(text, formats: formats, companions: companions, printedBy: command)
     input.domainKeys = domainKeys
     return input
   }
@@ -80,7 +87,7 @@ package final class FormatInput {
   func companion(_ path: String) -> SourceFile? {
     guard let file = companions?.file(path) else { return nil }
     note(file)
-    return PlaceholderWords.joined(FormatInput(file)) ?? file
+    return PlaceholderWords.joined(FormatInput(parsing: file)) ?? file
   }
 
   /// Returns the nearby file at `path` as it is written, without recording it as a companion.
@@ -100,11 +107,8 @@ package final class FormatInput {
     return files
   }
 
-  /// The Terraform modules of the run, which are read before any single file.
-  var terraform: TerraformWorkspace? { companions?.terraform }
-
-  /// Whether an Ansible play among the inputs loads the file as variables.
-  var isLoadedByPlay: Bool { companions?.playVariables?.contains(file) == true }
+  /// The object that a reader has computed once for the whole run, if any.
+  var runContext: AnyObject? { companions?.runContext }
 
   /// Whether an `apiVersion` mentions haplan, even with a typo elsewhere.
   private(set) lazy var hasOurHeader = outline.contains {
@@ -207,69 +211,7 @@ package final class FormatInput {
   }
 }
 
-/// Provides access to the files near an input.
-package protocol Companions: AnyObject {
-  func file(_ path: String) -> SourceFile?
-  func files(inDirectory directory: String, ending: String) -> [SourceFile]
-  func names(inDirectory directory: String) -> (files: [String], directories: [String])
-  func add(_ rendering: TemplateOrigin, at path: String) -> FileID?
-  var terraform: TerraformWorkspace? { get }
-  var playVariables: PlayVariableFiles? { get }
-}
-
-extension Companions {
-  /// Without a workspace, each Terraform file is read by itself.
-  package var terraform: TerraformWorkspace? { nil }
-
-  /// Knows no plays by default.
-  package var playVariables: PlayVariableFiles? { nil }
-
-  /// Keeps no rendered templates by default.
-  package func add(_ rendering: TemplateOrigin, at path: String) -> FileID? { nil }
-
-  /// Returns no entries by default.
-  package func names(inDirectory directory: String) -> (files: [String], directories: [String]) {
-    ([], [])
-  }
-}
-
 extension [UInt8] {
   /// Whether the bytes contain `word`.
   func contains(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: self) }
-}
-
-/// Parses objects that are concatenated without `---`, as `cat manifests/*.yaml` prints them.
-enum ConcatenatedDocuments {
-  /// Returns the separated documents, or `nil` if no separator is missing.
-  /// - Parameter isPrinted: Whether this is command output, in which that is not a mistake.
-  static func parse(_ file: SourceFile, isPrinted: Bool) -> ParsedDocuments? {
-    var starts = [file.byteOrderMarkLength]
-    var missing: [Span] = []
-    var hasVersion = false
-    var hasKind = false
-    for line in file.lines {
-      let text = file.bytes[line]
-      if text.starts(with: "---".utf8) {
-        (hasVersion, hasKind) = (false, false)
-      } else if text.starts(with: "kind:".utf8) {
-        hasKind = true
-      } else if text.starts(with: "apiVersion:".utf8) {
-        if hasVersion, hasKind {
-          starts.append(line.lowerBound)
-          missing.append(Span(file.id, line.lowerBound, line.lowerBound + "apiVersion".utf8.count))
-          hasKind = false
-        }
-        hasVersion = true
-      }
-    }
-    guard let first = missing.first, missing.count < SyntaxLimits.documents else { return nil }
-    let ends = starts.dropFirst() + [file.bytes.count]
-    let parsed = zip(starts, ends).map { YAMLParser.parse(file, range: $0..<$1) }
-    let problem = InputProblem(
-      "missing `---` separator above this document", first,
-      related: missing.dropFirst().prefix(8).map { .init("also missing above this document", $0) })
-    return ParsedDocuments(
-      documents: parsed.flatMap(\.documents),
-      problems: parsed.flatMap(\.problems) + (isPrinted ? [] : [problem]))
-  }
 }

@@ -15,6 +15,7 @@ package enum AnsibleInventoryFormat: Format {
   package static let signature: Signature = .any(
     .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
     .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), mayBeInventory)
+  package static let traits: [ReaderTrait] = [.embeddedOnlyAsFile]
   private static let mayBeInventory: Signature = .any(
     "ansible_host", .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
 
@@ -164,7 +165,7 @@ package enum AnsibleInventoryFormat: Format {
       guard value.first == UInt8(ascii: "=") else { continue }
       for index in value.indices { bytes[index] = UInt8(ascii: " ") }
     }
-    return FormatInput(SourceFile(id: input.file.id, path: input.file.path, bytes: bytes))
+    return FormatInput(parsing: SourceFile(id: input.file.id, path: input.file.path, bytes: bytes))
       .controlFlow
   }
 

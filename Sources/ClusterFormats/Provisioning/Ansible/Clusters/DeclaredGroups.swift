@@ -27,7 +27,7 @@ extension AnsibleInventoryFormat {
   /// Returns the groups of an inventory with their numbers of hosts, whatever they are called.
   /// Returns no groups if the file is not an inventory.
   package static func groups(in file: SourceFile) -> [(name: String, hostCount: Int)] {
-    let input = FormatInput(file)
+    let input = FormatInput(parsing: file)
     guard !input.looksLikeScript, !input.isPage, let inventory = InventoryDirectory.read(file)
     else { return [] }
     return inventory.groups.map { ($0.name, inventory.hostCount(of: $0.name)) }

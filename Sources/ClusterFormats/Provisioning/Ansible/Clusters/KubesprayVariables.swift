@@ -76,7 +76,7 @@ extension KubesprayReader {
       text.append(self.text(of: variable))
       guard let words = ShellScript(text).commands.first?.words else { continue }
       let file = variables.file(of: variable) ?? facts.file
-      parts.append(K3sCommand(words)?.part(in: FormatInput(file)))
+      parts.append(K3sCommand(words)?.part(in: FormatInput(parsing: file)))
     }
     for variable in Self.configVariables.compactMap(clusterVariable) {
       let file = variables.file(of: variable) ?? facts.file

@@ -11,7 +11,7 @@ package struct InventoryEditing {
 
   /// Returns `nil` if the file is not an inventory.
   package init?(_ file: SourceFile) {
-    let input = FormatInput(file)
+    let input = FormatInput(parsing: file)
     guard input.mayBe(AnsibleInventoryFormat.self) else { return nil }
     text = EditedText(file)
     if AnsibleInventoryFormat.isINI(file) {

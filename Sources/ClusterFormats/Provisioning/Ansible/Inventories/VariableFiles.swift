@@ -148,7 +148,7 @@ final class VariableFiles {
           span: Span(file.id, 0, 14)))
       return nil
     }
-    let parsed = FormatInput(file).documents
+    let parsed = FormatInput(parsing: file).documents
     problems += parsed.problems
     return parsed.documents.first.map(\.root).flatMap { $0.kind == .mapping ? $0 : nil }
   }

@@ -122,7 +122,7 @@ struct PlaybookAccess {
     let path = step.name.hasPrefix("keepalived") ? "\(host)/\(step.name)" : step.name
     return RenderedConfig(
       rendering, as: SourceFile(id: id, path: path, bytes: rendering.origin.text.bytes),
-      of: step.file, isServer: controlPlane.contains(host))
+      of: step.file, isServer: controlPlane.contains(host), formats: input.formats)
   }
 
   private mutating func addAddresses(

@@ -149,7 +149,11 @@ package final class LooseTemplateReader {
         id: id, path: isMainConfig ? HAProxyConfig.mainPath : template.name,
         bytes: rendering.origin.text.bytes)
       configs.append(
-        (host, RenderedConfig(rendering, as: file, of: template.file, isServer: false)))
+        (
+          host,
+          RenderedConfig(
+            rendering, as: file, of: template.file, isServer: false, formats: input.formats)
+        ))
     }
     return configs
   }

@@ -13,10 +13,13 @@ struct RenderedConfig {
   private let obstacle: (place: Span, problem: InputProblem?)?
 
   /// Reads a rendering, which `file` holds under the name that it has on the host.
-  init(_ rendering: TemplateRendering, as file: SourceFile, of template: SourceFile, isServer: Bool)
-  {
-    let (input, origin) = (FormatInput(file), rendering.origin)
-    let result = Formats.read(input)
+  init(
+    _ rendering: TemplateRendering, as file: SourceFile, of template: SourceFile, isServer: Bool,
+    formats: any FormatCatalog.Type
+  ) {
+    let input = FormatInput(file, formats: formats)
+    let origin = rendering.origin
+    let result = formats.read(input)
     (self.origin, self.template, unknownBlock) = (origin, template, rendering.unknownBlock)
     parts = result.parts
     clients = ClientReader.clients(in: input, startsServer: isServer).compactMap { client in
