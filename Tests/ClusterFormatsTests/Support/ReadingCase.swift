@@ -7,5 +7,12 @@ struct ReadingCase: CustomTestStringConvertible, Sendable {
   let expected: [String]
   var forbidden: [String] = []
 
+  init(title: String, input: String, expected: [String], forbidden: [String] = []) {
+    self.title = title
+    self.input = input
+    self.expected = expected
+    self.forbidden = forbidden
+  }
+
   var testDescription: String { title }
 }

@@ -18,6 +18,16 @@ struct WrittenFile {
   /// Whether the content is appended to an existing file.
   var isAppended = false
 
+  init(path: String?, host: String? = nil, places: [Span], text: MappedText? = nil, variables: [String: MappedText]? = nil, source: String? = nil, isAppended: Bool = false) {
+    self.path = path
+    self.host = host
+    self.places = places
+    self.text = text
+    self.variables = variables
+    self.source = source
+    self.isAppended = isAppended
+  }
+
   /// Returns the files that code blocks show, each named by the last path in the line above it. A
   /// path that is shown more than once is skipped.
   static func shown(by blocks: [MappedText], in file: SourceFile) -> [WrittenFile] {

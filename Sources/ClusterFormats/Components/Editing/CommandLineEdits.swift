@@ -6,6 +6,11 @@ struct CommandLineEdits {
   let set: FlagSet
   let text: EditedText
 
+  init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
   /// Adds a flag after the last one, on its own line if the last flag has its own line.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard ShellText.isSafe(value) else { return nil }

@@ -6,6 +6,11 @@ struct EnvironmentEdits {
   let set: FlagSet
   let text: EditedText
 
+  init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
   /// Adds an assignment after the last one, with the same quoting.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard ShellText.isSafe(value), let last = set.lastFlag, occupiesWholeLines(last.entrySpan.range)

@@ -6,6 +6,11 @@ struct ListEdits {
   let set: FlagSet
   let text: EditedText
 
+  init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
   /// Replaces the value in `--name=value`.
   func replaceItem(_ flag: Flag, _ value: String) -> [TextEdit]? {
     let entry = flag.entrySpan.range

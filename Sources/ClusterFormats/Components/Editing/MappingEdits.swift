@@ -6,6 +6,11 @@ struct MappingEdits {
   let set: FlagSet
   let text: EditedText
 
+  init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
   /// Adds an entry after the last one.
   func add(_ name: String, _ value: String, mustBeText: Bool) -> [TextEdit]? {
     guard let last = set.lastFlag else { return nil }
@@ -51,6 +56,12 @@ struct FieldEdits {
   /// The field of each flag.
   let names: [String: String]
   let text: EditedText
+
+  init(set: FlagSet, names: [String: String], text: EditedText) {
+    self.set = set
+    self.names = names
+    self.text = text
+  }
 
   /// Adds a field after the file's last one, as `name: value` or `name=value` to match it. Returns
   /// `nil` if the flag has no field.

@@ -8,6 +8,8 @@ struct K3sInstallerArguments {
   private var value: MappedText?
   private var isExported = false
 
+  init() {}
+
   /// Records an assignment, `export` or `unset` of the variable.
   mutating func note(_ command: ShellCommand) {
     let isNamed = command.arguments.contains { Self.names.contains($0.text.string) }

@@ -7,9 +7,18 @@ struct K3sLayers {
   struct Layer {
     let file: SourceFile
     let document: DataNode
+
+    init(file: SourceFile, document: DataNode) {
+      self.file = file
+      self.document = document
+    }
   }
 
   let layers: [Layer]
+
+  init(layers: [Layer]) {
+    self.layers = layers
+  }
 
   static func layers(of document: DataNode, in input: FormatInput) -> K3sLayers {
     K3sLayers(

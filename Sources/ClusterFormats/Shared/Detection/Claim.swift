@@ -38,4 +38,10 @@ package struct DocumentOutcome: Sendable {
   package let kind: Kind
   package let evidence: String
   package let span: Span
+
+  init(kind: Kind, evidence: String, span: Span) {
+    self.kind = kind
+    self.evidence = evidence
+    self.span = span
+  }
 }

@@ -8,6 +8,12 @@ struct NewChild {
   var value: String
   /// The existing entry or item whose quotes and spacing it gets.
   var model: WrittenChild?
+
+  init(key: String? = nil, value: String, model: WrittenChild? = nil) {
+    self.key = key
+    self.value = value
+    self.model = model
+  }
 }
 
 /// Formats new values with the layout, spacing and quotes of existing ones.

@@ -7,6 +7,12 @@ struct WrittenChild {
   let key: DataNode?
   let value: DataNode
 
+  init(parent: DataNode, key: DataNode?, value: DataNode) {
+    self.parent = parent
+    self.key = key
+    self.value = value
+  }
+
   var span: Span { key?.span.union(value.span) ?? value.span }
 }
 

@@ -6,6 +6,11 @@ struct FlowRemoval {
   /// The ranges of the entries to remove.
   let ranges: [Range<Int>]
 
+  init(text: EditedText, ranges: [Range<Int>]) {
+    self.text = text
+    self.ranges = ranges
+  }
+
   /// The edits. An entry that has its own line is removed with that line. Removing the last entry
   /// also removes the preceding comma.
   var edits: [TextEdit] {

@@ -14,6 +14,12 @@ struct SiblingCopy {
   /// Decides the entries that the format gives a meaning, such as roles and failure domains.
   let field: (WrittenChild) -> Field?
 
+  init(text: EditedText, values: NewMachineValues, field: @escaping (WrittenChild) -> Field?) {
+    self.text = text
+    self.values = values
+    self.field = field
+  }
+
   /// Returns the new machine. `extra` has the entries that it needs and that the model lacks.
   func item(like model: WrittenChild, others: [DataNode], adding extra: [NewChild]) -> String {
     guard model.value.kind == .mapping else {

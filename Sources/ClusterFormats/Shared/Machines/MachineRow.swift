@@ -30,6 +30,15 @@ struct MachineRow {
   /// The places that must change when the machine is removed.
   var origins: [Origin] = []
 
+  init(name: Located<String>? = nil, address: Located<String>? = nil, node: Int? = nil, span: Span, evidence: [Span] = [], origins: [Origin] = []) {
+    self.name = name
+    self.address = address
+    self.node = node
+    self.span = span
+    self.evidence = evidence
+    self.origins = origins
+  }
+
   var host: Located<String>? { address.map { HostReference($0).name } }
   var label: Located<String>? { name ?? host }
 

@@ -18,6 +18,8 @@ struct StatedBalancer {
   /// The value that says that the VIP is announced by BGP.
   var bgp: Span?
 
+  init() {}
+
   var isEmpty: Bool { kinds.isEmpty && addresses.isEmpty && vips.isEmpty && backends == nil }
 
   /// The kind that decides how it fails. keepalived usually moves the VIP of a proxy, and a proxy
@@ -61,12 +63,17 @@ struct StatedBalancer {
 
   /// Returns these statements, with those of `outer` for each fact that they lack.
   func completed(by outer: StatedBalancer) -> StatedBalancer {
-    StatedBalancer(
-      kinds: kinds.isEmpty ? outer.kinds : kinds,
-      addresses: addresses.isEmpty ? outer.addresses : addresses,
-      vips: vips.isEmpty ? outer.vips : vips, calledHost: calledHost ?? outer.calledHost,
-      name: name ?? outer.name, ports: ports.merging(outer.ports) { own, _ in own },
-      backends: backends ?? outer.backends, port: port ?? outer.port, bgp: bgp ?? outer.bgp)
+    var all = self
+    if kinds.isEmpty { all.kinds = outer.kinds }
+    if addresses.isEmpty { all.addresses = outer.addresses }
+    if vips.isEmpty { all.vips = outer.vips }
+    all.calledHost = calledHost ?? outer.calledHost
+    all.name = name ?? outer.name
+    all.ports.merge(outer.ports) { own, _ in own }
+    all.backends = backends ?? outer.backends
+    all.port = port ?? outer.port
+    all.bgp = bgp ?? outer.bgp
+    return all
   }
 
   var spans: [Span] {

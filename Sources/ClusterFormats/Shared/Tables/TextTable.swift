@@ -14,6 +14,13 @@ struct TextTable {
   /// Whether the table shows that rows were omitted, as with `...` or `[14 more nodes]`.
   var isCut = false
 
+  init(headings: [String], rows: [Row] = [], hasInferredHeader: Bool = false, isCut: Bool = false) {
+    self.headings = headings
+    self.rows = rows
+    self.hasInferredHeader = hasInferredHeader
+    self.isCut = isCut
+  }
+
   /// The maximum number of lines read, far more than the nodes and pods that Kubernetes supports.
   private static let maxLines = 500_000
 

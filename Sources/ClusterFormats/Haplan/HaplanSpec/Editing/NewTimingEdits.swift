@@ -6,6 +6,11 @@ struct NewTimingEdits {
   let set: FlagSet
   let text: EditedText
 
+  init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
   /// Returns `nil` unless the flag is a duration, and its list or mapping has another.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard let timing = LeaderElection.Timing(rawValue: name),

@@ -6,6 +6,12 @@ struct SpecEditing {
   let text: EditedText
   let level: String
 
+  init(spec: DataNode, text: EditedText, level: String) {
+    self.spec = spec
+    self.text = text
+    self.level = level
+  }
+
   /// Returns the edits for one list, or `nil` if its form cannot express the changes.
   func edits(_ list: MachineEdit.List, _ changes: [MachineEdit]) -> [TextEdit]? {
     guard !changes.isEmpty else { return [] }

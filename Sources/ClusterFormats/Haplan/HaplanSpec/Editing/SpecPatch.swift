@@ -6,6 +6,11 @@ struct SpecPatch {
   let text: EditedText
   /// The new machines, which are written like their siblings.
   let additions: [MachineEdit]
+
+  init(text: EditedText, additions: [MachineEdit]) {
+    self.text = text
+    self.additions = additions
+  }
   /// The keys that stand for a list of machines, and have to go once the list is written out.
   private static let shorthands = ["count", "zones"]
 

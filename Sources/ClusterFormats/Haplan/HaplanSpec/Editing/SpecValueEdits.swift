@@ -6,6 +6,11 @@ struct SpecValueEdits {
   let flag: Flag
   let text: EditedText
 
+  init(flag: Flag, text: EditedText) {
+    self.flag = flag
+    self.text = text
+  }
+
   /// YAML's other words for `false`, each with the word for `true` in the same style.
   private static let opposites = [
     "no": "yes", "No": "Yes", "NO": "YES", "n": "y", "N": "Y", "off": "on", "Off": "On",
