@@ -1,8 +1,7 @@
 public import Syntax
 
-/// A load balancer in front of the API servers. This is a class so that sharing it is cheap. Only a
-/// new copy is ever changed, before anything else can see it.
-public final class LoadBalancer: @unchecked Sendable {
+/// A load balancer in front of the API servers.
+public struct LoadBalancer: Sendable {
   /// The implementation, as `spec.loadBalancers[].kind` names it.
   public enum Kind: String, Sendable, CaseIterable {
     case haproxy, nginx, keepalived
@@ -141,44 +140,9 @@ public final class LoadBalancer: @unchecked Sendable {
     _kubeVIP = Boxed(wrappedValue: fact.kubeVIP)
   }
 
-  private init(copying other: LoadBalancer) {
-    name = other.name
-    isUnnamed = other.isUnnamed
-    program = other.program
-    kind = other.kind
-    format = other.format
-    node = other.node
-    address = other.address
-    vip = other.vip
-    holdsVIP = other.holdsVIP
-    installedVIPRelease = other.installedVIPRelease
-    isReplica = other.isReplica
-    listenAddresses = other.listenAddresses
-    domains = other.domains
-    backends = other.backends
-    hasAllBackends = other.hasAllBackends
-    _check = other._check
-    endsTLS = other.endsTLS
-    mismatch = other.mismatch
-    routeFault = other.routeFault
-    idleTimeout = other.idleTimeout
-    sharedSettingRanges = other.sharedSettingRanges
-    vrrp = other.vrrp
-    _kubeVIP = other._kubeVIP
-    _placement = other._placement
-    natSetting = other.natSetting
-    usesBGP = other.usesBGP
-    directPort = other.directPort
-    bypassedListener = other.bypassedListener
-    statedPrograms = other.statedPrograms
-    isGuessed = other.isGuessed
-    isRunning = other.isRunning
-    span = other.span
-  }
-
   /// Returns a copy in other failure domains.
   public func standing(in domains: [FailureDomain]) -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.domains = domains
     return other
   }
@@ -187,7 +151,7 @@ public final class LoadBalancer: @unchecked Sendable {
   public func replica(
     named name: String, on node: Int?, in domains: [FailureDomain]
   ) -> LoadBalancer {
-    let other = standing(in: domains)
+    var other = standing(in: domains)
     other.name = name
     other.isReplica = true
     other.program = nil
@@ -212,7 +176,7 @@ public final class LoadBalancer: @unchecked Sendable {
 
   /// Returns a copy without the config and timing faults that prevent startup.
   public func withoutStartupFaults() -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     if kubeVIP?.isRefused == true { other.kubeVIP = nil }
     if isRefused { other.mismatch = nil }
     return other
@@ -220,21 +184,21 @@ public final class LoadBalancer: @unchecked Sendable {
 
   /// Returns this load balancer with kube-vip requesting its lease from the local API server.
   public func usingLocalLease() -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.kubeVIP?.leaseServer = nil
     return other
   }
 
   /// Returns a copy whose VIP is announced by BGP.
   public func usingBGP() -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.usesBGP = true
     return other
   }
 
   /// Returns a copy without the faults that block client connections.
   public func onceStarted() -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.mismatch = nil
     other.check = nil
     other.bypassedListener = nil
@@ -251,7 +215,7 @@ public final class LoadBalancer: @unchecked Sendable {
 
   /// Returns a copy with updated node and API server indices.
   public func renumbered(nodes: Renumbering, apiServers: Renumbering) -> LoadBalancer {
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.node = nodes[node]
     if case .stated(let backends, let list) = backends {
       let left = backends.filter { $0.apiServer == nil || apiServers[$0.apiServer] != nil }
@@ -267,7 +231,7 @@ public final class LoadBalancer: @unchecked Sendable {
   public func also(leadingTo apiServer: Int) -> LoadBalancer {
     guard case .stated(let backends, let list) = backends else { return self }
     let fact = BackendFact(text: Located("", list), entry: list)
-    let other = LoadBalancer(copying: self)
+    var other = self
     other.backends = .stated(backends + [Backend(fact, apiServer: apiServer)], list: list)
     return other
   }
