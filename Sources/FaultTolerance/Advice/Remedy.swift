@@ -145,7 +145,9 @@ extension Assessment {
 extension LeaseTimings {
   /// Returns whether a standby takes over within a limit in nanoseconds, even in the worst case.
   package func takeOver(within limit: Int64) -> Bool {
-    LeaseTiming(self).map { $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9 }
+    TakeoverTimes(self).map {
+      $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9
+    }
       ?? false
   }
 }

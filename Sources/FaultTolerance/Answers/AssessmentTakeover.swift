@@ -10,10 +10,10 @@ extension Assessment {
     let invocations = cluster.invocations(of: component)
     let replicas = cluster.isControlPlaneComplete ? invocations.count : nil
     guard component.electsLeader, !invocations.isEmpty, replicas ?? 2 > 1 else { return .unknown }
-    var timings: [LeaseTiming] = []
+    var timings: [TakeoverTimes] = []
     for invocation in representativeInvocations(of: component) ?? invocations {
       let election = LeaderElection(invocation)
-      guard election.elect.value == true, let timing = election.timings.flatMap(LeaseTiming.init)
+      guard election.elect.value == true, let timing = election.timings.flatMap(TakeoverTimes.init)
       else { return .unknown }
       timings.append(timing)
     }
@@ -34,7 +34,7 @@ extension Assessment {
   }
 
   /// Returns the worst case over all possible leaders, in which the fastest standby takes over.
-  private func latest(_ timings: [LeaseTiming]) -> Double? {
+  private func latest(_ timings: [TakeoverTimes]) -> Double? {
     timings.indices.map { holder in
       let others = timings.indices.filter { $0 != holder }.map { timings[$0].retrySeconds }
       return timings[holder].latestSeconds(

@@ -29,7 +29,7 @@ package struct ServerListReading {
       list.problems.isEmpty ? [Cluster(merging: [list.part], name: name) { _ in file }] : []
     cluster =
       AppliedPolicy(
-        Models(clusters: clusters, fragments: []), files: [file],
+        ClustersAndFragments(clusters: clusters, fragments: []), files: [file],
         configurations: configuration.map { [file.id: $0] } ?? [:], examples: [], options
       ).models.clusters.first
   }

@@ -48,7 +48,7 @@ struct ScenarioTable {
     /// The cause of the outage or the remaining redundancy, if worth showing.
     let remark: String
     let answers: [Answer]
-    /// The scenarios that the row stands for; empty if they are not failures of elements.
+    /// The failures in this row; empty for other events.
     var choices: [FailureMatrix.Choice] = []
 
     /// Whether a missing fact could change a result.

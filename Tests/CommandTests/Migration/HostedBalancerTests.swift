@@ -77,7 +77,7 @@ import Testing
     #expect(steps.contains { $0.run.contains("move dependency keys from n3 to n4") })
   }
 
-  @Test func `etcdctl leaves a pod before its node is reset`() throws {
+  @Test func `etcdctl runs on a new node while the old ones are reset`() throws {
     let steps = try steps(Self.spec([1, 2, 3]), Self.spec([4, 5, 6]))
     let resets = steps.filter { $0.title.hasPrefix("remove-api-server") }
     #expect(resets.count == 3)

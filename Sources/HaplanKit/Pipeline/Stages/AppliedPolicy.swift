@@ -6,7 +6,7 @@ internal import Syntax
 /// The fourth stage: the models with the requirements and the profile from the flags and
 /// `.haplan.yaml`, so that every command sees them.
 struct AppliedPolicy {
-  private(set) var models: Models
+  private(set) var models: ClustersAndFragments
   /// The files of the run, and the config files that findings can point into.
   private(set) var files: [SourceFile]
   private(set) var notices: [Notice] = []
@@ -16,7 +16,7 @@ struct AppliedPolicy {
 
   /// `examples` are the files that only illustrate a cluster.
   init(
-    _ given: Models, files: [SourceFile], configurations: [FileID: Configuration],
+    _ given: ClustersAndFragments, files: [SourceFile], configurations: [FileID: Configuration],
     examples: Set<FileID>, _ options: Options
   ) {
     (self.models, self.files, self.configurations) = (given, files, configurations)

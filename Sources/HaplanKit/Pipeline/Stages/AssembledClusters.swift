@@ -6,15 +6,15 @@ internal import Syntax
 internal import SystemCalls
 
 /// The clusters of a run, and the models that are too incomplete for a verdict.
-struct Models: Sendable {
+struct ClustersAndFragments: Sendable {
   var clusters: [Cluster]
   var fragments: [Cluster]
 
   var all: [Cluster] { clusters + fragments }
 
   /// Returns the models with each one replaced, given in the order of `all`.
-  func replacing(with models: [Cluster]) -> Models {
-    Models(
+  func replacing(with models: [Cluster]) -> ClustersAndFragments {
+    ClustersAndFragments(
       clusters: Array(models.prefix(clusters.count)),
       fragments: Array(models.dropFirst(clusters.count)))
   }
@@ -25,7 +25,7 @@ struct AssembledClusters {
   /// The selected files. If none describes a control plane, one has a document for the webhooks.
   let readings: [FileReading]
   let assembly: Assembly
-  let models: Models
+  let models: ClustersAndFragments
   /// The problems that only show when files are combined.
   let problems: [InputProblem]
 
@@ -47,7 +47,7 @@ struct AssembledClusters {
     assembly = Assembly(documents, options: settings) { [files = selected.files] in files[$0] }
     let oversized = (assembly.clusters + assembly.fragments).filter(MachineLimit.isExceeded)
     problems = assembly.problems + oversized.map { MachineLimit.problem(at: $0.anchor) }
-    models = Models(
+    models = ClustersAndFragments(
       clusters: assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
         .map { StarterSpec.marking($0, files: selected.files) },
       fragments: assembly.fragments.filter { !MachineLimit.isExceeded(by: $0) })

@@ -9,7 +9,7 @@ internal import SystemCalls
 /// The last stage: the models with their certificates compared to the clock, and with the components
 /// that fail to start, so that every command treats them as down.
 struct CheckedStartup: Sendable {
-  let models: Models
+  let models: ClustersAndFragments
   /// For each model, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
 
@@ -18,7 +18,7 @@ struct CheckedStartup: Sendable {
     _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, named: Set<FileID>,
     _ options: Options
   ) {
-    let all = Models(
+    let all = ClustersAndFragments(
       clusters: policy.models.clusters, fragments: policy.models.fragments + webhooks)
     // The model itself has no clock.
     let time = options.asOf ?? System.secondsSince1970

@@ -48,7 +48,7 @@ extension FileOutcomes {
   }
 
   /// Returns the notices about files that may describe more than was read from them.
-  func hints(besides models: Models) -> [Notice] {
+  func hints(besides models: ClustersAndFragments) -> [Notice] {
     let hasModels = !models.clusters.isEmpty || !models.fragments.isEmpty
     let open = hasModels ? nil : inputs.first { !$0.notes.isEmpty }
     let lines =

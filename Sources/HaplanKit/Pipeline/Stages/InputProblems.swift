@@ -15,7 +15,8 @@ struct InputProblems: Sendable {
   private(set) var isUnrendered = false
 
   init(
-    _ list: InputList, _ outcomes: FileOutcomes, _ declarations: Declarations, models: Models,
+    _ list: InputList, _ outcomes: FileOutcomes, _ declarations: Declarations,
+    models: ClustersAndFragments,
     files: [SourceFile], isStrict: Bool
   ) {
     let unreadable = list.unreadable + (isStrict ? list.unreadableInScan : [])

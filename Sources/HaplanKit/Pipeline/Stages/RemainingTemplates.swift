@@ -15,7 +15,10 @@ struct RemainingTemplates: Sendable {
   private(set) var unchecked: [(template: UncheckedTemplate, inventory: FileID?)] = []
 
   /// Adds the renderings to `cache`. With `isUnrendered`, no rule checks the documents of the inputs.
-  init(_ inputs: [FileReading], besides assembled: Models, isUnrendered: Bool, cache: FileCache) {
+  init(
+    _ inputs: [FileReading], besides assembled: ClustersAndFragments, isUnrendered: Bool,
+    cache: FileCache
+  ) {
     let scanned = inputs.filter { $0.origin != .named && $0.limit > .sample && $0.backup == nil }
     let found = scanned.filter { $0.documents.isEmpty || isUnrendered }.flatMap { input in
       let isTemplate =

@@ -48,7 +48,9 @@ struct EtcdElectionVsLeaderLease: Rule {
     }
     let stated = close.compactMap { elector, deadline in
       elector.place([.renewDeadline]).map {
-        violation(elector.title([.renewDeadline]), elector, deadline, $0, elections)
+        violation(
+          title: elector.title([.renewDeadline]), elector: elector, deadline: deadline, at: $0,
+          elections: elections)
       }
     }
     // Components with the default renew deadline share one finding, at the election timeout.
@@ -59,12 +61,14 @@ struct EtcdElectionVsLeaderLease: Rule {
     else { return stated }
     let programs = Set(silent.map(\.0.invocation.component)).sorted().map(\.program)
     let title = programs.joined(separator: " and ")
-    return stated + [violation(title, first, deadline, span, elections)]
+    return stated + [
+      violation(title: title, elector: first, deadline: deadline, at: span, elections: elections)
+    ]
   }
 
   private func violation(
-    _ title: String, _ elector: ElectingComponent, _ deadline: Int64, _ span: Span,
-    _ elections: ElectionTimeouts
+    title: String, elector: ElectingComponent, deadline: Int64, at span: Span,
+    elections: ElectionTimeouts
   ) -> Violation {
     let isCertain = deadline <= elections.shortest
     let longest = GoDuration.format(elections.longest)

@@ -2,7 +2,7 @@ internal import ClusterModel
 
 /// Leader election durations in seconds, and the resulting takeover times (client-go
 /// tools/leaderelection).
-struct LeaseTiming: Hashable {
+struct TakeoverTimes: Hashable {
   /// The duration in the Lease object, which standbys use and client-go truncates to whole seconds.
   let recordedLeaseSeconds: Double
   let renewSeconds: Double
