@@ -30,9 +30,10 @@ struct MachineRow {
   /// The places that must change when the machine is removed.
   var origins: [Origin] = []
 
-  init(name: Located<String>? = nil, address: Located<String>? = nil, node: Int? = nil, span: Span, evidence: [Span] = [], origins: [Origin] = []) {
+  init(name: Located<String>? = nil, address: Located<String>? = nil, domains: [FailureDomain] = [], node: Int? = nil, span: Span, evidence: [Span] = [], origins: [Origin] = []) {
     self.name = name
     self.address = address
+    self.domains = domains
     self.node = node
     self.span = span
     self.evidence = evidence
