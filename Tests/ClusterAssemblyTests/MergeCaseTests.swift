@@ -11,7 +11,7 @@ import Testing
   struct Case: CustomTestStringConvertible {
     let testDescription: String
     let parts: [String]
-    let cluster: [String]
+    let cluster: RecordedText
 
     var lines: [FragmentLine] {
       get throws { try parts.enumerated().map { try FragmentLine($1, number: $0) } }
@@ -32,15 +32,20 @@ import Testing
     (try? FileManager.default.contentsOfDirectory(at: directory, includingPropertiesForKeys: nil)
       .sorted { $0.path < $1.path }) ?? []
 
-  private static func makeCase(_ block: [String], _ name: String) -> Case? {
+  private static func makeCase(_ block: [String], in file: URL, firstLine: Int = 1) -> Case? {
     guard let line = block.firstIndex(of: "----") else { return nil }
     return Case(
-      testDescription: "\(name): \(block[0])", parts: Array(block[..<line]),
-      cluster: Array(block[(line + 1)...]))
+      testDescription: "\(file.lastPathComponent): \(block[0])", parts: Array(block[..<line]),
+      cluster: RecordedText(
+        block[(line + 1)...].joined(separator: "\n"), in: file, firstLine: firstLine + line + 1))
   }
 
   static let cases: [Case] = files.flatMap { file in
-    ((try? blocks(file)) ?? []).compactMap { makeCase($0, file.lastPathComponent) }
+    var line = 1
+    return ((try? blocks(file)) ?? []).compactMap { block in
+      defer { line += block.count + 1 }
+      return makeCase(block, in: file, firstLine: line)
+    }
   }
 
   @Test func `the recorded cases are found`() throws {
@@ -48,7 +53,7 @@ import Testing
     guard ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1" else { return }
     for file in Self.files {
       let texts = try Self.blocks(file).map { block in
-        guard let found = Self.makeCase(block, "") else { return block }
+        guard let found = Self.makeCase(block, in: file) else { return block }
         return found.parts + ["----"] + MergedCluster(try found.lines).lines
       }
       let text = texts.map { $0.joined(separator: "\n") }.joined(separator: "\n\n") + "\n"
@@ -57,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: cases) func `fragments merge into the recorded cluster`(_ example: Case) throws {
-    #expect(MergedCluster(try example.lines).lines == example.cluster)
+    example.cluster.expect(toMatch: MergedCluster(try example.lines).lines.joined(separator: "\n"))
   }
 
   // MARK: Properties

@@ -87,10 +87,8 @@ import Testing
           at: place.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data(output.utf8).write(to: place)
       }
-      let expected = try? String(contentsOf: place, encoding: .utf8)
-      #expect(
-        output == expected,
-        "\(place.path) differs; HAPLANTEST_RECORD=1 swift test --filter ExampleTests rewrites it")
+      RecordedText(try String(contentsOf: place, encoding: .utf8), in: place).expect(
+        toMatch: output)
     }
   }
 

@@ -79,11 +79,9 @@ import Testing
     if Self.isRecording, result != lines {
       try result.joined(separator: "\n").write(to: url, atomically: true, encoding: .utf8)
     }
-    for (shown, printed) in zip(lines, result) where !Self.isRecording {
-      #expect(shown == printed)
-      if shown != printed { break }
-    }
-    #expect(Self.isRecording || lines.count == result.count)
+    guard !Self.isRecording else { return }
+    RecordedText(lines.joined(separator: "\n"), in: url).expect(
+      toMatch: result.joined(separator: "\n"))
   }
 
   @Test func `the example repository has the workflow that init writes`() throws {

@@ -18,10 +18,13 @@ import Testing
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let files: [(path: String, text: String)]
-    let answer: String
+    /// The recorded result, with its place in the file of cases.
+    let recorded: RecordedText
+
+    var answer: String { recorded.text }
     var testDescription: String { title }
 
-    init(_ block: String) {
+    init(_ block: String, in file: URL, firstLine: Int = 1) {
       let halves = block.components(separatedBy: "\n====\n")
       let pieces = halves[0].components(separatedBy: "\n--- ")
       title = pieces[0].trimmingCharacters(in: .newlines)
@@ -29,7 +32,9 @@ import Testing
         let end = piece.firstIndex(of: "\n") ?? piece.endIndex
         return (path: String(piece[..<end]), text: String(piece[end...].dropFirst()) + "\n")
       }
-      answer = (halves.last ?? "").trimmingCharacters(in: .newlines)
+      recorded = RecordedText(
+        (halves.last ?? "").trimmingCharacters(in: .newlines), in: file,
+        firstLine: firstLine + halves[0].lineCount + 1)
     }
   }
 
@@ -45,7 +50,16 @@ import Testing
     return text.trimmingCharacters(in: .newlines).components(separatedBy: "\n\n\n")
   }
 
-  static let cases = files.flatMap { blocks(of: $0).map(Case.init) }
+  /// Returns the cases in a file.
+  static func cases(in file: URL) -> [Case] {
+    var line = 1
+    return blocks(of: file).map { block in
+      defer { line += block.lineCount + 2 }
+      return Case(block, in: file, firstLine: line)
+    }
+  }
+
+  static let cases = files.flatMap(cases(in:))
 
   @Test func `the recorded cases are found, and HAPLANTEST_RECORD rewrites them`() throws {
     // A missing blank line would merge two cases. Raise the bound when you add cases.
@@ -57,14 +71,24 @@ import Testing
   }
 
   @Test(arguments: cases.sampled) func `the result matches the recording`(_ item: Case) throws {
-    #expect(try Self.answer(to: item) == item.answer)
+    item.recorded.expect(toMatch: try Self.answer(to: item))
+  }
+
+  @Test func `a difference is located at its line in the file of cases`() throws {
+    let file = try #require(Self.files.first)
+    let lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
+    for item in Self.cases(in: file) {
+      let (line, diff) = try #require(item.recorded.difference(from: "other"))
+      #expect(lines[line - 2] == "====")
+      #expect(diff.hasPrefix("\(line) - \(lines[line - 1])\n") && diff.hasSuffix(" + other"))
+    }
   }
 
   private static func record() throws {
     for file in Self.files {
       let blocks = try Self.blocks(of: file).map { block in
         let input = block.components(separatedBy: "\n====\n")[0]
-        return "\(input)\n====\n\(try Self.answer(to: Case(block)))"
+        return "\(input)\n====\n\(try Self.answer(to: Case(block, in: file)))"
       }
       try Data((blocks.joined(separator: "\n\n\n") + "\n").utf8).write(to: file)
     }
@@ -102,4 +126,8 @@ import Testing
         .replacing(directory, with: ".")
     }.sorted()
   }
+}
+
+extension String {
+  fileprivate var lineCount: Int { utf8.count { $0 == 0x0A } + 1 }
 }

@@ -29,9 +29,7 @@ import Testing
 
   private static let bases: [Base] = {
     let file = URL(filePath: #filePath).appending(path: "../cases/formats.txt").standardized
-    let formats = fixture { try String(contentsOf: file, encoding: .utf8) }
-      .trimmingCharacters(in: .newlines).components(separatedBy: "\n\n\n").map(
-        AnswerTests.Case.init)
+    let formats = AnswerTests.cases(in: file)
     let pairs = Mutation.faults.flatMap { fault in
       Handling.allCases.map { (mutation: fault, handling: $0) }
     }
