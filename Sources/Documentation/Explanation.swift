@@ -1,5 +1,6 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import ClusterStateFormats
+internal import HaplanFormats
 internal import Rules
 internal import Syntax
 

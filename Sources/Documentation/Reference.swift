@@ -1,4 +1,4 @@
-internal import ClusterFormats
+internal import HaplanFormats
 internal import Syntax
 
 /// The reference documentation for a document's keys, generated from its shape. Each mapping gets a

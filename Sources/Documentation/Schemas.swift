@@ -1,4 +1,4 @@
-internal import ClusterFormats
+internal import HaplanFormats
 internal import HaplanKit
 internal import Migrating
 internal import Planning

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import Documentation
+internal import HaplanFormats
 internal import Planning
 internal import Settings
 internal import Syntax

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 package import ClusterModel
+internal import HaplanFormats
 package import Syntax
 
 /// An entry of `clusters` in a `.haplan.yaml`. Its locations are in that file.

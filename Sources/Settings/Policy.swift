@@ -1,5 +1,5 @@
-internal import ClusterFormats
 package import ClusterModel
+internal import HaplanFormats
 internal import Syntax
 
 /// The profile and requirements that one block of a `.haplan.yaml` sets for the clusters it covers.

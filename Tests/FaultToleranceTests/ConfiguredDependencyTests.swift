@@ -2,6 +2,7 @@ import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
+import FormatSupport
 import Syntax
 import Testing
 

@@ -1,6 +1,8 @@
 import ClusterAssembly
 import ClusterFormats
 import ClusterModel
+import FormatSupport
+import InstallerFormats
 import Syntax
 import Testing
 

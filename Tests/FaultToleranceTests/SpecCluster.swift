@@ -1,6 +1,8 @@
 import ClusterAssembly
 import ClusterFormats
 import ClusterModel
+import FormatSupport
+import HaplanFormats
 import Syntax
 
 /// Builds a cluster from the lines under `spec:`. `machines` supplies the control-plane nodes if

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import ClusterStateFormats
 internal import Syntax
 
 /// Finds the collected hosts whose etcd member is in another cluster than the one being checked.

@@ -1,5 +1,5 @@
 internal import ClusterAssembly
-internal import ClusterFormats
+internal import ClusterStateFormats
 internal import Syntax
 internal import SystemCalls
 

@@ -1,4 +1,4 @@
-internal import ClusterFormats
+internal import ClusterStateFormats
 internal import Syntax
 internal import SystemCalls
 

@@ -1,5 +1,8 @@
 internal import ClusterAssembly
 internal import ClusterFormats
+internal import CommandFormats
+internal import FormatSupport
+internal import HaplanFormats
 internal import Settings
 internal import Syntax
 internal import SystemCalls

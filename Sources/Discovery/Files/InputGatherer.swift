@@ -1,5 +1,4 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 package import Settings
 internal import Syntax

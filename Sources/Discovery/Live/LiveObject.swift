@@ -1,4 +1,5 @@
-internal import ClusterFormats
+internal import ClusterStateFormats
+internal import FormatSupport
 internal import Syntax
 
 /// One Kubernetes object in kubectl's JSON output, kept as text.

@@ -1,4 +1,5 @@
-internal import ClusterFormats
+internal import ClusterStateFormats
+internal import InstallerFormats
 internal import Syntax
 
 extension LiveRequest {

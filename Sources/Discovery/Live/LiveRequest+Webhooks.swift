@@ -1,5 +1,7 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import ClusterStateFormats
+internal import FormatSupport
 internal import Syntax
 
 extension LiveRequest {

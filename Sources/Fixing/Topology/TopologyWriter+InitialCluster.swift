@@ -1,6 +1,6 @@
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 internal import Syntax
 
 extension TopologyWriter {

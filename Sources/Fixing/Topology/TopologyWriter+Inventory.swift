@@ -1,6 +1,7 @@
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
+internal import ProvisioningFormats
 internal import Syntax
 
 extension TopologyWriter {

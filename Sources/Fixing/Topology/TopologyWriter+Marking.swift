@@ -1,6 +1,6 @@
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 internal import Syntax
 
 /// Makes up the addresses of new machines, and marks every value that no input gives.

@@ -1,6 +1,6 @@
-internal import ClusterFormats
 package import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 internal import Reporting
 internal import Syntax
 

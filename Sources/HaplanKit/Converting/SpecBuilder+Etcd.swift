@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import FormatSupport
 internal import Syntax
 
 extension SpecBuilder {

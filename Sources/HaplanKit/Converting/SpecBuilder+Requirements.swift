@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import HaplanFormats
 internal import Syntax
 
 /// Writes requirements and failure rates in the most familiar form that reads back as the same value.

@@ -1,6 +1,7 @@
-internal import ClusterFormats
 package import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
+internal import HaplanFormats
 package import Syntax
 
 /// Builds the `Cluster` spec of a cluster from the model alone, for `convert`, `improve` and `plan`.

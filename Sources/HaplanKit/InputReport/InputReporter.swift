@@ -2,6 +2,7 @@ internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 package import Reporting
 internal import Syntax
 

@@ -1,4 +1,3 @@
-internal import ClusterFormats
 package import ClusterModel
 internal import Discovery
 internal import FaultTolerance

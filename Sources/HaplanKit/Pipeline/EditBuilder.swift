@@ -1,5 +1,7 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import FormatSupport
+internal import LoadBalancerFormats
 internal import Rules
 internal import Syntax
 

@@ -2,6 +2,8 @@ internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import FormatSupport
+internal import ProvisioningFormats
 internal import Settings
 internal import Syntax
 internal import SystemCalls

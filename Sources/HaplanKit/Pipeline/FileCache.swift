@@ -1,5 +1,6 @@
-internal import ClusterFormats
 internal import Discovery
+internal import FormatSupport
+internal import ProvisioningFormats
 internal import Syntax
 internal import SystemCalls
 

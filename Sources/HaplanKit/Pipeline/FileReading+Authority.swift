@@ -1,6 +1,7 @@
 internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
+internal import FormatSupport
 internal import Syntax
 
 /// Decides how far the content of a scanned file can be trusted.

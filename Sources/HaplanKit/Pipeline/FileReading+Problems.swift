@@ -1,6 +1,8 @@
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import FormatSupport
+internal import HaplanFormats
 internal import Settings
 internal import Syntax
 

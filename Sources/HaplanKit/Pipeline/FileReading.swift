@@ -1,7 +1,12 @@
 internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
+internal import ClusterStateFormats
 internal import Discovery
+internal import FormatSupport
+internal import HaplanFormats
+internal import InstallerFormats
+internal import ProvisioningFormats
 internal import Settings
 internal import Syntax
 internal import SystemCalls

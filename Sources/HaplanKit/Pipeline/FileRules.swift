@@ -1,5 +1,6 @@
 internal import ClusterAssembly
 internal import ClusterFormats
+internal import FormatSupport
 internal import Syntax
 
 /// What becomes of an input file, with the reason that the user is given.

@@ -1,6 +1,6 @@
-internal import ClusterFormats
 package import ClusterModel
 package import FaultTolerance
+internal import ProvisioningFormats
 internal import Reporting
 package import Rules
 internal import Settings

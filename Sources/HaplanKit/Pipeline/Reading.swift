@@ -1,5 +1,4 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 package import ClusterModel
 package import Discovery
 package import Reporting

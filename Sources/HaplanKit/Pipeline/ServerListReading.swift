@@ -1,7 +1,8 @@
 internal import ClusterAssembly
-package import ClusterFormats
+internal import ClusterFormats
 package import ClusterModel
 package import Discovery
+package import HaplanFormats
 internal import Settings
 package import Syntax
 

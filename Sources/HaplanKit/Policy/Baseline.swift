@@ -1,4 +1,4 @@
-internal import ClusterFormats
+internal import HaplanFormats
 package import Reporting
 internal import Rules
 package import Settings

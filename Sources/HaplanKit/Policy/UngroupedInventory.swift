@@ -1,7 +1,7 @@
 internal import ClusterAssembly
-internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import ProvisioningFormats
 internal import Syntax
 
 /// An Ansible inventory in which no group is named like a control plane.

@@ -1,6 +1,7 @@
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
+internal import HaplanFormats
 internal import Reporting
 internal import Syntax
 

@@ -1,5 +1,5 @@
-internal import ClusterFormats
 package import ClusterModel
+internal import HaplanFormats
 internal import Reporting
 internal import Syntax
 

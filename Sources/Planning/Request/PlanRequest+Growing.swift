@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import HaplanFormats
 internal import Syntax
 
 extension PlanRequest {

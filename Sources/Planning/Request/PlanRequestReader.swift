@@ -1,5 +1,7 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import FormatSupport
+internal import HaplanFormats
 package import Syntax
 
 /// Reads a `PlanRequest` document.

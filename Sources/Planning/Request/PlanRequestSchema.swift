@@ -1,5 +1,5 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import HaplanFormats
 package import Syntax
 
 /// The shape of haplan's `PlanRequest` documents.

@@ -1,6 +1,7 @@
-internal import ClusterFormats
 package import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
+internal import HaplanFormats
 package import HaplanKit
 package import Syntax
 

@@ -1,5 +1,6 @@
-internal import ClusterFormats
 internal import ClusterModel
+internal import FormatSupport
+internal import HaplanFormats
 internal import Syntax
 
 /// Finds the addresses of a server list with which no plan could work.

@@ -2,6 +2,7 @@ internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import FormatSupport
 internal import Reporting
 internal import Rules
 internal import Syntax

@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Foundation
 
 /// The file systems of three control-plane nodes and a load balancer, and an `ssh` that runs commands against them.

@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Foundation
 
 /// The only directory on the PATH of a test: some text tools, and stand-ins for the programs that open connections.

@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Testing
 
 /// A fix covers every occurrence in a list, and the help text is actionable.

@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Testing
 
 /// `--fix` deletes or renames only what a component is certain to reject.

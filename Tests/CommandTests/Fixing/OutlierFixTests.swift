@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Testing
 
 /// When two settings contradict each other, the fix changes the outlier.

@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Testing
 
 /// Units as tutorials print them, in a file and in a documentation page.

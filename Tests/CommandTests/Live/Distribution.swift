@@ -1,3 +1,5 @@
+import CommandTestSupport
+
 /// Distributions that expose their control-plane state in different ways.
 enum Distribution: CaseIterable {
   case kubeadm, k3s, talos, kops, openshift, k0s

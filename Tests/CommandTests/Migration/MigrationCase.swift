@@ -1,3 +1,5 @@
+import CommandTestSupport
+
 /// Specs and etcdctl output for the migration tests.
 enum MigrationCase {
   /// Returns a spec with external members `e1…` that have only addresses.

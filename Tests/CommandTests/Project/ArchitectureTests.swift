@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Foundation
 import Testing
 
@@ -8,45 +9,70 @@ import Testing
     "Syntax": ["CLibYAML"],
     "SystemCalls": ["Syntax", "CSystem"],
     "ClusterModel": ["Syntax"],
-    "ClusterFormats": ["ClusterModel", "Syntax", "SwiftASN1"],
+    "FormatSupport": ["ClusterModel", "Syntax"],
+    "ComponentFormats": ["FormatSupport", "ClusterModel", "Syntax"],
+    "LoadBalancerFormats": ["FormatSupport", "ClusterModel", "Syntax"],
+    "InstallerFormats": [
+      "LoadBalancerFormats", "ComponentFormats", "FormatSupport", "ClusterModel", "Syntax",
+    ],
+    "CommandFormats": [
+      "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel", "Syntax",
+    ],
+    "ProvisioningFormats": [
+      "CommandFormats", "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel",
+      "Syntax",
+    ],
+    "ClusterStateFormats": [
+      "CommandFormats", "InstallerFormats", "ComponentFormats", "FormatSupport", "ClusterModel",
+      "Syntax", "SwiftASN1",
+    ],
+    "HaplanFormats": [
+      "ClusterStateFormats", "ProvisioningFormats", "ComponentFormats", "FormatSupport",
+      "ClusterModel", "Syntax",
+    ],
+    "ClusterFormats": [
+      "HaplanFormats", "ClusterStateFormats", "ProvisioningFormats", "CommandFormats",
+      "InstallerFormats", "LoadBalancerFormats", "ComponentFormats", "FormatSupport",
+      "ClusterModel", "Syntax",
+    ],
     "ClusterAssembly": ["ClusterModel", "Syntax"],
     "Reliability": [],
     "FaultTolerance": ["Reliability", "ClusterModel", "Syntax", "Synchronization"],
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
     "Reporting": ["Rules", "FaultTolerance", "Reliability", "ClusterModel", "Syntax"],
-    "Planning": [
-      "HaplanKit", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
-      "ClusterFormats",
-      "ClusterModel",
-      "Syntax",
-    ],
     "Migrating": ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"],
-    "Settings": ["Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
+    "Settings": ["Rules", "HaplanFormats", "ClusterModel", "SystemCalls", "Syntax"],
     "Discovery": [
-      "Settings", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
+      "Settings", "ClusterAssembly", "ClusterFormats", "HaplanFormats", "ClusterStateFormats",
+      "CommandFormats", "InstallerFormats", "FormatSupport", "ClusterModel", "SystemCalls",
       "Syntax",
     ],
     "HaplanKit": [
       "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
-      "ClusterFormats",
-      "ClusterModel", "SystemCalls", "Syntax",
+      "ClusterFormats", "HaplanFormats", "ClusterStateFormats", "ProvisioningFormats",
+      "InstallerFormats", "LoadBalancerFormats", "FormatSupport", "ClusterModel", "SystemCalls",
+      "Syntax",
+    ],
+    "Planning": [
+      "HaplanKit", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
+      "ClusterFormats", "HaplanFormats", "FormatSupport", "ClusterModel", "Syntax",
     ],
     "Fixing": [
       "HaplanKit", "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance",
-      "ClusterFormats",
-      "ClusterModel", "SystemCalls", "Syntax",
+      "ClusterFormats", "ProvisioningFormats", "FormatSupport", "ClusterModel", "SystemCalls",
+      "Syntax",
     ],
     "Documentation": [
-      "HaplanKit", "Settings", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
-      "ClusterFormats", "ClusterModel", "Syntax",
+      "Planning", "HaplanKit", "Settings", "Migrating", "Reporting", "Rules", "FaultTolerance",
+      "HaplanFormats", "ClusterStateFormats", "ClusterModel", "Syntax",
     ],
     "LanguageService": [
-      "Documentation", "Fixing", "HaplanKit", "Discovery", "Settings", "Planning", "Reporting",
-      "Rules", "FaultTolerance", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
+      "Documentation", "Fixing", "Planning", "HaplanKit", "Discovery", "Settings", "Reporting",
+      "Rules", "FaultTolerance", "HaplanFormats", "ClusterModel", "SystemCalls", "Syntax",
     ],
     "haplan": [
-      "Documentation", "LanguageService", "Fixing", "HaplanKit", "Discovery", "Settings",
-      "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance", "ClusterModel",
+      "LanguageService", "Documentation", "Fixing", "Planning", "HaplanKit", "Discovery",
+      "Settings", "Migrating", "Reporting", "Rules", "FaultTolerance", "ClusterModel",
       "SystemCalls", "Syntax", "ArgumentParser",
     ],
   ]
@@ -102,6 +128,18 @@ import Testing
       pending += arrows[module, default: []].filter { reached.insert($0).inserted }
     }
     return reached
+  }
+
+  @Test func `no module is longer than 20,000 lines`() {
+    for (module, files) in Dictionary(grouping: Sources.all, by: \.target) {
+      #expect(files.map { $0.lines.count - 1 }.reduce(0, +) <= 20_000, "\(module)")
+    }
+  }
+
+  @Test func `only the families of readers declare formats`() {
+    let declaring = Sources.all.filter { $0.lines.contains { $0.hasSuffix(": Format {") } }
+    let families = Self.arrows["ClusterFormats", default: []].filter { $0.hasSuffix("Formats") }
+    #expect(Set(declaring.map(\.target)) == families)
   }
 
   @Test func `no file is longer than 400 lines`() {
@@ -172,7 +210,7 @@ import Testing
       && text.wholeMatch(of: /package (private\(set\) )?(let|var) \w+:[^{]*/) == nil
       && text.wholeMatch(of: /package (let|var) \w+ = [^{]*/) == nil
       && text.wholeMatch(of: /package static func (==|<) .*/) == nil
-      && text.wholeMatch(of: /package static let (name|about|signature)\b.*/) == nil
+      && text.wholeMatch(of: /package static let (name|about|signature|traits)\b.*/) == nil
       && text.wholeMatch(of: /package static func (detect|read)\(_ input.*/) == nil
       && text.wholeMatch(of: /package (func violations\(|mutating func next\(|var description).*/)
         == nil

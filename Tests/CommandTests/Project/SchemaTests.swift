@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Foundation
 import TestSupport
 import Testing
@@ -16,7 +17,7 @@ import Testing
   @Test func `every YAML cluster in the manual is valid, and so is the starter`() throws {
     let directory = try TemporaryDirectory()
     var blocks = [try Haplan.run(["init", "--print"], cwd: directory.url).stdout]
-    for page in ManualTests.pages {
+    for page in Manual.pages {
       let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
       blocks += text.matches(of: /```yaml\n(?s:(.*?))```/).map { String($0.1) }.filter {
         $0.contains(/(?m)^ *(controlPlane|control_plane|masters|etcd):/)

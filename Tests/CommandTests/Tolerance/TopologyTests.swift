@@ -1,3 +1,4 @@
+import CommandTestSupport
 import Testing
 
 /// The reported etcd topology follows from the known placement of its members.

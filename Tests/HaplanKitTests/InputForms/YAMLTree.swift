@@ -1,4 +1,4 @@
-import ClusterFormats
+import FormatSupport
 import Foundation
 import Syntax
 

@@ -1,4 +1,4 @@
-import ClusterFormats
+import ClusterStateFormats
 import SystemCalls
 
 /// Runs the `--ssh` script on a directory.

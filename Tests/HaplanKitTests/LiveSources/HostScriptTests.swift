@@ -1,5 +1,5 @@
-import ClusterFormats
 import ClusterModel
+import ClusterStateFormats
 import Testing
 
 /// Runs the `--ssh` script on single files.

@@ -2,6 +2,8 @@ import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
+import FormatSupport
+import HaplanFormats
 import Syntax
 import Testing
 

@@ -1,4 +1,3 @@
-internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
 internal import Reporting

@@ -2,6 +2,8 @@ internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import FormatSupport
+internal import InstallerFormats
 internal import Syntax
 
 /// The notices that account for the files without a verdict.

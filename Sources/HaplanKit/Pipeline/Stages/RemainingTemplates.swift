@@ -2,6 +2,8 @@ internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
+internal import FormatSupport
+internal import ProvisioningFormats
 internal import Syntax
 
 /// The templates of a scan that are part of no cluster. Those of load balancers get findings, but add no

@@ -1,6 +1,7 @@
 internal import ClusterAssembly
 internal import ClusterFormats
 internal import Discovery
+internal import FormatSupport
 internal import Syntax
 
 /// Finds the unrelated files that a shell glob or `git ls-files` passes along with real config.

@@ -1,0 +1,40 @@
+package import FormatSupport
+internal import Syntax
+
+/// Recognizes the files that configure a control plane in a way that haplan cannot evaluate, so that a
+/// scan can name them.
+package enum UnsupportedConfig {
+  /// The commands that install a control plane.
+  private static let installers: [StaticString] = [
+    "get.k3s.io", "get.rke2.io", "kubeadm init", "k0s install", "install microk8s",
+  ]
+  /// The kubespray variables that change how clients reach the API.
+  private static let endpointVariables = [
+    "loadbalancer_apiserver", "loadbalancer_apiserver_localhost", "kube_apiserver_endpoint",
+    "kube_vip_enabled", "kube_vip_address",
+  ]
+
+  /// Returns whether a file is a Vagrantfile with an inline script that installs Kubernetes.
+  package static func isInstallingVagrantfile(named name: String, _ bytes: [UInt8]) -> Bool {
+    name == "Vagrantfile" && installers.contains { ByteSearch.contains($0, in: bytes) }
+  }
+
+  /// Returns why a file that no format recognized is worth naming, and what to do; `nil` if it is not.
+  package static func reason(for input: FormatInput) -> String? {
+    if isInstallingVagrantfile(named: input.file.name, input.file.bytes) {
+      return
+        "installs Kubernetes in an inline script, which is not evaluated; describe the cluster "
+        + "in a spec"
+    }
+    guard input.isData, input.contains(oneOf: "_apiserver", "kube_vip_", "vip:") else { return nil }
+    let steps = input.file.path.fields(at: "/")
+    if let name = endpointVariables.first(where: input.outline.has(key:)),
+      !steps.contains(where: { $0 == "roles" || $0.hasSuffix("_vars") })
+    {
+      return
+        "sets \(name), but no inventory loads it; if you pass it with `-e`, move it to group_vars"
+    }
+    guard input.outline.has(key: "machine"), input.contains("vip:") else { return nil }
+    return "is a Talos patch that no cluster refers to; check the generated machine configs"
+  }
+}

@@ -1,0 +1,173 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import ProvisioningFormats
+internal import Syntax
+
+/// Reads a file that may have been pasted, piped or templated. Every step keeps the byte offsets, so
+/// findings still point into the user's file.
+enum PasteCleanup {
+  /// The steps that remove what no format can read, in order. Each returns `nil` if it has nothing to do.
+  private static let rewrites: [@Sendable (FormatInput) -> SourceFile?] = [
+    { PastedText.newSideOfDiff($0.file) },
+    { LookalikeCharacters.removingByteOrderMarks($0.file) },
+    PlaceholderWords.joined,
+    { OutputCleaner.withoutSopsMetadata($0.file) },
+    TerraformScripts.maskingTemplateExpressions,
+  ]
+
+  /// The alternatives to reading a text as a whole, best first. Each returns `nil` unless it does
+  /// better than `whole`.
+  private static let alternatives: [@Sendable (FormatInput, _ whole: ReadResult) -> ReadResult?] = [
+    readOneSideOfConflict, readWithoutFrame, readConcatenatedObjects, readPasteIfInvalid,
+  ]
+
+  /// The most layers of line prefixes, quoting and escape sequences that are removed from output.
+  private static let maxLayers = 4
+  private static let maxObjects = 64
+
+  static func read(_ input: FormatInput) -> ReadResult {
+    let (text, whole) = readRewritten(input)
+    if whole.exceedsLimit { return whole }
+    if input.isPage { return readConcatenatedObjects(text, whole: whole) ?? whole }
+    // A manifest of an unrelated kind is not a paste.
+    if !input.isNamed, !whole.isRecognized, text.outline.isManifest { return whole }
+    // Neither is a file with nothing but valid specs.
+    if text.hasOnlySpecs, whole.isValid, LookalikeCharacters.indentation(in: text.file) == nil {
+      return whole
+    }
+    var layers = [(text: text, whole: whole)]
+    while layers.count <= maxLayers, let (text, whole) = layers.last, !whole.exceedsLimit,
+      let cleaned = OutputCleaner.of(text.file, insteadOf: whole)
+    {
+      layers.append(readRewritten(text.with(cleaned)))
+    }
+    // Cleaning would damage a config file, so only the output of a running cluster counts.
+    return layers.dropFirst().reversed().lazy.map(best).first(where: \.isLiveOutput)
+      ?? best(text, whole)
+  }
+
+  private static func readRewritten(_ input: FormatInput) -> (text: FormatInput, whole: ReadResult)
+  {
+    let text = rewrites.reduce(input) { text, rewrite in rewrite(text).map { text.with($0) } ?? text
+    }
+    return (text, Formats.readWholeFile(text))
+  }
+
+  /// Returns the result of the first alternative that applies, or else `whole` with any lookalike
+  /// character explained.
+  private static func best(_ text: FormatInput, _ whole: ReadResult) -> ReadResult {
+    if whole.exceedsLimit { return whole }
+    for alternative in alternatives { if let result = alternative(text, whole) { return result } }
+    guard whole.isValid || whole.template != nil else {
+      return LookalikeCharacters.explain(whole, of: text)
+    }
+    var result = whole
+    if result.isRecognized, let problem = LookalikeCharacters.indentation(in: text.file) {
+      result.problems.append(problem)
+    }
+    return result
+  }
+
+  /// Reports a merge conflict in a file that would otherwise be recognized.
+  private static func readOneSideOfConflict(_ input: FormatInput, whole: ReadResult) -> ReadResult?
+  {
+    guard let conflict = MergeConflict(in: input.file) else { return nil }
+    var result = Formats.readWholeFile(input.with(conflict.oneSide))
+    if result.isRecognized { result.problems = [conflict.problem] }
+    return result
+  }
+
+  /// Reads the quoted part of an email, or a text without its title and signature.
+  private static func readWithoutFrame(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
+    guard
+      let file = PastedText.quotedEmailText(in: input.file, isAll: false)
+        ?? PastedText.removingTitleAndTrailer(input.file)
+    else { return nil }
+    let text = input.with(file)
+    let plain = Formats.readWholeFile(text)
+    let result = plain.isValid ? plain : readPastedTexts(text, whole: plain)
+    return result?.isValid == true ? result : nil
+  }
+
+  /// Reads the concatenated output of several `kubectl get -o yaml` commands.
+  private static func readConcatenatedObjects(_ input: FormatInput, whole: ReadResult)
+    -> ReadResult?
+  {
+    guard !whole.problems.isEmpty else { return nil }
+    let starts = input.file.lines.filter {
+      input.file.bytes[$0].starts(with: "apiVersion: v1".utf8)
+    }.map(\.lowerBound)
+    guard (2...maxObjects).contains(starts.count), starts[0] == input.file.byteOrderMarkLength,
+      !input.contains("\n---")
+    else { return nil }
+    var result = ReadResult()
+    for (start, end) in zip(starts, starts.dropFirst() + [input.file.bytes.count]) {
+      result.merge(Formats.readWholeFile(input.with(input.file.excerpt(start..<end))))
+    }
+    return result.isLiveOutput ? result : nil
+  }
+
+  private static func readPasteIfInvalid(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
+    whole.isValid || whole.template != nil ? nil : readPastedTexts(input, whole: whole)
+  }
+
+  /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
+  /// and unless the result improves on `whole`.
+  static func readPastedTexts(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
+    var input = input
+    for _ in 0..<maxLayers {
+      guard !input.file.bytes.starts(with: "#!".utf8), !input.isShellScript, input.hasSignature
+      else { return nil }
+      guard let quoted = PastedText.quotedEmailText(in: input.file) else { break }
+      input = input.with(quoted)
+      let result = Formats.readWholeFile(input)
+      if result.isValid { return result }
+    }
+    // A template or a well-formed file is not a paste, and looking for prompts and titles is slow.
+    if input.isData, !input.isNamed, input.controlFlow != nil || isWellFormed(input.documents) {
+      return nil
+    }
+    // A well-formed file that was passed by name is a paste only if other text surrounds a document.
+    if input.isData, isWellFormed(input.documents), PastedDocument.ranges(in: input.file).isEmpty {
+      return nil
+    }
+    var texts = PastedText.texts(of: input.file)
+    if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
+    var result = ReadResult()
+    if !texts.isEmpty || whole.isRecognized, isWellFormed(input.documents) { return nil }
+    if texts.isEmpty { result = readDocument(in: input) ?? result }
+    for text in texts {
+      let text = input.with(text.file, printedBy: text.command)
+      var part = Formats.readWholeFile(text)
+      if !part.isValid { part = readDocument(in: text) ?? part }
+      if part.isRecognized { result.merge(part) }
+    }
+    let isBetter = result.problems.count < whole.problems.count || !whole.isRecognized
+    return result.isRecognized && isBetter ? result : nil
+  }
+
+  /// Reads a well-formed document that is surrounded by other text, if there is one.
+  private static func readDocument(in input: FormatInput) -> ReadResult? {
+    PastedDocument.ranges(in: input.file).firstResult { range in
+      let excerpt = input.file.excerpt(range)
+      let block = excerpt.withoutIndentation
+      let text = input.with(block ?? excerpt)
+      let result = Formats.readWholeFile(text)
+      let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty
+      return result.isRecognized && isWhole ? result : nil
+    }
+  }
+
+  /// Whether the text parses cleanly into mappings or playbooks, which rules out a paste.
+  private static func isWellFormed(_ documents: ParsedDocuments) -> Bool {
+    documents.problems.isEmpty && !documents.documents.isEmpty
+      && documents.documents.allSatisfy { $0.root.kind == .mapping || $0.root.isPlaybook }
+  }
+}
+
+extension DataNode {
+  /// Whether it is a list of mappings, as Ansible's plays and tasks are.
+  fileprivate var isPlaybook: Bool {
+    kind == .sequence && !children.isEmpty && children.allSatisfy { $0.kind == .mapping }
+  }
+}

@@ -1,0 +1,206 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// A control-plane pod, such as `etcd-m1`, from a table row or a Pod object.
+struct ComponentPod {
+  let component: Component
+  let machine: Located<String>
+  /// The pod's IP, which is the node's because the pod uses the host network.
+  private var address: Located<String>?
+  private(set) var isRunning: Bool
+  /// Whether the input includes the pod's status. A cleaned-up dump does not.
+  private(set) var hasStatus = true
+  /// The secondary etcd cluster that the pod belongs to, such as kOps's `events`.
+  private(set) var store: String?
+
+  /// Returns `nil` if the row is not a control-plane pod.
+  init?(_ row: TextTable.Row) {
+    // `crictl ps` has a pod column. `docker ps` embeds the pod name in the container name, and also
+    // lists the sandbox container as `POD`.
+    let container = row["NAMES"].flatMap { name -> Located<String>? in
+      let parts = name.value.split(separator: "_")
+      return parts.count > 3 && parts[0] == "k8s" && parts[1] != "POD"
+        ? name.map { _ in String(parts[2]) } : nil
+    }
+    // `kubeadm upgrade plan`
+    if let program = row["COMPONENT"].flatMap({ Component(rawValue: $0.value) }),
+      let node = row["NODE"]
+    {
+      (component, machine, isRunning, hasStatus) = (program, node, true, false)
+      return
+    }
+    guard let name = row["POD"] ?? container ?? row["NAME"] else { return nil }
+    let bare = name.value.hasPrefix("pod/") ? String(name.value.dropFirst(4)) : name.value
+    guard let (component, rest, store) = Self.split(bare) else { return nil }
+    // Jobs, exporters and applications' own etcd pods can have similar names.
+    let space = row["NAMESPACE"]?.value ?? "kube-system"
+    guard space == "kube-system" || space.hasPrefix("openshift-"),
+      row["NODE"].map({ HostName.areEquivalent($0.value, rest) }) ?? true
+    else { return nil }
+    self.component = component
+    self.store = store
+    machine = row["NODE"] ?? name.map { _ in rest }
+    address = row["IP"].flatMap { IPAddress.parse($0.value) == nil ? nil : $0 }
+    hasStatus = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
+    let ready = (row["READY"]?.value ?? "1/1").split(separator: "/")
+    let status = (row["STATUS"] ?? row["STATE"])?.value ?? "Running"
+    isRunning =
+      ready.first == ready.last
+      && (["Running", "Ready"].contains(status) || status.hasPrefix("Up "))
+  }
+
+  /// Reads a static pod from its mirror Pod object.
+  init?(_ object: DataNode) {
+    guard object["kind"]?.text == "Pod", let name = object["metadata"]?["name"]?.text,
+      let machine = object["spec"]?.located("nodeName"), let status = object["status"],
+      let (component, rest, store) = Self.split(name), rest == machine.value
+    else { return nil }
+    self.component = component
+    self.store = store
+    self.machine = machine
+    let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
+    hasStatus = ready != nil || status["phase"] != nil
+    isRunning =
+      (ready?["status"]?.text ?? "True") == "True"
+      && (status["phase"]?.text ?? "Running") == "Running"
+  }
+
+  /// Splits a static pod's name into component and node name. kOps names etcd pods `etcd-manager-*`
+  /// and runs secondary etcd clusters. OpenShift's guard pods are skipped.
+  private static func split(_ name: String) -> (Component, String, store: String?)? {
+    for store in ["events", "leases"] where name.hasPrefix("etcd-manager-\(store)-") {
+      return (.etcd, String(name.dropFirst("etcd-manager-\(store)-".count)), store)
+    }
+    let names =
+      [("etcd-manager-main-", Component.etcd)]
+      + Component.allCases.map { ($0.program + "-", $0) }
+    guard let (prefix, component) = names.first(where: { name.hasPrefix($0.0) }) else { return nil }
+    let rest = String(name.dropFirst(prefix.count))
+    let isOther = ["manager-", "guard-"].contains(where: rest.hasPrefix)
+    return rest.isEmpty || isOther ? nil : (component, rest, nil)
+  }
+
+  /// The outage, if the pod is not running.
+  var outage: Outage? {
+    let cause = store.map(Outage.Cause.silentStore) ?? .silent
+    var outage = Outage(component.failureClass, machine.value, cause, at: machine.span)
+    outage.authority = .reported
+    return isRunning ? nil : outage
+  }
+
+  /// Returns an outage for each scheduler or controller manager that a node lacks beside its API server. If no
+  /// node has one, the list is filtered or the component has no static pod.
+  static func missing(from all: [ComponentPod]) -> [Outage] {
+    let pods = all.filter(\.hasStatus)
+    return [Component.controllerManager, .scheduler].flatMap { component -> [Outage] in
+      let machines = Set(all.filter { $0.component == component }.map(\.machine.value))
+      return pods.filter {
+        $0.component == .apiServer && !machines.isEmpty && !machines.contains($0.machine.value)
+      }.map {
+        var outage = Outage(
+          component.failureClass, $0.machine.value, .missingPod, at: $0.machine.span)
+        outage.authority = .reported
+        return outage
+      }
+    }
+  }
+
+  /// The evidence that it is up; `nil` if it is not ready or has no status.
+  var sighting: Sighting? {
+    isRunning && hasStatus && store == nil
+      ? Sighting(component.failureClass, machine.value, .podReady) : nil
+  }
+
+  /// Whether it runs a member of the main etcd cluster.
+  var isMember: Bool { component == .etcd && store == nil }
+
+  /// Whether the presumed node name may instead be a suffix that a controller generated.
+  private var mayHaveGeneratedSuffix: Bool {
+    let end = machine.value.split(separator: "-").last ?? ""
+    return end.allSatisfy(\.isNumber)
+      || end.count == 5 && end.allSatisfy("bcdfghjklmnpqrstvwxz2456789".contains)
+  }
+
+  /// Returns one pod per component and node. Drops exited containers that have a running
+  /// replacement, and pods that are only named like control-plane pods.
+  private static func latestPods(of all: [ComponentPod]) -> [ComponentPod] {
+    let programs = Dictionary(grouping: all, by: \.machine.value)
+      .mapValues { Set($0.map(\.component)).count }
+    let hasColocatedComponents = programs.contains { $0.value > 1 }
+    let found = all.filter { pod in
+      !hasColocatedComponents || programs[pod.machine.value] != 1 || !pod.mayHaveGeneratedSuffix
+    }
+    func key(_ pod: ComponentPod) -> [String] {
+      [pod.store ?? pod.component.program, pod.machine.value]
+    }
+    let running = Set(found.filter(\.isRunning).map(key))
+    return found.uniqued(by: key).map { first in
+      var pod = first
+      pod.isRunning = running.contains(key(pod))
+      return pod
+    }
+  }
+
+  /// Adds the pods' facts to the nodes' fragment, or creates a fragment from the pods' nodes.
+  static func add(_ found: [ComponentPod], to part: ClusterFragment?) -> ClusterFragment? {
+    let pods = latestPods(of: found)
+    guard let first = pods.first else { return part }
+    var result =
+      part ?? ClusterFragment(format: .nodeDump, anchor: first.machine.span, isWhole: false)
+    result.isLive = true
+    if part == nil {
+      for pod in pods where pod.component == .apiServer {
+        result.nodes.append(NodeFact(name: pod.machine.value, span: pod.machine.span))
+      }
+    }
+    for index in result.nodes.indices where result.nodes[index].addresses.isEmpty {
+      result.nodes[index].address =
+        pods.first { $0.machine.value == result.nodes[index].name }?.address
+    }
+    let members = pods.filter(\.isMember)
+    let controlPlaneNodes = Set(result.nodes.map(\.name))
+    // `crictl ps` shows only one of the control-plane nodes.
+    let showsOneNode = controlPlaneNodes.count > 1 && Set(pods.map(\.machine.value)).count == 1
+    let areStacked = members.allSatisfy { controlPlaneNodes.contains($0.machine.value) }
+    // With `-o wide`, the pods alone identify all nodes, even one that has lost its API server.
+    let areAll = controlPlaneNodes.isEmpty || part == nil && pods.contains { $0.address != nil }
+    if result.members.isEmpty, !showsOneNode, let place = members.first?.machine.span,
+      areAll || areStacked
+    {
+      result.etcdAnchor = place
+      if !controlPlaneNodes.isEmpty, areStacked { result.topology = Located(.stacked, place) }
+      result.members = members.map { pod in
+        let url =
+          controlPlaneNodes.isEmpty
+          ? pod.address?.map { HostPort(host: $0, port: StandardPort.etcd).text } : nil
+        return MemberFact(
+          node: pod.machine, clients: [url?.map { "https://\($0)" }], at: pod.machine.span)
+      }
+    }
+    result.stated.outages =
+      (result.stated.outages ?? [])
+      + pods.filter { areAll || controlPlaneNodes.contains($0.machine.value) }.compactMap(\.outage)
+      + missing(from: pods)
+    result.stated.presence.sightings += pods.compactMap(\.sighting)
+    return result
+  }
+}
+
+extension ClusterFragment {
+  /// Records the VIP holders if only some control-plane nodes run a kube-vip static pod, because
+  /// the VIP cannot move to the others. DaemonSet pods are named differently and may serve only
+  /// Services.
+  mutating func addVIPHolders(_ pods: [TextTable.Row]) {
+    let holders = nodes.filter { node in
+      pods.contains { $0["NAME"]?.value == "kube-vip-\(node.name)" }
+    }
+    guard let first = holders.first, holders.count < nodes.count else { return }
+    balancers += holders.map { node in
+      var balancer = LoadBalancerFact(.kubeVIP, "kube-vip-\(node.name)", at: node.span)
+      balancer.node = Located(node.name, node.span)
+      return balancer
+    }
+    stated.balancersStatedAt = first.span
+  }
+}

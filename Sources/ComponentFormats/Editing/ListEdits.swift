@@ -1,0 +1,124 @@
+package import ClusterModel
+package import FormatSupport
+package import Syntax
+
+/// Edits flags that are list items: `--name=value` or `{name, value}`.
+package struct ListEdits {
+  let set: FlagSet
+  let text: EditedText
+
+  package init(set: FlagSet, text: EditedText) {
+    self.set = set
+    self.text = text
+  }
+
+  /// Replaces the value in `--name=value`.
+  package func replaceItem(_ flag: Flag, _ value: String) -> [TextEdit]? {
+    let entry = flag.entrySpan.range
+    if let quote = text.quote(at: entry.lowerBound) {
+      return ScalarText.needsNoEscaping(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
+    }
+    guard flag.valueSpan.range.upperBound <= entry.upperBound else { return nil }
+    if ScalarText.isPlain("--x=\(value)", inFlow: !isBlockListItem(entry)) {
+      return [TextEdit(flag.valueSpan, value)]
+    }
+    let name = text.file.text(flag.nameSpan)
+    let item = ScalarText.write(
+      "\(name)=\(value)", mustBeText: true, isFlow: true, quote: ScalarText.doubleQuote)
+    return [TextEdit(flag.entrySpan, item)]
+  }
+
+  /// Adds an item after the last flag, or else after the program.
+  package func add(_ name: String, _ value: String) -> [TextEdit]? {
+    let range = last
+    let isBlockListItem = isBlockListItem(range)
+    guard isBlockListItem || isFlow(range) else { return nil }
+    let prefix = text.prefix(of: range.lowerBound)
+    let lineBreak = text.lineBreak(at: range.upperBound)
+    let items = items(name, value, after: range, isFlow: !isBlockListItem, lineBreak: lineBreak)
+    if isBlockListItem {
+      guard text.endsLine(at: range.upperBound) else { return nil }
+      return [text.insertionOfLines(items.map { prefix + $0 }, below: range.upperBound)]
+    }
+    let separator = prefix.allSatisfy(\.isWhitespace) ? ",\(lineBreak)\(prefix)" : ", "
+    return text.addition(items.joined(separator: separator), behind: range)
+  }
+
+  /// Removes items. A list that becomes empty is written as `[]`.
+  package func remove(_ flags: [Flag]) -> [TextEdit]? {
+    var edits: [TextEdit] = []
+    var flow: [Range<Int>] = []
+    for flag in flags {
+      let range = flag.entrySpan.range
+      if isBlockListItem(range) {
+        guard text.endsLine(at: range.upperBound) else { return nil }
+        edits.append(text.removalOfLine(of: range))
+      } else {
+        guard isFlow(range) else { return nil }
+        flow.append(range)
+      }
+    }
+    edits += FlowRemoval(text: text, ranges: flow).edits
+    if flags.count == set.flags.count, set.format != .staticPod,
+      let first = flags.first, isBlockListItem(first.entrySpan.range)
+    {
+      guard let empty = text.emptyCollectionEdit(after: set.anchor, "[]") else { return nil }
+      edits.insert(empty, at: 0)
+    }
+    return edits.withoutOverlap
+  }
+
+  /// Returns `--name=value`, or separate name and value items if the last flag is written that way.
+  private func items(
+    _ name: String, _ value: String, after last: Range<Int>, isFlow: Bool, lineBreak: String
+  ) -> [String] {
+    if set.style == .nameValueList || set.style == .variableList {
+      return [pair(name, value, after: last, isFlow: isFlow, lineBreak: lineBreak)]
+    }
+    let quote = text.quote(at: last.lowerBound) ?? (text.isJSON ? ScalarText.doubleQuote : nil)
+    func item(_ item: String, _ quote: UInt8?) -> String {
+      ScalarText.write(item, mustBeText: true, isFlow: isFlow, quote: quote)
+    }
+    let flag = set.lastFlag
+    if let flag, !flag.isBare, flag.nameSpan.end + 1 < flag.valueSpan.start {
+      let own = text.quote(besides: set.flags, for: value)
+      return [item("--\(name)", quote), item(value, own)]
+    }
+    let hasDashes = flag.map { text.file.text($0.entrySpan).hasSubstring("--") } ?? false
+    let dashes = set.style == .assignmentList && !hasDashes ? "" : "--"
+    return [item("\(dashes)\(name)=\(value)", quote)]
+  }
+
+  private func pair(
+    _ name: String, _ value: String, after last: Range<Int>, isFlow: Bool, lineBreak: String
+  ) -> String {
+    let name = set.style == .variableList ? EtcdEnvironment.variable(of: name) : name
+    let isFlowItem = isFlow || text.bytes[safe: last.lowerBound] == UInt8(ascii: "{")
+    let written = ScalarText.write(
+      value, mustBeText: true, isFlow: isFlowItem, quote: text.quote(besides: set.flags, for: value)
+    )
+    if text.isJSON { return "{\"name\": \"\(name)\", \"value\": \(written)}" }
+    if isFlowItem { return "{name: \(name), value: \(written)}" }
+    let indent = text.prefix(of: last.lowerBound).map { $0 == "\t" ? "\t" : " " as Character }
+    return "name: \(name)\(lineBreak)\(String(indent))value: \(written)"
+  }
+
+  /// Returns whether an item is a block list entry, which follows a dash.
+  private func isBlockListItem(_ range: Range<Int>) -> Bool {
+    text.prefix(of: range.lowerBound).filter { !$0.isWhitespace } == "-"
+  }
+
+  /// The range to insert after: the last flag, or else the program including its quotes.
+  private var last: Range<Int> {
+    if let flag = self.set.lastFlag { return flag.entrySpan.range }
+    let anchor = set.anchor.range
+    guard text.quote(around: anchor) != nil else { return anchor }
+    return (anchor.lowerBound - 1)..<(anchor.upperBound + 1)
+  }
+
+  private func isFlow(_ range: Range<Int>) -> Bool {
+    let before = text.bytes[..<min(range.lowerBound, text.bytes.count)]
+    let last = before.last { $0 != 0x20 && $0 != 0x09 && $0 != 0x0A && $0 != 0x0D }
+    return last == UInt8(ascii: "[") || last == UInt8(ascii: ",")
+  }
+}

@@ -1,0 +1,54 @@
+internal import Syntax
+
+extension Signature {
+  private static let componentNames = [
+    "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "hyperkube",
+  ]
+  private static let serverNames =
+    componentNames + ["k3s", "rke2", "k0s", "INSTALL_K3S_", "INSTALL_RKE2_"]
+  private static let programNames = serverNames + ["kubeadm"]
+
+  /// The name of a control-plane component.
+  package static let components = words(componentNames)
+  /// The name of a component, or of a distribution that runs them all in one process.
+  package static let servers = words(serverNames)
+  /// The name of a server or of kubeadm.
+  package static let programs = words(programNames)
+  /// The same, but not only in sentences. Changelogs and notes mention these programs too, and parsing
+  /// them as shell scripts is slow.
+  package static let commands = all(programs, test { $0.mayRunProgram })
+
+  /// The words that follow a program's name in a command without flags.
+  private static let subcommands = [
+    "init", "join", "server", "agent", "install", "controller", "apiserver", "scheduler", "kube",
+  ]
+
+  /// Returns whether a program's name appears outside a sentence.
+  static func hasProgramOutsideProse(_ input: FormatInput) -> Bool {
+    let bytes = input.file.bytes
+    return programNames.filter { input.matches(words([$0])) }.contains { name in
+      var place = 0
+      while let start = ByteSearch.firstIndex(of: name, in: bytes, from: place) {
+        place = start + name.utf8.count
+        if !continuesSentence(bytes[place...].prefix(maxLookahead).prefix { $0 != 0x0A }) {
+          return true
+        }
+      }
+      return false
+    }
+  }
+
+  private static let maxLookahead = 400
+
+  /// Returns whether the rest of a line starts with punctuation or a plain word, and has no flag.
+  private static func continuesSentence(_ rest: ArraySlice<UInt8>) -> Bool {
+    guard let first = rest.first, rest.count < maxLookahead else { return false }
+    let next = rest.dropFirst()
+    let isProse =
+      first == 0x20
+      ? next.first?.isLetter == true && !subcommands.contains { next.starts(with: $0.utf8) }
+      : ".,".utf8.contains(first) && next.first?.isWhitespace != false
+    return isProse && !rest.contains(UInt8(ascii: "\\"))
+      && !zip(rest, next).contains { $0.isBlank && $1 == UInt8(ascii: "-") }
+  }
+}

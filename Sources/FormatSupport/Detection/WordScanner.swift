@@ -1,0 +1,163 @@
+internal import Syntax
+
+/// Finds which of a few hundred words occur in a text, in one pass.
+///
+/// Each word is filed under the hash of its four rarest bytes, so most positions cost one table lookup.
+package struct WordScanner: Sendable {
+  /// A word to look for.
+  package struct Word: Sendable {
+    let text: String
+    /// Whether the word counts only as a whole word that a colon follows.
+    let isKey: Bool
+    /// The FNV-1a hash of the word, which identifies it in the result of a scan.
+    let id: UInt64
+
+    init(_ text: String, isKey: Bool = false) {
+      assert(text.utf8.count >= WordScanner.minLength, "`\(text)` is too short")
+      (self.text, self.isKey) = (text, isKey)
+      id = text.utf8.reduce(isKey ? 1 : 0xCBF2_9CE4_8422_2325) {
+        ($0 ^ UInt64($1)) &* 0x100_0000_01B3
+      }
+    }
+  }
+
+  /// A set of word IDs. Most lookups fail, and need only the mask.
+  final class Found {
+    private var mask = SIMD8<UInt64>.zero
+    private(set) var ids: [UInt64] = []
+
+    func contains(_ id: UInt64) -> Bool {
+      mask[Int(id >> 61)] & (1 &<< id) != 0 && ids.contains(id)
+    }
+
+    fileprivate func insert(_ id: UInt64) {
+      mask[Int(id >> 61)] |= 1 &<< id
+      ids.append(id)
+    }
+  }
+
+  private struct Entry {
+    /// The word's place in `letters`.
+    let range: Range<Int>
+    /// The offset of the hashed bytes in the word.
+    let offset: Int
+    let isKey: Bool
+    let id: UInt64
+    /// The number of the next entry in the same slot, or 0.
+    let next: UInt16
+  }
+
+  /// The length of the shortest word.
+  static let minLength = 3
+  private static let hashBits: UInt32 = 16
+  /// The number of hashes that share a slot.
+  private static let slotWidth = 16
+
+  private var wordIDs: Set<UInt64> = []
+  private var letters: [UInt8] = []
+  private var entries: [Entry] = []
+  /// The number of the first entry in each slot, counted from 1.
+  private var slots = [UInt16](repeating: 0, count: (1 << hashBits) / slotWidth)
+  /// 1 for each hash that an entry has. It is finer than the slots, because a false hit is a mispredicted branch.
+  private var marks = [UInt8](repeating: 0, count: 1 << hashBits)
+
+  package init(_ words: [Word]) {
+    for word in words where wordIDs.insert(word.id).inserted {
+      let start = letters.count
+      letters += word.text.utf8
+      var best = (start: start, gram: UInt32(0), score: Int.min)
+      for first in start...max(start, letters.count - 4) {
+        var (gram, score) = (UInt32(0), 0)
+        for place in first..<min(first + 4, letters.count) {
+          gram |= UInt32(letters[place]) << (8 * (place - first))
+          if ByteSearch.isRare(letters[place]) { score += 1 }
+        }
+        // Dozens of words contain `kube`, and a shared hash would compare them all.
+        if marks[Self.hash(gram)] != 0 { score -= 4 }
+        if score > best.score { best = (first, gram, score) }
+      }
+      // Any byte may follow a word of three.
+      for last in 0..<UInt32(letters.count - start > Self.minLength ? 1 : 16) {
+        let hash = Self.hash(best.gram | last << 24)
+        let slot = hash / Self.slotWidth
+        marks[hash] = 1
+        entries.append(
+          Entry(
+            range: start..<letters.count, offset: best.start - start, isKey: word.isKey,
+            id: word.id, next: slots[slot]))
+        slots[slot] = UInt16(entries.count)
+      }
+    }
+  }
+
+  /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 entries.
+  @inline(__always) private static func hash(_ gram: UInt32) -> Int {
+    Int((gram &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
+  }
+
+  /// Returns whether a scan can find the word.
+  func looksFor(_ word: Word) -> Bool { wordIDs.contains(word.id) }
+
+  /// Returns the words in a text.
+  func scan(_ text: [UInt8]) -> Found {
+    let found = Found()
+    guard text.count >= Self.minLength else { return found }
+    text.withUnsafeBufferPointer { text in
+      marks.withUnsafeBufferPointer { marks in
+        guard let base = UnsafeRawPointer(text.baseAddress), let marks = marks.baseAddress else {
+          return
+        }
+        let last = text.count - Self.minLength
+        @inline(__always) func hash(at place: Int) -> Int {
+          Self.hash(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)
+        }
+        var place = 0
+        while place < last {
+          // Few hashes are marked, so four positions share one branch.
+          while place &+ 4 < last,
+            marks[hash(at: place)] | marks[hash(at: place &+ 1)] | marks[hash(at: place &+ 2)]
+              | marks[hash(at: place &+ 3)] == 0
+          {
+            place &+= 4
+          }
+          let end = min(place &+ 4, last)
+          while place < end {
+            if marks[hash(at: place)] != 0 { check(hash(at: place), at: place, in: text, found) }
+            place &+= 1
+          }
+        }
+        let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+        check(Self.hash(tail), at: last, in: text, found)
+      }
+    }
+    return found
+  }
+
+  /// Adds the words with this hash that occur at this position.
+  @inline(never) private func check(
+    _ hash: Int, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: Found
+  ) {
+    var number = slots[hash / Self.slotWidth]
+    while number != 0 {
+      let entry = entries[Int(number) - 1]
+      number = entry.next
+      let (start, end) = (place - entry.offset, place - entry.offset + entry.range.count)
+      guard start >= 0, end <= text.count else { continue }
+      var length = 0
+      while length < entry.range.count,
+        text[start + length] == letters[entry.range.lowerBound + length]
+      {
+        length += 1
+      }
+      guard length == entry.range.count, !found.contains(entry.id),
+        !entry.isKey || Self.isKey(start..<end, in: text)
+      else { continue }
+      found.insert(entry.id)
+    }
+  }
+
+  private static func isKey(_ word: Range<Int>, in text: UnsafeBufferPointer<UInt8>) -> Bool {
+    (word.lowerBound == 0 || !text[word.lowerBound - 1].isLetter)
+      && text[word.upperBound...].first { !$0.isQuote && !$0.isWhitespace } == UInt8(ascii: ":")
+  }
+}

@@ -1,0 +1,138 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The words that people use for the roles of machines, in keys, group names, tables and scripts.
+package enum RoleWords {
+  /// The words for a control-plane node, in the singular and without separators.
+  package static let controlPlane = [
+    "master", "controlplane", "cp", "control", "controller", "ctrl",
+  ]
+  /// The words for a worker node.
+  package static let worker = ["worker", "agent", "minion", "compute"]
+  /// The roles that only a database or a data platform has beside its masters.
+  private static let foreign: Set = [
+    "slave", "standby", "sentinel", "shard", "tserver", "regionserver",
+  ]
+
+  /// Products whose config has masters or etcd too.
+  private static let otherProducts = """
+    redis valkey spark hadoop hdfs hbase flink mesos kafka zookeeper patroni postgres stolon mysql \
+    mariadb vitess tidb mongo elasticsearch opensearch milvus apisix seaweedfs jenkins saltstack \
+    consul nomad istio linkerd kuma keystone yugabyte puppet domaincontroller
+    """.split(separator: " ").map(String.init)
+
+  /// Returns whether a key, a value or a group is named after another product or one of its roles.
+  package static func namesOtherProduct(_ name: String) -> Bool {
+    let name = name.inLowercase
+    return otherProducts.contains(where: name.hasSubstring) || foreign.contains(singular(name))
+  }
+
+  /// Returns whether a text has one of a role's words, as `CP + etcd` and `master-1` do.
+  package static func mentions(_ role: [String], in text: String) -> Bool {
+    KeyTerms.words(of: text).contains { role.contains(singular($0.inLowercase)) }
+  }
+
+  /// Returns whether a name is only one of a role's words, as `control_plane_nodes` is.
+  package static func isName(_ name: String, of role: [String]) -> Bool {
+    let word = singular(name.inLowercase.filter { $0 != "_" })
+    return role.contains(word.hasSuffix("node") ? String(word.dropLast(4)) : word)
+  }
+
+  /// Returns whether a role or a type is that of a device that cannot run Kubernetes.
+  package static func namesEquipment(_ text: String) -> Bool {
+    mentions(
+      [
+        "switch", "switche", "router", "firewall", "pdu", "panel", "console", "leaf", "spine",
+        "tor", "vip",
+      ],
+      in: text) || ["ups", "nas"].contains(text.inLowercase)
+  }
+
+  /// Returns whether a role means a control-plane node even in a file that does not mention Kubernetes.
+  package static func isControlPlaneAnywhere(_ role: String) -> Bool {
+    ["controlplane", "controlnode"].contains(Words.normalized(role))
+  }
+
+  /// Returns whether a role is only a word for a machine. An asset register calls everything a server.
+  package static func isGeneric(_ role: String) -> Bool {
+    KeyTerms(role).map { $0.hasOnly(.machines) && $0.subject == nil } == true
+      || role.inLowercase.hasPrefix("compute")
+  }
+
+  /// Returns the roles in a cell such as `Control Plane + etcd`. With `skipsOtherWords`, `first master` is
+  /// one too, but not `MySQL master` or `domain controller`.
+  package static func roles(inCell text: String, skipsOtherWords: Bool = true) -> [Term.Subject] {
+    text.split(whereSeparator: ",+/&;()".contains).flatMap { part -> [Term.Subject] in
+      let words = KeyTerms.words(of: String(part)).map(\.inLowercase)
+      guard !namesOtherProduct(words.joined()) else { return [] }
+      let phrase = ["主节点": "master", "节点": "node"][String(part.trimmed)] ?? String(part.trimmed)
+      if let roles = RoleWords.roles(in: phrase) ?? RoleWords.roles(in: words.joined()) {
+        return roles
+      }
+      guard skipsOtherWords, Section(key: phrase) != .foreign, !phrase.hasSubstring("{") else {
+        return []
+      }
+      return [
+        "master", "controlplane", "cp", "apiserver", "etcd", "worker", "haproxy", "loadbalancer",
+      ]
+      .filter { $0.count > 4 ? words.joined().hasSubstring($0) : words.contains($0) }
+      .flatMap { RoleWords.roles(in: $0) ?? [] }
+    }
+  }
+
+  /// Returns whether the roles of a list's rows are those of Kubernetes. If the only other
+  /// role is `replica`, then `master` refers to a database.
+  package static func listsControlPlane(_ cells: [String]) -> Bool {
+    let texts = Set(cells)
+    let own = texts.filter { !roles(inCell: $0).isEmpty }
+    func has(_ words: [String]) -> Bool { own.contains { mentions(words, in: $0) } }
+    let hasReplicas = texts.contains {
+      mentions(["replica"] + foreign, in: $0) && !own.contains($0)
+    }
+    return has(["etcd", "plane", "controlplane", "apiserver"]) || own.contains("主节点")
+      || has(controlPlane) && (has(worker) || !hasReplicas) || has(["server"]) && has(["agent"])
+  }
+
+  private static func singular(_ word: String) -> String {
+    word.hasSuffix("s") ? String(word.dropLast()) : word
+  }
+}
+
+extension RoleWords {
+  /// Roles of machines outside the control plane.
+  private static let otherRoles: Set = [
+    "node", "infra", "bastion", "storage", "ingress", "gpu", "monitoring", "registry",
+  ]
+
+  /// Returns the roles in a text such as `master, etcd`, or `nil` unless every word is one.
+  package static func roles(in text: String) -> [Term.Subject]? {
+    let name = text.inLowercase
+    // k3s and RKE2 call a control-plane node a server.
+    if name == "server" { return [.controlPlane] }
+    if otherRoles.contains(name) { return [.worker] }
+    if let terms = KeyTerms(phrase: name) {
+      if !terms.subjects.isEmpty, !name.hasPrefix("server") { return terms.subjects }
+      if terms.has(.witness) || terms.has(.learner) || name == "voter" {
+        return [.component(.etcd)]
+      }
+    }
+    let words = name.split { $0 == "," || $0 == " " }
+    let all = words.count > 1 ? words.map { roles(in: String($0)) } : [nil]
+    return all.contains(nil) ? nil : all.flatMap { $0 ?? [] }
+  }
+
+  /// Returns the role that a word misspells. A word with a number is a host name.
+  package static func nearestRole(to word: String) -> String? {
+    let known = [
+      "master", "control-plane", "controlplane", "controller", "server", "etcd", "loadbalancer",
+      "load-balancer", "haproxy", "witness", "arbiter", "learner", "worker",
+    ]
+    guard roles(in: word) == nil, !word.contains(where: \.isNumber) else { return nil }
+    return Spelling.nearest(to: word, among: known, most: word.count > 8 ? 2 : 1)
+  }
+
+  /// Returns the roles that the words of a host name suggest, such as `cp` in `prod-cp-1`.
+  package static func roles(inName name: String) -> [Term.Subject] {
+    KeyTerms.words(of: String(name.prefix { $0 != "." })).flatMap { KeyTerms($0)?.subjects ?? [] }
+  }
+}

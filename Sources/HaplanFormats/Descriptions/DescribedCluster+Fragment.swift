@@ -1,0 +1,246 @@
+package import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+package import Syntax
+
+extension DescribedCluster {
+  /// The text of the statements that reached the model, that agree with it, or that are inert.
+  func usedText(of part: ClusterFragment) -> [Span] {
+    var spans = part.factSpans + description.inert + description.marks.map(\.span)
+    spans += description.specSections.values.map(\.span) + uncounted.flatMap(\.evidence)
+    // Any of these that disagreed would be a problem.
+    spans +=
+      (description.names + description.versions).map(\.span) + description.topologies.map(\.span)
+    spans += [description.tool?.span].compactMap(\.self)
+    for (role, list) in lists {
+      for machine in list.machines {
+        spans += machine.evidence + [machine.name, machine.address].compactMap(\.?.span)
+        if role == .members { spans += [machine.isLearner?.span].compactMap(\.self) }
+        if role == .balancers { spans += machine.balancer.kinds.map(\.span) }
+      }
+    }
+    // A failure domain may have no machine of the control plane, if others of its type have.
+    let levels = Set(lists.values.flatMap(\.machines).flatMap(\.domains).map(\.level))
+    let places = description.places.filter { levels.contains($0.domain.level) }
+    let domains: [FailureDomain] = places.flatMap { [$0.domain] + $0.outer }
+    spans += domains.filter { levels.contains($0.level) }.map(\.span)
+    let shared = description.balancer
+    if !part.balancers.isEmpty { spans += shared.kinds.map(\.span) }
+    if let port = shared.port, part.endpoint?.value.hasSuffix(":\(port.value)") == true {
+      spans.append(port.span)
+    }
+    let hosts = ([part.endpoint] + part.balancers.flatMap { [$0.vip, $0.address] }).compactMap {
+      $0.flatMap { EndpointURL.parse($0.value)?.host }
+    }
+    return spans
+      + (description.endpoints + shared.vips + shared.addresses).filter {
+        hosts.contains(EndpointURL.parse($0.value)?.host ?? "")
+      }.map(\.span)
+  }
+
+  /// Returns the same fragment that an equivalent spec would give.
+  func fragment(_ facts: FactReader) -> ClusterFragment {
+    if description.isSpecBody { return ClusterSpecReader.read(body: description.root, facts) }
+    var reader = ClusterSpecReader(
+      document: description.root, facts: facts,
+      part: ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true))
+    if description.isPlainSpec {
+      reader.readTopology(of: description.root)
+    } else {
+      addMachines(to: &reader.part)
+      addBalancers(to: &reader.part)
+      addFlags(to: &reader.part)
+      reader.part.endpoint = endpoint.flatMap(reader.endpoint) ?? balancerEndpoint
+      if let host = reader.part.endpoint, EndpointURL.isBareHost(host.value),
+        let port = balancerPort(of: host.value)
+      {
+        reader.part.endpoint = host.withPort(String(port))
+      }
+      reader.part.endpointPolicy = description.endpointPolicy
+      reader.part.kubernetesVersion = version
+      reader.part.stated.workers = description.workers
+    }
+    reader.readOtherSections { description.specSections[$0] }
+    for index in reader.part.balancers.indices {
+      reader.part.balancers[index].complete(with: description.balancer)
+    }
+    reader.markDocumentationAddresses()
+    var part = reader.part
+    part.name = description.names.first
+    part.stated.isDescription = true
+    part.stated.networks =
+      description.networks
+      + MachineEdit.List.allCases.flatMap { lists[$0]?.machines ?? [] }.compactMap {
+        $0.address.flatMap { IPNetwork($0.value) }
+      }
+    part.stated.guesses = guesses.uniqued(by: \.value)
+    part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
+    part.stated.marks += description.marks
+    part.stated.distribution = description.distribution
+    if let tool = description.tool {
+      part.stated.management = Management(tool.value, evidence: .declaration)
+    }
+    // A new machine must not get the name of a retired one.
+    part.stated.workerNames = Set(uncounted.compactMap(\.name?.value))
+    part.stated.additionalDomains = namedDomains
+    if !description.goals.isEmpty || description.unavailability != nil {
+      part.stated.requirements =
+        part.stated.requirements
+        ?? Requirements(
+          survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
+      part.stated.requirements?.survive += description.goals
+      if part.stated.requirements?.unavailability == nil {
+        part.stated.requirements?.unavailability = description.unavailability
+      }
+    }
+    return part
+  }
+
+  /// The address that clients use if the description has no endpoint. An item's VIP counts only if it
+  /// has a port, which would otherwise be lost.
+  private var balancerEndpoint: Located<String>? {
+    let items = (lists[.balancers]?.machines ?? []).map(\.balancer).filter { !$0.ports.isEmpty }
+    let vips = items.compactMap(\.vip).uniqued(by: \.value)
+    return description.balancer.vip ?? description.balancer.address
+      ?? (vips.count == 1 ? vips[0] : nil)
+  }
+
+  /// Returns the port that is written with this host, or else the one on which all load balancers listen.
+  private func balancerPort(of host: String) -> Int? {
+    let shared = description.balancer
+    let machines = lists[.balancers]?.machines ?? []
+    let own = ([shared] + machines.map(\.balancer)).firstResult { $0.ports[host] }
+    let others = Set(shared.ports.values).union(machines.compactMap(\.address?.value.writtenPort))
+    return own ?? shared.port?.value ?? (others.count == 1 ? others.first : nil)
+  }
+
+  private func addMachines(to part: inout ClusterFragment) {
+    let nodes = lists[.nodes]?.machines ?? []
+    part.nodes = nodes.enumerated().map { index, machine in
+      let name = machine.label?.value ?? MachineEdit.List.nodes.placeholder(at: index)
+      var fact = NodeFact(name: name, span: machine.span)
+      (fact.address, fact.domains) = (machine.host, machine.domains)
+      (fact.hasGeneratedName, fact.hasPlaceholderName) = (
+        machine.label == nil, machine.label == nil
+      )
+      return fact
+    }
+    part.nodesStatedAt = lists[.nodes]?.span
+    part.topology = topology
+    part.etcdAnchor = lists[.members]?.span ?? topology?.span
+    guard let list = lists[.members] else {
+      part.memberList = topology?.value == .stacked ? .onEachNode : .partial
+      return
+    }
+    part.memberList = .complete(list.span)
+    part.members =
+      list.machines.map { machine in
+        var fact =
+          machine.address.map { HostReference($0).member } ?? MemberFact(span: machine.span)
+        if let address = machine.address, fact.clientURLs.isEmpty, fact.peerURLs.isEmpty {
+          fact.clientURLs = [address]
+        }
+        fact.name = machine.label
+        fact.span = machine.span
+        fact.isLearner = machine.isLearner?.value ?? false
+        if let index = machine.node {
+          fact.node = Located(part.nodes[index].name, machine.span)
+        } else {
+          fact.domains = machine.domains
+          // With no single topology, each member that is on no node has its own machine.
+          if topology == nil { fact.node = machine.label }
+        }
+        return fact
+      }.distinguishedByPort
+  }
+
+  private func addBalancers(to part: inout ClusterFragment) {
+    guard description.specSections["loadBalancers"] == nil else { return }
+    let shared = description.balancer
+    if let list = lists[.balancers] {
+      part.stated.balancersStatedAt = list.span
+      part.balancers = list.machines.enumerated().map { index, machine in
+        var fact = LoadBalancerFact(
+          name: machine.label?.value ?? list.role.placeholder(at: index), span: machine.span)
+        fact.isUnnamed = machine.label == nil
+        fact.complete(with: machine.balancer.completed(by: shared))
+        // One address in front of several load balancers is their VIP.
+        if list.machines.count > 1 { fact.vip = fact.vip ?? shared.address }
+        if let node = machine.node {
+          fact.node = Located(part.nodes[node].name, machine.span)
+        } else {
+          let port = machine.address?.value.writtenPort
+          fact.address = port.map { machine.host?.withPort(String($0)) } ?? machine.host
+          fact.domains = machine.domains
+        }
+        return fact
+      }
+    } else if let span = shared.kind?.span ?? shared.vip?.span ?? shared.address?.span
+      ?? shared.backends?.span
+    {
+      part.balancers = [LoadBalancerFact(name: "lb-1", span: span)]
+      part.balancers[0].isUnnamed = true
+      if shared.kind?.value == .cloud { part.balancers[0].domains = managedBalancerDomains }
+      // For these kinds, one entry stands for every instance. For others, the number is unknown.
+      if let kind = shared.kind?.value, !kind.isSelfHosted || kind == .kubeVIP {
+        part.stated.balancersStatedAt = span
+      }
+    }
+  }
+
+  /// Adds one flag set for each component and collection, the most general first.
+  private func addFlags(to part: inout ClusterFragment) {
+    struct Key: Hashable {
+      let component: Component?
+      let machine: String?
+      let style: FlagSet.Style
+      let anchor: Span
+    }
+    func key(_ setting: Description.Setting) -> Key {
+      Key(
+        component: setting.component, machine: setting.machine, style: setting.style,
+        anchor: setting.anchor)
+    }
+    let groups = Dictionary(grouping: settings, by: key)
+    let keys = settings.map(key).uniqued
+    for key in keys.filter({ $0.component == nil }) + keys.filter({ $0.component != nil }) {
+      for component in key.component.map({ [$0] }) ?? [.controllerManager, .scheduler] {
+        part.add(
+          groups[key]?.map(\.flag) ?? [], of: component, key.style, at: key.anchor,
+          machines: key.machine.flatMap { $0.isEmpty ? nil : .named($0) } ?? .all)
+      }
+    }
+  }
+}
+
+extension LoadBalancerFact {
+  /// Sets the kind, the VIP and the backends, unless the load balancer has its own.
+  fileprivate mutating func complete(with stated: StatedBalancer) {
+    if kind == .other { kind = stated.kind?.value ?? .other }
+    vip = vip ?? stated.vip
+    usesKeepalived = usesKeepalived || stated.usesKeepalived
+    usesBGP = usesBGP || stated.bgp != nil
+    backends = backends ?? stated.backends?.map { $0.map { BackendFact(text: $0, entry: $0.span) } }
+  }
+}
+
+extension ClusterFragment {
+  /// The locations of the values that the fragment holds, apart from the machines' names and counts.
+  package var factSpans: [Span] {
+    let domains =
+      (nodes + etcdHosts).flatMap(\.domains) + members.flatMap(\.domains)
+      + balancers.flatMap(\.domains)
+    var texts =
+      [kubernetesVersion, endpoint].compactMap(\.self) + (nodes + etcdHosts).flatMap(\.addresses)
+    texts += members.flatMap { $0.clientURLs + $0.peerURLs } + (endpointList?.value ?? [])
+    for balancer in balancers {
+      texts +=
+        [balancer.address, balancer.vip].compactMap(\.self)
+        + (balancer.backends?.value.map(\.text) ?? [])
+    }
+    let flags = flagSets.flatMap(\.flags).flatMap { [$0.nameSpan, $0.valueSpan] }
+    let goals = stated.requirements?.survive.map(\.span) ?? []
+    return domains.map(\.span) + texts.map(\.span) + flags + goals
+      + [endpointPolicy?.span, stated.requirements?.unavailability?.span].compactMap(\.self)
+  }
+}

@@ -1,0 +1,165 @@
+package import ClusterModel
+internal import FormatSupport
+package import Syntax
+
+/// The statements that a file makes about one cluster, before they are checked against each other.
+package struct Description {
+  /// The mapping that holds the description, below any header.
+  package let root: DataNode
+  /// The entries that the description must account for, including those that it inherits.
+  var entries: [DescriptionReader.Entry] = []
+  /// The values that other clusters of the file inherit too.
+  var shared: [Span] = []
+  /// The entries that are valid sections of a spec, and that the spec's reader handles.
+  package var specSections: [String: DataNode] = [:]
+  /// The document's `apiVersion`, or an empty string.
+  package var header = ""
+  /// Whether the nodes and etcd are valid sections of a spec, and no other key says anything about them.
+  package var isPlainSpec = false
+  /// Whether the whole document is a valid spec without its header.
+  var isSpecBody = false
+
+  var names: [Located<String>] = []
+  var versions: [Located<String>] = []
+  var endpoints: [Located<String>] = []
+  package var topologies: [Located<EtcdCluster.Topology>] = []
+  var endpointPolicy: Located<EndpointPolicy>?
+  package var workers: Located<Int>?
+  var lists: [MachineList] = []
+  /// The lists of etcd endpoints, which may be the members or the value of `--etcd-servers`.
+  var endpointLists: [(list: MachineList, setting: Setting)] = []
+  var spreads: [Spread] = []
+  /// The numbers of machines in each failure domain of one type, such as `masters_per_zone`.
+  var countsPerDomain: [CountPerDomain] = []
+  /// The etcd members that only vote, in addition to the other members.
+  var witnesses: [MachineRow] = []
+  /// In a server list, every row, the machines that can take any role, and those that are ruled out.
+  var rows: [(machine: MachineRow, isUsable: Bool)] = []
+  var unassigned: [MachineRow] = []
+  var excluded: [(name: String, reason: String)] = []
+  /// The first cell of each column that says nothing about the control plane.
+  var unusedColumns: [DescriptionReader.Entry] = []
+  /// The problem of a server list that is too long to be read.
+  var excess: InputProblem?
+  /// Whether a list gives its machines the roles of Kubernetes.
+  var hasRoleColumn = false
+  var namedWorkers: [MachineRow] = []
+  /// The failure domains that the file describes, each with those that it is in.
+  var places: [(domain: FailureDomain, outer: [FailureDomain])] = []
+  var balancer = StatedBalancer()
+  var settings: [Setting] = []
+  var goals: [Requirements.Survive] = []
+  var unavailability: Located<Double>?
+  /// The VIPs that are written with a prefix length.
+  var networks: [IPNetwork] = []
+  var tool: Located<ManagingTool>?
+  /// The tool, if it calls its control-plane nodes servers.
+  var distribution: Located<ManagingTool>? { [.k3s, .rke2].contains(tool?.value) ? tool : nil }
+
+  /// The text that was understood and that rightly adds nothing to the model, such as a worker, a
+  /// disabled section or an overridden default.
+  var inert: [Span] = []
+  /// The placeholders among the values.
+  var marks: [TextMark] = []
+  var guesses: [Located<Assumption>] = []
+  var problems: [InputProblem] = []
+  /// Whether a key that was read names Kubernetes or one of its components.
+  package var namesKubernetes = false
+
+  init(root: DataNode) { self.root = root }
+
+  /// The place that identifies the description.
+  package var anchor: Span { root.span }
+
+  /// Whether the description counts or lists machines that it calls control-plane nodes.
+  package var statesNodes: Bool {
+    isPlainSpec || lists.contains { $0.role == .nodes && !$0.isGuess }
+      || countsPerDomain.contains { $0.role == .nodes }
+  }
+
+  /// Whether the description states etcd's members, topology or endpoints.
+  package var statesEtcd: Bool {
+    isPlainSpec || lists.contains { $0.role == .members } || !topologies.isEmpty
+      || !endpointLists.isEmpty
+  }
+
+  /// Whether the description has any statement besides its name, its workers and the spec's sections.
+  package var hasStatements: Bool {
+    let counts = [
+      versions.count, endpoints.count, topologies.count, lists.count, endpointLists.count,
+      spreads.count, countsPerDomain.count, witnesses.count, settings.count, goals.count,
+    ]
+    return counts.contains { $0 > 0 } || !balancer.isEmpty || endpointPolicy != nil
+  }
+
+  /// One statement of how many machines of a kind there are, or which ones.
+  struct MachineList {
+    let role: MachineEdit.List
+    let key: String
+    let span: Span
+    var machines: [MachineRow]
+    /// Whether the list covers one failure domain, and so adds to the others that do.
+    var isPart = false
+    /// Whether the role is a guess, which any list with a stated role overrides.
+    var isGuess = false
+    /// Another guess that the summary must show if the list is used.
+    var assumption: Assumption?
+  }
+
+  /// Failure domains that machines are distributed over.
+  struct Spread {
+    /// The machines that it applies to; `nil` for all.
+    let role: MachineEdit.List?
+    let level: String
+    let names: [Located<String>]
+    let node: DataNode
+    /// Whether the file gives only the number of failure domains, so that `names` are generated.
+    var isCounted = false
+  }
+
+  struct CountPerDomain {
+    let role: MachineEdit.List
+    let level: String
+    let key: String
+    let count: Located<Int>
+  }
+
+  /// One flag, and the collection that it is written in.
+  struct Setting {
+    /// The component; `nil` for both the controller manager and the scheduler.
+    let component: Component?
+    let machine: String?
+    let flag: Flag
+    let style: FlagSet.Style
+    let anchor: Span
+  }
+}
+
+extension MachineEdit.List {
+  /// The kind of machine that a subject refers to.
+  init?(_ subject: Term.Subject?) {
+    switch subject {
+    case .controlPlane, .component(.apiServer): self = .nodes
+    case .component(.etcd): self = .members
+    case .loadBalancer: self = .balancers
+    case .worker, .component, nil: return nil
+    }
+  }
+
+  var noun: String {
+    switch self {
+    case .nodes: "control-plane node"
+    case .members: "etcd member"
+    case .balancers: "load balancer"
+    }
+  }
+
+  /// Returns the name that the cluster model gives an unnamed machine.
+  func placeholder(at index: Int) -> String {
+    switch self {
+    case .nodes: "master-\(index + 1)"
+    case .members: "etcd-\(index + 1)"
+    case .balancers: "lb-\(index + 1)"
+    }
+  }
+}

@@ -1,0 +1,145 @@
+internal import ClusterModel
+package import FormatSupport
+package import Syntax
+
+/// A cluster that is described in the user's own words, in YAML or JSON.
+package enum DescriptionFormat: Format {
+  /// The words lack their first letter, so that they match in camel case too.
+  package static let signature: Signature = .any(
+    "haplan", .test { $0.isNamedCluster || hasMisspelledRole($0) },
+    .all(
+      .any("aster", "ASTER", "lane", "LANE", "tcd", "TCD", "k3s", "rke2", stacked),
+      .test { $0.isData },
+      .any(
+        stacked,
+        .test { input in
+          !input.hasObjects
+            || input.outline.contains { DocumentOwner.mayDescribeCluster(kind: $0.kind) }
+        })))
+  package static let traits: [ReaderTrait] = [.readsSpecs]
+
+  private static let stacked: Signature = .any("tacked", "TACKED")
+
+  package static func detect(_ input: FormatInput) -> Detection {
+    // haplan's own reports, which have a `formatVersion`, list clusters too.
+    input.isPage || !input.isData && input.looksLikeScript || input.file.name.hasSubstring("tfvars")
+      || input.outline.has(key: "formatVersion")
+      ? .none : .possible
+  }
+
+  /// A description competes with the other formats for its file, so the catalog has to decide.
+  package static func read(_ input: FormatInput) -> ReadResult { input.formats.read(input) }
+
+  /// Returns whether a key or a role is about the control plane or etcd. It is much faster than reading
+  /// the document, and unlike the signature, it sees no comments.
+  package static func mentionsControlPlane(_ node: DataNode, depth: Int = 0) -> Bool {
+    func isRelevant(_ node: DataNode) -> Bool {
+      guard node.kind == .scalar, node.span.range.count < 64 else { return false }
+      let text = node.text.inLowercase
+      return ["etcd", "stacked", "k3s", "rke2"].contains(where: text.hasSubstring)
+        || ["master", "plane"].contains(where: text.hasSubstring)
+          && RoleWords.mentions(RoleWords.controlPlane, in: node.text)
+          && (!text.hasSubstring(" ") || RoleWords.roles(in: text) != nil)
+    }
+    guard depth < maxDepth, !node.isAlias else { return false }
+    return isRelevant(node) || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
+      || node.writtenEntries.contains {
+        isRelevant($0.key) || mentionsControlPlane($0.value, depth: depth + 1)
+      }
+  }
+
+  /// Returns whether any key has a meaning in a description or a server list. A document
+  /// without one can state neither nodes nor etcd, whatever its values are.
+  package static func hasKnownKey(_ root: DataNode) -> Bool {
+    var seen: Set<String> = []
+    var seenColumns: Set<String> = []
+    func search(_ node: DataNode, depth: Int) -> Bool {
+      guard depth < maxDepth else { return true }
+      guard node.kind != .scalar, !node.isAlias else { return false }
+      return node.items.contains { search($0, depth: depth + 1) }
+        || node.writtenEntries.contains { key, value in
+          // A heading names a column, whose cells are scalars or lists.
+          let text = key.text
+          let isKnown =
+            seen.insert(text).inserted && KeyTerms(text)?.terms.contains { $0 != .filler } == true
+            || value.kind != .mapping && seenColumns.insert(text).inserted
+              && ServerColumn(heading: text) == .role
+          return isKnown || search(value, depth: depth + 1)
+        }
+    }
+    return search(root, depth: 0)
+  }
+
+  /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
+  /// that none of the signature's words is left.
+  package static func hasMisspelledRole(_ input: FormatInput) -> Bool {
+    guard input.file.bytes.count < 4096, input.isData, !input.contains("apiVersion") else {
+      return false
+    }
+    return input.outline.documents.contains { document in
+      document.keys.contains { key in
+        KeyTerms.correctedControlPlaneKey(key) != nil
+          || KeyTerms.words(of: key).contains { word in
+            ["master", "masters"].contains { Spelling.isWithin(1, word.inLowercase, $0) }
+          }
+      }
+    }
+  }
+
+  /// No description has all of its statements further down than this.
+  private static let maxDepth = 9
+
+  /// Returns the claim to a file with a syntax error, from the keys on its lines.
+  package static func claim(ofBroken input: FormatInput) -> Claim? {
+    var keys = KeyTerms()
+    var isStacked = false
+    for line in input.file.lines.prefix(1000) {
+      let text = input.file.bytes[line].prefix(1000).prefix { $0 != UInt8(ascii: "#") }
+      for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
+        let name = String(decoding: word, as: UTF8.self)
+        isStacked = isStacked || name.inLowercase.hasSubstring("stacked")
+        let isKey =
+          word.startIndex == line.lowerBound
+          || text[word.endIndex...].first { !$0.isQuote } == UInt8(ascii: ":")
+        if isKey { keys = keys + (KeyTerms(name) ?? KeyTerms()) }
+      }
+    }
+    let hasEtcd = keys.has(.subject(.component(.etcd)))
+    guard
+      keys.has(.subject(.controlPlane))
+        || keys.has(.machines)
+          && (isStacked && (hasEtcd || keys.has(.layout)) || keys.has(.kubernetes) && hasEtcd)
+    else { return nil }
+    let namesOtherProduct = input.outline.documents.flatMap(\.keys).contains(
+      where: RoleWords.namesOtherProduct)
+    let isClear =
+      isStacked
+      || !namesOtherProduct && (hasEtcd || keys.has(.election) || keys.has(.timing(.renewDeadline)))
+    return Claim(
+      isClear ? .strong : namesOtherProduct ? .weak : .plausible,
+      "it has keys for a control plane, and a syntax error")
+  }
+
+  /// Returns the facts and the problems of the descriptions that are used.
+  package static func result(of found: [DescriptionReading], excess: Span?, in input: FormatInput)
+    -> ReadResult
+  {
+    if let excess {
+      return ReadResult(
+        exceeding: InputProblem(
+          "the number of clusters exceeds the limit of \(DescriptionFinder.maxClusters) in one description; split the file",
+          excess))
+    }
+    var result = ReadResult()
+    result.isRecognized = true
+    result.parts = found.filter(\.doubts.isEmpty).map { reading in
+      var part = reading.part
+      part.stated.marks += reading.marks
+      return part
+    }
+    result.problems = found.flatMap { $0.doubts + $0.otherProblems }.uniqued
+    result.readTypedAddresses(of: input.file)
+    result.problems += result.invalidAddresses(in: input.file.id)
+    return result
+  }
+}

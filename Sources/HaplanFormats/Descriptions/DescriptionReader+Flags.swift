@@ -1,0 +1,300 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import Syntax
+
+/// Reads flags: in a mapping, a list or one string, or as keys of their own.
+extension DescriptionReader {
+  /// The flags that are read without a component, by their letters. The rules need these.
+  static let knownFlags: [String: (name: String, component: Component)] = Dictionary(
+    uniqueKeysWithValues: [
+      (
+        Component.apiServer,
+        "etcd-servers etcd-servers-overrides etcd-cafile etcd-certfile etcd-keyfile "
+          + "endpoint-reconciler-type shutdown-delay-duration anonymous-auth"
+      ),
+      (.controllerManager, "node-monitor-grace-period node-monitor-period"),
+      (.etcd, "heartbeat-interval election-timeout quota-backend-bytes"),
+    ].flatMap { component, names in
+      names.split(separator: " ").map { (String($0.filter(\.isLetter)), (String($0), component)) }
+    })
+
+  /// The names of all flags that are read without a component.
+  static let knownFlagNames =
+    (knownFlags.values.map(\.name) + LeaderElection.Timing.allCases.map(\.flag) + [
+      LeaderElection.electFlag
+    ]).sorted()
+
+  /// Returns whether a machine's key is its `--etcd-servers`, however much its value resembles an address.
+  static func isEndpointsFlag(_ key: String) -> Bool {
+    ["etcdservers", "etcdendpoints"].contains(where: Words.normalized(key).hasSuffix)
+  }
+
+  /// Returns the unit that ends a key, as in `heartbeat_interval_ms`.
+  private static func unit(ending key: String) -> Int64? {
+    KeyTerms.words(of: key).last.flatMap { KeyTerms($0)?.unit }
+  }
+
+  /// Returns the flag that a name stands for, and the component that it belongs to. The component
+  /// is `nil` for leader election outside the section of one component.
+  private func flag(named key: String, _ own: KeyTerms?, _ scope: Scope, isInFlags: Bool)
+    -> (name: String, component: Component?)?
+  {
+    let all = scope.terms + (own ?? KeyTerms())
+    var component: Component?
+    if case .component(let stated) = all.subject { component = stated }
+    let name = FlagName.normalize(key.contains(where: \.isLowercase) ? key : key.inLowercase)
+    if [nil, .controlPlane].contains(all.subject) || component?.electsLeader == true {
+      if let own, let name = Self.electionFlag(key, own, all) { return (name, component) }
+      if name.hasPrefix("leader-elect-") { return (name, component) }
+    }
+    if scope.machine != nil, scope.role != .members, Self.isEndpointsFlag(key) {
+      return ("etcd-servers", .apiServer)
+    }
+    // The key may start with its component, as in `apiserver_etcd_servers`.
+    let words = KeyTerms.words(of: key).map(\.inLowercase)
+    for start in words.indices where KeyTerms(words[..<start].joined())?.hasOnly() ?? (start == 0) {
+      // A real flag has no unit in its name.
+      let hasUnit = !key.hasPrefix("-") && Self.unit(ending: key) != nil
+      guard let known = Self.knownFlags[words[start...].dropLast(hasUnit ? 1 : 0).joined()] else {
+        continue
+      }
+      if case .component(let stated) = scope.terms.subject, isInFlags, known.name != "etcd-servers"
+      {
+        return (known.name, stated)
+      }
+      return known
+    }
+    if isInFlags, component == nil, name == "advertise-address" { return (name, .apiServer) }
+    guard case .component(let stated) = scope.terms.subject, isInFlags else { return nil }
+    return (name.contains(where: \.isUppercase) ? words.joined(separator: "-") : name, stated)
+  }
+
+  private static func electionFlag(_ key: String, _ own: KeyTerms, _ all: KeyTerms) -> String? {
+    let isElection = own.hasOnly { term in
+      switch term {
+      case .election, .timing, .duration, .interval, .unit, .enabled: true
+      default: false
+      }
+    }
+    guard isElection else { return nil }
+    let isAboutLeases =
+      all.has(.election) || all.has(.timing(.lease))
+      || own.timing != nil
+        && [.component(.controllerManager), .component(.scheduler)].contains(all.subject)
+    if own.timing != nil || own.has(.duration) {
+      // Many programs have a retry timeout.
+      let words = KeyTerms.words(of: key).filter {
+        KeyTerms($0)?.hasOnly { if case .unit = $0 { true } else { false } } != true
+      }
+      guard isAboutLeases || LeaderElection.Timing(spelled: words.joined()) != nil else {
+        return nil
+      }
+      return (all.timing ?? .lease).flag
+    }
+    return all.has(.election) && !own.has(.interval) && !own.hasOnly()
+      ? LeaderElection.electFlag : nil
+  }
+
+  // MARK: Keys
+
+  /// Reads an entry whose key is a flag. In a collection of flags, any key of a component is one.
+  mutating func readSetting(
+    _ entry: Entry, _ own: KeyTerms?, _ scope: Scope, isInFlags: Bool = false
+  ) -> Bool {
+    let key = entry.key.text
+    let isInFlags = isInFlags || key.hasPrefix("--")
+    guard entry.value.kind != .mapping,
+      let (name, component) = flag(named: key, own, scope, isInFlags: isInFlags),
+      isInFlags || own?.has(.flags) != true, !entry.value.text.hasPrefix("--")
+    else { return false }
+    // On its own, `etcd_servers` may list or count the members.
+    let isOfAPIServer = (scope.terms + (own ?? KeyTerms())).subjects.contains(
+      .component(.apiServer))
+    if name == "etcd-servers", !isInFlags, !isOfAPIServer, scope.machine == nil { return false }
+    guard let flag = flag(name, entry, unit: own?.unit ?? Self.unit(ending: key)) else {
+      return false
+    }
+    result.settings.append(
+      .init(
+        component: component, machine: scope.machine, flag: flag,
+        style: .mapping(stringsOnly: false), anchor: scope.anchor ?? entry.key.span))
+    return true
+  }
+
+  private mutating func flag(_ name: String, _ entry: Entry, unit: Int64?) -> Flag? {
+    guard let text = entry.value.located else {
+      return Flag(name, listedIn: entry) { facts.flagValue(Located($0, entry.value.span)) }
+    }
+    var value = text.value
+    if name == LeaderElection.electFlag {
+      guard let isOn = entry.value.boolean else { return nil }
+      value = String(isOn)
+    } else if [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag].contains(name) {
+      if let unit, let number = Double(value), (0..<1e6).contains(number) {
+        value = String(Int64((number * Double(unit) / 1e6).rounded()))
+      } else if !entry.key.text.hasSuffix(name), Double(value) == nil,
+        let nanoseconds = try? GoDuration.parse(value).get()
+      {
+        // etcd refuses a unit, but a key such as `heartbeatInterval` is not the flag itself.
+        value = String(nanoseconds / 1_000_000)
+      }
+    } else if LeaderElection.Timing(rawValue: name) != nil
+      || unit != nil && Self.knownFlagNames.contains(name)
+    {
+      value = duration(text, unit: unit) ?? value
+    }
+    return Flag(name, facts.flagValue(Located(value, text.span)), in: entry)
+  }
+
+  /// Returns the Go form of `15` or `15 seconds`, or `nil` for any other text.
+  private mutating func duration(_ text: Located<String>, unit: Int64?) -> String? {
+    let digits = text.value.prefix { $0.isNumber || $0 == "." }
+    let word = String(text.value.dropFirst(digits.count))
+    let terms = KeyTerms(word)
+    guard let number = Double(digits), number < 1e6,
+      (try? GoDuration.parse(text.value).get()) == nil,
+      word.isEmpty || terms?.unit != nil || word == " s"
+    else { return nil }
+    if word.isEmpty, unit == nil {
+      result.guesses.append(Located(.secondsWithoutUnit, text.span))
+    }
+    let scale = terms?.unit ?? unit ?? LeaseTimings.second
+    return GoDuration.format(Int64((number * Double(scale)).rounded()))
+  }
+
+  /// Returns a list of etcd endpoints as `--etcd-servers`, or `nil` if it can only be the members.
+  func endpointsSetting(_ list: Description.MachineList, _ entry: Entry) -> Description.Setting? {
+    let words = KeyTerms.words(of: entry.key.text).map(\.inLowercase)
+    guard list.role == .members, !list.isPart, entry.value.number == nil,
+      ["servers", "endpoints", "urls"].contains(where: words.joined().hasSuffix),
+      entry.value.kind == .scalar || entry.value.texts.count == entry.value.count,
+      entry.value.kind != .mapping
+    else { return nil }
+    let value = { (text: String) in facts.flagValue(Located(text, entry.value.valueSpan)) }
+    let flag =
+      Flag("etcd-servers", listedIn: entry, value: value)
+      ?? Flag("etcd-servers", value(entry.value.text), in: entry)
+    return .init(
+      component: .apiServer, machine: nil, flag: flag, style: .mapping(stringsOnly: false),
+      anchor: entry.key.span)
+  }
+
+  // MARK: Collections
+
+  /// Reads a string or a list that starts with a component's executable and a flag.
+  mutating func readCommand(_ entry: Entry, _ outer: Scope) -> Bool {
+    let isList = entry.value.kind == .sequence
+    let nodes = (isList ? entry.value.children : [entry.value]).filter(\.isNonEmptyScalar)
+    guard nodes.contains(where: { $0.text.hasSubstring("--") }) else { return false }
+    let words = nodes.prefix(2).flatMap(\.arguments)
+    guard words.count > 1, words[1].string.hasPrefix("--"),
+      let component = Component(rawValue: PathName.base(words[0].string)),
+      let terms = KeyTerms(component.program)
+    else { return false }
+    var scope = outer
+    scope.terms = terms
+    result.inert.append(words[0].span)
+    if component != .etcd { result.namesKubernetes = true }
+    readArguments(nodes, style: isList ? .argumentList : .commandLine, scope)
+    return true
+  }
+
+  /// Reads the value of a key such as `flags` or `extraArgs`.
+  mutating func readFlags(_ entry: Entry, _ scope: Scope) -> Bool {
+    guard scope.terms.subject != .worker, scope.terms.subject != .loadBalancer else { return false }
+    if readCommand(entry, scope) { return true }
+    switch entry.value.kind {
+    case .mapping: readFlags(in: entry.value, scope)
+    case .scalar: readArguments([entry.value], style: .commandLine, scope)
+    case .sequence:
+      readArguments(entry.value.children.filter(\.isNonEmptyScalar), style: .argumentList, scope)
+      for item in entry.value.children where item.kind == .mapping {
+        guard let name = item["name"], let value = item["value"] else {
+          readFlags(in: item, scope)
+          continue
+        }
+        _ = readSetting((name, value), KeyTerms(name.text), scope, isInFlags: true)
+      }
+    }
+    return true
+  }
+
+  private mutating func readFlags(in mapping: DataNode, _ scope: Scope) {
+    var entries = Array(mapping.entries)[...]
+    while let entry = entries.popFirst() {
+      let own = KeyTerms(entry.key.text)
+      // A key such as `scheduler` or `leaderElection` groups more flags.
+      if let own, entry.value.kind == .mapping || own.hasOnly(.flags) && own.subject != nil {
+        _ = readFlags(entry, scope.entering(own, at: entry.key))
+        continue
+      }
+      guard readSetting(entry, own, scope, isInFlags: true) else { continue }
+      // In a flow mapping, YAML ends an unquoted value at its first comma.
+      let rest = entries.prefix { $0.value.isNull && $0.key.text.hasSubstring("://") }
+      guard let last = rest.last, let first = result.settings.popLast() else { continue }
+      entries = entries.dropFirst(rest.count)
+      let span = entry.value.span.union(last.key.span)
+      let flag = Flag(
+        name: first.flag.name, value: facts.flagValue(Located(facts.file.text(span), span)),
+        nameSpan: entry.key.span, valueSpan: span, entrySpan: entry.key.span.union(span))
+      result.settings.append(
+        .init(
+          component: first.component, machine: first.machine, flag: flag, style: first.style,
+          anchor: first.anchor))
+    }
+  }
+
+  /// Reads `--name=value`, `--name value` and `name=value` from the words of strings.
+  private mutating func readArguments(_ nodes: [DataNode], style: FlagSet.Style, _ scope: Scope) {
+    var words = nodes.flatMap { node in
+      let arguments = node.arguments
+      return arguments.map { (text: $0, item: arguments.count == 1 ? node : nil) }
+    }[...]
+    while let (word, item) = words.popFirst() {
+      let sign = word.bytes.firstIndex(of: UInt8(ascii: "="))
+      guard sign != nil || word.byte(0) == UInt8(ascii: "-") else { continue }
+      let key = word.slice(0..<(sign ?? word.count))
+      var value = sign.map { word.slice($0 + 1..<word.count) }
+      if value == nil, let next = words.first, next.text.byte(0) != UInt8(ascii: "-"),
+        !ArgumentReader.isBoolean(FlagName.normalize(key.string))
+      {
+        value = words.popFirst()?.text
+      }
+      guard
+        let (name, component) = flag(
+          named: key.string, KeyTerms(key.string), scope, isInFlags: true)
+      else { continue }
+      var span = (value ?? key).span
+      var text = value?.string ?? "true"
+      // A list goes on after `, `, and after a comma at which YAML has ended an item.
+      while let next = words.first?.text, next.byte(0) != UInt8(ascii: "-"),
+        span.end <= next.span.start,
+        case let gap = facts.file.bytes[Int(span.end)..<Int(next.span.start)].filter({
+          !$0.isWhitespace
+        }),
+        gap.isEmpty
+          ? text.hasSuffix(",") : gap == [UInt8(ascii: ",")] && !next.string.hasSubstring("=")
+      {
+        text += (gap.isEmpty ? " " : ",") + next.string
+        span = span.union(next.span)
+        words.removeFirst()
+      }
+      let isWhole =
+        words.first.map {
+          $0.text.string.hasPrefix("-") || $0.text.string.hasSubstring("=")
+            || $0.text.string.hasPrefix("$")
+        } ?? true
+      let flag = Flag(
+        name: name,
+        value: isWhole
+          ? facts.flagValue(Located(text, span)) : .unknown("a stray word follows its value"),
+        nameSpan: key.span, valueSpan: span,
+        entrySpan: (item?.span ?? word.span).union(span), isBare: value == nil)
+      result.settings.append(
+        .init(
+          component: component, machine: scope.machine, flag: flag,
+          style: item == nil ? .commandLine : style, anchor: scope.anchor ?? key.span))
+    }
+  }
+}

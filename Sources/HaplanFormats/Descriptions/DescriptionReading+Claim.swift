@@ -1,0 +1,144 @@
+internal import ClusterModel
+package import FormatSupport
+internal import Syntax
+
+extension DescriptionReading {
+  private var description: Description { cluster.description }
+
+  /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
+  package var claim: Claim? {
+    // Other tools have a `name` and `sources` or `loadBalancers` too.
+    if description.isSpecBody, description.root["controlPlane"] ?? description.root["etcd"] == nil {
+      return Claim(.plausible, "it has the keys of a spec")
+    }
+    let claim = claimAsWritten
+    guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
+      description.hasStatements || description.workers != nil || description.namesKubernetes,
+      let (typo, meant) = misspelledKey
+    else { return claim }
+    return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
+  }
+
+  /// An unread key that would be about the control plane or etcd if it were spelled right.
+  private var misspelledKey: (typo: String, meant: String)? {
+    unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
+      guard let meant = KeyTerms.corrected(leaf.key.text), let terms = KeyTerms(meant),
+        !terms.hasOnly() || terms.subject != nil,
+        [.controlPlane, .component(.etcd)].contains((leaf.context.terms + terms).subject)
+      else { return nil }
+      return (leaf.key.text, meant)
+    }
+  }
+
+  private var claimAsWritten: Claim? {
+    if let unmistakableStatement { return Claim(.certain, unmistakableStatement) }
+    // An unreadable value is too little evidence by itself.
+    guard description.statesNodes || description.statesEtcd else { return nil }
+    let subject =
+      "it has " + (hasNodes && hasEtcd ? "masters and etcd" : hasNodes ? "masters" : "etcd")
+    if hasNodes, hasEtcd {
+      if let term = kubernetesTerm ?? controlPlaneTerm {
+        return Claim(.strong, "\(subject), and \(term)")
+      }
+      return Claim(namesOtherProduct ? .weak : hasOtherTier ? .plausible : .strong, subject)
+    }
+    guard !namesOtherProduct, !description.header.hasSubstring("/") else { return nil }
+    // Other systems have a lease too, and a service mesh has a control plane.
+    let hasLease = description.settings.contains { $0.component == nil }
+    guard hasNodes else {
+      let fits = hasLease || kubernetesTerm != nil && (!description.lists.isEmpty || setsElection)
+      return fits ? Claim(.plausible, subject) : nil
+    }
+    let hasOtherParts =
+      description.workers != nil || description.lists.count > 1 || !description.balancer.isEmpty
+      || !description.endpoints.isEmpty || hasLease
+    if let term = kubernetesTerm ?? (hasOtherParts || unread.isEmpty ? controlPlaneTerm : nil) {
+      return Claim(.strong, "\(subject), and \(term)")
+    }
+    return Claim(
+      hasLease && !countsUnknownParts || controlPlaneTerm != nil || isServerList
+        ? .plausible : .weak,
+      "\(subject), but nothing specific to Kubernetes")
+  }
+
+  /// Whether the file is a list of servers with roles. Beside unknown settings, `nodes` may be any system's.
+  private var isServerList: Bool {
+    description.hasRoleColumn
+      && (description.lists.contains { ["servers", "vms"].contains($0.key) }
+        || !unread.contains(where: \.context.path.isEmpty))
+  }
+
+  /// A statement that nothing but a Kubernetes control plane makes.
+  private var unmistakableStatement: String? {
+    if description.isPlainSpec { return "it has the sections of a spec" }
+    if description.header.inLowercase.hasSubstring("haplan") {
+      return !description.lists.isEmpty || hasNodes || hasEtcd ? "it has haplan's apiVersion" : nil
+    }
+    if mentions("stacked", at: description.topologies.map(\.span)),
+      hasNodes || hasKey(containing: "etcd") || hasKey(containing: "topology")
+    {
+      return "it has stacked etcd"
+    }
+    let setsEndpoints = description.settings.contains { $0.flag.name == "etcd-servers" }
+    return setsEndpoints && (hasNodes || hasEtcd) ? "it sets --etcd-servers" : nil
+  }
+
+  private var kubernetesTerm: String? {
+    description.namesKubernetes
+      ? "names Kubernetes or one of its components"
+      : setsElection ? "sets client-go's leader election" : nil
+  }
+
+  private var controlPlaneTerm: String? {
+    hasKey(containing: "plane")
+      || mentions("plane", at: cluster.lists[.nodes]?.machines.first?.evidence ?? [])
+      ? "calls them the control plane" : nil
+  }
+
+  private var setsElection: Bool {
+    description.settings.contains {
+      $0.component?.electsLeader
+        ?? ($0.flag.name == LeaderElection.Timing.renewDeadline.flag || hasKey(containing: "elect"))
+    }
+  }
+
+  /// Whether an unread key names another product, or gives one as the `engine` or `type`.
+  package var namesOtherProduct: Bool {
+    let sections = description.entries.filter {
+      $0.value.kind == .mapping && $0.value["etcd"] == nil && !HarmlessKeys.contains($0)
+    }
+    let types = unread.filter {
+      ["engine", "type", "kind", "product", "app"].contains($0.key.text)
+    }
+    return (sections.map(\.key) + unread.map(\.key) + types.map(\.value)).map(\.text).contains(
+      where: RoleWords.namesOtherProduct)
+  }
+
+  /// Whether an unknown key counts machines of a kind that Kubernetes does not have, in place of workers.
+  private var hasOtherTier: Bool {
+    description.workers == nil
+      && unread.contains { part in
+        KeyTerms(part.key.text) == nil
+          && ["count", "replicas", "hosts", "nodes"].contains { part.value[$0] != nil }
+      }
+  }
+
+  /// Whether an unknown key counts something, such as the `tablets` of a database.
+  package var countsUnknownParts: Bool {
+    hasOtherTier
+      || description.workers == nil
+        && unread.contains { $0.key.text.hasSuffix("s") && Int($0.value.text) != nil }
+  }
+
+  private func mentions(_ word: String, at spans: [Span]) -> Bool {
+    spans.contains { description.root.tree.file.text($0).inLowercase.hasSubstring(word) }
+  }
+
+  private func hasKey(containing word: String) -> Bool {
+    description.entries.filter { !HarmlessKeys.contains($0) }.contains { entry in
+      ([entry] + UnreadPart.entries(below: entry.value)).contains {
+        $0.key.text.inLowercase.hasSubstring(word)
+      }
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package import ClusterModel
+package import FormatSupport
+package import Syntax
+
+/// One description with its fragment and its remainder.
+package struct DescriptionReading {
+  package let cluster: DescribedCluster
+  package let part: ClusterFragment
+  /// The problems that leave the cluster in doubt, so that any summary could be wrong.
+  package let doubts: [InputProblem]
+  /// The problems in the sections of a spec, and with limits.
+  let otherProblems: [InputProblem]
+  /// The unread parts, of which an unknown section is one.
+  let unread: [UnreadPart]
+  /// Whether the description has a key for its nodes or for etcd, even with an unreadable value.
+  package let hasNodes: Bool
+  let hasEtcd: Bool
+
+  /// Only this many unread keys are compared with the vocabulary, which is slow.
+  static let maxExamined = 500
+  /// The most values of one key that are examined.
+  private static let maxExaminedValues = 9
+
+  package init(_ description: Description, in input: FormatInput) {
+    let facts = FactReader(input, isRunnable: false)
+    let cluster = DescribedCluster(description)
+    self.cluster = cluster
+    part = cluster.fragment(facts)
+    let remainder = Remainder(
+      of: description.entries, used: cluster.usedText(of: part),
+      machines: cluster.lists.values.flatMap(\.machines))
+    // After a contradiction, the losing statement is unread too, and needs no second report.
+    let unreadable =
+      cluster.problems.isEmpty ? remainder.parts.compactMap { $0.problem(in: cluster) } : []
+    let typos = description.entries.filter { !HarmlessKeys.contains($0) }
+      .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.compactMap(UnreadPart.missingSpace)
+    doubts = typos.isEmpty ? cluster.problems + unreadable.map(\.problem) : typos
+    otherProblems = facts.problems + FlagListLimit.problems(in: [part])
+    unread = remainder.parts.filter { !$0.isEmpty }
+    hasNodes = description.statesNodes || unreadable.contains { $0.role == .nodes }
+    hasEtcd = description.statesEtcd || unreadable.contains { $0.role == .members }
+  }
+
+  /// The marks for the unread leaves, one for each key.
+  package var marks: [TextMark] {
+    let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
+    let leaves =
+      unread.prefix(Self.maxExamined).flatMap(\.leaves) + unread.dropFirst(Self.maxExamined)
+    let groups = Dictionary(grouping: leaves.filter { !$0.isEmpty }, by: \.name).sorted {
+      ($0.value[0].span, $0.key) < ($1.value[0].span, $1.key)
+    }
+    let unused = cluster.description.unusedColumns.filter {
+      !HarmlessKeys.contains($0) && ServerColumn(heading: $0.key.text) == nil
+        && KeyTerms($0.key.text) == nil
+    }
+    // One warning covers the leaves of a section that need the same form.
+    var reported: [[String]: [TextMark.Hint?]] = [:]
+    return groups.enumerated().map { index, group in
+      var leaf = group.value[0]
+      let values = group.value.map { $0.value.tree.file.text($0.value.valueSpan) }
+      // The first key that is not examined stands for the rest, any of which could matter.
+      var concern =
+        index == Self.maxExamined ? TextMark.Concern(hint: nil, isAboutMachines: true) : nil
+      for other in group.value.prefix(Self.maxExaminedValues)
+      where index < Self.maxExamined && concern == nil {
+        concern = other.concern(given: known, isShared: Set(values).count < values.count)
+        if concern != nil { leaf = other }
+      }
+      if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil {
+        if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
+        reported[leaf.context.path, default: []].append(hint)
+      }
+      concern?.value = values.joined(separator: ", ")
+      var mark = TextMark(
+        kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)
+      mark.isIncidental = concern == nil && !leaf.mentionsFaultTolerance
+      return mark
+    } + unused.compactMap(\.key.located).map(TextMark.init(unread:))
+  }
+}

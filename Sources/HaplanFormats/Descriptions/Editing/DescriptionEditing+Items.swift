@@ -1,0 +1,221 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// The edits to the items of a list of machines, or the entries of a mapping of hosts.
+extension DescriptionEditing {
+  func itemEdits(_ steps: [Step]) -> [TextEdit]? {
+    var edits: [[TextEdit]?] = []
+    var added: [NewChild] = []
+    var removed: [EditedText.RemovedMachine] = []
+    var moved: [WrittenChild] = []
+    for step in steps {
+      guard let child = step.origin.child else { return nil }
+      switch step.change.action {
+      case .add: added.append(newChild(step))
+      case .place: edits.append(placementEdits(of: child, step))
+      case .remove:
+        if let roles = roleEdits(of: child.value, step) {
+          edits.append(roles)
+        } else if step.isMove {
+          moved.append(child)
+        } else {
+          removed.append((child.span.range, step.hostName))
+        }
+      }
+    }
+    if let step = steps.first(where: { $0.change.action == .add }),
+      let last = siblings(of: step).last
+    {
+      edits.append(text.addition(ofSiblings: added, after: last))
+    }
+    edits.append(text.removal(ofMachines: removed, from: steps[0].origin.container.resolved))
+    return (edits + [text.removal(of: moved)]).allJoined
+  }
+
+  /// Returns the items that have a step's role in its list, in the order of the text.
+  private func siblings(of step: Step) -> [WrittenChild] {
+    let origins = (cluster.lists[step.role]?.machines ?? []).flatMap(\.origins)
+    return origins.filter { $0.container.resolved == step.origin.container.resolved }
+      .compactMap(\.child).uniqued(by: \.span).sorted { $0.span < $1.span }
+  }
+
+  // MARK: Failure domains
+
+  private func placementEdits(of child: WrittenChild, _ step: Step) -> [TextEdit]? {
+    let item = child.value
+    let own = MachineItem(item, named: nil)?.machine.domains ?? []
+    var edits: [TextEdit] = []
+    var missing: [MachineEdit.Domain] = []
+    for domain in step.change.domains {
+      let old = own.first { $0.level == domain.level }
+      if let old, item.span.contains(old.span) {
+        edits.append(text.replacement(ofScalar: old.span, by: domain.name))
+      } else if old != nil || !step.machine.domains.contains(where: { $0.level == domain.level }) {
+        // Any other domain that the item lacks comes from a list of domains, which `spreadEdits` extends.
+        missing.append(domain)
+      }
+    }
+    let entries = text.entries(missing)
+    guard item.isNonEmptyScalar, !entries.isEmpty else {
+      return text.addition(of: entries, to: item).map { edits + $0 }
+    }
+    let first = (key: scalarKey(of: child, step), value: text.file.text(item.bodySpan))
+    return [TextEdit(item.bodySpan, text.mapping([first] + entries, replacing: child))]
+  }
+
+  /// Returns the key that an item's scalar gets when the item becomes a mapping.
+  private func scalarKey(of child: WrittenChild, _ step: Step) -> String {
+    step.machine.address?.span == child.value.valueSpan
+      ? "address" : child.key == nil ? "name" : "role"
+  }
+
+  // MARK: Roles
+
+  /// Returns whether a word is a role that comes and goes with the machines of a step. A
+  /// control-plane node includes its etcd member and its load balancer.
+  private func isRole(_ subjects: [Term.Subject], of step: Step) -> Bool {
+    subjects.compactMap { MachineEdit.List($0) }.contains { step.role == .nodes || $0 == step.role }
+  }
+
+  private func isRole(_ word: Located<String>, of step: Step) -> Bool {
+    isRole(RoleWords.roles(in: word.value) ?? [], of: step)
+  }
+
+  /// Returns the roles that a value lists. A phrase such as `control plane` is one role.
+  private func roleWords(in value: DataNode) -> [Located<String>] {
+    guard value.kind == .scalar else { return value.oneOrMore }
+    let isPhrase = !value.text.hasSubstring(",") && RoleWords.roles(in: value.text)?.count == 1
+    return isPhrase ? value.oneOrMore : value.listedWords
+  }
+
+  /// Returns a value that lists these roles in the notation of `model`.
+  private func roleValue(_ words: [Located<String>], like model: DataNode) -> String {
+    guard model.kind == .sequence else {
+      let isWhole = words.count == roleWords(in: model).count
+      return isWhole
+        ? text.file.text(model.bodySpan)
+        : text.scalar(words.map(\.value).joined(separator: ", "), like: model)
+    }
+    let items = words.map { NewChild(value: text.scalar($0.value, like: model.item(0))) }
+    return text.collection(items, like: model)
+  }
+
+  /// Returns the edits that take one role from a machine, or `nil` if it has no other and so goes entirely.
+  private func roleEdits(of item: DataNode, _ step: Step) -> [TextEdit]? {
+    var edits: [TextEdit] = []
+    var hasOtherRole = false
+    let isNamedByKey = step.machine.label.map { !item.span.contains($0.span) } == true
+    var values = item.kind != .mapping && isNamedByKey ? [item] : []
+    for (key, value) in item.entries {
+      guard let terms = KeyTerms(key.text) else { continue }
+      if terms.has(.role), value.kind != .mapping { values.append(value) }
+      guard value.boolean == true, terms.subject != nil else { continue }
+      if isRole(terms.subjects, of: step) {
+        edits.append(TextEdit(value.valueSpan, "false"))
+      } else {
+        hasOtherRole = true
+      }
+    }
+    for value in values {
+      let words = roleWords(in: value)
+      let kept = words.filter { !isRole($0, of: step) }
+      hasOtherRole = hasOtherRole || !kept.isEmpty
+      guard kept.count < words.count else { continue }
+      let dropped = value.writtenChildren.filter { !kept.map(\.value).contains($0.value.text) }
+      edits +=
+        dropped.isEmpty
+        ? [TextEdit(value.bodySpan, roleValue(kept, like: value))] : text.removal(of: dropped)
+    }
+    return hasOtherRole && !edits.isEmpty ? edits : nil
+  }
+
+  // MARK: New items
+
+  /// Returns a machine in the form of the one that it imitates.
+  func newChild(_ step: Step) -> NewChild {
+    let values = values(of: step)
+    guard let model = step.origin.child else {
+      return NewChild(value: text.scalar(hostText(of: step)))
+    }
+    if let moved = step.movedItem {
+      return NewChild(key: moved.key?.text, value: movedText(of: moved, to: model), model: model)
+    }
+    let unplaced = text.entries(
+      step.change.domains.filter { domain in
+        !step.machine.domains.contains { $0.level == domain.level }
+      })
+    let others = siblings(of: step).filter { $0.span != model.span }.map(\.value)
+    let roles = model.key == nil ? [] : roleWords(in: model.value).filter { isRole($0, of: step) }
+    var value =
+      roles.isEmpty
+      ? copy(for: step).item(
+        like: model, others: others, adding: unplaced.map { NewChild(key: $0, value: $1) })
+      : roleValue(roles, like: model.value)
+    if model.value.kind != .mapping, !unplaced.isEmpty {
+      let own = model.value.isNull ? [] : [(key: scalarKey(of: model, step), value: value)]
+      value = text.mapping(own + unplaced, replacing: model)
+    }
+    return NewChild(key: model.key.map { values.renamed($0.text) }, value: value, model: model)
+  }
+
+  /// Returns an item's own text if it fits the place of another, and otherwise its value on one line.
+  private func movedText(of item: WrittenChild, to model: WrittenChild) -> String {
+    func column(_ child: WrittenChild) -> Int { text.prefix(of: Int(child.span.start)).count }
+    let fits =
+      item.parent.style == model.parent.style && item.value.style == model.value.style
+      && (item.value.style != .block || column(item) == column(model)) && !text.isFlowOnly
+    let rest = text.suffix(of: Int(item.span.end))
+    let keepsComment = model.parent.style == .block && text.endsLine(at: Int(item.span.end))
+    return (fits ? text.file.text(item.value.bodySpan) : item.value.flowText)
+      + (keepsComment && item.parent.style == .block && !text.isFlowOnly ? rest : "")
+  }
+
+  func values(of step: Step) -> NewMachineValues {
+    let old = step.machine
+    let node = old.node.flatMap { cluster.lists[.nodes]?.machines[$0].name?.value }
+    // A stacked member may have a name of its own.
+    let hasOwnName = node != nil && node != old.name?.value
+    var values = NewMachineValues(
+      name: hasOwnName ? step.change.name : step.hostName, address: step.change.address,
+      oldName: old.name?.value, oldHost: old.host?.value)
+    if let node, hasOwnName { values.replace(node, by: step.hostName) }
+    return values
+  }
+
+  func copy(for step: Step) -> SiblingCopy {
+    SiblingCopy(text: text, values: values(of: step)) { field($0, of: step) }
+  }
+
+  /// Returns a new machine's own failure domain, role or state, or `nil` for any other entry.
+  func field(_ model: WrittenChild, of step: Step) -> SiblingCopy.Field? {
+    let value = model.value
+    guard let key = model.key?.text, value.kind != .mapping else { return nil }
+    // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
+    let terms = KeyTerms(String(key.split(separator: "/").last ?? ""))
+    let level = terms?.level ?? MachineRow.types(of: key).first?.name
+    let domain = step.machine.domains.first {
+      value.span.contains($0.span) || $0.level == level && $0.names == value.oneOrMore.map(\.value)
+    }
+    if let domain {
+      return .value(SiblingCopy.domain(domain.level, of: step.change, like: value, in: text))
+    }
+    if step.machine.isLearner.map({ $0.value && value.span.contains($0.span) }) == true
+      || step.machine.status.map({ $0.state == .down && value.span.contains($0.text.span) }) == true
+    {
+      return .omitted
+    }
+    guard let terms else { return nil }
+    // A new node is also a worker only if all of its siblings are.
+    let others = siblings(of: step).map { $0.value[key]?.flowText }
+    let isShared = step.role == .nodes && others.count > 1 && Set(others).count == 1
+    if let isOn = value.boolean, terms.subject != nil {
+      let isKept = isRole(terms.subjects, of: step) || isShared
+      return .value(isOn && !isKept ? "false" : value.text)
+    }
+    guard terms.has(.role) || terms.has(.layout) else { return nil }
+    let roles = roleWords(in: value).filter { isRole($0, of: step) || isShared }
+    if !roles.isEmpty { return .value(roleValue(roles, like: value)) }
+    return value.kind == .scalar ? .value(text.file.text(value.bodySpan)) : nil
+  }
+}

@@ -1,0 +1,46 @@
+internal import FormatSupport
+internal import Syntax
+
+/// The keys of a description that cannot affect its control plane. docs/descriptions.md lists them.
+enum HarmlessKeys {
+  /// Words that make a key harmless, with everything below it.
+  private static let sections = Set(
+    """
+    worker agent minion kubelet owner team contact maintainer email slack pager description comment \
+    note annotation cidr cni addon ingress monitoring logging metric cpu vcpu memory ram disk image \
+    os ssh
+    """.split(separator: " ").map(String.init))
+
+  /// Words that do the same, unless the key ends in a part of the cluster, as `backup_masters` does.
+  private static let topics = Set(
+    """
+    ticket jira vlan backup serial model vendor manufacturer asset warranty mac bmc ipmi idrac ilo \
+    user username password remark
+    """.split(separator: " ").map(String.init))
+
+  /// Whole keys that are harmless if they have a single value.
+  private static let values: Set = [
+    "env", "environment", "instancetype", "machinetype", "flavor", "cores", "podsubnet",
+    "podnetwork", "servicesubnet",
+  ]
+
+  static func contains(_ entry: DescriptionReader.Entry) -> Bool {
+    let key = entry.key.text
+    // A key that only holds a YAML anchor counts wherever an alias refers to it.
+    let isAnchor =
+      (key.hasPrefix("_") || key.hasPrefix(".")) && entry.value.span != entry.value.bodySpan
+    if key.hasPrefix("x-") || isAnchor { return true }
+    let words = KeyTerms.words(of: key).map(\.inLowercase)
+    guard !key.hasPrefix("-"), !words.contains(where: DescriptionReader.isGoalWord) else {
+      return false
+    }
+    func has(_ list: Set<String>) -> Bool {
+      words.contains {
+        list.contains($0) || $0.hasSuffix("s") && list.contains(String($0.dropLast()))
+      }
+    }
+    return has(sections)
+      || has(topics) && KeyTerms.ending(key) == nil && UnreadPart.suggestedType(ofKey: key) == nil
+      || entry.value.kind == .scalar && values.contains(words.suffix(2).joined())
+  }
+}

@@ -1,0 +1,263 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// One item of a description's list of machines: a machine or a pool, and the roles that it states.
+struct MachineItem {
+  typealias Entry = DescriptionReader.Entry
+
+  var machine: MachineRow
+  /// The whole item, including a name that is its key.
+  let span: Span
+  var roles: [Term.Subject] = []
+  var isWitness = false
+  private(set) var statesRole = false
+  /// The number of machines, if the item is a pool.
+  private(set) var count: DataNode?
+  private(set) var spread: (level: String, names: [Located<String>])?
+  /// The fields that are not about the machine itself, such as its flags.
+  private(set) var others: [Entry] = []
+  private(set) var problems: [InputProblem] = []
+  var hasUnknownRole = false
+  /// The role as it is written.
+  private(set) var roleText: String?
+  /// In a server list, the kind of device if it is not a server.
+  var equipment: String?
+  /// In a server list, the cells that say nothing about the control plane.
+  var unused: [Entry] = []
+
+  var lists: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
+
+  /// The ports that the item lists.
+  var ports: [Int] {
+    others.filter { KeyTerms($0.key.text)?.has(.port) == true }.flatMap(\.value.oneOrMore)
+      .compactMap { Int($0.value) }
+  }
+
+  /// Whether the item certainly runs no part of the control plane.
+  var isWorker: Bool {
+    !isWitness && !hasUnknownRole && (statesRole || !roles.isEmpty)
+      && roles.allSatisfy { $0 == .worker }
+  }
+
+  /// Returns the items of a list, a mapping of hosts, or a string of several hosts.
+  static func items(of node: DataNode, areServers: Bool = false) -> [MachineItem] {
+    switch node.kind {
+    case .sequence:
+      return node.children.compactMap { child in
+        // An entry such as `- m1: 10.0.0.1` has the name as its key.
+        let only = child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
+        var item = MachineItem(only?.value ?? child, named: only?.key.located, isServer: areServers)
+        item?.machine.origins = [.item(of: node, key: nil, child)]
+        return item
+      }
+    case .mapping:
+      return node.entries.compactMap { key, value in
+        var item = MachineItem(value, named: key.located, isServer: areServers)
+        item?.machine.origins = [.item(of: node, key: key, value)]
+        return item
+      }
+    case .scalar: return node.listedWords.map { MachineItem(word: $0, of: node) }
+    }
+  }
+
+  private init(word: Located<String>, of node: DataNode) {
+    machine = .init(span: word.span, origins: [.text(node)])
+    span = word.span
+    identify(by: word)
+  }
+
+  init?(_ node: DataNode, named name: Located<String>?, isServer: Bool = false) {
+    machine = .init(span: name?.span ?? node.valueSpan)
+    span = name?.span.union(node.span) ?? node.span
+    if let name { identify(by: name, isName: true) }
+    if node.kind == .mapping {
+      read(isServer ? readColumns(of: node) : Array(node.entries), isServer: isServer)
+      machine.span = machine.label?.span ?? node.span
+    } else if name != nil,
+      node.oneOrMore.contains(where: {
+        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
+      })
+    {
+      readRoles(node)
+    } else if let text = node.located {
+      identify(by: text)
+    } else if name == nil {
+      return nil
+    }
+  }
+
+  // MARK: Names and addresses
+
+  /// Takes a name or an address. Only a text that the file calls a name may have spaces.
+  private mutating func identify(by written: Located<String>, isName: Bool = false) {
+    if !isName, !Placeholder.isUnknown(written.value),
+      written.value.contains(where: { $0 == " " || $0 == "," })
+    {
+      return problems.report(
+        "this is not one host name or address; list each host as an item of its own", written.span)
+    }
+    if written.value.hasSubstring("."), written.value.count(where: { $0 == "." }) < 3, !isName,
+      written.value.allSatisfy({ $0.isNumber || $0 == "." })
+    {
+      return problems.report("this is not a complete IP address", written.span)
+    }
+    // This is the form of --initial-cluster.
+    let parts = written.value.split(separator: "=", maxSplits: 1).map(String.init)
+    if parts.count == 2, !parts[0].hasSubstring(":") {
+      machine.name = Located(parts[0], written.span)
+      machine.address = Located(parts[1].withoutCredentials, written.span)
+      return
+    }
+    let reference = HostReference(written)
+    let text = reference.text
+    if reference.host == nil, machine.name == nil { return machine.name = text }
+    guard let earlier = machine.address else { return machine.address = text }
+    let isSameHost = machine.isSame(as: .init(address: text, span: text.span))
+    if isSameHost { machine.evidence += [earlier.span, text.span] }
+    // A client URL says more than an address or a peer URL.
+    if !EndpointURL.isBareHost(text.value), !reference.isPeerURL { machine.address = text }
+  }
+
+  // MARK: Fields
+
+  /// Reads the name first and a private address next, so that the order of keys makes no difference.
+  private mutating func read(_ entries: [Entry], isServer: Bool = false) {
+    func rank(_ field: Entry) -> (Int, String) {
+      let key = field.key.text.inLowercase
+      let address = field.value.located.flatMap { HostReference($0).host }
+      let isPrivate = key.hasPrefix("private") || key.hasPrefix("internal")
+      return (
+        key == "name"
+          ? 0
+          : address != nil
+            ? (isPrivate ? 1 : 2)
+            : key.hasSuffix("name") ? 3 : 4 + MachineRow.order(ofKey: key),
+        key
+      )
+    }
+    let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
+    for (field, _) in fields where !readCell(field, isServer: isServer) && !read(field) {
+      others.append(field)
+    }
+  }
+
+  /// Reads a status or a failure domain.
+  private mutating func readCell(_ field: Entry, isServer: Bool) -> Bool {
+    guard let key = field.key.located else { return false }
+    // In a description, `host` is the machine's address, unless it has another.
+    if !isServer, MachineRow.hostKeys.contains(key.value.inLowercase),
+      machine.address == nil || field.value.located.flatMap({ HostReference($0).host }) != nil
+    {
+      return false
+    }
+    return machine.read(field.value.oneOrMore, key: key)
+  }
+
+  /// Reads one field, and returns whether it is about the machine itself.
+  private mutating func read(_ field: Entry) -> Bool {
+    let value = field.value
+    // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
+    guard let own = KeyTerms(String(field.key.text.split(separator: "/").last ?? "")) else {
+      return false
+    }
+    if value.kind == .mapping {
+      guard own.hasOnly(.layout), own.subject == nil else { return false }
+      read(Array(value.entries))
+    } else if let isOn = value.boolean {
+      return read(Located(isOn, value.span), key: field.key.text, own)
+    } else if let level = own.level {
+      guard value.oneOrMore.count > 1 else {
+        return !own.has(.address)
+          && field.key.located.map { machine.read(value.oneOrMore, key: $0, as: DomainType(level)) }
+            == true
+      }
+      spread = (level, value.oneOrMore)
+    } else if DescriptionReader.isEndpointsFlag(field.key.text) {
+      return false
+    } else if own.has(.vip), let text = value.located,
+      let url = EndpointURL.parse(text.value.withoutCredentials)
+    {
+      machine.balancer.add(text, parsed: url, isVIP: true)
+    } else if own.has(.backends) {
+      machine.balancer.backends = DescriptionReader.backends(in: value)
+    } else if own.hasOnly(.role, .layout, .machines), own.has(.role) || own.has(.layout) {
+      machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
+      let namesRole = value.oneOrMore.contains {
+        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
+      }
+      if own.has(.role) || namesRole { readRoles(value) }
+    } else if value.number != nil, own.hasOnly(.count, .machines), !own.hasOnly() {
+      count = value
+    } else if ["count", "replicas"].contains(field.key.text) {
+      problems.report("`\(field.key.text)` must be an integer", value.span)
+    } else if let text = value.located, own.hasOnly(.name, .machines, .address, .endpoint),
+      !own.hasOnly()
+    {
+      // A `name` field takes precedence over the key of the item.
+      if field.key.text.inLowercase == "name", let earlier = machine.name {
+        machine.name = text.withoutCredentials
+        machine.evidence.append(earlier.span)
+      } else {
+        identify(by: text, isName: own.has(.name))
+      }
+    } else {
+      return false
+    }
+    return true
+  }
+
+  private mutating func read(_ isOn: Located<Bool>, key: String, _ own: KeyTerms) -> Bool {
+    if own.has(.learner) {
+      machine.isLearner = isOn
+    } else if own.has(.voting) || key.inLowercase.hasSuffix("voter") {
+      machine.isLearner = isOn.map(!)
+    } else if own.has(.witness) {
+      isWitness = isOn.value
+      machine.evidence.append(isOn.span)
+    } else if own.hasOnly(.machines, .role, .enabled), !own.subjects.isEmpty {
+      statesRole = true
+      if isOn.value { roles += own.subjects }
+      if !isOn.value, own.subject == .component(.etcd) {
+        machine.lacksEtcd = isOn.span
+      } else if isOn.value || own.subject == .worker {
+        machine.evidence.append(isOn.span)
+      }
+    } else {
+      return false
+    }
+    return true
+  }
+
+  // MARK: Roles
+
+  mutating func readRoles(_ node: DataNode) {
+    statesRole = true
+    roleText = roleText ?? node.oneOrMore.map(\.value).joined(separator: ", ")
+    for text in node.oneOrMore {
+      let words = text.value.split { $0 == "," || $0 == " " }.map(String.init)
+      let terms = words.compactMap { KeyTerms($0) }.reduce(KeyTerms(), +)
+      roles += RoleWords.roles(in: text.value) ?? words.flatMap { RoleWords.roles(in: $0) ?? [] }
+      if terms.has(.witness) { isWitness = true }
+      if terms.has(.learner) { machine.isLearner = Located(true, text.span) }
+      if RoleWords.roles(in: text.value) != nil {
+        machine.evidence.append(text.span)
+        continue
+      }
+      if Self.otherServices.contains(text.value.inLowercase) {
+        machine.evidence.append(text.span)
+        if node.oneOrMore.contains(where: { RoleWords.roles(in: $0.value) != nil }) { continue }
+      }
+      hasUnknownRole = true
+      if let meant = words.firstResult(RoleWords.nearestRole) {
+        problems.report("unknown role; did you mean `\(meant)`?", text.span)
+      }
+    }
+  }
+
+  /// Services that a machine may run besides its role in the cluster, or instead of one.
+  private static let otherServices: Set = [
+    "nfs", "nas", "ceph", "minio", "backup", "db", "database", "postgres", "postgresql", "mysql",
+    "mongodb", "redis", "dns", "ntp", "logging", "harbor", "jenkins",
+  ]
+}

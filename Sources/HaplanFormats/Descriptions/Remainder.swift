@@ -1,0 +1,121 @@
+internal import ClusterModel
+package import FormatSupport
+package import Syntax
+
+/// The parts of a description that did not reach the model and are not harmless.
+///
+/// It compares the file with the locations of the reconciled facts, so a value is unread by default.
+package struct Remainder {
+  private(set) var parts: [UnreadPart] = []
+  /// The number of values that were used.
+  package private(set) var usedCount = 0
+  /// The text that was used, as sorted and disjoint ranges.
+  private var used: [Range<Int>] = []
+  /// The list of each item that is a machine, by the item's location.
+  private var lists: [Span: DataNode] = [:]
+
+  package init(
+    of entries: [DescriptionReader.Entry], used spans: [Span], machines: [MachineRow] = []
+  ) {
+    for range in spans.sorted().map(\.range) where !range.isEmpty {
+      if let last = used.last, range.lowerBound <= last.upperBound {
+        used[used.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
+      } else {
+        used.append(range)
+      }
+    }
+    for case .item(let list, _, let item) in machines.flatMap(\.origins) { lists[item.span] = list }
+    for entry in entries { visit(entry, in: UnreadPart.Context()) }
+  }
+
+  /// Returns the first used range that overlaps the span.
+  private func usedRange(in span: Span) -> Range<Int>? {
+    var low = 0
+    var high = used.count
+    while low < high {
+      let middle = (low + high) / 2
+      if used[middle].upperBound <= span.start { low = middle + 1 } else { high = middle }
+    }
+    return low < used.count && used[low].overlaps(span.range) ? used[low] : nil
+  }
+
+  private func isUsed(_ span: Span) -> Bool { usedRange(in: span) != nil }
+
+  private mutating func visit(_ entry: DescriptionReader.Entry, in outer: UnreadPart.Context) {
+    let isKeyUsed = isUsed(entry.key.span)
+    let isPartlyUsed = isKeyUsed || isUsed(entry.value.span)
+    if !isPartlyUsed, HarmlessKeys.contains(entry) { return }
+    let terms = KeyTerms(entry.key.text)
+    // A key may be a statement itself: `external_etcd: true`, or a host without a value.
+    if isKeyUsed, entry.value.isNull || terms != nil && entry.value.boolean != nil {
+      return usedCount += 1
+    }
+    guard terms != nil || isPartlyUsed else {
+      let isHarmless =
+        entry.value.kind == .mapping && entry.value.entries.allSatisfy(HarmlessKeys.contains)
+      if !isHarmless {
+        parts.append(UnreadPart(key: entry.key, value: entry.value, context: outer))
+      }
+      return
+    }
+    if entry.key.text.hasPrefix("x-") && !isKeyUsed
+      || entry.value.span != entry.value.bodySpan && HarmlessKeys.contains(entry)
+    {
+      return
+    }
+    var inner = outer
+    inner.terms = outer.terms + (terms ?? KeyTerms())
+    if terms != nil || !isKeyUsed { inner.path.append(entry.key.text) } else { usedCount += 1 }
+    visit(entry.value, under: entry.key, outer: outer, inner: inner)
+  }
+
+  /// Visits the value of a key, or an item of it. `inner` includes the key, and `outer` does not.
+  private mutating func visit(
+    _ node: DataNode, under key: DataNode, outer: UnreadPart.Context, inner: UnreadPart.Context
+  ) {
+    var inner = inner
+    inner.list = lists[node.span] ?? inner.list
+    if node.kind != .scalar, let range = usedRange(in: node.span),
+      range.lowerBound <= node.span.start, range.upperBound >= node.span.end
+    {
+      return usedCount += 1
+    }
+    switch node.kind {
+    case .mapping:
+      // The keys of an unread `zones: {a: 2, b: 1}` are values.
+      if !isUsed(node.span), !node.isAlias, KeyTerms(key.text)?.level != nil {
+        return parts.append(UnreadPart(key: key, value: node, context: outer))
+      }
+      for entry in node.entries { visit(entry, in: inner) }
+    case .sequence:
+      for item in node.items { visit(item, under: key, outer: outer, inner: inner) }
+    case .scalar
+    where node.text.hasPrefix("--") || node.text.hasSubstring("--") && isUsed(node.span):
+      visitArguments(of: node, under: key, outer: outer, inner: inner)
+    case .scalar:
+      if isUsed(node.span) { return usedCount += 1 }
+      parts.append(UnreadPart(key: key, value: node, context: outer))
+    }
+  }
+
+  /// Accounts for each word of a command line.
+  private mutating func visitArguments(
+    of node: DataNode, under key: DataNode, outer: UnreadPart.Context, inner: UnreadPart.Context
+  ) {
+    var followsUnreadFlag = false
+    for word in node.arguments {
+      let isFlag = word.string.hasPrefix("--")
+      if isUsed(word.span) {
+        usedCount += 1
+        followsUnreadFlag = false
+      } else if isFlag {
+        let name = word.slice(0..<(word.bytes.firstIndex(of: UInt8(ascii: "=")) ?? word.count))
+        parts.append(
+          UnreadPart(key: key, value: node, context: inner, flag: Located(name.string, name.span)))
+        followsUnreadFlag = true
+      } else if !followsUnreadFlag {
+        parts.append(UnreadPart(key: key, value: node, context: outer))
+      }
+    }
+  }
+}

@@ -1,0 +1,164 @@
+internal import ClusterModel
+internal import FormatSupport
+package import Syntax
+
+/// An unread value of a known key, or an unknown key with everything below it.
+package struct UnreadPart {
+  /// The keys above a part.
+  struct Context {
+    /// The keys, without those that name a machine or a failure domain.
+    var path: [String] = []
+    var terms = KeyTerms()
+    /// The list of machines that the part is in.
+    var list: DataNode?
+  }
+
+  let key: DataNode
+  let value: DataNode
+  let context: Context
+  /// The flag, if the part is one word of a command line.
+  var flag: Located<String>?
+
+  /// The path of the key, which includes no value.
+  var name: String {
+    let keys =
+      flag.map { [$0.value] } ?? context.path.suffix(2).dropFirst(isColumn ? 1 : 0) + [key.text]
+    return keys.map { String($0.withoutCredentials.prefix { $0 != "=" }.prefix(60)) }.joined(
+      separator: ".")
+  }
+
+  /// Whether the key is a column of a server list, which needs no path.
+  private var isColumn: Bool { context.list != nil && context.path == ["servers"] }
+
+  /// The place to report: the value if the key is known, and otherwise the key.
+  var span: Span {
+    flag?.span ?? (value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span)
+  }
+
+  /// Whether the key is about machines, their placement, failover or a requirement.
+  var mentionsFaultTolerance: Bool {
+    let path = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
+    let isRequirement = path.contains { word in
+      DescriptionReader.isGoalWord(word)
+        || ["ha", "availab", "redundan", "failover", "require", "quorum"].contains {
+          $0.count > 2 ? word.hasPrefix($0) : word == $0
+        }
+    }
+    let last = KeyTerms.words(of: key.text).last.flatMap { KeyTerms($0) }
+    // Such a number may count machines: `regions: {north: 2}`.
+    let section = context.path.last.flatMap { KeyTerms($0) }
+    let types = DomainType.known.map(\.name)
+    let level = context.path.last.flatMap { DomainType.meant(by: $0, among: types) }
+    let mayCount =
+      value.number.map((0...9).contains) == true && last == nil
+      && (level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
+    return isRequirement || mayCount
+      || (last?.terms ?? []).contains { term in
+        switch term {
+        case .subject, .machines, .count, .address, .endpoint, .vip, .role, .learner, .voting,
+          .witness,
+          .backends, .topology, .domain, .election, .timing:
+          true
+        default: false
+        }
+      }
+  }
+
+  var isEmpty: Bool { value.kind == .scalar ? !value.isNonEmptyScalar : value.count == 0 }
+
+  /// The values below the key that are not harmless, each with the keys above it.
+  var leaves: [UnreadPart] {
+    let mappings = ([value] + value.children).filter { $0.kind == .mapping }
+    let own = KeyTerms(key.text)
+    // The keys below a failure-domain type are names, and a typo is the cause of everything below it.
+    guard flag == nil, !mappings.isEmpty, own?.level == nil, spellingHint == nil else {
+      return [self]
+    }
+    var inner = context
+    inner.path.append(key.text)
+    inner.terms = context.terms + (own ?? KeyTerms.ending(key.text) ?? KeyTerms())
+    return mappings.flatMap(\.entries).filter { !HarmlessKeys.contains($0) }.flatMap {
+      UnreadPart(key: $0.key, value: $0.value, context: inner).leaves
+    }
+  }
+
+  /// Returns the entries below a node at any depth, apart from the harmless ones.
+  package static func entries(below node: DataNode) -> [DescriptionReader.Entry] {
+    if node.kind == .scalar { return [] }
+    return node.items.flatMap(entries)
+      + node.entries.filter { !HarmlessKeys.contains($0) }.flatMap {
+        [$0] + entries(below: $0.value)
+      }
+  }
+
+  // MARK: Problems
+
+  /// Returns the problem with `{count:1}`, which YAML reads as a key without a value, or with
+  /// `count:1` on a line of its own, which it reads as a string.
+  static func missingSpace(in entry: DescriptionReader.Entry) -> InputProblem? {
+    let node = entry.value.isNull ? entry.key : entry.value
+    guard node.kind == .scalar, node.style == .plain, let colon = node.text.firstIndex(of: ":")
+    else { return nil }
+    let key = String(node.text[..<colon])
+    let rest = node.text[colon...]
+    let terms = KeyTerms(key)
+    let isStatement =
+      entry.value.isNull
+      ? terms != nil || Int(rest.dropFirst()) ?? 0 < 80 && IPAddress.parse(node.text) == nil
+      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnly() == false || terms?.timing != nil
+    guard isStatement, !rest.hasPrefix("://"), key.allSatisfy({ $0.isLetter || "-_".contains($0) })
+    else { return nil }
+    return InputProblem(
+      "add a space after the colon; without it, YAML does not read `\(key.prefix(60))` as a key",
+      node.span)
+  }
+
+  static let numberWords = [
+    "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
+  ]
+
+  /// Returns the problem with an unreadable count or topology, and the machines that it is about.
+  func problem(in cluster: DescribedCluster) -> (role: MachineEdit.List, problem: InputProblem)? {
+    guard value.kind == .scalar, flag == nil, context.list == nil, value.number == nil,
+      value.boolean == nil,
+      let own = KeyTerms(key.text), !cluster.description.isPlainSpec
+    else { return nil }
+    let role = MachineEdit.List((context.terms + own).subject)
+    let first = value.text.inLowercase.split(separator: " ").first.map(String.init) ?? ""
+    let number =
+      Self.numberWords.firstIndex(of: first) ?? Double(first).flatMap { Int(exactly: $0) }
+    // `size` may be that of a disk, and `etcd: 3.5` is a version.
+    let isCountKey =
+      own.has(.count) && !["size", "capacity"].contains(where: key.text.inLowercase.hasSuffix)
+    if let role, own.hasOnly(.count, .machines), own.subject != nil || !own.hasOnly() {
+      let isMissing =
+        cluster.lists[role] == nil
+        && (role == .nodes
+          ? own.subject == .controlPlane || !own.hasOnly()
+          : role == .members && own.has(.machines)
+            && cluster.description.topologies.first?.value == .external)
+      if isMissing || !isEmpty && (isCountKey || number != nil && !own.has(.count)) {
+        let hint = number.map { "; did you mean `\($0)`?" } ?? ""
+        return (
+          role, InputProblem("`\(key.text)` must be an integer or a list of hosts\(hint)", span)
+        )
+      }
+    }
+    let isTopologyKey =
+      role == .members
+      ? own.subject != nil || own.has(.layout)
+      : key.text.inLowercase == "topology" && role != .balancers
+    guard isTopologyKey, own.hasOnly(.layout), !isEmpty, value.text != "etcd",
+      KubernetesVersion.parse(value.text) == nil
+    else { return nil }
+    let words = KeyTerms.words(of: value.text)
+    let near = words.firstResult {
+      Spelling.nearest(to: $0, among: ["stacked", "external", "embedded", "dedicated"], most: 2)
+    }
+    guard near != nil || !cluster.description.statesEtcd else { return nil }
+    let hint = words.count == 1 ? near.map { "; did you mean `\($0)`?" } : nil
+    return (
+      .members, InputProblem("the etcd topology must be `stacked` or `external`\(hint ?? "")", span)
+    )
+  }
+}

@@ -1,0 +1,218 @@
+package import ClusterModel
+internal import FormatSupport
+package import Syntax
+
+/// Reads the `requirements` and `assumptions` of a cluster spec or a plan request.
+package struct RequirementsReader {
+  package private(set) var problems: [InputProblem] = []
+
+  private var hasRejectedRate = false
+
+  package init() {}
+
+  /// The shape of `requirements`, for other documents that have the same key.
+  package static var requirementsShape: Shape { ClusterSchema.requirements }
+
+  /// Reads `requirements`, or returns `nil` if it is not a mapping.
+  package mutating func requirements(_ node: DataNode?) -> Requirements? {
+    guard let node, node.kind == .mapping else { return nil }
+    return Requirements(
+      survive: survive(node["survive"]),
+      duringMaintenance: readMaintenance(node["duringMaintenance"]),
+      unavailability: availability(node["availability"]),
+      controllerTakeover: readFailoverTime(node["controllerTakeover"]),
+      certificatesValidFor: Self.seconds("certificatesValidFor", in: node, &problems),
+      dataLoss: Self.seconds("dataLoss", in: node, &problems))
+  }
+
+  /// Reads the entries of `survive`.
+  package mutating func survive(_ node: DataNode?) -> [Requirements.Survive] {
+    (node?.children ?? []).compactMap { readSurvive($0) }
+  }
+
+  /// Reads `1 zone + 1 node` or `{zone: 1, node: 1, of: api-write}`.
+  private mutating func readSurvive(_ node: DataNode) -> Requirements.Survive? {
+    if node.kind == .scalar {
+      guard let failures = Self.parseFailures(node.text) else {
+        problems.report(
+          "`\(node.text.prefix(60))` is not a valid requirement; use a form such as "
+            + "`1 zone + 1 node`",
+          node.span)
+        return nil
+      }
+      return survive(failures, service: nil, node)
+    }
+    guard node.kind == .mapping else { return nil }
+    let failures = node.entries.compactMap { entry in failure(entry.key, entry.value) }
+    return survive(failures, service: node.located("of"), node)
+  }
+
+  private mutating func survive(
+    _ failures: [Requirements.Failures], service: Located<String>?, _ node: DataNode
+  ) -> Requirements.Survive? {
+    let known = service.map { Service(rawValue: $0.value) } ?? .controlPlane
+    if let service, known == nil {
+      let guess = Spelling.nearest(to: service.value, among: Service.allCases.map(\.rawValue))
+      let hint = guess.map { "; did you mean `\($0)`?" } ?? ""
+      problems.append(InputProblem("unknown service `\(service.value)`\(hint)", service.span))
+      return nil
+    }
+    return known.map { Requirements.Survive(failures: failures, service: $0, span: node.span) }
+  }
+
+  private mutating func failure(_ key: DataNode, _ value: DataNode) -> Requirements.Failures? {
+    guard key.text != "of" else { return nil }
+    guard let count = value.int(), (0...ClusterSchema.maxListCount).contains(count) else {
+      problems.report(
+        "\(key.text) must be an integer from 0 to \(ClusterSchema.maxListCount)", value.span)
+      return nil
+    }
+    return Requirements.Failures(className: key.text, count: count)
+  }
+
+  /// Parses `1 zone + 1 node` or `any zone and one master`, allowing plurals. Returns `nil` for any
+  /// other text.
+  package static func parseFailures(_ text: String) -> [Requirements.Failures]? {
+    var failures: [Requirements.Failures] = []
+    let sum = text.hasSubstring(" and ") ? text.replacing(" and ", with: "+") : text
+    for term in sum.fields(at: "+", keepsEmpty: true) {
+      var words = term.fields(at: " ").map(String.init)
+      if words.count == 3, words[0] == "any" { words.removeFirst() }
+      guard words.count == 2, let count = Int(words[0]) ?? countWords[words[0]],
+        (0...ClusterSchema.maxListCount).contains(count)
+      else { return nil }
+      let name = words[1]
+      let bare = name.hasSuffix("s") ? String(name.dropLast()) : name
+      failures.append(
+        Requirements.Failures(
+          className: informalClassNames[bare]?.name ?? (count == 1 ? name : bare), count: count))
+    }
+    return failures.isEmpty ? nil : failures
+  }
+
+  private static let countWords = ["any": 1, "a": 1, "an": 1, "one": 1, "two": 2, "three": 3]
+
+  /// Informal names for the component types.
+  private static let informalClassNames: [String: FailureClass] = [
+    "master": .node, "control-plane": .node, "member": .etcdMember, "voter": .etcdMember,
+    "balancer": .loadBalancer, "loadbalancer": .loadBalancer, "apiserver": .apiServer,
+  ]
+
+  private mutating func readMaintenance(_ node: DataNode?) -> Located<[Requirements.Failures]>? {
+    guard let node, node.kind == .mapping else { return nil }
+    return Located(node.entries.compactMap { failure($0.key, $0.value) }, node.span)
+  }
+
+  /// Returns the maximum unavailability that `99.95%` or `{minutesPerYear: 260}` allows.
+  package mutating func availability(_ node: DataNode?) -> Located<Double>? {
+    guard let node else { return nil }
+    if node.kind == .mapping {
+      guard let minutes = node["minutesPerYear"] else { return nil }
+      guard let value = Double(minutes.text), value >= 0, value <= Requirements.minutesPerYear
+      else {
+        problems.append(InputProblem("minutesPerYear must be a number of minutes", minutes.span))
+        return nil
+      }
+      return Located(value / Requirements.minutesPerYear, minutes.span)
+    }
+    guard let value = Self.unavailability(ofPercentage: node.text) else {
+      problems.report(
+        "availability must be a percentage such as 99.95%, not `\(node.text.prefix(60))`",
+        node.span)
+      return nil
+    }
+    return Located(value, node.span)
+  }
+
+  /// Returns 1 − availability for a percentage such as `99.95%`. Subtracts in decimal, because
+  /// subtracting nearly equal floating-point numbers loses precision.
+  package static func unavailability(ofPercentage text: String) -> Double? {
+    guard text.hasSuffix("%") else { return nil }
+    let digits = text.dropLast().split(separator: ".", omittingEmptySubsequences: false)
+    guard (1...2).contains(digits.count), let whole = digits.first, let integer = Int(whole),
+      (0...100).contains(integer), whole.allSatisfy(\.isNumber)
+    else { return nil }
+    let fraction = digits.count == 2 ? String(digits[1]) : ""
+    guard fraction.utf8.count <= 15, fraction.utf8.allSatisfy(\.isDigit) else {
+      return nil
+    }
+    let scale = fraction.utf8.reduce(1) { scale, _ in scale * 10 }
+    let rest = (100 - integer) * scale - (Int(fraction) ?? 0)
+    return rest < 0 ? nil : Double(rest) / Double(scale) / 100
+  }
+
+  private mutating func readFailoverTime(_ node: DataNode?) -> Located<Int64>? {
+    guard let node else { return nil }
+    guard let value = Self.duration(node.text) else {
+      problems.report(
+        "controllerTakeover must be a duration such as 30s, not `\(node.text.prefix(60))`",
+        node.span)
+      return nil
+    }
+    return Located(value, node.span)
+  }
+
+  /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
+  static func duration(_ text: String) -> Int64? {
+    guard let d = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
+    guard let days = Double(text[..<d]), days >= 0, days < 100_000 else { return nil }
+    let rest = text[text.index(after: d)...]
+    guard let tail = rest.isEmpty ? 0 : (try? GoDuration.parse(String(rest)).get()), tail >= 0
+    else { return nil }
+    let (sum, isLong) = Int64(days * 86_400_000_000_000).addingReportingOverflow(tail)
+    return isLong ? nil : sum
+  }
+
+  /// Reads `assumptions`, or returns `nil` if it is not a mapping.
+  package mutating func assumptions(_ node: DataNode?) -> Assumptions? {
+    guard let node, node.kind == .mapping else { return nil }
+    var classes: [String: Assumptions.FailureRate] = [:]
+    var elements: [String: [String: Assumptions.FailureRate]] = [:]
+    for entry in node.entries where entry.value.kind == .mapping {
+      let name = entry.key.text
+      if let failing = readFailureRate(entry.value, name) { classes[name] = failing }
+      guard let events = entry.value["events"], events.kind == .mapping else { continue }
+      for event in events.entries where event.value.kind == .mapping {
+        if let failing = readFailureRate(event.value, "\(name).\(event.key.text)") {
+          elements[name, default: [:]][event.key.text] = failing
+        }
+      }
+    }
+    // Without a rejected rate, the others would overstate the availability.
+    return hasRejectedRate ? nil : Assumptions(classes: classes, elements: elements)
+  }
+
+  /// Reads `{unavailability: 0.001}` or `{mtbf: 180d, mttr: 1h}`. An explicit unavailability takes
+  /// precedence. Otherwise it is mttr / (mtbf + mttr), where mtbf is the mean uptime.
+  private mutating func readFailureRate(_ node: DataNode, _ name: String) -> Assumptions
+    .FailureRate?
+  {
+    let nanosecondsPerHour = 3_600_000_000_000.0
+    let repair = node["mttr"].flatMap { Self.duration($0.text) }.map {
+      Double($0) / nanosecondsPerHour
+    }
+    let up = node["mtbf"].flatMap { Self.duration($0.text) }.map { Double($0) / nanosecondsPerHour }
+    for key in ["mttr", "mtbf"] {
+      if let value = node[key], value.isNonEmptyScalar, Self.duration(value.text) ?? -1 < 0 {
+        problems.report("\(name).\(key) must be a duration such as 180d or 1h", value.span)
+        hasRejectedRate = true
+      }
+    }
+    if let given = node["unavailability"] {
+      // The schema check reports any other value.
+      guard let value = Double(given.text), (0...1).contains(value) else {
+        hasRejectedRate = true
+        return nil
+      }
+      return Assumptions.FailureRate(unavailability: value, repairHours: repair)
+    }
+    guard let up, let repair, up + repair > 0 else {
+      if node["mtbf"] != nil || node["mttr"] != nil {
+        problems.report("\(name) needs both mtbf and mttr, or unavailability", node.span)
+        hasRejectedRate = true
+      }
+      return nil
+    }
+    return Assumptions.FailureRate(unavailability: repair / (up + repair), repairHours: repair)
+  }
+}

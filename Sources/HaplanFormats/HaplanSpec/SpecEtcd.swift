@@ -1,0 +1,127 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+extension ClusterSpecReader {
+  /// Reads the `etcd` key, whose value is a topology name or a mapping.
+  mutating func readEtcd(_ node: DataNode, key: DataNode) {
+    part.etcdAnchor = key.span
+    if node.kind == .scalar {
+      guard let topology = EtcdCluster.Topology(rawValue: node.text) else { return }
+      part.topology = Located(topology, node.valueSpan)
+      if topology == .stacked { part.memberList = .onEachNode }
+      return
+    }
+    guard node.kind == .mapping else { return }
+    part.topology = readTopology(node)
+    let read = readMembers(node, prefix: "etcd", topology: part.topology?.value)
+    part.members = read.members
+    part.memberList =
+      read.statedAt.map { .complete($0) }
+      ?? (part.topology?.value == .stacked ? .onEachNode : .partial)
+    readFlags(of: node, component: .etcd, machines: .all)
+    for item in node["overrides"]?.children ?? [] { readOverride(item) }
+    checkUnique(part.overrides.map { Located($0.name, $0.span) }, "etcd override")
+  }
+
+  private func readTopology(_ node: DataNode) -> Located<EtcdCluster.Topology>? {
+    node.located("topology").flatMap { text in
+      EtcdCluster.Topology(rawValue: text.value).map { Located($0, text.span) }
+    }
+  }
+
+  private mutating func readOverride(_ item: DataNode) {
+    guard let name = item.located("name") else { return }
+    var fact = OverrideFact(name: name.value, span: name.span)
+    fact.resources = item["resources"]?.texts ?? []
+    fact.topology = readTopology(item)
+    let read = readMembers(item, prefix: name.value, topology: fact.topology?.value)
+    fact.members = read.members
+    if let span = read.statedAt { fact.memberList = .complete(span) }
+    part.overrides.append(fact)
+  }
+
+  /// Reads members given as a list, a count or counts per zone. `statedAt` is `nil` if there is
+  /// none of these.
+  private mutating func readMembers(
+    _ node: DataNode, prefix: String, topology: EtcdCluster.Topology?
+  ) -> (members: [MemberFact], statedAt: Span?) {
+    let key = prefix == "etcd" ? "etcd" : "etcd override \(prefix)"
+    if let list = node.entry("members"), list.value.kind == .sequence {
+      let members = list.value.items.prefix(ClusterSchema.maxListCount).compactMap {
+        readMember($0, topology: topology)
+      }.distinguishedByPort
+      checkCountsMatchList(in: node, key, beside: ("members", members.count, list.key.span))
+      checkExternalNames(members, topology: topology)
+      if topology == .stacked { checkStackedMemberCount(members.count, list.key.span) }
+      return (members, list.key.span)
+    }
+    guard let (slots, place) = counted(node, key) else { return ([], nil) }
+    if topology == .stacked { checkStackedMemberCount(slots.count, place) }
+    let members = slots.map { slot in
+      var fact = MemberFact(span: slot.span)
+      fact.domains = slot.domains
+      return fact
+    }
+    return (members, place)
+  }
+
+  private mutating func readMember(
+    _ item: DataNode, topology: EtcdCluster.Topology?
+  ) -> MemberFact? {
+    guard item.kind == .mapping else {
+      return item.located.map { HostReference($0).member }
+    }
+    var fact = MemberFact(span: item.span)
+    fact.name = item.located("name")
+    fact.span = fact.name?.span ?? item.span
+    fact.clientURLs = item["clientURL"]?.oneOrMore ?? []
+    fact.peerURLs = item["peerURL"]?.oneOrMore ?? []
+    if let address = item.located("address").map(HostReference.init) {
+      fact.name = fact.name ?? address.name
+      if address.isPeerURL, fact.peerURLs.isEmpty { fact.peerURLs = [address.text] }
+      if !address.isPeerURL, fact.clientURLs.isEmpty { fact.clientURLs = [address.text] }
+    }
+    fact.node = item.located("node")
+    fact.isLearner = item["learner"]?.bool() ?? false
+    fact.isStarted = item["started"]?.bool() ?? true
+    if let machine = fact.node ?? fact.name {
+      readFlags(of: item, component: .etcd, machines: .named(machine.value))
+    }
+    fact.domains = readDomains(item["domains"])
+    if topology == .stacked, let node = fact.node,
+      !part.nodes.isEmpty, !part.nodes.contains(where: { $0.name == node.value })
+    {
+      facts.report(
+        "the stacked member is on node `\(node.value)`, which is not listed in controlPlane",
+        node.span)
+    }
+    return fact
+  }
+
+  /// Reports more stacked members than control-plane nodes.
+  private mutating func checkStackedMemberCount(_ count: Int, _ span: Span) {
+    guard part.nodesStatedAt != nil, count > part.nodes.count else { return }
+    let nodes =
+      Words.counted(part.nodes.count, "control-plane node")
+    facts.report(
+      "\(count) stacked etcd members do not fit on \(nodes)", span,
+      related: part.nodesStatedAt.map { [.init("the nodes are defined here", $0)] } ?? [])
+  }
+
+  /// Reports an external member that is named like a control-plane node, because its machine is
+  /// ambiguous.
+  private mutating func checkExternalNames(
+    _ members: [MemberFact], topology: EtcdCluster.Topology?
+  ) {
+    guard topology == .external else { return }
+    for member in members where member.node == nil {
+      guard let name = member.name, let node = part.nodes.first(where: { $0.name == name.value })
+      else { continue }
+      facts.report(
+        "external etcd member `\(name.value)` has the same name as a control-plane node; "
+          + "set `node` to the machine it runs on", name.span,
+        related: [.init("the node is defined here", node.span)])
+    }
+  }
+}

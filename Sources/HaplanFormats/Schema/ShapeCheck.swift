@@ -1,0 +1,289 @@
+internal import FormatSupport
+package import Syntax
+
+/// Validates a document against a `Shape` and reports each mismatch with its location.
+package struct ShapeCheck {
+  private var problems: [InputProblem] = []
+  /// The name of the root in messages.
+  private let rootName: String
+  /// Whether `path` and `enclosing` are kept. Without them, the check stops at the first mismatch.
+  private let tracksPath: Bool
+  /// The steps from the root to the current node. They are joined only for a message.
+  private var path: [Step] = []
+
+  /// The index in `problems` of each unknown key, by its path without list indices.
+  private var unknownKeys: [String: Int] = [:]
+
+  /// The mappings around the current node, outermost first, each with the length of its `path`.
+  private var enclosing: [(shape: ObjectShape, depth: Int)] = []
+
+  private enum Step {
+    case key(ObjectShape.Key)
+    case entry(DataNode)
+    case item(Int)
+  }
+
+  /// The path of the current node, such as `spec.nodes[0].name`.
+  private var name: String { name(of: path[...]) }
+
+  private func name(of path: ArraySlice<Step>) -> String {
+    path.reduce(rootName) { name, step in
+      switch step {
+      case .key(let key): name.isEmpty ? key.name : "\(name).\(key.name)"
+      case .entry(let key): "\(name).\(key.text)"
+      case .item(let index): "\(name)[\(index)]"
+      }
+    }
+  }
+
+  /// Returns the mismatches in document order.
+  package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
+    // Most documents are valid, and only a message needs the path.
+    if isValid(node, shape: shape) { return [] }
+    var check = ShapeCheck(rootName: name, tracksPath: true)
+    check.compare(node, shape, depth: 0)
+    return check.problems
+  }
+
+  /// Returns whether there is no mismatch.
+  static func isValid(_ node: DataNode, shape: Shape) -> Bool {
+    var check = ShapeCheck(rootName: "", tracksPath: false)
+    check.compare(node, shape, depth: 0)
+    return check.problems.isEmpty
+  }
+
+  private mutating func compare(
+    _ node: DataNode, _ shape: Shape, at step: @autoclosure () -> Step, depth: Int
+  ) {
+    guard tracksPath else {
+      if problems.isEmpty { compare(node, shape, depth: depth + 1) }
+      return
+    }
+    path.append(step())
+    compare(node, shape, depth: depth + 1)
+    path.removeLast()
+  }
+
+  private mutating func compare(_ node: DataNode, _ shape: Shape, depth: Int) {
+    guard depth < SyntaxLimits.depth else { return }
+    switch shape {
+    case .object(let object): compareObject(node, object, depth)
+    case .map(let value, _):
+      guard expectMapping(node, shape) else { return }
+      for entry in node.entries {
+        compare(entry.value, value, at: .entry(entry.key), depth: depth)
+      }
+    case .list(let item, let least, let most):
+      compareList(node, shape, item, least...most, depth)
+    case .either(let shapes): compareEither(node, shape, shapes, depth)
+    case .nullable(let inner):
+      if !node.isNull { compare(node, inner, depth: depth + 1) }
+    case .text, .integer, .fraction, .number, .boolean, .choice, .scalar:
+      if !matches(node, shape) { report(node, shape) }
+    }
+  }
+
+  private mutating func compareObject(
+    _ node: DataNode, _ object: ObjectShape, _ depth: Int
+  ) {
+    guard expectMapping(node, .object(object)) else { return }
+    var intended: Set<String?> = []
+    if tracksPath { enclosing.append((object, path.count)) }
+    defer { if tracksPath { enclosing.removeLast() } }
+    // Merged entries come last. Their mapping may be shared, so it may have other keys too.
+    lazy var ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
+    for (index, entry) in node.entries.enumerated() {
+      if let position = entry.key.firstIndex(in: object.names) {
+        let known = object.keys[position]
+        compare(entry.value, known.shape, at: .key(known), depth: depth)
+      } else if index < ownCount, !entry.key.text.hasPrefix("x-") {
+        guard tracksPath else { return problems.report("unknown key", entry.key.span) }
+        intended.insert(reportUnknown(entry.key, value: entry.value, object))
+      }
+    }
+    // A misspelled key is one mistake, not also a missing key.
+    for key in object.requiredKeys where node[key.name] == nil && !intended.contains(key.name) {
+      let place = name.isEmpty ? key.name : "\(name).\(key.name)"
+      problems.report(
+        "\(place) is missing: it must be \(key.shape.description)" + Self.example(of: key),
+        node.span)
+    }
+  }
+
+  private mutating func compareList(
+    _ node: DataNode, _ shape: Shape, _ item: Shape, _ range: ClosedRange<Int>,
+    _ depth: Int
+  ) {
+    guard node.kind == .sequence else { return report(node, shape) }
+    var count = 0
+    for child in node.items {
+      compare(child, item, at: .item(count), depth: depth)
+      count += 1
+    }
+    if count < range.lowerBound { report(node, shape) }
+    if count > range.upperBound {
+      problems.report("\(name) has \(count) items, but the limit is \(range.upperBound)", node.span)
+    }
+  }
+
+  private mutating func compareEither(
+    _ node: DataNode, _ shape: Shape, _ shapes: [Shape], _ depth: Int
+  ) {
+    func isCandidate(_ shape: Shape) -> Bool { Self.accepts(shape, node.kind) }
+    if shapes.count(where: isCandidate) == 1, let only = shapes.first(where: isCandidate) {
+      return compare(node, only, depth: depth + 1)
+    }
+    if !shapes.contains(where: { isCandidate($0) && matches(node, $0) }) { report(node, shape) }
+  }
+
+  private mutating func expectMapping(_ node: DataNode, _ shape: Shape) -> Bool {
+    guard node.kind != .mapping else { return true }
+    report(node, shape)
+    return false
+  }
+
+  private static func accepts(_ shape: Shape, _ kind: DataNode.Kind) -> Bool {
+    switch shape {
+    case .object, .map: kind == .mapping
+    case .list: kind == .sequence
+    case .either(let shapes): shapes.contains { accepts($0, kind) }
+    default: kind == .scalar
+    }
+  }
+
+  private func matches(_ node: DataNode, _ shape: Shape) -> Bool {
+    guard node.kind == .scalar, !node.isNull else { return false }
+    return switch shape {
+    case .text: node.isPrintableASCII || isPlainText(node.text)
+    case .integer(let range): node.int().map(range.contains) ?? false
+    case .fraction: Double(node.text).map { (0...1).contains($0) } ?? false
+    case .number: Double(node.text) != nil
+    case .boolean: node.bool() != nil
+    case .choice(let words): node.firstIndex(in: words) != nil
+    case .scalar: true
+    case .object, .map, .list, .either, .nullable: false
+    }
+  }
+
+  /// Returns whether the text is not empty and has no control character.
+  private func isPlainText(_ text: String) -> Bool {
+    !text.isEmpty
+      && !text.unicodeScalars.contains { $0.value < 0x20 || (0x7F..<0xA0).contains($0.value) }
+  }
+
+  private mutating func report(_ node: DataNode, _ shape: Shape) {
+    let subject = name.isEmpty ? "the document" : name
+    let isQuoted = node.kind == .scalar && node.style != .plain && Self.rejectsStrings(shape)
+    problems.report(
+      "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
+        + node.summary + hint(node, shape), node.span)
+  }
+
+  /// Returns the valid word that was probably meant, or an example of the right form.
+  private func hint(_ node: DataNode, _ shape: Shape) -> String {
+    if node.kind == .scalar, let word = SpecSynonyms.match(node.text, among: Self.words(of: shape))
+    {
+      return "; did you mean `\(word)`?"
+    }
+    guard case .key(let key)? = path.last else { return "" }
+    return Self.example(of: key)
+  }
+
+  private static func words(of shape: Shape) -> [String] {
+    switch shape {
+    case .choice(let words): words
+    case .either(let shapes): shapes.flatMap(words)
+    default: []
+    }
+  }
+
+  /// Returns an example for a list or mapping. The description of a scalar already shows its form.
+  private static func example(of key: ObjectShape.Key) -> String {
+    guard accepts(key.shape, .mapping) || accepts(key.shape, .sequence) else { return "" }
+    return key.exampleEntry.map { "; for example, `\($0)`" } ?? ""
+  }
+
+  /// Reports a key once for all items of a list, and returns the key that was probably meant.
+  private mutating func reportUnknown(_ key: DataNode, value: DataNode, _ object: ObjectShape)
+    -> String?
+  {
+    let place = name.isEmpty ? "the document" : name
+    let names = object.names
+    let guess =
+      SpecSynonyms.match(key.text, among: names) ?? Spelling.nearest(to: key.text, among: names)
+    let identity = place.filter { !$0.isNumber } + ".\(key.text)"
+    if let first = unknownKeys[identity] {
+      let known = problems[first]
+      problems[first] = InputProblem(
+        known.message, known.span,
+        related: (known.related + [.init("also here", key.span)]).prefix(9).map(\.self))
+      return guess
+    }
+    unknownKeys[identity] = problems.count
+    let hint: String
+    if let level = levels(of: key.text, value, isGuessed: guess != nil) {
+      hint = "; this belongs \(level)"
+    } else if guess == "domains", SpecSynonyms.domainTypes.contains(key.text),
+      matches(value, .text(example: ""))
+    {
+      hint = "; did you mean `domains: {\(key.text): \(value.text.prefix(60))}`?"
+    } else if let guess {
+      let example = object.key(guess)?.exampleEntry.map { " For example, `\($0)`" } ?? ""
+      hint = "; did you mean `\(guess)`?\(example)"
+    } else if let flag = SpecSynonyms.flag(for: key.text),
+      enclosing.first?.shape.paths(to: flag.component, accepts: { _ in true }).isEmpty == false
+    {
+      hint = "; set `\(flag.name)` under `controlPlane.\(flag.component).flags`"
+    } else {
+      let free = name == "metadata" ? ", and your own keys if they start with `x-`" : ""
+      hint = "; valid keys: \(names.joined(separator: ", "))\(free)"
+    }
+    problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
+    return guess
+  }
+
+  /// Returns the levels at which a misplaced entry would be valid. Levels outside the current
+  /// mapping count only if no key of that mapping was probably meant.
+  private func levels(of key: String, _ value: DataNode, isGuessed: Bool) -> String? {
+    for (index, outer) in enclosing.reversed().prefix(isGuessed ? 1 : .max).enumerated() {
+      let paths = outer.shape.paths(to: key) { Self.isValid(value, shape: $0) }
+      let base = name(of: path[..<outer.depth])
+      // Below the current mapping, a relative path is enough.
+      let names = paths.map { ((index == 0 ? [] : [base]) + $0).filter { !$0.isEmpty } }
+      if names.contains(where: \.isEmpty) { return "at the top level" }
+      guard !names.isEmpty else { continue }
+      return "under " + Words.listed(names.map { "`\($0.joined(separator: "."))`" }, "or")
+    }
+    return nil
+  }
+
+  /// Whether the shape rejects quoted values.
+  private static func rejectsStrings(_ shape: Shape) -> Bool {
+    switch shape {
+    case .integer, .boolean: true
+    default: false
+    }
+  }
+}
+
+extension ObjectShape {
+  /// Returns the shortest paths to the nested mappings that have this key with an accepted shape.
+  fileprivate func paths(to name: String, accepts: (Shape) -> Bool) -> [[String]] {
+    func objects(in shape: Shape) -> [ObjectShape] {
+      switch shape {
+      case .object(let object): [object]
+      case .either(let shapes): shapes.flatMap(objects)
+      default: []
+      }
+    }
+    var level: [(path: [String], object: ObjectShape)] = [([], self)]
+    while !level.isEmpty {
+      let found = level.filter { $0.object.key(name).map { accepts($0.shape) } == true }
+      if !found.isEmpty { return found.map(\.path) }
+      level = level.flatMap { path, object in
+        object.keys.flatMap { key in objects(in: key.shape).map { (path + [key.name], $0) } }
+      }
+    }
+    return []
+  }
+}

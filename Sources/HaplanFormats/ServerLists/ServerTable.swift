@@ -1,0 +1,203 @@
+internal import ClusterModel
+internal import ClusterStateFormats
+internal import FormatSupport
+internal import Syntax
+
+/// A table of machines in a spreadsheet, in Markdown or in plain columns, with its rows validated.
+struct ServerTable {
+  private(set) var rows: [DataTree.Row] = []
+  private(set) var problems: [InputProblem] = []
+  private let headings: [Located<String>]
+  private let columns: [ServerColumn?]
+  /// `nil` for columns that spaces separate.
+  private let separator: UInt8?
+  /// The numbers of cells that the rows have had. An export may end every row with a separator.
+  private var widths: Set<Int> = []
+
+  /// The headings must be within this many lines of the start, or of the previous table.
+  private static let maxLinesAbove = 400
+  /// The same limit for a table without roles, which leaves room for a title.
+  private static let maxTitleLines = 10
+  private static let maxHeadingBytes = 1 << 13
+  private static let totalWords: Set = ["total", "totals", "subtotal", "sum", "summe", "gesamt"]
+
+  /// Returns the tables of a file. The rows of a spreadsheet are one table, whatever is between them.
+  static func tables(in input: FormatInput, needsRoles: Bool) -> [ServerTable] {
+    let file = input.file
+    let isOneList = input.isSpreadsheet || !needsRoles && !input.isPage
+    var tables: [ServerTable] = []
+    var isOpen = false
+    var followsGap = false
+    var linesLeft = needsRoles || input.isPage ? maxLinesAbove : maxTitleLines
+    var place = file.byteOrderMarkLength
+    while place < file.bytes.count, linesLeft > 0 {
+      let end = file.bytes[place...].firstIndex(where: DelimitedRecord.isLineBreak)
+      let line = place..<(end ?? file.bytes.count)
+      place = nextLine(after: line.upperBound, in: file)
+      // A title such as `Address,1 Mill Lane` resembles headings with one known column.
+      let mayBeTitle =
+        tables.last.map { $0.knownCount == 1 && $0.rows.count < maxTitleLines } == true
+      if !isOpen || followsGap || mayBeTitle,
+        let table = ServerTable(headings: line, in: input, needsRoles: needsRoles),
+        !isOpen || table.knownCount > 1
+      {
+        if isOpen, mayBeTitle { tables.removeLast() }
+        tables.append(table)
+        isOpen = true
+        followsGap = false
+      } else if isOpen {
+        let last = tables.count - 1
+        let record = tables[last].record(at: line, in: file)
+        let isGap = isGap(record.cells, hasSeparator: tables[last].separator != nil)
+        isOpen =
+          isOneList || tables[last].continues(with: record.cells, afterGap: followsGap, isGap)
+        followsGap = isGap
+        guard isOpen else { continue }
+        place = nextLine(after: record.end, in: file)
+        if let quote = record.unclosedQuote {
+          tables[last].problems.report("this quote is never closed", quote)
+          break
+        }
+        if !isGap { tables[last].add(record.cells, at: file.span(line.lowerBound..<record.end)) }
+        if tables[last].rows.count > HostList.maxHosts { break }
+      } else {
+        linesLeft -= 1
+      }
+    }
+    if input.isPage { tables.removeAll { $0.knownCount == 1 } }
+    guard isOneList || !needsRoles, var all = tables.first else { return tables }
+    all.rows = tables.flatMap(\.rows)
+    all.problems = tables.flatMap(\.problems)
+    return [all]
+  }
+
+  private static func nextLine(after end: Int, in file: SourceFile) -> Int {
+    end + (file.bytes[end...].starts(with: "\r\n".utf8) ? 2 : 1)
+  }
+
+  // MARK: Headings
+
+  /// Returns `nil` unless the line has the headings of a list of machines.
+  private init?(headings line: Range<Int>, in input: FormatInput, needsRoles: Bool) {
+    let file = input.file
+    // A line of config, such as `machine: {type: worker}`, may consist of the same words.
+    guard line.count < Self.maxHeadingBytes,
+      input.isSpreadsheet || !file.bytes[line].contains(where: "{}=:".utf8.contains),
+      !needsRoles || file.bytes[line].withUnsafeBufferPointer(ServerColumn.mayNameRoles)
+    else { return nil }
+    let separators: [UInt8?] =
+      "|;,\t".utf8.filter(file.bytes[line].contains) + (needsRoles ? [nil] : [])
+    let splits = separators.map { separator in
+      let cells = TextTable.cells(of: line, in: file, by: separator)
+      return (separator, cells, columns: cells.map { ServerColumn(heading: $0.value) })
+    }
+    func knownColumns(_ columns: [ServerColumn?]) -> Int { columns.count { $0 != nil } }
+    let best = splits.max { knownColumns($0.columns) < knownColumns($1.columns) }
+    guard let best else { return nil }
+    (separator, headings, columns) = best
+    let names = headings.map(\.value)
+    guard names.count(where: { !$0.isEmpty }) > 1,
+      !names.contains(where: { IPAddress.parse($0) != nil }),
+      [.name, .address, .count].contains(where: columns.contains),
+      !needsRoles || columns.contains(.role), !TextTable.isPrinted(names, in: input),
+      // In a sentence, most words are not headings.
+      separator != nil || knownCount * 2 >= names.count
+    else { return nil }
+  }
+
+  private var knownCount: Int { columns.compactMap(\.self).uniqued.count }
+
+  // MARK: Rows
+
+  private func record(at line: Range<Int>, in file: SourceFile) -> (
+    cells: [Located<String>], end: Int, unclosedQuote: Span?
+  ) {
+    guard let separator else {
+      return (TextTable.cells(of: line, in: file, by: nil), line.upperBound, nil)
+    }
+    let record = DelimitedRecord(
+      at: line.lowerBound..<file.bytes.count, in: file, separator: separator)
+    return (record.cells, record.end, record.unclosedQuote)
+  }
+
+  /// Returns whether a line is empty, a comment or a caption. A spreadsheet writes `#N/A` for a missing value.
+  private static func isGap(_ cells: [Located<String>], hasSeparator: Bool) -> Bool {
+    let texts = cells.map(\.value).filter { !$0.isEmpty }
+    guard let first = texts.first else { return true }
+    return cells[0].value.hasPrefix("#") && !MachineRow.isUnknown(first)
+      && first.dropFirst().first?.isNumber != true
+      || hasSeparator && texts.count == 1 && first.hasSubstring(" ")
+  }
+
+  /// Returns whether a table that is part of a longer text goes on in this line.
+  private func continues(with cells: [Located<String>], afterGap: Bool, _ isGap: Bool) -> Bool {
+    guard afterGap, !isGap else { return isGap || cells.count > 1 || separator == nil }
+    // After an empty line, a text may have a paragraph or an unrelated table.
+    return cells.count == headings.count
+      && zip(columns, cells).contains {
+        $0 == .role && !RoleWords.roles(inCell: $1.value, skipsOtherWords: false).isEmpty
+          || $0 == .address && IPAddress.parse($1.value) != nil
+      }
+  }
+
+  private mutating func add(_ cells: [Located<String>], at span: Span) {
+    let filled = zip(headings, cells).enumerated().filter { _, cell in
+      !cell.0.value.isEmpty && !cell.1.value.allSatisfy("-—:=".contains)
+    }.map { (column: columns[$0], key: $1.0, value: $1.1) }
+    let isHeading = filled.allSatisfy { $0.key.value.inLowercase == $0.value.value.inLowercase }
+    guard !isHeading, !Self.isTotal(cells.map(\.value).filter { !$0.isEmpty }) else { return }
+    guard separator == nil || hasValidWidth(cells) else {
+      return problems.report(
+        "this row has \(Words.counted(cells.count, "cell")), but the headings have \(headings.count); "
+          + (cells.count > headings.count
+            ? "quote any cell that contains the separator" : "add the missing ones"),
+        Span(span.file, Int(span.start), Int(span.start)))
+    }
+    // One row may count the machines of a role, or list their names.
+    let name = filled.first { $0.column == .name }?.value
+    let counted = columns.contains(.role) ? filled.first { $0.column == .count }?.value : nil
+    let names = Self.names(
+      name: name, counted: counted, role: filled.first { $0.column == .role }?.value)
+    let shared = filled.filter { names == nil || ![.name, .count, .address].contains($0.column) }
+      .filter { counted == nil || $0.column != .count }.map { (key: $0.key, value: $0.value) }
+      .uniqued(by: \.key.value)
+    rows +=
+      names?.map { (span, [(key: $0.map { _ in "name" }, value: $0)] + shared) } ?? [(span, shared)]
+  }
+
+  /// Returns whether a row sums up the others. A host may be called `sum1`.
+  private static func isTotal(_ texts: [String]) -> Bool {
+    let words = (texts.first ?? "").inLowercase.split(whereSeparator: " :".contains).map(
+      String.init)
+    return texts.allSatisfy { Double($0) != nil }
+      || words.contains(where: totalWords.contains)
+        && !texts.contains { IPAddress.parse($0) != nil }
+  }
+
+  /// Returns whether the cells are below their headings. A row may omit unused columns at its end.
+  private mutating func hasValidWidth(_ cells: [Located<String>]) -> Bool {
+    widths.insert(cells.count)
+    if cells.count < headings.count {
+      return columns[cells.count...].allSatisfy { $0 == nil } && cells.last?.value.isEmpty == false
+    }
+    return cells.count == headings.count
+      || widths.count == 1 && cells[headings.count...].allSatisfy(\.value.isEmpty)
+  }
+
+  /// Returns the names of the machines that a row stands for, or `nil` if it is one machine with a name.
+  private static func names(
+    name: Located<String>?, counted: Located<String>?, role: Located<String>?
+  )
+    -> [Located<String>]?
+  {
+    guard let cell = name ?? counted, let role else { return nil }
+    guard let count = counted.flatMap({ Int($0.value) }), count != 1 || name == nil else {
+      let pieces = cell.pieces.map { $0.map { String($0[...].trimmed) } }
+      return pieces.count > 1 || name == nil ? pieces : nil
+    }
+    let base = name?.value ?? KeyTerms.words(of: role.value).joined(separator: "-").inLowercase
+    return (0..<min(max(0, count), NodeTableFormat.maxReplicas)).map { number in
+      cell.map { _ in "\(base)-\(number + 1)" }
+    }
+  }
+}

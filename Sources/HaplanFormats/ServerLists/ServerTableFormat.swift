@@ -1,0 +1,79 @@
+internal import ClusterModel
+internal import ClusterStateFormats
+package import FormatSupport
+package import Syntax
+
+/// Tables of machines and their roles, in a spreadsheet or in documentation. Like a list of nodes, such a
+/// table joins the config beside it.
+package enum ServerTableFormat: Format {
+  package static let signature: Signature = .all(
+    .any("etcd", "ontrol", "aster", "orker", "ASTER", "ONTROL", .test { $0.isSpreadsheet }),
+    .line(ServerColumn.mayNameRoles))
+
+  package static func detect(_ input: FormatInput) -> Detection {
+    !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects ? .possible : .none
+  }
+
+  /// Returns whether a file that a scan would skip as data is a spreadsheet of control-plane machines.
+  package static func isSpreadsheet(_ file: SourceFile) -> Bool {
+    !tables(in: FormatInput(parsing: file)).isEmpty
+  }
+
+  private static func tables(in input: FormatInput) -> [ServerTable] {
+    ServerTable.tables(in: input, needsRoles: true).filter { table in
+      let cells = table.rows.flatMap(\.cells)
+      let keys = Set(cells.map(\.key.value)).filter { ServerColumn(heading: $0) == .role }
+      return RoleWords.listsControlPlane(
+        cells.filter { keys.contains($0.key.value) }.map(\.value.value))
+    }
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult {
+    var result = ReadResult()
+    for table in tables(in: input) {
+      guard let description = Description(rows: table.rows, in: input, for: .check) else {
+        continue
+      }
+      if let excess = description.excess { return ReadResult(exceeding: excess) }
+      let reading = DescriptionReading(description, in: input)
+      let unnamed = description.lists.flatMap(\.machines).filter { $0.label == nil }.map(\.span)
+        .uniqued
+      let problems = table.problems + reading.doubts + unnamed.map(ServerList.problem(ofUnnamedAt:))
+      result.isRecognized = true
+      result.problems += problems
+      if problems.isEmpty, let part = fragment(of: reading) { result.parts.append(part) }
+    }
+    return result
+  }
+
+  /// Returns the machines as a list of nodes, which leaves it to other files to say where etcd runs.
+  private static func fragment(of reading: DescriptionReading) -> ClusterFragment? {
+    let lists = reading.cluster.lists
+    let members = Set((lists[.members]?.machines ?? []).compactMap(\.label?.value))
+    let nodes = Set(reading.part.nodes.map(\.name))
+    let machines =
+      [.nodes, .members].flatMap { lists[$0]?.machines ?? [] }
+      + reading.cluster.description.namedWorkers
+    let records = machines.uniqued(by: \.label?.value).compactMap { machine -> NodeRecord? in
+      guard let name = machine.label else { return nil }
+      var record = NodeRecord(name: name)
+      record.isControlPlane = nodes.contains(name.value)
+      record.etcdRole = members.contains(name.value) ? name.span : nil
+      record.isLearner = machine.isLearner?.value == true
+      record.addresses = [machine.host].compactMap(\.self)
+      record.domains = machine.domains
+      return record
+    }
+    guard var part = ClusterFragment.nodes(records, isList: true) else { return nil }
+    part.balancers = reading.part.balancers
+    part.stated.balancersStatedAt = reading.part.stated.balancersStatedAt
+    part.stated.outages = reading.part.stated.outages
+    part.stated.marks = reading.marks
+    part.stated.guesses =
+      reading.cluster.description.guesses
+      + reading.cluster.uncounted.compactMap(\.absence).uniqued(by: \.value)
+    part.stated.serverTable = part.anchor.file
+    part.stated.assumesStackedEtcd = members.isEmpty
+    return part
+  }
+}

@@ -1,0 +1,72 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Reads the endpoint, the managed load balancer and the failure domains from an infrastructure
+/// provider's cluster object.
+enum ClusterAPIInfrastructure {
+  static func read(
+    _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
+  ) {
+    guard let spec = facts.mapping(object.node["spec"], "spec") else { return }
+    part.endpoint = part.endpoint ?? endpoint(of: spec, facts: facts)
+    // Linode can use DNS records instead of a load balancer (api/v1alpha2/linodecluster_types.go).
+    let type = object.kind == "LinodeCluster" ? spec["network"]?.located("loadBalancerType") : nil
+    let isNamed = type?.value == "dns"
+    guard let span = isNamed ? type?.span : balancer(object, spec) else { return }
+    part.balancers.append(
+      isNamed
+        ? LoadBalancerFact(.dns, "api-dns", at: span)
+        : LoadBalancerFact(.cloud, "api-load-balancer", at: span))
+    part.stated.balancersStatedAt = span
+  }
+
+  private static func balancer(_ object: ClusterAPIObject, _ spec: DataNode) -> Span? {
+    switch object.kind {
+    // These providers always create a cloud load balancer.
+    case "LinodeCluster", "AzureCluster", "GCPCluster", "DOCluster", "OCICluster":
+      return object.place
+    case "AWSCluster", "HetznerCluster":
+      // The type defaults to classic, and `disabled` means none (api/v1beta2/awscluster_types.go).
+      let entry = spec.entry("controlPlaneLoadBalancer")
+      let isOff =
+        entry?.value["loadBalancerType"]?.text == "disabled"
+        || entry?.value["enabled"]?.bool() == false
+      if isOff { return nil }
+      return entry?.key.span ?? object.place
+    case "OpenStackCluster":
+      guard let entry = spec.entry("apiServerLoadBalancer") else { return nil }
+      let isEnabled = entry.value.bool() ?? entry.value["enabled"]?.bool() ?? false
+      return isEnabled ? entry.key.span : nil
+    default: return nil
+    }
+  }
+
+  /// Returns `controlPlaneEndpoint` as `host:port`, or `nil` if the host is not set yet.
+  static func endpoint(of spec: DataNode?, facts: FactReader) -> Located<String>? {
+    guard let endpoint = facts.mapping(spec?["controlPlaneEndpoint"], "controlPlaneEndpoint"),
+      let host = facts.fact(endpoint["host"], "controlPlaneEndpoint.host")
+    else { return nil }
+    let port = facts.fact(endpoint["port"], "controlPlaneEndpoint.port")
+    let isVersion6 = host.value.hasSubstring(":") && !host.value.hasPrefix("[")
+    let text = isVersion6 ? "[\(host.value)]" : host.value
+    return Located(port.map { "\(text):\($0.value)" } ?? text, host.span)
+  }
+
+  /// Returns the control-plane failure domains: a mapping up to v1beta1, a list in v1beta2.
+  static func domains(_ node: DataNode?) -> [FailureDomain] {
+    guard let domains = node?["failureDomains"], !domains.isNull else { return [] }
+    func place(_ name: DataNode?, _ settings: DataNode) -> FailureDomain? {
+      guard let name, name.isNonEmptyScalar, settings["controlPlane"]?.bool() == true,
+        !Placeholder.isUnknown(name.text)
+      else { return nil }
+      return FailureDomain(level: "zone", names: [name.text], span: name.valueSpan)
+    }
+    switch domains.kind {
+    case .mapping: return domains.entries.compactMap { place($0.key, $0.value) }
+    case .sequence: return domains.items.compactMap { place($0["name"], $0) }
+    case .scalar: return []
+    }
+  }
+
+}

@@ -1,0 +1,245 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import LoadBalancerFormats
+internal import Syntax
+
+/// Reads a Cluster API control plane: its replicas, component settings and rollout strategy.
+struct ControlPlaneReader {
+  let facts: FactReader
+  /// The span that locates the whole object in diagnostics.
+  let place: Span
+  /// The prefix of the generated machine names.
+  let base: String
+  /// The object's kind, such as `KubeadmControlPlane`, or empty if unknown.
+  let kind: String
+  let listsArguments: Bool
+
+  /// The kinds whose components run in another cluster or as a managed service.
+  private static let hostedKinds: Set<String> = [
+    "K0smotronControlPlane", "KamajiControlPlane", "HostedControlPlane", "NestedControlPlane",
+    "AWSManagedControlPlane", "AzureManagedControlPlane", "AzureASOManagedControlPlane",
+    "GCPManagedControlPlane", "OCIManagedControlPlane", "ROSAControlPlane",
+  ]
+
+  static func read(
+    _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
+  ) {
+    let reader = ControlPlaneReader(
+      facts: facts, place: object.place, base: facts.nameOrDefault(object.node), kind: object.kind,
+      listsArguments: object.listsArguments)
+    guard !hostedKinds.contains(object.kind) else {
+      part.stated.managedProvider = Located(object.kind, object.place)
+      part.kubernetesVersion = facts.fact(object.spec?["version"], "version")
+      facts.addMissingFact(
+        .machines,
+        "\(object.kind) is a hosted control plane, and the machines that run it are not "
+          + "in the input", object.place)
+      return
+    }
+    let spec = facts.mapping(object.node["spec"], "spec")
+    if object.kind == "KubeadmControlPlane" { facts.check(spec, by: .clusterAPI, at: "spec") }
+    reader.readSettings(spec, into: &part)
+    part.kubernetesVersion = facts.fact(spec?["version"], "version")
+    if let version = part.kubernetesVersion {
+      part.stated.versions.append(RunningVersion(.apiServer, of: reader.base, version))
+    }
+    reader.readReplicas(spec?["replicas"], into: &part)
+    reader.readRollout(spec, into: &part)
+    reader.readFiles(spec, into: &part)
+  }
+
+  /// Adds one node per replica. If `replicas` is missing, adds none, because a patch may set it.
+  func readReplicas(_ node: DataNode?, into part: inout ClusterFragment) {
+    let replicas = facts.number(node, "replicas")
+    let name = Located(base, place)
+    var group = MachineGroup(
+      name: name, role: .controlPlane, format: .clusterAPI, kind: kind, span: place)
+    group.size = replicas
+    part.machineGroups.append(group)
+    if let replicas { _ = part.setNodes(replicas, "replicas", named: base, from: 1, facts) }
+  }
+
+  /// Reads `rolloutStrategy` (up to v1beta1) or `rollout.strategy` (v1beta2 and later).
+  func readRollout(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let strategy = spec?["rolloutStrategy"] ?? spec?["rollout"]?["strategy"]
+    guard let strategy, strategy.kind == .mapping,
+      let surge = facts.fact(strategy["rollingUpdate"]?["maxSurge"], "rollingUpdate.maxSurge"),
+      let index = part.machineGroups.lastIndex(where: { $0.role == .controlPlane })
+    else { return }
+    part.machineGroups[index].maxSurge = surge
+  }
+
+  /// Reads the provider-specific component and datastore settings.
+  func readSettings(_ spec: DataNode?, into part: inout ClusterFragment) {
+    switch kind {
+    case "KubeadmControlPlane": readKubeadm(spec, into: &part)
+    case "RKE2ControlPlane": readRKE2(spec, into: &part)
+    case "KThreesControlPlane": readK3s(spec, into: &part)
+    case "K0sControlPlane": readK0s(spec, into: &part)
+    case "TalosControlPlane": readTalos(spec, into: &part)
+    default:
+      facts.addMissingFact(
+        .datastore, "the datastore of this \(kind.isEmpty ? "control plane" : kind) is unknown",
+        place)
+    }
+  }
+
+  /// Records stacked etcd. RKE2, k3s, k0s and Talos, which call this, also disable anonymous auth.
+  func setStacked(at span: Span, _ part: inout ClusterFragment) {
+    part.flagSets.insert(
+      FlagSet.derived(
+        .apiServer, format: .clusterAPI, at: span, known: [("anonymous-auth", "false")]),
+      at: 0)
+    part.setStacked(at: span)
+    part.etcdAnchor = span
+  }
+
+  private func readKubeadm(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let config = facts.mapping(spec?["kubeadmConfigSpec"], "kubeadmConfigSpec")
+    let entry = config?.entry("clusterConfiguration")
+    let settings = facts.mapping(entry?.value, "kubeadmConfigSpec.clusterConfiguration")
+    let name = part.name
+    let endpoint = part.endpoint
+    let version = listsArguments ? KubeadmVersion.v1beta4 : .v1beta3
+    let keys = KubeadmKeys(facts: facts, version: version, isReadByKubeadm: false)
+    for kind in ["Cluster", "Init", "Join"] {
+      let node = config?["\(kind.inLowercase)Configuration"]
+      if let node { keys.check(node, "\(kind)Configuration") }
+    }
+    KubeadmClusterReader.read(
+      settings, version: version, anchor: entry?.key.span ?? place, into: &part, facts: facts)
+    // The Cluster's values take precedence (bootstrap/kubeadm `reconcileTopLevelObjectSettings`).
+    part.name = name
+    part.endpoint = endpoint ?? part.endpoint
+  }
+
+  private func readRKE2(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let config = facts.mapping(spec?["serverConfig"], "serverConfig")
+    for (key, component) in [
+      ("kubeAPIServer", Component.apiServer), ("kubeControllerManager", .controllerManager),
+      ("kubeScheduler", .scheduler),
+    ] {
+      let settings = facts.mapping(config?[key], "serverConfig.\(key)")
+      part.add(
+        assignments: settings?.entry("extraArgs"), "serverConfig.\(key).extraArgs", of: component,
+        facts)
+    }
+    let etcd = facts.mapping(config?["etcd"], "serverConfig.etcd")
+    let custom = facts.mapping(etcd?["customConfig"], "serverConfig.etcd.customConfig")
+    part.add(
+      assignments: custom?.entry("extraArgs"), "serverConfig.etcd.customConfig.extraArgs",
+      of: .etcd, facts)
+    if let secret = config?.entry("externalDatastoreSecret"), !secret.value.isNull {
+      return facts.addMissingFact(
+        .datastore,
+        "an external datastore is configured in a Secret; its fault tolerance is unknown",
+        secret.key.span)
+    }
+    setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
+  }
+
+  private func readTalos(_ spec: DataNode?, into part: inout ClusterFragment) {
+    setStacked(at: place, &part)
+    let config = spec?["controlPlaneConfig"]?["controlplane"]
+    var patches = TalosPatches(facts: facts)
+    patches.read(operations: config?["configPatches"])
+    patches.read(config?["strategicPatches"], "strategicPatches", into: &part)
+    if patches.settings.hasKubePrism == true {
+      part.stated.kubeletPath = Located(.everyServer, place)
+    }
+    guard let vip = patches.settings.vip else { return }
+    var holders = TalosEndpoint.virtualAddress(vip, node: nil)
+    holders.placement = .controlPlane(at: vip.span)
+    part.balancers.append(holders)
+  }
+
+  private func readK3s(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let settings = facts.mapping(spec?["kthreesConfigSpec"], "kthreesConfigSpec")
+    let config = facts.mapping(settings?["serverConfig"], "serverConfig")
+    for (key, component) in [
+      ("kubeAPIServerArg", Component.apiServer), ("kubeControllerManagerArgs", .controllerManager),
+      ("kubeSchedulerArgs", .scheduler),
+    ] {
+      part.add(assignments: config?.entry(key), "serverConfig.\(key)", of: component, facts)
+    }
+    setStacked(at: place, &part)
+  }
+}
+
+extension FactReader {
+  /// Returns the object's name, or `control-plane` if the name is missing or a placeholder.
+  func nameOrDefault(_ object: DataNode) -> String {
+    guard let name = object["metadata"]?.located("name"), !Placeholder.isUnknown(name.value) else {
+      return "control-plane"
+    }
+    return name.value
+  }
+}
+
+extension ControlPlaneReader {
+  /// Reads `k0sConfigSpec.k0s`, which is a k0s ClusterConfig.
+  func readK0s(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let config = facts.mapping(spec?["k0sConfigSpec"], "k0sConfigSpec")
+    let k0s = facts.mapping(config?["k0s"], "k0sConfigSpec.k0s")
+    let settings = facts.mapping(k0s?["spec"], "k0sConfigSpec.k0s.spec")
+    for (key, component) in [
+      ("api", Component.apiServer), ("controllerManager", .controllerManager),
+      ("scheduler", .scheduler),
+    ] {
+      let program = facts.mapping(settings?[key], "k0s.spec.\(key)")
+      guard let entry = program?.entry("extraArgs") else { continue }
+      KubeadmArguments(facts: facts, name: "k0s.spec.\(key).extraArgs", listsArguments: false)
+        .add(entry, of: component, to: &part)
+    }
+    let storage = facts.mapping(settings?["storage"], "k0s.spec.storage")
+    let type = facts.fact(storage?["type"], "k0s.spec.storage.type")
+    // k0s defaults to etcd (pkg/apis/k0s/v1beta1/storage.go).
+    if let type, type.value != "etcd" {
+      part.stated.otherDatastore = type
+      return facts.addMissingFact(
+        .datastore, "the datastore is \(type.value); its fault tolerance is unknown", type.span)
+    }
+    let etcd = facts.mapping(storage?["etcd"], "k0s.spec.storage.etcd")
+    if let external = etcd?.entry("externalCluster"), !external.value.isNull {
+      part.topology = Located(.external, external.key.span)
+      part.etcdAnchor = external.key.span
+      part.endpointList = facts.knownTexts(
+        external.value["endpoints"], "k0s.spec.storage.etcd.externalCluster.endpoints")
+      return
+    }
+    setStacked(at: type?.span ?? place, &part)
+  }
+
+  /// Reads the files that are written to the control-plane nodes. A kube-vip manifest adds a VIP
+  /// holder on each node, so it adds none if the number of nodes is unknown.
+  func readFiles(_ spec: DataNode?, into part: inout ClusterFragment) {
+    let places = [spec, spec?["kubeadmConfigSpec"], spec?["k0sConfigSpec"]]
+    for item in places.flatMap({ $0?["files"]?.children ?? [] }) {
+      guard let path = item.located("path")?.value, let content = item["content"] else { continue }
+      lazy var documents = YAMLParser.parse(content.mappedText, in: facts.file).documents.map(
+        \.root)
+      if part.flagSets.contains(where: { $0.flags.contains { $0.text == path } }) {
+        for document in documents { ConfigurationVersions.mark(document, facts) }
+      }
+      guard content.text.hasSubstring("kube-vip") else { continue }
+      let own = FactReader(facts.input, isRunnable: true)
+      let parts = documents.flatMap { KubeVIPReader.read($0, own, installedAt: path) ?? [] }
+      // Syntax errors are ignored, because the manifest may be a template that the node renders.
+      facts.add(own.problems)
+      for found in parts { addVIP(found, to: &part) }
+    }
+  }
+
+  private func addVIP(_ found: ClusterFragment, to part: inout ClusterFragment) {
+    part.stated.marks += found.stated.marks
+    part.missingFacts += found.missingFacts
+    guard let fact = found.balancers.first else { return }
+    for node in part.nodes {
+      var balancer = fact
+      balancer.name = "kube-vip-\(node.name)"
+      balancer.node = Located(node.name, node.span)
+      part.balancers.append(balancer)
+    }
+  }
+}

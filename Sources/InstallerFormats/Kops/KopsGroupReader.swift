@@ -1,0 +1,79 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Reads a kOps InstanceGroup of control-plane nodes, API servers or workers.
+enum KopsGroupReader {
+  /// The roles by name. v1alpha3 renamed `Master` to `ControlPlane` (v1alpha2/conversion.go).
+  private static let roles: [String: MachineGroup.Role] = [
+    "Master": .controlPlane, "ControlPlane": .controlPlane, "APIServer": .apiServers,
+    "Node": .workers,
+  ]
+  /// The valid roles that are irrelevant to the control plane.
+  private static let irrelevantRoles: Set<String> = ["Bastion"]
+
+  static func read(_ document: DataNode, into part: inout ClusterFragment, facts: FactReader) {
+    let place = document["kind"]?.valueSpan ?? document.span
+    let metadata = facts.mapping(document["metadata"], "metadata")
+    guard let spec = facts.mapping(document["spec"], "spec"),
+      let role = role(of: spec, facts: facts)
+    else { return }
+    let name = facts.groupName(metadata?["name"], "metadata.name") ?? Located("unnamed", place)
+    var group = MachineGroup(
+      name: name, role: role, format: .kops, kind: "InstanceGroup", span: place)
+    group.minimumSize = facts.number(spec["minSize"], "minSize")
+    group.maximumSize = facts.number(spec["maxSize"], "maxSize")
+    group.places = facts.zones(spec["zones"])
+    // Subnets determine the zones only if `zones` is empty (pkg/apis/kops/model/utils.go,
+    // FindZonesForInstanceGroup).
+    if group.places.isEmpty {
+      group.unresolved = (facts.items(spec["subnets"], "subnets") ?? []).compactMap {
+        facts.fact($0, "subnets")
+      }
+    }
+    part.machineGroups.append(group)
+    addMachines(of: group, to: &part)
+  }
+
+  private static func role(of spec: DataNode, facts: FactReader) -> MachineGroup.Role? {
+    guard let text = facts.fact(spec["role"], "role") else { return nil }
+    if let role = roles[text.value] { return role }
+    if !irrelevantRoles.contains(text.value) {
+      facts.report("kOps does not recognize the role `\(text.value.prefix(60))`", text.span)
+    }
+    return nil
+  }
+
+  private static func addMachines(of group: MachineGroup, to part: inout ClusterFragment) {
+    switch group.role {
+    case .controlPlane:
+      // kOps allows only one machine per control-plane group (ValidateInstanceGroup).
+      let isKnown = part.nodes.contains { $0.group == group.name.value }
+      if !isKnown { part.nodes.append(node(named: group.name.value, group)) }
+    case .apiServers:
+      // An autoscaling group counts as its minimum size.
+      guard let size = group.minimumSize ?? group.maximumSize,
+        size.value <= MachineLimit.most
+      else { return }
+      for number in 1...max(1, size.value) {
+        let suffix = size.value > 1 ? "-\(number)" : ""
+        var node = node(named: group.name.value + suffix, group)
+        node.components = [.apiServer]
+        // These nodes connect to every etcd member by name (nodeup/pkg/model/kube_apiserver.go).
+        node.endpointPolicy = Located(.all, group.span)
+        part.nodes.append(node)
+      }
+    case .workers:
+      guard let size = group.minimumSize, size.value >= 0 else { return }
+      let (sum, isTooMany) = (part.stated.workers?.value ?? 0).addingReportingOverflow(size.value)
+      if !isTooMany { part.stated.workers = Located(sum, part.stated.workers?.span ?? size.span) }
+    }
+  }
+
+  private static func node(named name: String, _ group: MachineGroup) -> NodeFact {
+    var node = NodeFact(name: name, span: group.name.span)
+    node.group = group.name.value
+    node.hasPlaceholderName = true
+    return node
+  }
+}

@@ -1,0 +1,106 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import Syntax
+
+/// Reads `extraArgs`, which is a mapping up to v1beta3 and a list of `{name, value}` since v1beta4.
+/// The wrong shape is reported but still read.
+struct KubeadmArguments {
+  let facts: FactReader
+  /// The field name to use in messages.
+  let name: String
+  let listsArguments: Bool
+  /// Whether a value may be a list that repeats the flag for each item (Talos 1.13 and later).
+  var allowsListValues = false
+
+  /// Adds the flags in `entry` to the fragment.
+  func add(
+    _ entry: (key: DataNode, value: DataNode), of component: Component,
+    to part: inout ClusterFragment,
+    machines: FlagSet.Machines = .all, format: FormatName? = nil
+  ) {
+    let node = entry.value
+    // List values can be read, but fixes cannot edit them.
+    let hasLists = allowsListValues && node.entries.contains { $0.value.kind == .sequence }
+    part.add(
+      read(node), of: component,
+      node.kind == .sequence ? .nameValueList : hasLists ? .derived : .mapping(stringsOnly: true),
+      at: entry.key.span, machines: machines, format: format)
+  }
+
+  private func read(_ node: DataNode) -> [Flag] {
+    guard !node.isNull else { return [] }
+    switch node.kind {
+    case .mapping:
+      if listsArguments, node.count > 0 {
+        reportWrongShape("must be a list of name/value pairs in v1beta4 and later", node)
+      }
+      return node.entries.flatMap(arguments)
+    case .sequence:
+      if !listsArguments, node.count > 0 {
+        reportWrongShape("must be a mapping\(allowsListValues ? "" : " before v1beta4")", node)
+        // A list of plain strings is a single mistake, so do not report each item.
+        if node.items.allSatisfy({ $0.kind == .scalar }) { return [] }
+      }
+      return node.items.compactMap(item)
+    case .scalar:
+      let expected = listsArguments ? "a list of name/value pairs" : "a mapping"
+      facts.report("\(name) must be \(expected), not `\(node.text.prefix(60))`", node.span)
+      return []
+    }
+  }
+
+  /// Reports the wrong shape once per file, since all of its arguments share one API version.
+  private func reportWrongShape(_ fault: String, _ node: DataNode) {
+    guard facts.reportedShapeErrors.insert(listsArguments).inserted else { return }
+    facts.report("\(name) \(fault)", node.span)
+  }
+
+  private func arguments(_ key: DataNode, _ value: DataNode) -> [Flag] {
+    let values = allowsListValues && value.kind == .sequence ? Array(value.items) : [value]
+    return values.compactMap { flag(key, $0) }
+  }
+
+  private func flag(_ key: DataNode, _ value: DataNode) -> Flag? {
+    guard key.kind == .scalar else { return nil }
+    facts.reportDashes(key, name)
+    let text: Flag.Value
+    if value.isNull {
+      text = .text("")
+    } else if value.isTemplateExpression {
+      text = facts.flagValue(facts.file.located(value.span.range))
+    } else if value.kind == .scalar {
+      if !allowsListValues { checkIsText(value, key) }
+      text = facts.flagValue(Located(value.text, value.valueSpan))
+    } else {
+      facts.report("\(name).\(key.text) must be a string", value.span)
+      return nil
+    }
+    return Flag(FlagName.normalize(key.text), text, in: (key, value))
+  }
+
+  private func item(_ item: DataNode) -> Flag? {
+    guard item.kind == .mapping, let key = item["name"], key.kind == .scalar, !key.text.isEmpty
+    else {
+      facts.report("each item of \(name) must have a name and a value", item.span)
+      return nil
+    }
+    guard let value = item["value"] else {
+      return Flag(
+        name: FlagName.normalize(key.text),
+        value: item.count > 1 ? .unknown("the `value` key is misspelled") : .text(""),
+        nameSpan: key.valueSpan, valueSpan: key.valueSpan, entrySpan: item.span)
+    }
+    var flag = flag(key, value)
+    flag?.entrySpan = item.span
+    return flag
+  }
+
+  /// Reports an unquoted `true` or `15`, which kubeadm's decoder rejects (Talos accepts it).
+  private func checkIsText(_ value: DataNode, _ key: DataNode) {
+    guard value.style == .plain, value.bool() != nil || value.int() != nil else { return }
+    facts.report(
+      "\(name).\(key.text) must be a string; quote it as \"\(value.text.prefix(60))\"",
+      value.valueSpan)
+  }
+}

@@ -1,0 +1,230 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import Syntax
+
+/// One document of a Talos machine config: the main v1alpha1 document with `machine` and `cluster`,
+/// or one of the documents that replaced its network settings in 1.12 and its Kubernetes settings
+/// in 1.14 (pkg/machinery/config/types/k8s, network).
+struct TalosDocument {
+  static let version = "v1alpha1"
+
+  /// Each component's document kind and its former key under `cluster`.
+  private static let components: [(kind: String, key: String, component: Component)] = [
+    ("KubeAPIServerConfig", "apiServer", .apiServer),
+    ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
+    ("KubeSchedulerConfig", "scheduler", .scheduler), ("", "etcd", .etcd),
+  ]
+
+  let root: DataNode
+  let facts: FactReader
+  /// Whether the document is for Talos 1.14 or later.
+  var isRecent = false
+
+  private var kind: String { root["kind"]?.text ?? "" }
+  private var isMainConfig: Bool { kind.isEmpty }
+  private var machine: DataNode? { isMainConfig ? facts.mapping(root["machine"], "machine") : nil }
+  private var cluster: DataNode? { isMainConfig ? facts.mapping(root["cluster"], "cluster") : nil }
+
+  /// Whether `root` is an additional document rather than the main one.
+  static func isAdditionalDocument(_ root: DataNode) -> Bool {
+    root.kind == .mapping && root["apiVersion"]?.text == version && root["kind"]?.isNull == false
+  }
+
+  /// Adds the document's cluster and node settings. Earlier documents take precedence, since Talos
+  /// rejects duplicate settings anyway.
+  func read(into part: inout ClusterFragment) {
+    let base = kind == "KubeClusterConfig" ? root : cluster
+    if isMainConfig {
+      Self.mark(version: root["machine"]?["install"]?.located("image"), facts)
+    }
+    part.name = part.name ?? facts.label(base?["clusterName"], "clusterName")
+    let plane = facts.mapping(cluster?["controlPlane"], "cluster.controlPlane")
+    let endpoint = isMainConfig ? plane?["endpoint"] : base?["endpoint"]
+    part.endpoint =
+      part.endpoint
+      ?? TalosEndpoint.read(
+        endpoint, isMainConfig ? "cluster.controlPlane.endpoint" : "endpoint", facts: facts)
+    part.kubernetesVersion = part.kubernetesVersion ?? version
+    readNetwork(into: &part)
+    addFlags(to: &part)
+    readImages(into: &part)
+    let kubelet = isMainConfig ? root["machine"]?["kubelet"] : kind == "KubeletConfig" ? root : nil
+    facts.markKubelet(flags: kubelet?["extraArgs"])
+    facts.markKubelet(gates: kubelet?["extraConfig"]?["featureGates"])
+  }
+
+  /// Records the Talos release, because each one supports only some Kubernetes versions.
+  static func mark(version text: Located<String>?, _ facts: FactReader) {
+    let tag = text?.value.split(separator: ":").last.map(String.init) ?? ""
+    guard let text, let version = KubernetesVersion.parse(tag) else { return }
+    facts.mark(
+      text.map { _ in "\(version.major).\(version.minor)" },
+      .configurationVersion(of: ManagingTool.talos.rawValue))
+  }
+
+  /// The Kubernetes version, taken from the kubelet image.
+  private var version: Located<String>? {
+    let kubelet = facts.mapping(machine?["kubelet"], "machine.kubelet")
+    let node = kind == "KubeletConfig" ? root["image"] : kubelet?["image"]
+    guard let image = facts.label(node, "machine.kubelet.image"),
+      let tag = image.value.split(separator: "@").first?.split(separator: ":").last,
+      tag.hasPrefix("v"), tag.hasSubstring(".")
+    else { return nil }
+    return Located(String(tag), image.span)
+  }
+
+  /// Reads each component's version from its image, and marks embedded configs for version checks.
+  /// The API server's version becomes the cluster's.
+  private func readImages(into part: inout ClusterFragment) {
+    if let version {
+      let name = part.machineHint?.value ?? "this machine"
+      part.stated.versions.append(RunningVersion(.kubelet, of: name, version))
+    }
+    for (kind, key, component) in Self.components {
+      let own = isMainConfig ? cluster?[key] : self.kind == kind ? root : nil
+      ConfigurationVersions.mark(own?["auditPolicy"] ?? own?["config"], facts)
+      let image = own?.located("image")
+      guard let version = ContainerReader.version(in: image, of: component.program) else {
+        continue
+      }
+      part.flagSets = part.flagSets.map { set in
+        set.component == component ? set.of(version: version) : set
+      }
+      if component == .apiServer { part.kubernetesVersion = version }
+    }
+  }
+
+  // MARK: Network
+
+  private func readNetwork(into part: inout ClusterFragment) {
+    switch kind {
+    case "HostnameConfig":
+      if let name = facts.fact(root["hostname"], "hostname") { part.machineHint = name }
+    case "Layer2VIPConfig", "HCloudVIPConfig":
+      addVIP(facts.fact(root["name"], "name"), to: &part)
+    case "":
+      let network = facts.mapping(machine?["network"], "machine.network")
+      part.machineHint =
+        facts.fact(network?["hostname"], "machine.network.hostname") ?? part.machineHint
+      let interfaces = facts.items(network?["interfaces"], "machine.network.interfaces") ?? []
+      for (index, item) in interfaces.enumerated() {
+        let name = "machine.network.interfaces[\(index)]"
+        readAddress(item["addresses"]?.item(0), "\(name).addresses", into: &part)
+        addVIP(
+          facts.fact(item["vip"]?["ip"], "\(name).vip.ip") ?? TalosSettings.vip(of: item), to: &part
+        )
+      }
+    default:
+      // Link documents of every kind have `addresses`.
+      readAddress(root["addresses"]?.item(0)?["address"], "addresses", into: &part)
+    }
+  }
+
+  /// Records an address, which identifies the node if it has no hostname.
+  private func readAddress(_ node: DataNode?, _ name: String, into part: inout ClusterFragment) {
+    guard let address = facts.fact(node, name)?.map({ String($0.prefix { $0 != "/" }) }) else {
+      return
+    }
+    guard part.machineHint != nil else { return part.machineHint = address }
+    if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: part.anchor)] }
+    part.nodes[0].otherAddresses.append(address)
+  }
+
+  private func addVIP(_ address: Located<String>?, to part: inout ClusterFragment) {
+    guard let address else { return }
+    if IPAddress.parse(address.value) == nil {
+      facts.report(
+        "Talos expects a plain IP address here, not `\(address.value.prefix(60))`", address.span)
+    }
+    part.balancers.append(TalosEndpoint.virtualAddress(address, node: part.machineHint))
+  }
+
+  // MARK: Flags
+
+  /// Adds the `extraArgs` of each component, and marks those that Talos rejects.
+  func addFlags(to part: inout ClusterFragment) {
+    for (kind, key, component) in Self.components {
+      let path = isMainConfig ? "cluster.\(key)" : kind
+      let own = isMainConfig ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
+      guard let entry = own?.entry("extraArgs") else { continue }
+      KubeadmArguments(
+        facts: facts, name: "\(path).extraArgs", listsArguments: false, allowsListValues: true
+      ).add(entry, of: component, to: &part)
+      for (key, _) in entry.value.entries
+      where TalosDeniedArguments.contains(
+        key.text, of: component, isInDocument: !isMainConfig, isRecent: isRecent)
+      {
+        facts.mark(
+          Located(key.text, key.valueSpan), .refusedArgument(component, .settled(by: "Talos")))
+      }
+    }
+  }
+}
+
+/// Reads a Talos machine config: the main document and any additional ones.
+enum TalosMachineReader {
+  /// The control-plane machine types. Early versions used `init` for the first node.
+  private static let controlPlaneTypes: Set<String> = ["controlplane", "init"]
+
+  /// Reads the `extraArgs` in a standalone patch for control-plane machine configs.
+  static func read(patch root: DataNode, facts: FactReader) -> ClusterFragment? {
+    guard root["version"] == nil, root["machine"]?["type"] == nil,
+      let cluster = root.entry("cluster")
+    else { return nil }
+    var part = ClusterFragment(format: .talos, anchor: cluster.key.span, isWhole: false)
+    TalosDocument(root: root, facts: facts).addFlags(to: &part)
+    let arguments = part.flagSets
+    guard !arguments.isEmpty else { return nil }
+    facts.check(root, by: .talos)
+    TalosCluster.setStacked(at: part.anchor, &part)
+    part.flagSets += arguments
+    return part
+  }
+
+  /// Returns the fragment for a control-plane machine config, or `nil` for a worker.
+  static func read(_ main: DataNode, besides others: [DataNode], facts: FactReader)
+    -> ClusterFragment?
+  {
+    facts.check(main, by: .talos)
+    let machine = facts.mapping(main["machine"], "machine")
+    let type = facts.fact(machine?["type"], "machine.type")
+    // Workers had the type `join` until Talos 0.13.
+    guard let type, !["worker", "join"].contains(type.value) else { return nil }
+    if !controlPlaneTypes.contains(type.value) {
+      facts.report(
+        "Talos does not recognize the machine type `\(type.value.prefix(60))`", type.span)
+      let isMeant = ["control", "master"].contains(where: type.value.inLowercase.hasSubstring)
+      guard isMeant else { return nil }
+    }
+    let etcd = main["cluster"]?.entry("etcd")?.key.span
+    return read(at: type.span, etcd: etcd, [main] + others, facts: facts)
+  }
+
+  /// Returns the fragment for the control-plane node that the documents configure.
+  static func read(at place: Span, etcd: Span? = nil, _ documents: [DataNode], facts: FactReader)
+    -> ClusterFragment
+  {
+    var part = ClusterFragment(format: .talos, anchor: place, isWhole: false)
+    var settings = TalosSettings()
+    for root in documents { settings.apply(root) }
+    TalosCluster.setStacked(at: etcd ?? place, access: settings.healthAccess, &part)
+    // A config that names no installer image is checked against the newest release.
+    let image = documents.firstResult { $0["machine"]?["install"]?["image"] }
+    let isRecent = image.map { TalosDeniedArguments.isRecent($0.text) } ?? true
+    // Read the hostname first, because the VIP entry is named after it.
+    let names = documents.filter { $0["kind"]?.text == "HostnameConfig" }
+    for root in names + documents.filter({ $0["kind"]?.text != "HostnameConfig" }) {
+      TalosDocument(root: root, facts: facts, isRecent: isRecent).read(into: &part)
+    }
+    if settings.hasKubePrism == true { part.stated.kubeletPath = Located(.everyServer, place) }
+    guard !settings.domains.isEmpty || !settings.disabled.isEmpty else { return part }
+    if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: place)] }
+    part.nodes[0].domains = settings.domains
+    for component in settings.disabled {
+      part.nodes[0].components.remove(component)
+      part.flagSets.removeAll { $0.component == component }
+    }
+    return part
+  }
+}

@@ -1,0 +1,67 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Reads Talos machine config patches, given inline or as file references (`@./patch.yaml`).
+struct TalosPatches {
+  let facts: FactReader
+  /// Whether the patches are for Talos 1.14 or later.
+  var isRecent = false
+  /// The combined effect of the patches that have been read.
+  private(set) var settings = TalosSettings()
+
+  mutating func read(_ list: DataNode?, _ name: String, into part: inout ClusterFragment) {
+    for item in facts.items(list, name) ?? [] where item.isNonEmptyScalar {
+      if item.text.hasPrefix("@") {
+        readFile(item, into: &part)
+      } else {
+        let parsed = YAMLParser.parse(item.mappedText, in: facts.file)
+        facts.add(parsed.problems)
+        read(parsed, facts, isWritable: item.isVerbatim, into: &part)
+      }
+    }
+  }
+
+  /// Reads a list of JSON patch operations.
+  mutating func read(operations list: DataNode?) {
+    for item in list?.children ?? [] { settings.apply(operation: item) }
+  }
+
+  private mutating func readFile(_ item: DataNode, into part: inout ClusterFragment) {
+    let path = String(item.text.dropFirst())
+    let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
+    guard let file = facts.input.companion(facts.input.directory + name) else {
+      return facts.addMissingFact(
+        "flags", "\(path) patches the machine configs; add that file to the input", item.valueSpan,
+        file: path)
+    }
+    let own = FactReader(FormatInput(parsing: file), isRunnable: false)
+    read(own.input.documents, own, isWritable: true, into: &part)
+    facts.copyMarks(own)
+    part.includedFiles.append(file.id)
+  }
+
+  private mutating func read(
+    _ parsed: ParsedDocuments, _ facts: FactReader, isWritable: Bool,
+    into part: inout ClusterFragment
+  ) {
+    let known = part.flagSets.count
+    for root in parsed.documents.map(\.root) {
+      if root.kind == .mapping {
+        if root["kind"] == nil { facts.check(root, by: .talos) }
+        TalosDocument(root: root, facts: facts, isRecent: isRecent).addFlags(to: &part)
+        settings.apply(root)
+        continue
+      }
+      // Talos accepts JSON patches (RFC 6902) for single-document configs.
+      if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
+        facts.addMissingFact(
+          "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
+      }
+      read(operations: root)
+    }
+    if !isWritable {
+      part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.readOnlyCopy)
+    }
+  }
+}

@@ -1,0 +1,119 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// The settings of one Talos machine that a later document or patch can override.
+package struct TalosSettings {
+  /// Whether the API server answers health checks that carry no credentials.
+  package enum HealthAccess { case open, closed, unknown }
+
+  /// Whether kubelets reach the API through KubePrism; `nil` if no document says.
+  private(set) var hasKubePrism: Bool?
+  /// The failure domains in the node's labels.
+  var domains: [FailureDomain] = []
+  /// The shared VIP of the control-plane nodes.
+  private(set) var vip: Located<String>?
+  private var isEnabled: [Component: Bool] = [:]
+  private var hasAPIServerDocument = false
+  /// The access that a KubeAuthenticationConfig grants.
+  private var explicitHealthAccess: HealthAccess?
+
+  private static let leaderElectedComponents: [(kind: String, key: String, component: Component)] =
+    [
+      ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
+      ("KubeSchedulerConfig", "scheduler", .scheduler),
+    ]
+  private static let healthPaths: Set<String> = ["/livez", "/readyz", "/healthz"]
+
+  /// Returns the settings that Talos 1.14 and later generate for a control-plane node
+  /// (pkg/machinery/config/types/k8s/authentication.go, DefaultAuthenticationConfig).
+  static var generated: TalosSettings {
+    var settings = TalosSettings()
+    (settings.hasAPIServerDocument, settings.explicitHealthAccess) = (true, .open)
+    return settings
+  }
+
+  /// The control-plane components that do not run on the machine.
+  var disabled: Set<Component> { Set(isEnabled.filter { !$0.value }.keys) }
+
+  /// Talos passes `--anonymous-auth=false` unless the machine has a KubeAPIServerConfig, in which case
+  /// the KubeAuthenticationConfig decides (controllers/k8s/control_plane_final.go).
+  var healthAccess: HealthAccess {
+    hasAPIServerDocument ? explicitHealthAccess ?? .unknown : .closed
+  }
+
+  /// Applies one document of a machine config or of a strategic merge patch.
+  mutating func apply(_ root: DataNode) {
+    let kind = root["kind"]?.text ?? ""
+    let isDeleted = root["$patch"]?.text == "delete"
+    switch kind {
+    case "":
+      let machine = root["machine"]
+      hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
+      override(HostEntry.domains(machine?["nodeLabels"]))
+      let interfaces = machine?["network"]?["interfaces"]?.children ?? []
+      vip = interfaces.firstResult(Self.vip) ?? vip
+      for (_, key, component) in Self.leaderElectedComponents {
+        guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
+        isEnabled[component] = !isOff
+      }
+    case "Layer2VIPConfig", "HCloudVIPConfig": vip = isDeleted ? nil : root.known("name")
+    case "KubePrismConfig": hasKubePrism = !isDeleted
+    case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
+    case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
+    case "KubeAuthenticationConfig":
+      explicitHealthAccess =
+        isDeleted ? .unknown : root["configuration"].map(Self.access) ?? explicitHealthAccess
+    default:
+      guard let elector = Self.leaderElectedComponents.first(where: { $0.kind == kind }),
+        let isOn = root["enabled"]?.bool()
+      else { return }
+      isEnabled[elector.component] = isOn
+    }
+  }
+
+  /// Returns the VIP of an interface or of one of its VLANs.
+  static func vip(of interface: DataNode) -> Located<String>? {
+    ([interface] + (interface["vlans"]?.children ?? [])).firstResult { $0["vip"]?.known("ip") }
+  }
+
+  /// Applies one operation of a JSON patch (RFC 6902).
+  mutating func apply(operation: DataNode) {
+    switch operation["path"]?.text {
+    case "/machine/features/kubePrism/enabled": hasKubePrism = operation["value"]?.bool() ?? false
+    case "/machine/features/kubePrism":
+      hasKubePrism = operation["value"]?["enabled"]?.bool() ?? false
+    case let path? where path.hasPrefix("/machine/network"):
+      // The value is the network, its interfaces, one interface, or a `vip`.
+      guard let value = operation["value"] else { return }
+      let interfaces = [value] + (value["interfaces"] ?? value).children
+      vip = interfaces.firstResult(Self.vip) ?? (path.hasSuffix("/vip") ? value.known("ip") : vip)
+    default: break
+    }
+  }
+
+  /// Returns these settings, overridden by every setting that `later` states.
+  func overridden(by later: TalosSettings) -> TalosSettings {
+    var result = self
+    result.hasKubePrism = later.hasKubePrism ?? hasKubePrism
+    result.vip = later.vip ?? vip
+    result.override(later.domains)
+    result.isEnabled.merge(later.isEnabled) { $1 }
+    result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument
+    result.explicitHealthAccess = later.explicitHealthAccess ?? explicitHealthAccess
+    return result
+  }
+
+  private mutating func override(_ places: [FailureDomain]) {
+    domains = domains.filter { old in !places.contains { $0.level == old.level } } + places
+  }
+
+  /// Returns the access that an AuthenticationConfiguration grants to the health endpoints.
+  private static func access(_ configuration: DataNode) -> HealthAccess {
+    guard let anonymous = configuration["anonymous"], !anonymous.isNull else { return .open }
+    guard let isEnabled = anonymous["enabled"]?.bool() else { return .unknown }
+    guard isEnabled else { return .closed }
+    let paths = (anonymous["conditions"]?.children ?? []).compactMap { $0["path"]?.text }
+    return paths.isEmpty || healthPaths.isSubset(of: paths) ? .open : .unknown
+  }
+}

@@ -1,0 +1,281 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// A section's effective settings, including those inherited from `defaults`.
+struct HAProxySettings {
+  /// The type of health check that an `option` line selects.
+  enum Check {
+    case connection
+    case http(HAProxyConfig.Line)
+    case tls(Span)
+    case rules(HAProxyConfig.Line)
+    /// An unsupported type, with its name.
+    case other(String, Span)
+  }
+
+  /// Whether a `defaults` section that is not in the input may add settings.
+  private let isIncomplete: Bool
+  /// Whether the file is known to be a fragment, so that missing defaults may also enable TLS
+  /// checks.
+  private let isKnownFragment: Bool
+  private(set) var check = Check.connection
+  /// The request that `option httpchk` and the `http-check` lines define.
+  private(set) var request = HAProxyRequest()
+  /// The `healthcheck` sections by name, which servers can refer to since 3.4.
+  var healthchecks: [String: HAProxySettings] = [:]
+  /// The `tcp-check` lines. A section's own lines replace the inherited ones.
+  private var tcpCheckRules: [HAProxyConfig.Line] = []
+  private(set) var serverOptions = HAProxyServerOptions()
+  private(set) var timeouts: [String: ConfigWord] = [:]
+  private(set) var mode: ConfigWord?
+  private(set) var defaultBackend: String?
+  /// Whether the proxy is `disabled`, and so handles no traffic.
+  private(set) var isDisabled = false
+
+  init(isIncomplete: Bool = false, isKnownFragment: Bool = false) {
+    self.isIncomplete = isIncomplete
+    self.isKnownFragment = isKnownFragment
+  }
+
+  /// Returns these settings overridden by a section's.
+  func reading(_ section: HAProxyConfig.Section) -> HAProxySettings {
+    var settings = self
+    settings.read(section)
+    return settings
+  }
+
+  private mutating func read(_ section: HAProxyConfig.Section) {
+    request.read(section)
+    let ownTCPCheckRules = section.lines.filter { $0.keyword == "tcp-check" }
+    if !ownTCPCheckRules.isEmpty {
+      tcpCheckRules = Array(ownTCPCheckRules.prefix(HAProxyRequest.maxSteps))
+    }
+    for line in section.lines {
+      switch line.keyword {
+      case "option", "type": readOption(line)
+      case "no" where line.begins("no", "option"): readNegatedOption(line)
+      case "default-server": serverOptions.read(line.arguments)
+      // HAProxy rejects `5 s`, but read it as the intended `5s`.
+      case "timeout" where line.words.count >= 3:
+        timeouts[line.words[1].text] = ConfigWord(
+          text: line.words[2...].map(\.text).joined(),
+          span: line.words[2].span.union(line.words[line.words.count - 1].span))
+      case "mode": mode = line.arguments.first
+      case "default_backend": defaultBackend = line.arguments.first?.text
+      case "disabled", "enabled": isDisabled = line.keyword == "disabled"
+      default: break
+      }
+    }
+  }
+
+  /// Returns `timeout NAME` in milliseconds, or `nil` if it is not set.
+  func timeout(_ name: String) -> Fact<Int64>? {
+    timeouts[name].map { $0.fact(HAProxyTime.milliseconds) }
+  }
+
+  /// The steps of the effective health check.
+  var rules: [HAProxyConfig.Line] {
+    if case .http = check { request.rules } else { tcpCheckRules }
+  }
+
+  private mutating func readOption(_ line: HAProxyConfig.Line) {
+    switch line.arguments.first?.text {
+    case "httpchk": check = .http(line)
+    case "ssl-hello-chk": check = .tls(line.span)
+    case "tcp-check": check = .rules(line)
+    case "external-check", "mysql-check", "pgsql-check", "redis-check", "smtpchk", "ldap-check",
+      "spop-check":
+      check = .other(line.arguments.first?.text ?? "", line.span)
+    default: break
+    }
+  }
+
+  private mutating func readNegatedOption(_ line: HAProxyConfig.Line) {
+    switch (line.words.dropFirst(2).first?.text, check) {
+    case ("ssl-hello-chk", .tls), ("tcp-check", .rules): check = .connection
+    default: break
+    }
+  }
+
+  /// Returns a server's health check. The defaults are `inter 2s`, `fall 3` and `rise 2`
+  /// (configuration manual 5.2).
+  func healthCheck(of server: HAProxyServer) -> HealthCheck {
+    if let name = server.options.values["healthcheck"] { return check(of: server, by: name) }
+    let options = server.options
+    var check = HealthCheck(
+      kind: kind(of: server),
+      interval: unknownIfDefaultsMissing(options.time("inter", default: 2000)),
+      fall: unknownIfDefaultsMissing(options.count("fall", default: 3)),
+      rise: unknownIfDefaultsMissing(options.count("rise", default: 2)),
+      span: span(of: server))
+    if options.values["fastinter"] != nil {
+      check.retryInterval = options.time("fastinter", default: 2000)
+    }
+    // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
+    check.timeout = timeout("check") ?? check.interval
+    // With both timeouts set, the shorter one limits a check's connect (tcpcheck.c, `tcpcheck_eval_connect`).
+    let connect = timeout("check") == nil ? nil : timeout("connect")?.value
+    check.connectTimeout = check.interval.value.map { min($0, connect ?? $0) }
+    // A connect timeout of a few milliseconds expires first.
+    if let connectTimeout = timeout("connect"), connectTimeout.value.map({ 1..<50 ~= $0 }) == true {
+      check.timeout = connectTimeout
+    }
+    check.fastestDetectionSettings = "inter 1s fall 3"
+    if case .stated(let kind, _) = check.kind,
+      kind == .http || kind == .https || hasUnusedHTTPCheck(kind)
+    {
+      // A section with its own request inherits none from `defaults`.
+      check.path = request.isSent ? request.path : unknownIfDefaultsMissing(request.path)
+      check.method = request.isSent ? request.method : unknownIfDefaultsMissing(request.method)
+      check.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
+      check.canNeverPass = !request.isSent && !isIncomplete && kind != .none
+      check.expectation =
+        isIncomplete && !request.isSent
+        ? .unknown : HAProxyExpect.expectation(of: rules, path: request.path.value)
+    }
+    if case .rules = self.check, options.isChecked, !isTLS(options), expectsImpossibleText {
+      check.kind = .stated(.tcp, check.span)
+      check.canNeverPass = true
+    }
+    // `ssl-hello-chk` inside a TLS connection sends a ClientHello, which is not valid HTTP.
+    if case .tls = self.check, isServerTLS(options) { check.canNeverPass = true }
+    check.port = port(of: options)
+    // A TCP user timeout also ends connections, at a time that is not modeled.
+    check.closesConnections =
+      options.values["on-marked-down"] != nil
+      ? true : isIncomplete || options.values["tcp-ut"] != nil ? nil : false
+    return check
+  }
+
+  /// Returns the check of the named `healthcheck` section, with the server's timings.
+  private func check(of server: HAProxyServer, by name: ConfigWord) -> HealthCheck {
+    var settings = self
+    let section = healthchecks[name.text]
+    settings.check = section?.check ?? .other("healthcheck \(name.text)", name.span)
+    settings.request = section?.request ?? HAProxyRequest()
+    settings.tcpCheckRules = section?.tcpCheckRules ?? []
+    var server = server
+    server.options.values["healthcheck"] = nil
+    return settings.healthCheck(of: server)
+  }
+
+  /// Returns whether the section defines an HTTP check that the server has not enabled.
+  private func hasUnusedHTTPCheck(_ kind: HealthCheck.Kind) -> Bool {
+    if case .http = check { kind == .none } else { false }
+  }
+
+  /// The only plaintext that a Go TLS server ever sends (net/http).
+  private static let plaintextTLSErrorResponse =
+    "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
+
+  /// Whether `tcp-check expect string` waits for text that an API server never sends.
+  private var expectsImpossibleText: Bool {
+    rules.contains { line in
+      let words = line.words.map(\.text)
+      return words.count == 4 && line.begins("tcp-check", "expect") && words[2] == "string"
+        && !Self.plaintextTLSErrorResponse.hasSubstring(words[3])
+    }
+  }
+
+  private static let defaultsElsewhereReason = "the `defaults` section is in another file"
+
+  /// Returns the fact, but treats HAProxy's default as unknown if `defaults` may be in another
+  /// file.
+  private func unknownIfDefaultsMissing<Value>(_ fact: Fact<Value>) -> Fact<Value> {
+    if isIncomplete, case .defaulted = fact { return .unknown(Self.defaultsElsewhereReason) }
+    return fact
+  }
+
+  private func kind(of server: HAProxyServer) -> Fact<HealthCheck.Kind> {
+    let options = server.options
+    if options.isTracking { return .unknown("the server tracks another server's health check") }
+    guard options.isChecked else {
+      return isIncomplete && options.checkSpan == nil
+        ? .unknown(Self.defaultsElsewhereReason) : .stated(.none, server.line.words[2].span)
+    }
+    let place = options.checkSpan ?? server.line.span
+    switch check {
+    case .connection where isIncomplete: return .unknown(Self.defaultsElsewhereReason)
+    case .connection: return .stated(isTLS(options) ? .tls : .tcp, place)
+    case .http where isKnownFragment && !isTLS(options):
+      return .unknown(Self.defaultsElsewhereReason)
+    case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
+    case .tls(let span): return .stated(.tls, span)
+    case .rules(let line): return kindOfRules(options, line)
+    case .other(let name, _): return .unknown("\(name) is a custom health check")
+    }
+  }
+
+  /// Returns the kind of a `tcp-check` sequence, which is unknown if it does more than connect.
+  private func kindOfRules(
+    _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
+  ) -> Fact<HealthCheck.Kind> {
+    guard rules.allSatisfy({ !$0.words.dropFirst().prefix(1).contains { $0.text != "connect" } })
+    else { return .unknown("tcp-check sends a custom payload") }
+    return .stated(isTLS(options) ? .tls : .tcp, line.span)
+  }
+
+  /// The `http-check connect` or `tcp-check connect` step.
+  private var connectStep: HAProxyConfig.Line? {
+    rules.first { $0.arguments.first?.text == "connect" }
+  }
+
+  /// Whether health checks use TLS regardless of the server options.
+  var checksByTLS: Bool { connectStep?.arguments.contains { $0.text == "ssl" } ?? false }
+
+  /// The problem if the steps are out of order: `connect` must come first, and `send` cannot
+  /// directly follow `expect` (src/tcpcheck.c, `tcpcheck_add_http_rule`).
+  var stepOrderProblem: InputProblem? {
+    let steps = request.rules.map { ($0.arguments.first?.text ?? "", $0.span) }
+      .filter { ["connect", "send", "expect"].contains($0.0) }
+    return zip(steps, steps.dropFirst()).first { before, step in
+      step.0 == "connect" && steps[0].0 != "connect" || (before.0, step.0) == ("expect", "send")
+    }.map {
+      InputProblem("HAProxy rejects this step order; the order must be connect, send, expect", $1.1)
+    }
+  }
+
+  /// The first `http-check` step, if HAProxy ignores it for lack of `option httpchk`.
+  var ignoredStep: Span? {
+    guard case .connection = check, !isIncomplete else { return nil }
+    return request.rules.first?.span
+  }
+
+  /// Returns whether the health check uses TLS. A `connect` step overrides the server options.
+  private func isTLS(_ options: HAProxyServerOptions) -> Bool {
+    guard let words = connectStep?.words.dropFirst(2).map(\.text) else {
+      return isServerTLS(options)
+    }
+    return words.contains("ssl") || (words.contains("default") && isServerTLS(options))
+  }
+
+  /// Returns `check-ssl` if set, or else the server's `ssl` unless the check has its own port or
+  /// address.
+  private func isServerTLS(_ options: HAProxyServerOptions) -> Bool {
+    options.checkTLS
+      ?? (options.isTLS && options.values["port"] == nil && options.values["addr"] == nil)
+  }
+
+  private func port(of options: HAProxyServerOptions) -> Fact<Int>? {
+    guard let word = connectStep?.words.word(behind: "port") ?? options.values["port"] else {
+      return nil
+    }
+    return Int(word.text).map { .stated($0, word.located.span) } ?? .unknown("`\(word.text)`")
+  }
+
+  /// The span of the option that selects the health check type.
+  var checkLine: Span? {
+    switch check {
+    case .http(let line), .rules(let line): line.span
+    case .tls(let span), .other(_, let span): span
+    case .connection: nil
+    }
+  }
+
+  /// Returns the span of the health check's option, or else of `check`, or else of the server.
+  private func span(of server: HAProxyServer) -> Span {
+    guard server.options.isChecked else { return server.line.words[2].span }
+    return checkLine ?? server.options.checkSpan ?? server.line.span
+  }
+}

@@ -1,0 +1,396 @@
+internal import ClusterModel
+package import FormatSupport
+internal import Syntax
+
+/// The keepalived.conf format: virtual IPs (`vrrp_instance`) and LVS load balancing of API servers
+/// (`virtual_server`).
+package enum KeepalivedFormat: Format {
+  package static let signature: Signature = .all(
+    .any("vrrp_instance", "virtual_server", "virtual_ipaddress"), .mark("{"))
+
+  package static func detect(_ input: FormatInput) -> Detection {
+    input.mayBeConfiguration && !input.looksLikeScript ? .possible : .none
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult {
+    var result = ReadResult()
+    let config = BlockConfig(input.file, .keepalived)
+    var reader = KeepalivedReader(input, directives: config.directives)
+    guard let part = reader.part() else { return result }
+    result.isRecognized = true
+    result.problems = config.problems + reader.misspelt
+    result.parts = [part]
+    result.template = input.controlFlow
+    return result
+  }
+}
+
+/// Reads one keepalived configuration file.
+struct KeepalivedReader {
+  /// The top-level blocks, with misspelled names corrected.
+  private let directives: [BlockConfig.Directive]
+  private let misspelledBlockProblems: [InputProblem]
+  private var facts: FactReader
+  /// `vrrp_script` and `vrrp_track_process` blocks by name.
+  private var scripts: [String: BlockConfig.Directive] = [:]
+  private var processes: [String: BlockConfig.Directive] = [:]
+  /// Whether scripts may be defined in other files.
+  private let mayIncludeScripts: Bool
+  /// The `vrrp_sync_group` blocks and the directives in `global_defs`.
+  private let syncGroups: [BlockConfig.Directive]
+  private let globalDirectives: [BlockConfig.Directive]
+  /// `$NAME=value` lines, by name.
+  private var variables: [String: String] = [:]
+
+  init(_ input: FormatInput, directives all: [BlockConfig.Directive]) {
+    // A missing closing brace nests top-level blocks inside another block.
+    let blocks = ["vrrp_instance", "vrrp_script", "virtual_server"]
+    let flat = all.flatMap { block in
+      [block] + (block.children ?? []).filter { blocks.contains($0.name) && $0.children != nil }
+    }
+    let resolved = KeepalivedConditions.resolve(flat, path: input.file.path)
+    let meant = resolved.map(KeepalivedKeywords.intendedBlockName)
+    let directives = zip(resolved, meant).map { $1.map($0.withName) ?? $0 }
+    misspelledBlockProblems = zip(resolved, meant).compactMap { block, name in
+      name.map {
+        InputProblem(
+          "keepalived does not recognize `\(block.name.prefix(60))` and ignores the block; "
+            + "did you mean "
+            + "`\($0)`?", block.nameSpan)
+      }
+    }
+    self.directives = directives
+    syncGroups = directives.filter { $0.name == "vrrp_sync_group" && $0.children != nil }
+    globalDirectives = directives.filter { $0.name == "global_defs" }.flatMap { $0.children ?? [] }
+    facts = FactReader(input, isRunnable: true)
+    // A fragment with neither global_defs nor scripts has its scripts in another file.
+    mayIncludeScripts =
+      directives.contains { $0.name.hasPrefix("include") }
+      || !directives.contains { ["global_defs", "vrrp_script"].contains($0.name) }
+    for directive in directives {
+      guard let name = directive.argument?.text else { continue }
+      if directive.name == "vrrp_script" { scripts[name] = directive }
+      if directive.name == "vrrp_track_process" { processes[name] = directive }
+    }
+    for directive in directives where directive.name.hasPrefix("$") {
+      let parts = directive.name.dropFirst().split(separator: "=", maxSplits: 1)
+      if parts.count == 2, directive.words.count == 1 {
+        variables[String(parts[0])] = String(parts[1])
+      }
+    }
+  }
+
+  /// The problems for lines that keepalived ignores, including `priority: 150` and `priority=150`.
+  var misspelt: [InputProblem] {
+    misspelledBlockProblems
+      + directives.problems { block in
+        let own = [KeepalivedKeywords.problem(ofBlock: block)].compactMap(\.self)
+        if block.name == "virtual_server" {
+          return own + KeepalivedKeywords.problems(ofServer: block)
+        }
+        guard ["vrrp_instance", "vrrp_script", "global_defs"].contains(block.name) else {
+          return own
+        }
+        let children = block.children ?? []
+        // An unresolved condition such as `@lb1 priority 150` leaves its setting without a value.
+        let open = Set(children.filter { $0.name.hasPrefix("@") }.compactMap(\.argument?.text))
+        return own
+          + children.filter { !$0.name.hasPrefix("@") && !open.contains($0.name) }
+          .compactMap { misspelt($0, in: block.name) }
+      }
+  }
+
+  private func misspelt(_ directive: BlockConfig.Directive, in block: String) -> InputProblem? {
+    let name = directive.name
+    let isOwn = !name.hasPrefix("$") && !name.hasPrefix("@")
+    guard isOwn, name.hasSuffix(":") || name.hasSubstring("=") else {
+      return KeepalivedKeywords.problem(directive, in: block) ?? undefinedTrackTarget(of: directive)
+    }
+    return InputProblem(
+      "keepalived does not recognize `\(name.prefix(60))` and ignores the line", directive.nameSpan)
+  }
+
+  /// Returns a problem for the first tracked script or process that is not defined.
+  private func undefinedTrackTarget(of directive: BlockConfig.Directive) -> InputProblem? {
+    let isProcess = directive.name == "track_process"
+    guard isProcess || directive.name == "track_script", !mayIncludeScripts else { return nil }
+    let known = isProcess ? processes : scripts
+    return (directive.children ?? []).firstResult { child in
+      guard known[child.name] == nil, !child.name.hasPrefix("include"),
+        !ValueConstraint.containsPlaceholder(child.name)
+      else { return nil }
+      let meant = Spelling.nearest(to: child.name, among: known.keys.sorted())
+      return InputProblem(
+        "\(isProcess ? "vrrp_track_process" : "vrrp_script") `\(child.name.prefix(60))` is not "
+          + "defined, so it is not tracked"
+          + (meant.map { "; did you mean `\($0)`?" } ?? ""), child.nameSpan)
+    }
+  }
+
+  /// Returns the cluster fragment, or `nil` if the file has no VIP and fronts no API servers.
+  mutating func part() -> ClusterFragment? {
+    let instances = directives.filter { block in
+      // Skip the sample configuration that ships with the keepalived package.
+      block.name == "vrrp_instance" && block.children != nil
+        && block.last("virtual_ipaddress")?.children?.first?.name != "192.168.200.16"
+    }
+    let virtualServers = directives.filter {
+      $0.name == "virtual_server" && $0.children != nil && Self.frontsAPIServers($0)
+    }
+    guard let anchor = (instances + virtualServers).first?.span else { return nil }
+    var part = ClusterFragment(format: .keepalived, anchor: anchor, isWhole: false)
+    for block in virtualServers { facts.markUnknownSchedulers(in: block) }
+    var vrrp = instances.map { instance($0) }
+    // An instance that enters FAULT takes its whole sync group with it.
+    for group in syncGroups.map(Self.members) where group.count > 1 {
+      let own = vrrp.indices.filter { group.contains(vrrp[$0].name.value) }
+      guard own.contains(where: { vrrp[$0].tracksService }) else { continue }
+      for index in own where !vrrp[index].tracksService {
+        (vrrp[index].tracksService, vrrp[index].tracksNonScripts) = (true, true)
+      }
+    }
+    var balancers = virtualServers.map { balancer(of: $0) }
+    if balancers.isEmpty, let first = vrrp.first {
+      balancers = [LoadBalancerFact(name: "", span: first.name.span)]
+    }
+    for index in balancers.indices {
+      balancers[index].kind = .keepalived
+      balancers[index].vrrp = vrrp
+      if index > 0 { balancers[index].section = balancers[index].vip?.value }
+    }
+    part.balancers = balancers
+    facts.moveMarksAndMissingFacts(to: &part)
+    return part
+  }
+
+  // MARK: vrrp_instance
+
+  private mutating func instance(_ block: BlockConfig.Directive) -> VRRPInstance {
+    var instance = VRRPInstance(
+      name: block.argument?.located ?? Located("vrrp_instance", block.span))
+    let children = block.children ?? []
+    instance.isIncomplete = children.contains {
+      $0.name.hasPrefix("include") || $0.name.hasPrefix("@")
+    }
+    for directive in children { read(directive, into: &instance) }
+    if let line = block.last("nopreempt"), block.last("state")?.argument?.text == "MASTER" {
+      let why =
+        "keepalived ignores `nopreempt` with `state MASTER`; set `state BACKUP` on every machine"
+      facts.mark(
+        Located(line.name, line.nameSpan), .ignoredSetting(why, losesFlags: false))
+    }
+    let own = syncGroups.filter { Self.members(of: $0).contains(instance.name.value) }
+    if own.contains(where: Self.ignoresWeights) { removeWeightedScripts(of: &instance) }
+    for directive in own.flatMap({ $0.children ?? [] }) where directive.name.hasPrefix("track_") {
+      read(directive, into: &instance)
+    }
+    instance.comparesIntervals = isOfVersion2(children, instance)
+    if !usesPassword(children, instance) { instance.authentication = nil }
+    if let hmac = children.last(where: { $0.name == "auth_hmac" }) {
+      instance.authentication = Self.hmacAuthentication(hmac)
+    }
+    return instance
+  }
+
+  /// Returns the names of the instances in a `vrrp_sync_group`.
+  private static func members(of group: BlockConfig.Directive) -> Set<String> {
+    Set(group.all("group").flatMap { $0.children ?? [] }.flatMap(\.words).map(\.text))
+  }
+
+  /// Whether a sync group disables weighted tracking. keepalived drops groups of one (vrrp_sync.c).
+  private static func ignoresWeights(_ group: BlockConfig.Directive) -> Bool {
+    members(of: group).count > 1 && group.last("sync_group_tracking_weight") == nil
+      && group.last("global_tracking") == nil
+  }
+
+  /// Removes weighted scripts: "ignoring tracked script with weights due to SYNC group" (vrrp.c).
+  private func removeWeightedScripts(of instance: inout VRRPInstance) {
+    let ignored = instance.scripts.filter { ($0.weight.value ?? 0) != 0 }
+    guard let first = ignored.first else { return }
+    instance.ignoredScript = first.name
+    instance.scripts.removeAll { ($0.weight.value ?? 0) != 0 }
+    instance.tracksService = instance.tracksNonScripts || !instance.scripts.isEmpty
+  }
+
+  /// Whether keepalived uses the password. VRRPv3, which IPv6 requires, has no authentication, and
+  /// strict mode ignores it (`keepalived -t` prints "Ignoring").
+  private func usesPassword(
+    _ children: [BlockConfig.Directive], _ instance: VRRPInstance
+  ) -> Bool {
+    let strict =
+      children.last { $0.name == "strict_mode" }
+      ?? globalDirectives.last { $0.name == "vrrp_strict" }
+    let isStrict = strict.map { !["off", "no", "false"].contains($0.argument?.text) } ?? false
+    return !isStrict && isOfVersion2(children, instance)
+  }
+
+  private func isOfVersion2(
+    _ children: [BlockConfig.Directive], _ instance: VRRPInstance
+  ) -> Bool {
+    let version =
+      children.last { $0.name == "version" } ?? globalDirectives.last { $0.name == "vrrp_version" }
+    return version?.argument?.text != "3"
+      && !instance.addresses.contains { $0.value.hasSubstring(":") }
+  }
+
+  /// Reads `auth_hmac` (keepalived 2.4+). Its two migration modes also accept unsigned adverts.
+  private static func hmacAuthentication(_ block: BlockConfig.Directive) -> Fact<String> {
+    let mode = block.last("mode")?.argument?.text ?? "enforce"
+    return mode == "enforce"
+      ? .stated("HMAC", block.nameSpan) : .unknown("\(mode) accepts unsigned advertisements")
+  }
+
+  private mutating func read(
+    _ directive: BlockConfig.Directive, into instance: inout VRRPInstance
+  ) {
+    let argument = directive.argument
+    switch directive.name {
+    case "state":
+      instance.state = value(argument) { VRRPInstance.State(rawValue: $0) ?? .backup }
+    case "nopreempt": instance.hasNopreempt = true
+    case "priority": instance.priority = value(argument) { Self.number($0, in: 1...255) }
+    case "virtual_router_id": instance.routerID = value(argument) { Self.number($0, in: 1...255) }
+    case "interface": instance.interface = argument.flatMap { known($0) }
+    case "advert_int": instance.advertInterval = value(argument, Self.milliseconds)
+    case "mcast_src_ip", "unicast_src_ip":
+      instance.unicastSource = argument.flatMap { known($0) }?
+        .map { String($0.prefix { $0 != "/" }) }
+    case "virtual_ipaddress", "virtual_ipaddress_excluded":
+      instance.addresses += addresses(directive, &instance.hasUnknownAddresses)
+      instance.networks += (directive.children ?? []).compactMap { IPNetwork($0.name) }
+    case "unicast_peer":
+      instance.unicastPeers = Located(
+        addresses(directive, &instance.hasUnknownAddresses), directive.nameSpan)
+    case "authentication": instance.authentication = authentication(directive)
+    case "track_script":
+      // keepalived ignores a script that no file defines.
+      let children = (directive.children ?? []).filter { child in
+        mayIncludeScripts || child.name.hasPrefix("include") || scripts[child.name] != nil
+      }
+      instance.tracksService = instance.tracksService || !children.isEmpty
+      instance.scripts += children.map { script($0, scripts) }
+    case "track_process":
+      // The default weight is 0, which puts the instance into FAULT when the process exits.
+      let watched = (directive.children ?? []).filter {
+        mayIncludeScripts || processes[$0.name] != nil
+      }
+      .map { script($0, processes) }
+      if watched.isEmpty, directive.children?.isEmpty == false { return }
+      let weighted = watched.filter { ($0.weight.value ?? 0) != 0 }
+      instance.scripts += weighted
+      instance.tracksService = true
+      instance.tracksNonScripts =
+        instance.tracksNonScripts || watched.isEmpty || weighted.count < watched.count
+    case "track_file", "track_bfd":
+      instance.tracksService = true
+      instance.tracksNonScripts = true
+    default: break
+    }
+  }
+
+  private mutating func addresses(
+    _ block: BlockConfig.Directive, _ isIncomplete: inout Bool
+  ) -> [Located<String>] {
+    var found: [Located<String>] = []
+    for directive in block.children ?? [] {
+      guard let word = directive.words.first, !word.text.hasPrefix("@"), let text = known(word)
+      else {
+        isIncomplete = true
+        continue
+      }
+      let bare = text.value.prefix { $0 != "/" }
+      guard IPAddress.parse(String(bare)) != nil else { continue }
+      let start = Int(text.span.start)
+      found.append(
+        Located(String(bare), Span(text.span.file, start, start + bare.utf8.count)))
+    }
+    return found
+  }
+
+  /// Returns the type and the first eight bytes of the password, which is all keepalived compares.
+  /// The span points at the block name so that no report shows the password.
+  private mutating func authentication(_ block: BlockConfig.Directive) -> Fact<String> {
+    let type = block.last("auth_type")?.argument?.text.uppercased() ?? "PASS"
+    let place = block.nameSpan
+    guard let password = block.last("auth_pass")?.argument else { return .stated(type, place) }
+    guard let text = known(password) else {
+      return .unknown("the password is an unresolved placeholder")
+    }
+    return .stated("\(type) \(String(decoding: text.value.utf8.prefix(8), as: UTF8.self))", place)
+  }
+
+  /// Resolves a `track_script` entry such as `chk_haproxy weight -20` against its definition.
+  private mutating func script(
+    _ directive: BlockConfig.Directive, _ blocks: [String: BlockConfig.Directive]
+  ) -> VRRPScript {
+    var script = VRRPScript(name: Located(directive.name, directive.nameSpan))
+    guard let block = blocks[directive.name] else {
+      script.weight = .unknown("the vrrp_script is not defined in this file")
+      script.interval = .unknown("the vrrp_script is not defined in this file")
+      return script
+    }
+    if let word = block.last("interval")?.argument {
+      script.interval = value(word, Self.milliseconds)
+    }
+    if let word = block.last("fall")?.argument { script.fall = value(word) { Int($0) } }
+    if let word = block.last("rise")?.argument { script.rise = value(word) { Int($0) } }
+    script.check = block.last("script").flatMap(Self.request)
+    let text = block.last("script").map { KeepalivedScript($0, besides: facts.input) }
+    script.probesOnlyAPIServer = text?.probesOnlyAPIServer == true
+    script.checksOnlyProxy = text?.checksOnlyProxy == true
+    if let word = block.last("script")?.arguments.first(where: { $0.text.hasSubstring("://") }),
+      let url = word.text.split(separator: " ").first(where: { $0.hasSubstring("://") })
+    {
+      script.asked = EndpointURL.parse(String(url)).map { Located($0.host, word.located.span) }
+    }
+    if let weight = block.last("weight") { script.weight = self.weight(weight.words) }
+    if directive.words.count > 2, directive.words[1].text == "weight" {
+      script.weight = weight(Array(directive.words.dropFirst()))
+    }
+    return script
+  }
+
+  /// Parses `weight -20`. The weight is unknown with `reverse`, which swaps success and failure.
+  private mutating func weight(_ words: [ConfigWord]) -> Fact<Int> {
+    if words.contains(where: { $0.text == "reverse" }) {
+      return .unknown("the script is tracked with `reverse`")
+    }
+    return value(words.dropFirst().first) { Self.number($0, in: -253...253) }
+  }
+
+  // MARK: Values
+
+  mutating func value<Value>(
+    _ word: ConfigWord?, _ parse: (String) -> Value?
+  ) -> Fact<Value> {
+    guard let word else { return .unknown("the value is missing") }
+    guard let text = known(word) else { return .unknown("the value is an unresolved placeholder") }
+    return parse(text.value).map { .stated($0, text.span) }
+      ?? .unknown("`\(text.value.prefix(60))` is not a valid value")
+  }
+
+  static func number(_ text: String, in range: ClosedRange<Int>) -> Int? {
+    Int(text).flatMap { range.contains($0) ? $0 : nil }
+  }
+
+  /// Converts seconds, which may be fractional, to milliseconds.
+  static func milliseconds(_ text: String) -> Int64? {
+    guard let seconds = Double(text), seconds >= 0, seconds < 1_000_000 else { return nil }
+    return Int64((seconds * 1000).rounded())
+  }
+
+  /// Expands a word that consists of a single `$NAME` variable, as keepalived does.
+  private func value(of word: ConfigWord) -> Located<String>? {
+    guard word.text.hasPrefix("$") else { return nil }
+    let name = word.text.dropFirst().filter { $0 != "{" && $0 != "}" }
+    return variables[name].map { Located($0, word.located.span) }
+  }
+
+  mutating func known(_ word: ConfigWord) -> Located<String>? {
+    if let value = value(of: word) { return facts.isUnknown(value) ? nil : value }
+    // Catch placeholders that start with dashes, such as `<--STATE-->`.
+    let isMarked = word.text.hasPrefix("<") && word.text.hasSubstring(">")
+    if isMarked { facts.mark(word.located) }
+    return isMarked || facts.isUnknown(word.located) ? nil : word.located
+  }
+}

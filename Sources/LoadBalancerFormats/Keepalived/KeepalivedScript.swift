@@ -1,0 +1,42 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// The text that a `vrrp_script` runs: its command, or the file of that name beside the config.
+struct KeepalivedScript {
+  /// The programs and proxies whose names show that a script looks at more than a URL.
+  private static let otherChecks: Set<Substring> = [
+    "haproxy", "nginx", "envoy", "pidof", "pgrep", "killall", "ps", "ss", "netstat", "nc", "lsof",
+    "systemctl", "docker", "crictl", "source",
+  ]
+
+  private let words: [Substring]
+
+  init(_ directive: BlockConfig.Directive, besides input: FormatInput) {
+    let command = directive.arguments.flatMap { $0.text.split(separator: " ") }
+    let file =
+      command.count == 1 ? input.peek(input.directory + PathName.base("\(command[0])")) : nil
+    words =
+      file.map { file in
+        file.lines.flatMap { line in
+          file.text(line).prefix { $0 != "#" }.split { $0.isWhitespace || "\"'`();|&".contains($0) }
+        }
+      } ?? command
+  }
+
+  /// Whether it checks a process or a URL, and mentions neither the API server nor its port.
+  var checksOnlyProxy: Bool {
+    words.contains { ["haproxy", "nginx", "envoy"].contains($0) || $0.hasSubstring("://") }
+      && !words.contains { word in
+        ["\(StandardPort.apiServer)", "apiserver", "${"].contains(where: word.hasSubstring)
+      }
+  }
+
+  /// Whether every probe is a request to the API server's port on the same machine.
+  var probesOnlyAPIServer: Bool {
+    let urls = words.filter { $0.hasSubstring("://") }.map { EndpointURL.parse(String($0)) }
+    return !urls.isEmpty
+      && urls.allSatisfy { $0?.isLoopback == true && $0?.port == StandardPort.apiServer }
+      && !words.contains { Self.otherChecks.contains($0.split(separator: "/").last ?? "") }
+  }
+}

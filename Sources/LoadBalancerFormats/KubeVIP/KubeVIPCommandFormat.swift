@@ -1,0 +1,78 @@
+internal import ClusterModel
+package import FormatSupport
+internal import Syntax
+
+/// The `kube-vip manifest` command, which prints the static pod or DaemonSet for a control-plane VIP.
+package enum KubeVIPCommandFormat: Format {
+  package static let signature: Signature = .all("--controlplane", "kube-vip")
+
+  package static func detect(_ input: FormatInput) -> Detection {
+    input.looksLikeScript || ["sh", "bash", "txt", ""].contains(input.ending) ? .possible : .none
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult {
+    let commands = ShellScript(MappedText(input.file)).commands
+    let balancers = commands.compactMap(balancer).uniqued(by: \.vip?.value)
+    guard let first = balancers.first else { return ReadResult() }
+    var part = ClusterFragment(format: .kubeVIP, anchor: first.span, isWhole: false)
+    part.balancers = balancers
+    return ReadResult(parts: [part])
+  }
+
+  private static func balancer(_ command: ShellCommand) -> LoadBalancerFact? {
+    let words = command.words.map { Located($0.text.string, $0.span) }
+    func has(_ flag: String) -> Bool {
+      words.contains { [flag, "\(flag)=true"].contains($0.value) }
+    }
+    guard let index = words.dropLast().firstIndex(where: { $0.value == "manifest" }),
+      ["pod", "daemonset"].contains(words[index + 1].value), has("--controlplane"),
+      let vip = words.value(of: "--address") ?? words.value(of: "--vip"), !vip.value.isEmpty,
+      !Placeholder.isUnknown(vip.value)
+    else { return nil }
+    let place = words[index + 1].span
+    var fact = LoadBalancerFact(.kubeVIP, "kube-vip", at: place)
+    fact.vip = vip
+    var settings = KubeVIPFact(span: place)
+    settings.electsLeader = .defaulted(has("--leaderElection"))
+    let method = words.value(of: "--lbForwardingMethod")?.value.inLowercase ?? ""
+    settings.forwardsToOtherNodes = .defaulted(
+      has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
+    settings.usesBGP = .defaulted(has("--bgp"))
+    settings.usesRoutingTable = .defaulted(has("--table"))
+    settings.checksAPIServer = .defaulted(
+      words.value(of: "--controlPlaneHealthCheckAddress") != nil)
+    // Without --inCluster, the manifest mounts admin.conf and maps `kubernetes` to 127.0.0.1.
+    settings.leaseServer = Located(has("--inCluster") ? .service : .ownNode, place)
+    fact.kubeVIP = settings
+    if words[index + 1].value == "daemonset" {
+      fact.placement =
+        has("--taint") ? .controlPlane(at: place) : NodeSelection(terms: [[]], span: place)
+    }
+    return fact
+  }
+}
+
+extension NodeSelection {
+  /// Reads the `nodeSelector` and the required node affinity of a pod's spec, which both apply.
+  init(podSpec spec: DataNode) {
+    let selector = spec.entry("nodeSelector")
+    let labels = selector?.value.entries.map {
+      Requirement(
+        key: $0.key.text, operation: Placeholder.isUnknown($0.value.text) ? "" : "In",
+        values: [$0.value.text])
+    }
+    let affinity = spec["affinity"]?["nodeAffinity"]?[
+      "requiredDuringSchedulingIgnoredDuringExecution"]
+    let alternatives = affinity?.entry("nodeSelectorTerms")
+    let terms = alternatives?.value.children.map { term in
+      (term["matchExpressions"]?.children ?? []).map {
+        Requirement(
+          key: $0["key"]?.text ?? "", operation: $0["operator"]?.text ?? "",
+          values: ($0["values"]?.children ?? []).map(\.text))
+      } + (term["matchFields"] == nil ? [] : [Requirement(key: "", operation: "")])
+    }
+    self.init(
+      terms: (terms ?? [[]]).map { $0 + (labels ?? []) },
+      span: (selector ?? alternatives ?? spec.entry("containers"))?.key.span ?? spec.span)
+  }
+}

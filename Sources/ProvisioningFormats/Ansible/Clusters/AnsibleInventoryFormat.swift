@@ -1,0 +1,273 @@
+internal import ClusterModel
+package import FormatSupport
+package import Syntax
+
+/// The Ansible inventory format (INI or YAML) of kubespray, kubeasz and playbooks with similar
+/// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
+package enum AnsibleInventoryFormat: Format {
+  private static let topGroups = others.union(InventoryGroups.controlPlane)
+  private static let sections: Signature = .any(
+    "[kube", "[etcd", "[k8s", "[k0s", "[cp", "[master", "[Master", "[control", "[Control", "[all")
+  private static let sectionEnds: Signature = .any("cp]", "plane]", "masters]", "master]")
+  private static let distributionMarkers: Signature = .any(
+    "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA",
+    .all(.any("server:", "servers:", "[server"), .any("agent:", "agents:", "[agent")),
+    Inventory.roleSignature, .all(.any("k3s", "rke2"), .mark("["), .test { isINI($0.file) }))
+  package static let signature: Signature = .any(
+    .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
+    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), mayBeInventory)
+  package static let traits: [ReaderTrait] = [.embeddedOnlyAsFile]
+  private static let mayBeInventory: Signature = .any(
+    "ansible_host", .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
+
+  package static func detect(_ input: FormatInput) -> Detection {
+    let written = detect(asWritten: input)
+    return written == .none ? inLowercase(input).map(detect(asWritten:)) ?? .none : written
+  }
+
+  /// Returns a likely inventory in lowercase, because groups are recognized in any letter case.
+  private static func inLowercase(_ input: FormatInput) -> FormatInput? {
+    let file = input.file
+    guard input.matches(mayBeInventory), !input.isPage,
+      file.lines.contains(where: { line in
+        let word = file.bytes[line].drop(while: \.isBlank).prefix { !$0.isWhitespace }
+        return (word.first == UInt8(ascii: "[") || word.last == UInt8(ascii: ":"))
+          && word.contains(where: \.isUppercase)
+      })
+    else { return nil }
+    let bytes = file.bytes.map { $0.isUppercase ? $0 | 0x20 : $0 }
+    return input.with(SourceFile(id: file.id, path: file.path, bytes: bytes))
+  }
+
+  private static func detect(asWritten input: FormatInput) -> Detection {
+    if isDynamicInventory(input) { return .possible }
+    let hasDistributionMarkers = hasDistributionMarkers(input)
+    if hasDistributionMarkers || input.matches(sections)
+      || input.matches(sectionEnds) && isINI(input.file)
+    {
+      if input.looksLikeScript { return .none }
+      return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
+    }
+    guard
+      topGroups.contains(where: input.outline.has(key:))
+        || input.contains(oneOf: "\n  children:", "plane:\n  hosts:")
+    else {
+      return .none
+    }
+    return input.contains("hosts") && (isNamed(input) || hasControlPlaneKey(input.file))
+      ? .possible : .none
+  }
+
+  /// Whether a YAML key at any depth is named like a control-plane group.
+  private static func hasControlPlaneKey(_ file: SourceFile) -> Bool {
+    file.lines.contains { line in
+      let text = file.bytes[line]
+      guard let colon = text.firstIndex(of: UInt8(ascii: ":")), colon - text.startIndex < 80 else {
+        return false
+      }
+      return InventoryGroups.isControlPlane(
+        String(decoding: text[..<colon].drop(while: \.isBlank), as: UTF8.self))
+    } || ["masters:", "master:", "control_plane:"].contains(where: file.bytes.contains)
+  }
+
+  /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).
+  private static func isDynamicInventory(_ input: FormatInput) -> Bool {
+    guard input.outline.has(key: "plugin"), let root = input.documents.documents.first?.root,
+      let plugin = root["plugin"]?.text.split(separator: ".").last
+    else { return false }
+    return PathName.stem(input.file.name).hasSuffix(plugin)
+  }
+
+  /// Whether the file has groups or variables specific to k3s, RKE2, k0s or MicroK8s.
+  private static func hasDistributionMarkers(_ input: FormatInput) -> Bool {
+    input.matches(distributionMarkers) && (input.contains("hosts:") || isINI(input.file))
+  }
+
+  /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
+  /// but YAML keys and `name = value` settings may not.
+  package static func isINI(_ file: SourceFile) -> Bool {
+    let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A)
+    let first = lines.lazy.map { $0.drop(while: \.isWhitespace) }.first { line in
+      guard let first = line.first, !"#;".utf8.contains(first) else { return false }
+      let word = line.prefix { !$0.isWhitespace }
+      return first == UInt8(ascii: "[") || word.last == UInt8(ascii: ":")
+        || "{-".utf8.contains(first)
+        || line[word.endIndex...].starts(with: " = ".utf8)
+    }
+    return first?.first == UInt8(ascii: "[")
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult { read(input, groups: nil) }
+
+  /// Reads an inventory. The `declared` groups replace those that would be detected by name.
+  package static func read(_ input: FormatInput, groups declared: DeclaredGroups?) -> ReadResult {
+    var result = ReadResult()
+    if isDynamicInventory(input) {
+      result.notes = [
+        "this is a dynamic inventory; to list its hosts, run "
+          + "`ansible-inventory -i \(input.file.path) --list`"
+      ]
+      return result
+    }
+    var inventory: Inventory
+    var places: [Span] = []
+    if hasClusterSection(input.file)
+      || (declared != nil || hasDistributionMarkers(input)
+        || inLowercase(input).map(hasDistributionMarkers) == true) && isINI(input.file)
+    {
+      let reader = INIInventoryReader.read(input.file)
+      inventory = reader.inventory
+      result.problems = reader.problems
+    } else {
+      guard let root = input.documents.documents.first?.root, root.kind == .mapping,
+        root["apiVersion"] == nil
+      else {
+        return syntaxErrorResult(input)
+      }
+      let reader = YAMLInventoryReader.read(root)
+      inventory = reader.inventory
+      result.problems = reader.problems
+      places = [root.span]
+    }
+    let others = InventoryDirectory.others(beside: input)
+    if inventory.hasControlPlane || declared?.controlPlane.contains(where: inventory.has) == true {
+      // An inventory with its own control plane describes another cluster.
+      for other in others where !other.hasControlPlane { inventory.merge(other) }
+    } else if others.contains(where: \.hasControlPlane) {
+      result = ReadResult()
+      result.notes = ["read together with its inventory"]
+      return result
+    }
+    let misspelt = declared == nil ? inventory.fixMisspelledGroups() : []
+    if result.problems.isEmpty { result.problems = misspelt }
+    let files = VariableFiles(input)
+    if input.matches(Inventory.roleSignature) { inventory.addGroups(byRolesIn: files) }
+    guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
+      return places.isEmpty ? ReadResult() : syntaxErrorResult(input)
+    }
+    result.isRecognized = true
+    addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
+    if places.isEmpty {
+      result.template = controlFlow(outsideValuesOf: input)
+    } else {
+      result.addSyntaxProblems(of: input, detect: .certain, documents: places)
+      result.problems.removeAll { isRepeatedHost($0, inventory) }
+    }
+    if result.template != nil { result.problems = [] }
+    return result
+  }
+
+  /// Returns the first control flow of an INI file that is not in a value, where Ansible evaluates it.
+  private static func controlFlow(outsideValuesOf input: FormatInput) -> InputProblem? {
+    guard input.controlFlow != nil else { return nil }
+    var bytes = input.file.bytes
+    for line in input.file.lines {
+      let value = input.file.bytes[line].drop { $0 != UInt8(ascii: "=") && $0 != UInt8(ascii: "{") }
+      guard value.first == UInt8(ascii: "=") else { continue }
+      for index in value.indices { bytes[index] = UInt8(ascii: " ") }
+    }
+    return FormatInput(parsing: SourceFile(id: input.file.id, path: input.file.path, bytes: bytes))
+      .controlFlow
+  }
+
+  /// Adds one fragment for each cluster in an inventory.
+  private static func addClusters(
+    of inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput,
+    to result: inout ReadResult
+  ) {
+    let clusters =
+      groups.isDeclared ? [(nil, inventory)] : inventory.clusters(with: groups.controlPlane)
+    for (name, inventory) in clusters {
+      let own = name == nil ? groups : InventoryGroups(inventory, files: files) ?? groups
+      var reader = KubesprayReader(inventory, groups: own, files: files, input: input)
+      var part = reader.read()
+      // Other playbooks borrow these installers' group names, and then install the control plane themselves.
+      if [.kubespray, .kubeasz].contains(own.tool),
+        !hasKubesprayEvidence(inventory, files: files, input: input)
+      {
+        var custom = KubesprayReader(
+          inventory, groups: own.withoutInstaller, files: files, input: input)
+        let customPart = custom.read()
+        if !customPart.includedFiles.isEmpty {
+          reader = custom
+          part = customPart
+        }
+      }
+      part.name = part.name ?? name
+      if part.name == nil, let name = reader.clusterName {
+        part.name = name
+        part.stated.formerName = ClusterName(PathName.stem(input.file.name))
+      }
+      result.parts.append(part)
+      result.problems += reader.problems
+    }
+  }
+
+  /// Returns whether the variables or the plays are kubespray's.
+  private static func hasKubesprayEvidence(
+    _ inventory: Inventory, files: VariableFiles, input: FormatInput
+  ) -> Bool {
+    let prefixes = [
+      "kube_network_plugin", "kube_kubeadm_", "loadbalancer_apiserver", "etcd_member_name",
+      "etcd_deployment_type", "kube_service_addresses",
+    ]
+    return inventory.variableNames(files).contains { prefixes.contains(where: $0.hasPrefix) }
+      || files.searchDirectories.flatMap { [$0, "\($0)/roles"] }.contains { directory in
+        input.companionNames(inDirectory: directory).directories.contains {
+          $0.hasPrefix("kubespray")
+        }
+      }
+      || PlaybookFiles(input, homes: files.searchDirectories).plays.flatMap(\.play.entries).contains
+      {
+        $0.key.text.hasSuffix("import_playbook") && $0.value.text.hasSubstring("kubespray")
+      }
+  }
+
+  /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.
+  private static func syntaxErrorResult(_ input: FormatInput) -> ReadResult {
+    var result = ReadResult()
+    if isNamed(input) { result.addSyntaxProblems(of: input, detect: .certain, documents: []) }
+    return result
+  }
+
+  /// Whether the file contains a group name that only Kubernetes inventories use.
+  private static func isNamed(_ input: FormatInput) -> Bool {
+    input.contains(oneOf: "kube_control_plane", "kube-master", "kube_master")
+  }
+
+  /// Whether the problem is a duplicate host, which Ansible only warns about and a rule reports.
+  private static func isRepeatedHost(_ problem: InputProblem, _ inventory: Inventory) -> Bool {
+    guard let span = problem.span, !problem.related.isEmpty else { return false }
+    return inventory.groups.contains { group in group.hosts.contains { $0.span == span } }
+  }
+
+  /// The group names that count as supporting evidence of an inventory.
+  private static let others: Set<String> = ["all", "k8s_cluster", "k8s-cluster"]
+
+  /// Whether an INI file has a control-plane or etcd group plus a second sign of an inventory.
+  /// Other programs also have an `[etcd]` section, but with `name = value` settings.
+  private static func hasClusterSection(_ file: SourceFile) -> Bool {
+    let name = file.name.inLowercase
+    let isNamed = ["inventory", "hosts", ".ini"].contains { name.hasSubstring($0) }
+    var signs = (isNamed ? 1 : 0) + (ByteSearch.contains("ansible_", in: file.bytes) ? 1 : 0)
+    var hasClusterGroup = false
+    var isBegun = false
+    for line in file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A) {
+      let line = line.drop { $0 <= 0x20 }
+      if line.first == UInt8(ascii: "["),
+        let close = line.firstIndex(where: { $0 == UInt8(ascii: "]") || $0 == UInt8(ascii: ":") })
+      {
+        let name = String(decoding: line[(line.startIndex + 1)..<close], as: UTF8.self)
+          .inLowercase
+        isBegun = name == "etcd" || InventoryGroups.isControlPlane(name)
+        hasClusterGroup = hasClusterGroup || isBegun
+        if isBegun || InventoryGroups.isWorkers(name) || others.contains(name) { signs += 1 }
+        isBegun = isBegun && line[close] == UInt8(ascii: "]")
+      } else if let first = line.first, first != UInt8(ascii: "#"), first != UInt8(ascii: ";") {
+        if isBegun, line.drop(while: { $0 > 0x20 }).starts(with: " = ".utf8) { return false }
+        isBegun = false
+      }
+    }
+    return hasClusterGroup && signs > 1
+  }
+}

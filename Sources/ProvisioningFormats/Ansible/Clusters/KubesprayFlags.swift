@@ -1,0 +1,142 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import Syntax
+
+extension KubesprayReader {
+  /// The variables that each set one flag. `standard` is kubespray's default,
+  /// or `nil` if it matches the component's. See roles/etcd_defaults/defaults/main.yml, main.yml
+  /// and kube-scheduler.yml in roles/kubernetes/control-plane/defaults/main, and the template
+  /// kubeadm-config.v1beta4.yaml.j2.
+  private static let fields:
+    [(component: Component, prefix: String, flag: String, standard: String?)] = [
+      (.etcd, "etcd", "heartbeat-interval", "250"),
+      (.etcd, "etcd", "election-timeout", "5000"),
+      (.etcd, "etcd", "quota-backend-bytes", nil), (.etcd, "etcd", "snapshot-count", nil),
+      (.etcd, "etcd", "max-request-bytes", nil),
+      (.apiServer, "kube_apiserver", "default-not-ready-toleration-seconds", nil),
+      (.apiServer, "kube_apiserver", "default-unreachable-toleration-seconds", nil),
+      (.controllerManager, "kube_controller_manager", "leader-elect-lease-duration", nil),
+      (.controllerManager, "kube_controller_manager", "leader-elect-renew-deadline", nil),
+      (.controllerManager, "kube_controller", "node-monitor-grace-period", "40s"),
+      (.controllerManager, "kube_controller", "node-monitor-period", "5s"),
+      (.scheduler, "kube_scheduler", "leader-elect-lease-duration", nil),
+      (.scheduler, "kube_scheduler", "leader-elect-renew-deadline", nil),
+    ]
+
+  /// The ends of the variable names that differ from the names of their flags.
+  private static let suffixes = [
+    "default-not-ready-toleration-seconds": "pod_eviction_not_ready_timeout_seconds",
+    "default-unreachable-toleration-seconds": "pod_eviction_unreachable_timeout_seconds",
+  ]
+
+  /// The variables holding mappings of flags that kubespray passes through unchanged.
+  private static let arguments: [(variable: String, component: Component)] = [
+    ("kube_kubeadm_apiserver_extra_args", .apiServer),
+    ("kube_kubeadm_controller_extra_args", .controllerManager),
+    ("kube_kubeadm_scheduler_extra_args", .scheduler),
+  ]
+
+  /// The list variables that each set one flag.
+  private static let listVariables: [(variable: String, component: Component, flag: String)] = [
+    ("kube_feature_gates", .apiServer, "feature-gates"),
+    ("kube_apiserver_feature_gates", .apiServer, "feature-gates"),
+    ("kube_controller_feature_gates", .controllerManager, "feature-gates"),
+    ("kube_scheduler_feature_gates", .scheduler, "feature-gates"),
+    ("kube_apiserver_enable_admission_plugins", .apiServer, "enable-admission-plugins"),
+    ("kube_apiserver_disable_admission_plugins", .apiServer, "disable-admission-plugins"),
+    ("authorization_modes", .apiServer, "authorization-mode"),
+  ]
+
+  /// Reads the flags that variables set. If variable files were found, unset flags have kubespray's
+  /// default (the component's, for leader election). Otherwise they are unknown.
+  mutating func readFlags() {
+    for component in Component.allCases {
+      let fields = Self.fields.filter { $0.component == component }
+      let names = Dictionary(
+        uniqueKeysWithValues: fields.map {
+          ($0.flag, "\($0.prefix)_\(Self.suffixes[$0.flag] ?? $0.flag.replacing("-", with: "_"))")
+        })
+      let flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
+      let isKnown = component.electsLeader && !files.isEmpty && !controlPlane.isEmpty
+      if !flags.isEmpty || isKnown {
+        add(flags, component, .namedFields(names), at: anchor(of: component))
+      }
+    }
+    for (name, component) in Self.arguments {
+      guard let variable = clusterVariable(name), let mapping = variable.collection,
+        mapping.kind == .mapping
+      else { continue }
+      for entry in mapping.entries { facts.reportDashes(entry.key, name) }
+      let flags = mapping.entries.compactMap { argument($0.key, $0.value) }
+      if !flags.isEmpty {
+        add(flags, component, .mapping(stringsOnly: false), at: variable.nameSpan)
+      }
+    }
+    for (name, component, flag) in Self.listVariables {
+      guard let variable = clusterVariable(name), let list = variable.collection else { continue }
+      let items = list.texts.filter { !InventoryVariable.isExpression($0.value) }
+      if let flag = Flag(flag, of: items, at: variable.nameSpan) {
+        add([flag], component, .namedFields([:]), at: variable.nameSpan)
+      }
+    }
+    readExtraVariables()
+    if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
+  }
+
+  private func anchor(of component: Component) -> Span {
+    component == .etcd ? part.etcdAnchor ?? part.anchor : part.anchor
+  }
+
+  private mutating func add(
+    _ flags: [Flag], _ component: Component, _ style: FlagSet.Style, at anchor: Span
+  ) {
+    // An inventory that sets both lease timings leaves none to a variable file that was not read.
+    let hasTimings = flags.count { $0.name.hasPrefix("leader-elect-") } >= 2
+    part.flagSets.append(
+      FlagSet(
+        component: component, flags: flags,
+        absence: component.electsLeader && (!files.isEmpty || hasTimings)
+          ? .isDefault : .isUnknown("kubespray sets additional flags"),
+        style: style, anchor: anchor, format: .ansibleInventory))
+  }
+
+  private mutating func flag(
+    _ component: Component, _ name: String, _ flag: String, _ standard: String?
+  ) -> Flag? {
+    let host = component == .etcd ? etcd.first ?? controlPlane.first : controlPlane.first
+    guard let host else { return nil }
+    guard let variable = variable(name, of: host.value), let text = variable.text else {
+      guard !files.isEmpty, let standard else { return nil }
+      return Flag(flag, .text(standard), at: anchor(of: component))
+    }
+    return Flag(
+      name: flag, value: value(text), nameSpan: variable.nameSpan, valueSpan: text.span,
+      entrySpan: variable.entrySpan)
+  }
+
+  private mutating func value(_ text: Located<String>) -> Flag.Value {
+    InventoryVariable.isExpression(text.value)
+      ? .unknown("Ansible evaluates the value at run time") : facts.flagValue(text)
+  }
+
+  private mutating func argument(_ key: DataNode, _ node: DataNode) -> Flag? {
+    guard key.kind == .scalar, node.isNonEmptyScalar else { return nil }
+    let text = value(Located(node.text, node.valueSpan))
+    return Flag(FlagName.normalize(key.text), text, in: (key, node))
+  }
+
+  /// Reads `etcd_extra_vars`, which holds environment variables like `ETCD_QUOTA_BACKEND_BYTES`.
+  private mutating func readExtraVariables() {
+    guard let variable = clusterVariable("etcd_extra_vars"), let mapping = variable.collection,
+      mapping.kind == .mapping
+    else { return }
+    var flags: [Flag] = []
+    for (key, node) in mapping.entries where key.kind == .scalar && key.text.hasPrefix("ETCD_") {
+      guard var flag = argument(key, node) else { continue }
+      flag.name = FlagName.normalize(key.text.dropFirst("ETCD_".count).inLowercase)
+      flags.append(flag)
+    }
+    if !flags.isEmpty { add(flags, .etcd, .namedFields([:]), at: variable.nameSpan) }
+  }
+}

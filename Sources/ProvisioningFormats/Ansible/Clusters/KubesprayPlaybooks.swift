@@ -1,0 +1,217 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+extension KubesprayReader {
+  /// Reads the path to the API from the playbooks, and else from the names of groups.
+  mutating func readPlaybooks() {
+    let context = PlayContext(
+      inventory, controlPlane: controlPlaneNames, workers: part.stated.workerNames,
+      variable: { [variables] in variables.variable($0, of: $1) })
+    let sources = PlaybookFiles(facts.input, homes: files.searchDirectories)
+    let playbooks = Playbooks(sources, context: context, controlPlane: controlPlaneNames)
+    if !playbooks.hasUnreadVariables {
+      context.isUndefined = { [files] in files.missingFacts.isEmpty && !sources.mayDefine($0) }
+    }
+    let access = PlaybookAccess(
+      playbooks.limit == nil ? playbooks.steps : [], controlPlane: controlPlaneNames,
+      input: facts.input)
+    if let limit = playbooks.limit ?? access.limit {
+      return facts.addMissingFact(
+        "playbooks", "the playbooks were not read, because \(limit.value.reason)", limit.span)
+    }
+    part.includedFiles += access.files.uniqued
+    part.stated.clients += access.clients.uniqued { [$0.name] + $0.servers.map(\.value) }
+    if groups.tool == .other, access.runsKubeadm {
+      part.stated.management = Management(.kubeadm, evidence: .playbook)
+    }
+    if groups.tool == .other, groups.etcd.isEmpty, let place = access.stackedEtcd {
+      part.setStacked(at: place)
+    }
+    readEndpoint(access)
+    addServerSettings(access)
+    addUnits(access.units)
+    guard controlPlane.count > 1, part.balancers.isEmpty else { return }
+    let configs = access.balancers.filter { source in
+      source.config.balancers.contains { $0.template?.value.has(.configuresProxy) == true }
+    }
+    let proxies = Dictionary(configs.map { ($0.host, $0) }) { first, _ in first }
+    if addInstalledBalancers(access, proxies) { return }
+    readBalancers(apiAddress: apiAddress(playbooks))
+    addProxies(proxies)
+  }
+
+  private mutating func readEndpoint(_ access: PlaybookAccess) {
+    let stated = access.endpoints.uniqued { HostName.addressKey($0.value) }
+    // A server may join through any other, so only a shared join address is an endpoint.
+    let joined = access.clients.filter(\.isJoining).flatMap(\.servers).filter { !isHost($0.value) }
+      .uniqued { HostName.addressKey($0.value) }
+    if part.endpoint == nil, stated.count == 1 { part.endpoint = stated[0] }
+    guard part.endpoint == nil, joined.count == 1 else { return }
+    // RKE2 registers nodes on a port of its own.
+    let port = HostPort.parse(joined[0].value)?.port.flatMap { $0 == 9345 ? nil : $0 }
+    part.endpoint = joined[0].map(HostName.addressKey)
+      .withPort(String(port ?? StandardPort.apiServer))
+  }
+
+  /// Adds the flags that the first kubeadm, k3s or RKE2 template sets.
+  private mutating func addServerSettings(_ access: PlaybookAccess) {
+    guard let first = access.servers.first(where: { $0.config.serverConfig != nil }),
+      let config = first.config.serverConfig
+    else { return }
+    let own = access.servers.filter { $0.step.span == first.step.span }.uniqued(by: \.host)
+    // The config of a k3s server is only one source of its flags, so it is never complete.
+    if config.format == .kubeadm { note(own) }
+    guard own.allSatisfy(\.config.isCheckable) else { return }
+    let sets = own.map { flagSets(of: $0.config) }
+    let values = sets.map { $0.flatMap(\.flags).map { [$0.name, $0.text] } }
+    let areAlike = values.allSatisfy { $0 == values[0] }
+    for (installed, sets) in zip(own, sets).prefix(areAlike ? 1 : own.count) {
+      part.flagSets += areAlike ? sets : sets.map { $0.on(machine: installed.host) }
+    }
+    guard config.format == .kubeadm else { return }
+    part.kubernetesVersion =
+      part.kubernetesVersion ?? first.config.located(config.kubernetesVersion)
+    if !groups.etcd.isEmpty, let list = config.endpointList,
+      !list.value.contains(where: { first.config.isUncertain($0.span) })
+    {
+      part.endpointList = list
+    }
+    if !access.mentionsEndpoint {
+      part.stated.kubeadmTemplateWithoutEndpoint = first.config.place(of: config.anchor)
+    }
+  }
+
+  /// Returns the flags that a config sets itself, without the installer's defaults.
+  private func flagSets(of config: RenderedConfig) -> [FlagSet] {
+    let sets = config.serverConfig?.flagSets ?? []
+    return sets.filter { set in
+      set.machines == .all && set.style != .derived
+        && (set.component != .etcd || part.topology?.value == .stacked)
+    }.map { set in
+      set.format == .kubeadm && config.unchecked == nil
+        ? set : set.withAbsence(.isUnknown("the servers may be started with additional flags"))
+    }
+  }
+
+  /// Adds the text that the rules check in these configs, and the parts that they cannot check.
+  private mutating func note(_ configs: [PlaybookAccess.Installed]) {
+    part.stated.marks += configs.flatMap(\.config.marks)
+    part.stated.uncheckedTemplates += configs.compactMap(\.config.unchecked).uniqued(by: \.path)
+  }
+
+  /// Returns whether an address or name is that of a control-plane node.
+  private func isHost(_ address: String) -> Bool {
+    let host = HostName.addressKey(address)
+    return IPAddress.isLoopback(host)
+      || part.nodes.contains { node in
+        HostName.areEquivalent(node.name, host) || node.addresses.contains { $0.value == host }
+      }
+  }
+
+  /// Returns the IP address that the endpoint has, or else a variable that is named like the API's VIP.
+  private func apiAddress(_ playbooks: Playbooks) -> String? {
+    if let endpoint = part.endpoint {
+      return IPAddress.parse(HostName.addressKey(endpoint.value)).map(\.description)
+    }
+    let inPlays = playbooks.playVariables.flatMap(\.entries).map { ($0.key.text, $0.value.text) }
+    let inInventory = inventory.variableNames(files).filter(Self.namesAPIAddress).sorted().map {
+      ($0, clusterVariable($0)?.text?.value ?? "")
+    }
+    return (inPlays + inInventory).first { name, value in
+      Self.namesAPIAddress(name) && IPAddress.parse(value) != nil
+    }?.1
+  }
+
+  private static func namesAPIAddress(_ variable: String) -> Bool {
+    let words = Set(variable.inLowercase.split(separator: "_"))
+    return words.contains("vip") && !words.isDisjoint(with: ["api", "apiserver", "kube", "plane"])
+  }
+
+  /// A VIP, and the config that holds it on one host.
+  private typealias Holder = (
+    vip: Located<String>, fact: LoadBalancerFact, source: PlaybookAccess.Installed
+  )
+
+  /// Returns the holders of the VIP that clients use, or `nil` if that may be one of several.
+  private func holders(_ access: PlaybookAccess, proxyHosts: Set<String>) -> [Holder]? {
+    let endpoint = part.endpoint.map { HostName.addressKey($0.value) }
+    let all = access.balancers.flatMap { source in
+      source.config.balancers.flatMap { fact in
+        source.config.vips(of: fact).map { (vip: $0, fact: fact, source: source) }
+      }
+    }
+    let holders = all.filter { HostName.addressKey($0.vip.value) == endpoint }
+    guard holders.isEmpty, endpoint.flatMap(IPAddress.parse) == nil else { return holders }
+    // keepalived also holds addresses for other services.
+    let bare = Set(all.filter { !proxyHosts.contains($0.source.host) }.map(\.vip.value))
+    let likely = all.filter { $0.fact.kind == .kubeVIP || !bare.contains($0.vip.value) }
+    return Set(likely.map(\.vip.value)).count > 1 ? nil : likely
+  }
+
+  /// Adds the holders of the clients' VIP, or else the proxy that has the endpoint's address. Returns
+  /// whether there are any.
+  private mutating func addInstalledBalancers(
+    _ access: PlaybookAccess, _ proxies: [String: PlaybookAccess.Installed]
+  ) -> Bool {
+    guard let all = holders(access, proxyHosts: Set(proxies.keys)) else { return false }
+    if let first = all.first, let condition = first.source.step.assumedCondition,
+      all.uniqued(by: \.source.step.span).allSatisfy({ $0.source.step.assumedCondition != nil })
+    {
+      part.stated.guesses.append(Located(.taskRuns(program: first.fact.kind.rawValue), condition))
+    }
+    if var daemonSet = all.first(where: { $0.fact.placement != nil }) {
+      daemonSet.fact.vip = daemonSet.vip
+      part.balancers = [daemonSet.fact]
+      note([daemonSet.source])
+      return true
+    }
+    let holders = Dictionary(all.map { ($0.source.host, $0) }) { first, _ in first }
+    let endpoint = part.endpoint.map { HostName.addressKey($0.value) }
+    var used: [PlaybookAccess.Installed] = []
+    for host in inventory.groups.flatMap(\.hosts).uniqued(by: \.value) {
+      let (holder, isNode) = (holders[host.value], controlPlaneNames.contains(host.value))
+      let proxy = holder?.fact.kind == .kubeVIP ? nil : proxies[host.value]
+      let isEndpoint =
+        holders.isEmpty && !isNode && proxy != nil
+        && ([host] + addresses(of: host)).contains { HostName.key($0.value) == endpoint }
+      guard holder != nil || isEndpoint, isNode || holder?.fact.kind != .kubeVIP else { continue }
+      used += [holder?.source, proxy].compactMap(\.self)
+      for var fact in proxy?.config.balancers ?? [holder?.fact].compactMap(\.self) {
+        (fact.vip, fact.vrrp) = (holder?.vip, holder?.fact.vrrp ?? [])
+        part.balancers.append(placing(fact, on: host))
+      }
+    }
+    note(used)
+    // Another task may copy a single node's config to the others.
+    if part.nodesStatedAt != nil, holders.count > 1 || part.balancers.first?.node == nil {
+      part.stated.balancersStatedAt = part.balancers.first?.span
+    }
+    return !part.balancers.isEmpty
+  }
+
+  /// Adds the proxies in front of the API servers although no VIP is known. If groups list the load
+  /// balancers, only those hosts count.
+  private mutating func addProxies(_ proxies: [String: PlaybookAccess.Installed]) {
+    let listed = Set(part.balancers.map(\.name))
+    var used: [PlaybookAccess.Installed] = []
+    for host in inventory.groups.flatMap(\.hosts).uniqued(by: \.value) {
+      guard let proxy = proxies[host.value],
+        listed.isEmpty ? !part.stated.workerNames.contains(host.value) : listed.contains(host.value)
+      else { continue }
+      part.balancers.removeAll { $0.name == host.value }
+      part.balancers += proxy.config.balancers.map { placing($0, on: host) }
+      used.append(proxy)
+    }
+    note(used)
+  }
+
+  private func placing(_ config: LoadBalancerFact, on host: Located<String>) -> LoadBalancerFact {
+    let isNode = controlPlaneNames.contains(host.value)
+    var fact = config
+    fact.name = isNode ? "\(fact.kind.rawValue)-\(host.value)" : host.value
+    fact.node = isNode ? host : nil
+    fact.address = isNode ? nil : addresses(of: host).first
+    return fact
+  }
+}

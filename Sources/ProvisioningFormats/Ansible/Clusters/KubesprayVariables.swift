@@ -1,0 +1,110 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import InstallerFormats
+internal import Syntax
+
+extension KubesprayReader {
+  /// Returns the variable that is in effect for `host`.
+  func variable(_ name: String, of host: String) -> InventoryVariable? {
+    variables.variable(
+      name, of: host, groups: groups.added(isControlPlane: controlPlaneNames.contains(host)))
+  }
+
+  /// Returns a variable's value unless it needs more than plain variables, or is a placeholder.
+  func known(_ name: String, of host: String) -> Located<String>? {
+    guard let text = variable(name, of: host)?.text.flatMap({ substituted($0, for: host) }),
+      !Placeholder.isUnknown(text.value)
+    else { return nil }
+    return text
+  }
+
+  private func substituted(_ text: Located<String>, for host: String) -> Located<String>? {
+    guard InventoryVariable.isExpression(text.value) else { return text }
+    func hosts(_ group: String) -> GroupHosts? {
+      inventory.has(group) ? GroupHosts(inventory.hosts(of: group).map(\.value)) : nil
+    }
+    return PlainVariables(hosts: hosts, variable: variable)
+      .substituting(text.value, for: host).map { Located($0, text.span) }
+  }
+
+  /// Returns the value of a cluster-wide variable, and records a missing fact if it is unresolved.
+  mutating func fact(_ name: String) -> Located<String>? {
+    guard let text = clusterVariable(name)?.text else { return nil }
+    return resolvedValue(text, name)
+  }
+
+  /// Returns a cluster-wide variable as seen by the first control-plane host.
+  func clusterVariable(_ name: String) -> InventoryVariable? {
+    (controlPlane.first ?? etcd.first).flatMap { variable(name, of: $0.value) }
+  }
+
+  mutating func resolvedValue(_ written: Located<String>, _ name: String) -> Located<String>? {
+    guard let text = substituted(written, for: controlPlane.first?.value ?? "") else {
+      facts.addMissingFact(name, "Ansible evaluates \(name) at run time", written.span)
+      return nil
+    }
+    if facts.isUnknown(text) {
+      facts.addMissingFact(name, "\(name) is an unresolved placeholder", text.span)
+      return nil
+    }
+    return text
+  }
+
+  /// Returns a cluster-wide Boolean variable, or `standard` if it is unset or unknown.
+  mutating func flag(_ name: String, default standard: Bool) -> Bool {
+    fact(name).flatMap { LooseBoolean.parse($0.value) } ?? standard
+  }
+}
+
+/// Reads the settings that k3s and RKE2 playbooks pass to their servers.
+extension KubesprayReader {
+  /// The variables that hold command-line flags, and those that hold a config as a string or a
+  /// mapping (k3s-io/k3s-ansible, techno-tim/k3s-ansible, xanmanning.k3s,
+  /// rancherfederal/rke2-ansible).
+  private static let flags = ["extra_server_args", "server_args"]
+  private static let configVariables = [
+    "server_config_yaml", "k3s_server", "rke2_config", "group_rke2_config",
+  ]
+
+  /// Reads the Kubernetes version and the component flags.
+  mutating func readServerVariables() {
+    part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"]
+      .compactMap { [self] in clusterVariable($0)?.text }
+      .first { KubernetesVersion.parse($0.value) != nil }
+    var parts: [ClusterFragment?] = []
+    for variable in Self.flags.compactMap(clusterVariable) {
+      var text = MappedText(anchor: variable.nameSpan)
+      text.append("k3s server ".utf8, from: variable.nameSpan)
+      text.append(self.text(of: variable))
+      guard let words = ShellScript(text).commands.first?.words else { continue }
+      let file = variables.file(of: variable) ?? facts.file
+      parts.append(K3sCommand(words)?.part(in: FormatInput(parsing: file)))
+    }
+    for variable in Self.configVariables.compactMap(clusterVariable) {
+      let file = variables.file(of: variable) ?? facts.file
+      let root =
+        variable.collection ?? YAMLParser.parse(text(of: variable), in: file).documents.first?.root
+      guard let root, root.kind == .mapping else { continue }
+      let layers = K3sLayers(layers: [.init(file: file, document: root)])
+      var reader = K3sReader(file: file, layers: layers, server: variable.nameSpan)
+      parts.append(reader.part())
+    }
+    for set in parts.compactMap(\.self).flatMap(\.flagSets) {
+      // Skip flag sets that contain only the distribution's defaults.
+      guard set.flags.contains(where: { $0.valueSpan != set.anchor }) else { continue }
+      part.flagSets.append(
+        FlagSet(
+          component: set.component, flags: set.flags,
+          absence: .isUnknown("the servers may be started with additional flags"), style: .derived,
+          anchor: set.anchor,
+          format: .ansibleInventory))
+    }
+  }
+
+  private func text(of variable: InventoryVariable) -> MappedText {
+    switch variable.value {
+    case .node(let node): node.mappedText
+    case .text(let text): MappedText(facts.file, text.span.range)
+    }
+  }
+}

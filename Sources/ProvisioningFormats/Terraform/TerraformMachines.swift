@@ -1,0 +1,392 @@
+internal import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+internal import InstallerFormats
+package import Syntax
+
+/// Finds the control-plane machines that Terraform creates, given as a list, node pools or a count.
+/// The role comes from an attribute's name or from a field like `machine_type = "controlplane"`.
+package struct TerraformMachines {
+  /// An attribute of a machine, with its value.
+  package typealias Setting = (key: Located<String>, value: HCLValue)
+
+  private enum Role { case controlPlane, etcd, balancer }
+
+  /// The words that follow the role in the name of a machine list, as in `master_nodes`.
+  private static let listSuffixes = [
+    "s", "nodes", "vms", "machines", "hosts", "instances", "servers", "ips", "nodeips", "nodepools",
+  ]
+  /// Words that distinguish the node that bootstraps a cluster from the nodes that join it.
+  private static let bootstrapOrderWords = ["first", "initial", "additional", "other", "join"]
+  private static let countSuffixes = ["s", "nodes", "instances", "size", "replicas"]
+  private static let roles = ["machine_type", "node_type", "k3s_type", "role", "node_role", "type"]
+  /// The suffixes of resource types that create machines.
+  private static let machines = [
+    "instance", "server", "vm", "qemu", "domain", "machine", "droplet", "instance_v2",
+  ]
+
+  let facts: FactReader
+  /// Whether the load balancers are VMs, detected by settings such as memory that managed ones lack.
+  private var hasBalancerMachines = false
+
+  let words: TerraformWords
+
+  init(facts: FactReader, words: TerraformWords) {
+    self.facts = facts
+    self.words = words
+  }
+
+  /// Returns the effective value of each variable, under the name that best describes it.
+  mutating func settings(
+    of variables: [HCLBody.Block], _ arguments: [HCLBody.Attribute], in scope: TerraformScope
+  ) -> [Setting] {
+    let names = (arguments.reversed().map(\.name) + variables.compactMap(\.labels.first))
+      .uniqued(by: \.value)
+    hasBalancerMachines = names.contains { name in
+      let rest = kind(of: name.value, for: .balancer) ?? ""
+      return ["memory", "ram", "config"].contains(where: rest.hasSubstring)
+    }
+    let descriptions = Dictionary(
+      variables.map { ($0.labels.first?.value, $0.body["description"]?.text) }
+    ) { first, _ in first }
+    return names.compactMap { name in
+      guard let value = scope.variable(name.value) else { return nil }
+      // `node_count` may be described as the "Number of control plane nodes".
+      let described = descriptions[name.value]??.value.replacing(" ", with: "_")
+      let aliases = value.int == nil ? [] : [name.value, described].compactMap(\.self)
+      return (Located(aliases.first { kind(of: $0) != nil } ?? name.value, name.span), value)
+    }
+  }
+
+  /// Returns the clusters that variables, locals and resource arguments list or count.
+  func listed(in body: HCLBody, variables: [Setting], label: Located<String>?) -> [ClusterFragment]
+  {
+    guard words.mayHaveMachines else { return [] }
+    func settings(_ attributes: [HCLBody.Attribute]) -> [Setting] {
+      attributes.map { ($0.name, $0.value) }
+    }
+    let locals = body.all("locals").flatMap(\.body.attributes).reversed().uniqued(by: \.name.value)
+    let found =
+      parts(of: variables, in: label) + parts(of: settings(locals.reversed()), in: label)
+      + body.all("resource").flatMap { parts(of: settings($0.body.attributes), in: $0.labels.last) }
+    return found.uniqued(by: \.countOrigin)
+  }
+
+  /// Returns the cluster that the machine resources of a configuration create.
+  func created(in body: HCLBody) -> ClusterFragment? {
+    words.mayHaveMachines ? createdCluster(by: body.all("resource")) ?? marker(in: body) : nil
+  }
+
+  /// Returns whether the name of a variable says that it counts control-plane nodes.
+  func countsControlPlane(_ setting: Setting) -> Bool {
+    setting.value.int != nil && isNamed(setting, for: .controlPlane)
+  }
+
+  /// Returns the cluster of the resource instances in a state or plan, which lists them all.
+  func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
+    func list(_ role: Role) -> HostList {
+      createdCluster(by: instances, for: role, isState: true).list
+    }
+    let nodes = list(.controlPlane)
+    return nodes.entries.first.map {
+      part(of: nodes, list(.etcd), list(.balancer), isComplete: true, at: $0.place, from: $0.place)
+    }
+  }
+
+  /// Returns whether a name refers to one role of a cluster, such as `controlPlaneNodes`.
+  func namesRole(_ name: String) -> Bool {
+    [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
+  }
+
+  /// Returns whether a module with this name creates some machines of a cluster, rather than a
+  /// cluster of its own.
+  func namesPartOfCluster(_ name: String) -> Bool {
+    let words = Self.bootstrapOrderWords + ["bootstrap", "master"]
+    return namesRole(name) || Self.namesMachines(name) || ["zone", "zones", "az"].contains(name)
+      || words.contains(where: name.hasSubstring)
+  }
+
+  /// Returns whether a name is a word for machines of any role, such as `nodes` or `vm`.
+  static func namesMachines(_ name: String) -> Bool { name.count > 1 && refersToMachines(name) }
+
+  /// Returns whether a name refers to the machines of one role, unlike `control_plane_firewall`.
+  func namesMachinesOfRole(_ name: String) -> Bool {
+    [Role.controlPlane, .etcd].contains { role in
+      kind(of: name, for: role).map { Self.refersToMachines($0.filter(\.isLetter)) } ?? false
+    }
+  }
+
+  /// Returns the cluster created by resources that are named after the control plane. Its size is
+  /// unknown if the count is computed or if the resource looks like one node of several.
+  private func createdCluster(by resources: [HCLBody.Block]) -> ClusterFragment? {
+    let (controlPlaneNodes, isCountUnknown) = createdCluster(by: resources, for: .controlPlane)
+    let etcd = createdCluster(by: resources, for: .etcd)
+    guard let first = controlPlaneNodes.entries.first else { return nil }
+    // A resource with `count` numbers its own instances.
+    let label = resources.first { $0.labels.last?.span == first.place }?.labels.last?.value ?? ""
+    let isOne =
+      controlPlaneNodes.entries.count == 1
+      && (kind(of: label)?.contains(where: \.isNumber) == true
+        || Self.bootstrapOrderWords.contains(where: label.hasSubstring))
+    return isCountUnknown || isOne || etcd.isCountUnknown
+      ? marker(at: first.place)
+      : part(
+        of: controlPlaneNodes, etcd.list, createdCluster(by: resources, for: .balancer).list,
+        isComplete: true,
+        at: first.place, from: first.place)
+  }
+
+  private func createdCluster(
+    by resources: [HCLBody.Block], for role: Role, isState: Bool = false
+  ) -> (list: HostList, isCountUnknown: Bool) {
+    var list = HostList(field: "resource")
+    var isCountUnknown = false
+    for resource in resources where resource.labels.count == 2 {
+      let (label, body) = (resource.labels[1], resource.body)
+      guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
+        !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring),
+        let rest = kind(of: label.value, for: role)?.filter(\.isLetter)
+      else { continue }
+      // `master_bootstrap` may be one more node, but `jenkins_master` is not.
+      guard
+        Self.refersToMachines(rest) || Self.bootstrapOrderWords.contains(where: rest.hasSubstring)
+      else {
+        isCountUnknown = true
+        continue
+      }
+      isCountUnknown = isCountUnknown || body.instanceCount == nil
+      let isSingle = body["count"] == nil && body["for_each"] == nil
+      let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
+      let keys = Self.keys(of: body["for_each"])
+      let values = Self.values(of: body["for_each"])
+      var index = 0
+      _ = list.add(Located(body.instanceCount ?? 1, label.span), named: label.value) { entry in
+        if isSingle { entry.label = name ?? label }
+        if keys.indices.contains(index) { entry.label = keys[index] }
+        let each = values.indices.contains(index) ? values[index] : nil
+        index += 1
+        let fields = body.attributes.map { ($0.name, $0.value.resolving(each: each)) }
+        entry.domains = row(fields, at: label.span).domains
+        let address = TerraformMachine.address(in: body)
+        if isState, let address { entry.addresses = [address] }
+      }
+    }
+    return (list, isCountUnknown)
+  }
+
+  /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
+  private static func refersToMachines(_ rest: String) -> Bool {
+    [rest, rest + "s"].contains(where: listSuffixes.contains)
+  }
+
+  /// Returns a marker for a control plane of unknown size.
+  func marker(at place: Span) -> ClusterFragment {
+    var part = ClusterFragment(format: .terraform, anchor: place, isWhole: true)
+    part.setStacked(at: place)
+    part.etcdAnchor = place
+    return part
+  }
+
+  /// Returns the cluster that the settings describe, or else those of nested objects such as
+  /// per-environment maps.
+  func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterFragment] {
+    if let part = part(of: settings, in: label) { return [part] }
+    var inner = settings.flatMap { setting in
+      guard case .object(let fields, _) = setting.value else { return [ClusterFragment]() }
+      return parts(of: fields, in: setting.key)
+    }
+    // A single nested cluster takes the name of the enclosing block.
+    if inner.count == 1, settings.contains(where: { $0.key.span == inner[0].name?.span }) {
+      inner[0].name = label
+    }
+    return inner
+  }
+
+  private func part(of settings: [Setting], in label: Located<String>?) -> ClusterFragment? {
+    func best(_ role: Role) -> (setting: Setting, list: HostList, isComplete: Bool)? {
+      let found = settings.compactMap { setting in
+        list(setting, for: role).map { (setting, $0, $1) }
+      }
+      // Prefer a list to a count, because it has more detail.
+      return found.first { $0.0.value.int == nil } ?? found.first
+    }
+    guard let controlPlaneNodes = best(.controlPlane) else { return nil }
+    let setting = controlPlaneNodes.setting
+    let name = settings.last { $0.key.value == "cluster_name" }?.value.text
+    var part = part(
+      of: controlPlaneNodes.list, best(.etcd)?.list,
+      hasBalancerMachines ? best(.balancer)?.list : nil,
+      isComplete: controlPlaneNodes.isComplete, at: setting.value.span,
+      from: (label ?? setting.key).span,
+      // Modules with node pools, such as kube-hetzner, also install Kubernetes.
+      isTool: setting.key.value.hasSuffix("nodepools"))
+    part.name = name?.value.isEmpty == false ? name : label
+    // kube-hetzner creates a load balancer for the API (control_planes.tf). Version 3 renames the key.
+    let keys = ["use_control_plane_lb", "enable_control_plane_load_balancer"]
+    if let own = settings.first(where: { keys.contains($0.key.value) }),
+      case .bool(let isOn) = own.value
+    {
+      if isOn.value {
+        part.addManagedBalancer("control-plane", at: own.key.span)
+      } else {
+        part.stated.balancersStatedAt = own.key.span
+        part.stated.guesses.append(
+          own.key.map { .noBalancer(variable: $0) })
+      }
+    }
+    // A key that differs from the source text was taken from the variable's description.
+    if setting.key.value.utf8.count == setting.key.span.range.count {
+      part.stated.countSource?.subject = .terraformValue(setting.key.value)
+    } else {
+      part.stated.countSource?.subject = .terraformVariable
+      part.stated.countSource?.caveats = [.nameOrDescription]
+    }
+    return part
+  }
+
+  private func part(
+    of controlPlaneNodes: HostList, _ etcd: HostList?, _ balancers: HostList?, isComplete: Bool,
+    at place: Span, from anchor: Span, isTool: Bool = false
+  ) -> ClusterFragment {
+    var part = ClusterFragment(format: .terraform, anchor: anchor, isWhole: true)
+    let members = etcd?.entries ?? []
+    let hasEtcd = !members.isEmpty || !words.hasDatastore
+    var list = HostList(field: controlPlaneNodes.field)
+    for (entries, isControlPlane) in [(controlPlaneNodes.entries, true), (members, false)] {
+      for var entry in entries {
+        entry.isControlPlane = isControlPlane
+        entry.isEtcd = !isControlPlane || members.isEmpty && hasEtcd
+        list.append(entry)
+      }
+    }
+    list.addNodes(to: &part, facts: facts, statedAt: isComplete ? place : nil)
+    list.addMembers(to: &part, statedAt: isComplete ? place : nil)
+    part.balancers = (balancers?.entries ?? []).map { entry in
+      var fact = LoadBalancerFact(.haproxy, entry.label?.value ?? "balancer", at: entry.place)
+      fact.domains = entry.domains
+      return fact
+    }
+    part.stated.balancersStatedAt = part.balancers.first?.span
+    part.stated.workers = nil
+    part.addStatus(of: controlPlaneNodes.rows + (etcd?.rows ?? []))
+    if isComplete, !isTool { part.stated.countSource = .name(.terraformResource, at: place) }
+    if hasEtcd {
+      part.etcdAnchor = place
+      part.endpointPolicy = Located(members.isEmpty ? .local : .all, place)
+    } else {
+      part.stated.otherDatastore = Located("another datastore", place)
+    }
+    if isTool { part.identities = ["terraform/\(place.start)"] }
+    if isTool || words.hasNodeLocalBalancing {
+      part.stated.kubeletPath = Located(.everyServer, place)
+      part.addAnonymousAuthDisabled()
+    }
+    return part
+  }
+
+  /// Returns a setting's machines for a role and whether the list is complete, or `nil` if none.
+  private func list(_ setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
+    let isNamed = isNamed(setting, for: role)
+    var list = HostList(field: setting.key.value)
+    var isComplete = true
+    let machines = Self.machines(setting.value)
+    for (index, machine) in machines.enumerated() {
+      var fields: [Setting] = []
+      if case .object(let entries, _) = machine.value { fields = entries }
+      guard isNamed || role == .controlPlane && fields.contains(where: marksControlPlane) else {
+        continue
+      }
+      let place = machine.value.span
+      let nameKeys = ["name", "hostname"] + (isHypervisorNodeName(fields) ? [] : ["node_name"])
+      let name = fields.last { nameKeys.contains($0.key.value) }
+      let number = machines.count > 1 ? "-\(index + 1)" : ""
+      let kind = role == .controlPlane ? "control-plane" : role == .etcd ? "etcd" : "lb"
+      let label = (name?.value.text ?? machine.key)?.value ?? "\(kind)\(number)"
+      let row = row(fields, name: Located(label, place), at: place)
+      list.rows.append(row)
+      guard row.outOfService == nil else { continue }
+      let pool = fields.last(where: Self.isPoolSizeField)?.value
+      let count = pool.map { $0.int?.value } ?? machine.value.int?.value ?? 1
+      let isKnown = list.add(count.map { Located($0, place) }, named: label) { entry in
+        if count == 1, name != nil || machine.key != nil || machines.count > 1 {
+          entry.label = Located(label, place)
+        }
+        entry.domains = row.domains
+        if count == 1, let address = Self.address(of: machine.value, fields) {
+          entry.addresses = [address]
+        }
+      }
+      isComplete = isComplete && isKnown
+    }
+    return list.entries.isEmpty ? nil : (list, isComplete)
+  }
+
+  /// Returns `name` without the role and distribution words, or `nil` if it lacks the role.
+  private func kind(of name: String, for role: Role = .controlPlane) -> String? {
+    let name = String(
+      decoding: name.inLowercase.utf8.filter { $0 != UInt8(ascii: "_") && $0 != UInt8(ascii: "-") },
+      as: UTF8.self)
+    let roles =
+      switch role {
+      case .controlPlane:
+        ["controlplane"] + (words.isAboutKubernetes ? ["controller", "master", "cp"] : [])
+      case .etcd: ["etcd"]
+      case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
+      }
+    guard let role = roles.first(where: name.hasSubstring) else { return nil }
+    return [role, "kubernetes", "talos", "k8s", "k3s", "rke2"].reduce(name) {
+      $0.replacing($1, with: "")
+    }
+  }
+
+  /// Whether a field gives the size of a pool.
+  private static func isPoolSizeField(_ field: Setting) -> Bool {
+    ["count", "node_count", "instance_count", "server_count"].contains(field.key.value)
+  }
+
+  /// Whether a setting's name denotes the role's machines, like `talos_controlplane_count`.
+  private func isNamed(_ setting: Setting, for role: Role) -> Bool {
+    // k3s and RKE2 have servers and agents.
+    let isServers =
+      role == .controlPlane && setting.value.int != nil
+      && words.callsNodesServers
+    let name =
+      isServers ? setting.key.value.replacing("server", with: "master") : setting.key.value
+    guard let rest = kind(of: name, for: role) else { return false }
+    if case .object(let fields, _) = setting.value, fields.contains(where: Self.isPoolSizeField) {
+      // Also match names like `controlplane_node_group_defaults`.
+      return Self.refersToMachines(rest) || rest.hasPrefix("nodegroup")
+    }
+    guard setting.value.int != nil else { return Self.listSuffixes.contains(rest) }
+    // Match names like `number_of_master_nodes` and `master_nodes_count`.
+    let counted = ["number", "num", "count"].reduce(rest) { $0.replacing($1, with: "") }
+    return Self.countSuffixes.contains(rest)
+      || counted != rest && Self.refersToMachines(counted.replacing("of", with: ""))
+  }
+
+  /// Whether a machine's field marks it as a control-plane node.
+  private func marksControlPlane(_ field: Setting) -> Bool {
+    if case .bool(let isTrue) = field.value {
+      return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
+    }
+    guard Self.roles.contains(field.key.value), let role = field.value.text else { return false }
+    return RoleWords.isControlPlaneAnywhere(role.value)
+      || words.isAboutKubernetes && field.key.value != "type"
+        && RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)
+  }
+
+  /// Returns the entries of a list or map of machines. A pool or a count is a single entry.
+  package static func machines(_ value: HCLValue) -> [(key: Located<String>?, value: HCLValue)] {
+    switch value {
+    case .list(let items, _): return items.map { (nil, $0) }
+    case .object(let fields, _) where fields.contains(where: Self.isPoolSizeField):
+      return [(nil, value)]
+    case .object(let entries, _):
+      let areMachines = entries.allSatisfy {
+        if case .object = $0.value { true } else { false }
+      }
+      return areMachines ? entries.map { ($0.key, $0.value) } : []
+    default: return (value.int?.value ?? 0) > 0 ? [(nil, value)] : []
+    }
+  }
+}

@@ -1,0 +1,213 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Evaluates a root module and the modules that it calls, once for each environment.
+final class TerraformRoot {
+  private let module: TerraformModule
+  private let inputs: Set<FileID>
+  private let facts: FactReader
+  private let loader: TerraformLoader
+  private let budget = TerraformScope.Budget()
+  /// The files of the root and of every module that it calls.
+  private(set) var filesRead: Set<FileID> = []
+
+  private static let mostCallDepth = 8
+
+  init(_ module: TerraformModule, inputs: Set<FileID>, facts: FactReader, loader: TerraformLoader) {
+    self.module = module
+    self.inputs = inputs
+    self.facts = facts
+    self.loader = loader
+    filesRead = Set(module.files.map(\.id))
+  }
+
+  /// The defaults of a shared module that no input calls describe no particular cluster.
+  private var usesDefaults: Bool { !"/\(module.directory)/".hasSubstring("/modules/") }
+
+  /// Returns the clusters: one for each `-var-file` that changes them, or else the root's own.
+  func clusters() -> [ClusterFragment] {
+    func parts(_ extra: [HCLBody.Attribute]) -> [ClusterFragment] {
+      self.parts(
+        of: module, arguments: module.assignments + extra, usesDefaults: usesDefaults, label: nil,
+        callers: [])
+    }
+    func shape(_ parts: [ClusterFragment]) -> [Span?] {
+      parts.flatMap { $0.nodes.map(\.span) + $0.members.map(\.span) }
+    }
+    let own = parts([])
+    let environments = module.environments.map { (file: $0.file, parts: parts($0.assignments)) }
+      .filter { shape($0.parts) != shape(own) }
+    let named = environments.filter { inputs.contains($0.file.id) }
+    guard !environments.isEmpty else { return own }
+    // Values from terraform.tfvars are a deployment of their own; bare defaults are not.
+    let assigned = Set(module.assignments.map(\.name.span.file))
+    let isDeployed = shape(own).contains { $0.map { assigned.contains($0.file) } == true }
+    let isOnlyEnvironments = !named.isEmpty && named.count == inputs.count
+    return (isDeployed && !isOnlyEnvironments ? own : [])
+      + (isOnlyEnvironments ? named : environments).flatMap { file, parts in
+        parts.map { part in
+          var part = part
+          // The anchor decides which file a cluster is attributed to and named after.
+          let spans = shape([part]).compactMap(\.self)
+          if part.anchor.file != file.id, let span = spans.first(where: { $0.file == file.id }) {
+            part.anchor = span
+          }
+          return part
+        }
+      }
+  }
+
+  /// Returns the resources that exist, with the root's variables filled in.
+  func resources(isRoot: Bool) -> HCLBody {
+    // With several environments, or as a called module, a variable has no single value.
+    let isSettled = isRoot && module.environments.isEmpty
+    let scope = TerraformScope(
+      module, arguments: isSettled ? module.assignments : [],
+      usesDefaults: isSettled && usesDefaults, budget: TerraformScope.Budget())
+    let body = scope.evaluate(HCLBody(blocks: module.body.all("resource")), keepsLocations: true)
+    return HCLBody(blocks: body.blocks.filter { $0.body.instanceCount != 0 })
+  }
+
+  private func parts(
+    of module: TerraformModule, arguments: [HCLBody.Attribute], usesDefaults: Bool,
+    label: Located<String>?, callers: [SourceFile], depth: Int = 0
+  ) -> [ClusterFragment] {
+    guard budget.calls > 0, depth < Self.mostCallDepth else { return [] }
+    budget.calls -= 1
+    filesRead.formUnion(module.files.map(\.id))
+    let scope = TerraformScope(
+      module, arguments: arguments, usesDefaults: usesDefaults, budget: budget)
+    let blocks = scope.evaluate(
+      HCLBody(blocks: module.body.blocks.filter { $0.type.value != "variable" && !$0.isDatabase })
+    ).blocks.filter { $0.type.value == "locals" || $0.body.instanceCount != 0 }
+    let body = HCLBody(blocks: blocks)
+    let words = callers.isEmpty ? module.words : TerraformWords(callers + module.files)
+    var machines = TerraformMachines(facts: facts, words: words)
+    let settings = machines.settings(of: module.body.all("variable"), arguments, in: scope)
+    var found = machines.listed(in: body, variables: settings, label: label)
+    // A module that receives a count from this one describes the same cluster, not another.
+    let own = Set(module.files.map(\.id) + callers.map(\.id))
+    var origins = Set(found.compactMap(\.countOrigin))
+    let listed = found.compactMap(\.countOrigin)
+    var resources: [HCLBody.Block] = []
+    for call in body.all("module") {
+      let called = parts(ofCall: call, in: module, machines, callers: callers, depth: depth)
+      if let resource = Self.resource(for: call, creating: called, machines) {
+        resources.append(resource)
+        continue
+      }
+      // The module has decided what to create from the count that it received.
+      let results = called.compactMap(\.countOrigin)
+      let passed = call.body.attributes.map(\.value.span).filter { !results.contains($0) }
+      if !results.isEmpty { found.removeAll { $0.countOrigin.map(passed.contains) == true } }
+      for part in called {
+        guard let origin = part.countOrigin, own.contains(origin.file) else {
+          found.append(part)
+          continue
+        }
+        if origins.insert(origin).inserted { found.append(part) }
+      }
+    }
+    let counted = found.filter { !$0.nodes.isEmpty }
+    let counts = settings.filter(machines.countsControlPlane).map(\.key.value)
+    let named = blocks.map { Self.naming($0, byCountIn: module, variables: counts) }
+    let created = machines.created(in: HCLBody(blocks: named + resources))
+    // The count of a resource outranks a variable that is merely named like a count.
+    let isOutranked =
+      counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
+      && created.map { !$0.nodes.isEmpty && $0.nodes.count != counted.first?.nodes.count } == true
+    guard counted.isEmpty || isOutranked else {
+      return machines.addingTalosEndpoint(
+        of: blocks, to: counted.map { $0.markingDefaultCount(in: module) })
+    }
+    var made = created ?? found.first
+    if made?.name == nil { made?.name = counted.first?.name ?? label }
+    return machines.addingTalosEndpoint(of: blocks, to: [made].compactMap(\.self))
+  }
+
+  /// Names a resource such as `server` after the control plane, if its `count` is computed from one
+  /// of the `variables` that count control-plane nodes.
+  private static func naming(
+    _ block: HCLBody.Block, byCountIn module: TerraformModule, variables: [String]
+  ) -> HCLBody.Block {
+    guard !variables.isEmpty, block.labels.count == 2,
+      TerraformMachines.namesMachines(block.labels[1].value),
+      let count = module.body.blocks.first(where: { $0.span == block.span })?.body["count"]?.span,
+      let text = module.files.first(where: { $0.id == count.file })?.text(count),
+      variables.contains(where: { text.hasSubstring("var.\($0)") })
+    else { return block }
+    return HCLBody.Block(
+      block.type.value, [block.labels[0], block.labels[1].map { _ in "control_plane" }], block.body,
+      typeSpan: block.type.span, at: block.span)
+  }
+
+  /// Returns a machine resource that stands for a module call whose instances are single machines,
+  /// such as `module "control_plane"` with `count = 3`, or `module "master_2"`.
+  private static func resource(
+    for call: HCLBody.Block, creating parts: [ClusterFragment], _ machines: TerraformMachines
+  ) -> HCLBody.Block? {
+    guard var label = call.labels.last else { return nil }
+    let size = parts.map(\.nodes.count).reduce(0, +)
+    if size == 1, TerraformMachines.namesMachines(label.value) {
+      label = label.map { _ in "control_plane" }
+    }
+    // A count of 1 only switches a module on.
+    let isRepeated = call.body.instanceCount != 1
+    guard machines.namesMachinesOfRole(label.value),
+      isRepeated || size == 1 && label.value.contains(where: \.isNumber)
+    else { return nil }
+    // Instances with several machines each may be one cluster or several.
+    let unknown = HCLBody.Attribute(Located("count", label.span), .unknown(label.span))
+    return HCLBody.Block(
+      "resource", [Located("module_instance", call.type.span), label],
+      size > 1 ? HCLBody(attributes: [unknown]) : call.body, typeSpan: call.type.span, at: call.span
+    )
+  }
+
+  private func parts(
+    ofCall call: HCLBody.Block, in module: TerraformModule, _ machines: TerraformMachines,
+    callers: [SourceFile], depth: Int
+  ) -> [ClusterFragment] {
+    let arguments = call.body.attributes.filter { !["count", "for_each"].contains($0.name.value) }
+    let called = module.directory(calledBy: call).flatMap(loader.module).map { callee in
+      parts(
+        of: callee, arguments: arguments, usesDefaults: true, label: call.labels.last,
+        callers: callers + module.files, depth: depth + 1)
+    }
+    guard let called, called.contains(where: { !$0.nodes.isEmpty }) else {
+      let listed = machines.parts(
+        of: call.body.attributes.map { ($0.name, $0.value) }, in: call.labels.last)
+      return listed.isEmpty ? called ?? [] : listed
+    }
+    return called
+  }
+}
+
+extension ClusterFragment {
+  /// The location of the value that gives the control-plane machines of a Terraform cluster.
+  var countOrigin: Span? { nodesStatedAt ?? nodes.first?.span }
+
+  /// Whether the number of control-plane machines is only the default of a variable.
+  var hasDefaultCount: Bool { stated.countSource?.caveats.contains(.defaultValue) == true }
+
+  /// Returns the part, marked if its count is the default of one of the module's variables.
+  fileprivate func markingDefaultCount(in module: TerraformModule) -> ClusterFragment {
+    guard let place = nodesStatedAt, !hasDefaultCount,
+      module.body.all("variable").contains(where: {
+        $0.body["default"]?.span.overlaps(place) == true
+      })
+    else { return self }
+    var part = self
+    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, caveats: [])
+    part.stated.countSource?.caveats.append(.defaultValue)
+    return part
+  }
+}
+
+extension HCLBody.Block {
+  fileprivate var isDatabase: Bool {
+    type.value == "resource"
+      && TerraformWords.databaseTypes.contains { labels.first?.value.hasSubstring("\($0)") == true }
+  }
+}

@@ -1,0 +1,249 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// The Terraform files of a run, read as Terraform reads them: each directory once, as one module,
+/// and a module that another one calls only through its callers.
+struct TerraformWorkspace: Sendable {
+  /// The result for each input that belongs to a module.
+  private(set) var results: [FileID: ReadResult] = [:]
+  /// For each input that has a result, the other files that contributed to it.
+  private(set) var contributors: [FileID: Set<FileID>] = [:]
+  /// The directories whose configuration gives a number of control-plane machines.
+  private(set) var directoriesWithNodeCount: Set<String> = []
+
+  /// Reads the modules that `inputs` belong to; `companions` provides their remaining files.
+  init(inputs: [SourceFile], companions: (any Companions)?) {
+    let own = inputs.filter { TerraformModule.FileKind(name: $0.name) != nil }
+    guard !own.isEmpty else { return }
+    let loader = TerraformLoader(inputs: own, besides: inputs, companions: companions)
+    let modules = loader.directories.compactMap(loader.module)
+    let called = Set(
+      modules.flatMap { module in
+        module.body.all("module").compactMap(module.directory).filter { $0 != module.directory }
+      })
+    let states = Dictionary(
+      grouping: inputs.filter { file in
+        [".json", ".tfstate"].contains(where: file.name.hasSuffix)
+          && TerraformState.isCandidate(FormatInput(parsing: file))
+      }, by: TerraformLoader.directory)
+    for file in own { results[file.id] = ReadResult() }
+    for module in modules {
+      let isRoot = !called.contains(module.directory)
+      add(
+        module, inputs: loader.inputs(in: module.directory), states: states[module.directory] ?? [],
+        isRoot: isRoot, loader: loader)
+    }
+  }
+
+  /// Reads one text by itself, such as standard input or `kube.tf.example`.
+  init(alone file: SourceFile) {
+    let module = TerraformModule(
+      directory: TerraformLoader.directory(of: file), files: [file], words: TerraformWords([file]))
+    add(module, inputs: [file], isRoot: true, loader: TerraformLoader(inputs: [], companions: nil))
+  }
+
+  private mutating func add(
+    _ module: TerraformModule, inputs: [SourceFile], states: [SourceFile] = [], isRoot: Bool,
+    loader: TerraformLoader
+  ) {
+    guard let first = inputs.first else { return }
+    let ids = Set(inputs.map(\.id))
+    let facts = FactReader(FormatInput(parsing: first), isRunnable: false)
+    let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
+    var found = ReadResult(parts: isRoot ? root.clusters() : [])
+    if states.contains(where: { Self.state($0, outranks: found.parts) }) {
+      for part in found.parts where ids.contains(part.anchor.file) {
+        results[part.anchor.file]?.isRecognized = true
+        results[part.anchor.file]?.notes = [
+          "ignored this count, because the Terraform state beside it lists the machines"
+        ]
+      }
+      found.parts = []
+    }
+    if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
+      directoriesWithNodeCount.insert(module.directory)
+    }
+    if module.words.mayHaveBalancer { found.addBalancers(of: root.resources(isRoot: isRoot)) }
+    // A fact belongs to the file that states it, unless only another file was passed.
+    func owner(_ span: Span?) -> FileID {
+      span.flatMap { ids.contains($0.file) ? $0.file : nil } ?? first.id
+    }
+    var owners: Set<FileID> = []
+    for part in found.parts {
+      results[owner(part.anchor), default: ReadResult()].merge(ReadResult(parts: [part]))
+      owners.insert(owner(part.anchor))
+    }
+    var problems = found.problems + facts.problems
+    let balancerFiles = Set(found.parts.flatMap(\.balancers).map(\.span.file))
+    for file in inputs
+    where balancerFiles.contains(file.id) || unparsedTextMayHaveFacts(file, of: module) {
+      problems += module.problems[file.id] ?? []
+    }
+    for problem in problems {
+      results[owner(problem.span), default: ReadResult()].problems.append(problem)
+      results[owner(problem.span)]?.isRecognized = true
+    }
+    // One owner is enough to account for the other files, and keeps the work linear.
+    if let owner = inputs.first(where: { owners.contains($0.id) }) {
+      contributors[owner.id] = root.filesRead.subtracting(owners)
+    }
+  }
+
+  /// Returns whether a state describes the clusters better than their configuration. The output of
+  /// `terraform show` was saved for that purpose, whereas a state file outranks only defaults.
+  private static func state(_ file: SourceFile, outranks parts: [ClusterFragment]) -> Bool {
+    guard !parts.isEmpty,
+      file.bytes.contains("\"root_module\"") || parts.allSatisfy(\.hasDefaultCount)
+    else { return false }
+    return TerraformState.read(FormatInput(parsing: file)).parts.count(where: \.isWhole)
+      >= parts.count
+  }
+
+  /// Returns whether the part of a file that could not be parsed may describe the control plane.
+  private func unparsedTextMayHaveFacts(_ file: SourceFile, of module: TerraformModule) -> Bool {
+    guard module.problems[file.id]?.isEmpty == false else { return false }
+    let words = TerraformWords([file])
+    if module.truncated.contains(file.id) { return words.mayHaveMachines || words.mayHaveBalancer }
+    let hasFacts = results[file.id]?.parts.isEmpty == false
+    return !hasFacts && words.mayHaveBalancer && file.bytes.contains("6443")
+  }
+}
+
+/// Loads each directory at most once, and only if it may describe a control plane.
+final class TerraformLoader {
+  /// The directories of the inputs, in order.
+  let directories: [String]
+  private let inputsByDirectory: [String: [SourceFile]]
+  private let companions: (any Companions)?
+  private var modules: [String: TerraformModule?] = [:]
+  private let otherInputs: [SourceFile]
+  /// The addresses in the inventories of the run that mention Kubernetes.
+  private lazy var inventoryAddresses = Set(
+    otherInputs.filter { $0.bytes.contains("ansible_host") && TerraformWords.namesKubernetes([$0]) }
+      .flatMap(Self.addresses))
+
+  init(inputs: [SourceFile], besides others: [SourceFile] = [], companions: (any Companions)?) {
+    otherInputs = others
+    directories = inputs.map(Self.directory).uniqued
+    inputsByDirectory = Dictionary(grouping: inputs, by: Self.directory)
+    self.companions = companions
+  }
+
+  static func directory(of file: SourceFile) -> String {
+    TerraformModule.normalized(PathName.directory(of: file.path) ?? ".")
+  }
+
+  /// Returns the words of a file that have the form of an IPv4 address.
+  private static func addresses(in file: SourceFile) -> [ArraySlice<UInt8>] {
+    let dot = UInt8(ascii: ".")
+    return file.bytes.split { $0 != dot && !$0.isDigit }.filter { $0.count { $0 == dot } == 3 }
+  }
+
+  func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
+
+  func module(in directory: String) -> TerraformModule? {
+    if let known = modules[directory] { return known }
+    let own = inputs(in: directory)
+    let names = Set(own.map(\.name))
+    let others = (companions?.names(inDirectory: directory).files ?? [])
+      .filter { !names.contains($0) && TerraformModule.FileKind(name: $0) != nil }
+      .compactMap { companions?.file(directory == "." ? $0 : "\(directory)/\($0)") }
+    let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }
+    var words = TerraformWords(files)
+    let isRelevant =
+      words.mayHaveBalancer || words.callsLocalModule
+      || words.mayHaveMachines && files.contains(where: TerraformWords.hasRoleInCode)
+    // A module that only creates the machines need not mention what Ansible installs on them.
+    if isRelevant, !words.isAboutKubernetes,
+      files.contains(where: { $0.bytes.contains("master") })
+    {
+      words.isAboutKubernetes = files.flatMap(Self.addresses).contains {
+        inventoryAddresses.contains($0)
+      }
+    }
+    let module =
+      isRelevant ? TerraformModule(directory: directory, files: files, words: words) : nil
+    modules[directory] = module
+    return module
+  }
+}
+
+/// The keywords in a set of Terraform files that decide how names are interpreted.
+struct TerraformWords {
+  private(set) var mayHaveMachines = false
+  private(set) var mayHaveBalancer = false
+  private(set) var callsLocalModule = false
+  /// Whether `master` means a Kubernetes machine.
+  fileprivate(set) var isAboutKubernetes = false
+  /// Whether the distribution's kubelets know every API server.
+  private(set) var hasNodeLocalBalancing = false
+  private(set) var usesAzure = false
+  /// Whether the bpg/proxmox provider is used.
+  private(set) var usesProxmox = false
+  private var hasServers = false
+  private var hasAgents = false
+  private var hasK3s = false
+  private var hasDatastoreFlag = false
+
+  static let balancerTypes: Signature = .any(
+    "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
+    "digitalocean_loadbalancer", "openstack_lb_")
+
+  private static let roles: [StaticString] = [
+    "master", "control", "MASTER", "cp_", "k3s_type", "server_",
+  ]
+
+  /// The parts of the types of managed databases, whose `master` is not a machine of the control plane.
+  static let databaseTypes: [StaticString] = ["_db_", "_rds_", "_sql_"]
+
+  init(_ files: [SourceFile]) {
+    func has(_ words: StaticString...) -> Bool {
+      words.contains { word in files.contains { $0.bytes.contains(word) } }
+    }
+    mayHaveMachines = Self.roles.contains { has($0) }
+    mayHaveBalancer = files.contains {
+      Self.balancerTypes.appears(in: $0.bytes) && $0.bytes.contains("resource")
+    }
+    callsLocalModule = has("\"./", "\"..") && has("module")
+    guard mayHaveMachines || callsLocalModule else { return }
+    isAboutKubernetes = Self.namesKubernetes(files)
+    (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
+    hasK3s = has("k3s")
+    hasServers = hasK3s || has("rke2")
+    hasNodeLocalBalancing = hasServers || has("talos")
+    hasAgents = hasServers && has("agent_")
+    hasDatastoreFlag = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
+  }
+
+  /// Returns whether a role is named outside comment lines and databases. If not, parsing finds no machine.
+  static func hasRoleInCode(_ file: SourceFile) -> Bool {
+    guard roles.contains(where: { ByteSearch.contains($0, in: file.bytes) }) else { return false }
+    var isInDatabase = false
+    return file.hasLine { line in
+      func has(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: line) }
+      guard let first = line.first, first != UInt8(ascii: "#") else { return false }
+      if !first.isWhitespace {
+        let type = line.dropFirst("resource \"".utf8.count).prefix { !$0.isQuote }
+        isInDatabase =
+          line.starts(with: "resource \"".utf8) && line.last == UInt8(ascii: "{")
+          && databaseTypes.contains { ByteSearch.contains($0, in: .init(rebasing: type)) }
+      } else if isInDatabase {
+        // A file may also indent its blocks, or go on after the end of one.
+        isInDatabase = !["resource", "variable", "locals", "module", "data "].contains(where: has)
+      }
+      return !isInDatabase && roles.contains(where: has)
+    }
+  }
+
+  /// Returns whether any of the files mentions Kubernetes or one of its distributions.
+  static func namesKubernetes(_ files: [SourceFile]) -> Bool {
+    let words: [StaticString] = ["kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos"]
+    return words.contains { word in files.contains { $0.bytes.contains(word) } }
+  }
+
+  /// Whether `server` means a control-plane node, as it does in k3s and RKE2.
+  var callsNodesServers: Bool { hasServers && hasAgents }
+  /// Whether k3s is given an external database.
+  var hasDatastore: Bool { hasK3s && hasDatastoreFlag }
+}
