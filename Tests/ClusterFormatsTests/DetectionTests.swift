@@ -94,8 +94,8 @@ struct DetectionTests {
   }
 
   private final class Workspace: Companions {
-    let terraform: TerraformWorkspace?
-    init(_ file: SourceFile) { terraform = TerraformWorkspace(inputs: [file], companions: nil) }
+    private(set) var runContext: AnyObject?
+    init(_ file: SourceFile) { runContext = ProvisioningContext(inputs: [file], companions: self) }
     func file(_ path: String) -> SourceFile? { nil }
     func files(inDirectory directory: String, ending: String) -> [SourceFile] { [] }
   }
