@@ -70,6 +70,24 @@ struct FixConflict {
     return broken + missed + findingConflicts(before.report, after.report, edits, batch)
   }
 
+  /// Returns a conflict for each cluster that is read differently after edits that only add comments.
+  static func changedClusters(before: FixState, after: FixState) -> [FixConflict] {
+    func shape(_ cluster: Cluster) -> [String] {
+      [cluster.name, "\(cluster.etcd.members.count) \(cluster.balancers.count)"]
+        + cluster.nodes.map(\.name)
+    }
+    let changed = Set(before.reading.models.map(shape)).symmetricDifference(
+      after.reading.models.map(shape))
+    return [before, after].flatMap { state in
+      state.reading.models.filter { changed.contains(shape($0)) }.flatMap { cluster in
+        cluster.files.map {
+          FixConflict(
+            path: state.path($0), reason: "the comment would change how \(cluster.name) is read")
+        }
+      }
+    }
+  }
+
   private static func missedGoals(after: FixState, _ batch: [Proposal]) -> [FixConflict] {
     let clusters = Dictionary(grouping: after.reading.clusters, by: \.name)
     return batch.compactMap { proposal in

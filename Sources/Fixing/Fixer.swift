@@ -149,9 +149,10 @@ package struct Fixer {
     let sideEffects = SideEffects(before: state, after: after, edits: edits).conflicts(in: batch) {
       topologyPlans(in: $0).compactMap { $0.firstProposal { _ in true } }
     }
-    return (
-      after, sideEffects + FixConflict.all(before: state, after: after, edits: edits, batch: batch)
-    )
+    var conflicts =
+      sideEffects + FixConflict.all(before: state, after: after, edits: edits, batch: batch)
+    if case .accept = way { conflicts += FixConflict.changedClusters(before: state, after: after) }
+    return (after, conflicts)
   }
 
   /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups

@@ -111,7 +111,9 @@ struct DetectionTests {
     }
     for text in words.map(\.text) + mixtures {
       let found = Set(Formats.scanner.scan(Array(text.utf8)).ids)
-      let expected = words.filter { strstr(text, $0.text) != nil }.map(\.id)
+      let expected = words.filter {
+        strstr($0.ignoresCase ? text.lowercased() : text, $0.text) != nil
+      }.map(\.id)
       #expect(found.intersection(words.map(\.id)) == Set(expected), "\(text)")
     }
   }

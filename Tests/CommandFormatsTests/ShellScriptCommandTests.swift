@@ -142,7 +142,7 @@ import Testing
     for (index, name) in ["name", "heartbeat-interval", "election-timeout"].enumerated() {
       var rest = before
       rest.remove(at: index)
-      #expect(try edited(FlagEditing.remove(name, from: set, file: file)) == rest)
+      #expect(try edited(FlagEditing.remove([name], from: set, file: file)) == rest)
     }
   }
 

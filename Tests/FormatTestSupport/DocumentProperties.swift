@@ -16,7 +16,7 @@ package enum DocumentProperties {
             FlagEditing.set(name, to: value, in: set, file: read.file), place, set, name, value,
             read)
         }
-        check(FlagEditing.remove(name, from: set, file: read.file), place, set, name, nil, read)
+        check(FlagEditing.remove([name], from: set, file: read.file), place, set, name, nil, read)
       }
     }
   }

@@ -54,7 +54,7 @@ import Testing
 
   @Test func `an argument is removed with its line`() throws {
     let result = try edited(.scheduler) { set, file in
-      FlagEditing.remove("v", from: set, file: file)
+      FlagEditing.remove(["v"], from: set, file: file)
     }
     #expect(result == Self.text.replacing("- v=2\n", with: ""))
   }

@@ -85,7 +85,7 @@ import Testing
 
   @Test func `a field is removed`() throws {
     let result = try edited(.scheduler) { set, file in
-      FlagEditing.remove("leader-elect", from: set, file: file)
+      FlagEditing.remove(["leader-elect"], from: set, file: file)
     }
     #expect(result == Self.text.replacing("      leaderElect: true\n", with: ""))
   }

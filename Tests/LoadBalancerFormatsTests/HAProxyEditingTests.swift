@@ -112,6 +112,7 @@ struct HAProxyEditingTests {
       after: """
             option tcp-check
 
+
         """),
   ]
 

@@ -115,7 +115,6 @@ extension PathClassifier {
 
   /// Returns the name of the original file, or `nil` if `name` does not look like a copy.
   package static func original(of name: String) -> String? {
-    guard mayHaveBackupMarker(name) else { return nil }
     var text = name[...]
     while text.hasSuffix("~") || text.hasSuffix("#") { text = text.dropLast() }
     for mark in ["#", ".#", "._cfg0000_"] where text.hasPrefix(mark) {
@@ -322,18 +321,5 @@ extension PathClassifier {
       date = date.dropFirst()
     }
     return nil
-  }
-
-  /// A fast prefilter for `original(of:)`. It accepts every name with a date, a backup word or an
-  /// unusual character, and few others.
-  private static func mayHaveBackupMarker(_ name: String) -> Bool {
-    var name = name
-    let isPlain = name.withUTF8 { bytes in
-      bytes.allSatisfy { $0.isNamePart || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-") }
-    }
-    guard isPlain, !name.hasSubstring("20"), !name.hasPrefix(".") else { return true }
-    return name.inLowercase.words(separatedBy: "._-0123456789").contains { word in
-      backupSuffixes.contains(word) || localizedCopyWords.contains(word)
-    }
   }
 }

@@ -82,7 +82,9 @@ enum CandidateFilter {
       return false
     }
     let related = documents.count { document in
-      file(document.file).map { text in words.contains { ByteSearch.contains($0, in: text.bytes) } }
+      (file(document.file)?.withoutComments).map { text in
+        words.contains { ByteSearch.contains($0, in: text.bytes) }
+      }
         ?? true
     }
     return related * 2 < documents.count

@@ -71,10 +71,11 @@ enum RepeatedOutputs {
     return mentionedNames.union(part.stated.serving.map(\.value).filter { !$0.isEmpty })
   }
 
-  /// Returns the identifiers of an etcd member. Loopback URLs are the same for every member.
+  /// Returns the identifiers of an etcd member. Loopback URLs and the default ID are the same for every member.
   fileprivate static func names(of member: MemberFact) -> [String] {
     let urls = member.clientURLs.map(\.value).filter { EndpointURL.parse($0)?.isLoopback != true }
-    return [member.name?.value, member.node?.value, member.id].compactMap(\.self)
+    let id = member.id == EtcdEndpointStatus.defaultID ? nil : member.id
+    return [member.name?.value, member.node?.value, id].compactMap(\.self)
       + urls.filter { !$0.hasPrefix("127.") && !$0.hasPrefix("localhost") }
   }
 

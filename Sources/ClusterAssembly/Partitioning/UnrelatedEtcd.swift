@@ -47,7 +47,7 @@ enum UnrelatedEtcd {
       })
     else { return false }
     let hosts = documents.reduce(into: Set<String>()) { $0.formUnion(MemberLists($1).voters) }
-    return programs.contains { file in
+    return programs.lazy.map(\.withoutComments).contains { file in
       guard !PathName.isPage(file.name), ByteSearch.contains("etcd", in: file.bytes),
         ByteSearch.contains("postgresql", in: file.bytes)
           || ByteSearch.contains("apisix", in: file.bytes)

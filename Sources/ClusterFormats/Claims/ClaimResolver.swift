@@ -38,21 +38,10 @@ struct ClaimResolver {
         || DescriptionFormat.hasMisspelledRole(input)
     else { return result }
     let owner = owner(of: documents)
-    // Only an unmistakable statement could contradict the owner, so most such files need not be read.
-    if let owner,
-      owner == .playbook
-        || !isTrusted
-          && !input.contains(oneOf: "tacked", "etcd-servers", "etcd_servers", "etcdServers")
-    {
-      result.outcomes = documents.prefix(1).map {
-        DocumentOutcome(kind: .unrelated, evidence: owner.rawValue, span: $0.span)
-      }
-      return result
+    result.outcomes = documents.prefix(1).compactMap { root in
+      owner.map { DocumentOutcome(kind: .unrelated, evidence: $0.rawValue, span: root.span) }
     }
-    guard
-      isTrusted || input.isNamedCluster || documents.contains(where: DescriptionFormat.hasKnownKey)
-        || DescriptionFormat.hasMisspelledRole(input)
-    else { return result }
+    if owner == .playbook { return result }
     let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
@@ -83,7 +72,7 @@ struct ClaimResolver {
       result.isOwnFormat = result.isOwnFormat || !result.isRecognized
       result.merge(DescriptionFormat.result(of: used, excess: finder.excess, in: input))
     }
-    result.outcomes = outcomes
+    if !outcomes.isEmpty { result.outcomes = outcomes }
     return result
   }
 
@@ -153,7 +142,10 @@ struct ClaimResolver {
     func outcome(_ kind: DocumentOutcome.Kind, _ evidence: String) -> DocumentOutcome {
       DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
     }
-    if let owner, !input.isNamed || claim.strength < .certain {
+    // Ansible's variables may be the only list of the machines.
+    let isListInVariables =
+      [.ansibleDirectory, .play].contains(owner) && group.contains(where: \.listsMachinesByRole)
+    if let owner, !isListInVariables, !input.isNamed || claim.strength < .certain {
       return outcome(
         claim.strength == .certain ? .notChecked(step: stepToCheck) : .unrelated, owner.rawValue)
     }

@@ -41,13 +41,6 @@ package enum FlagEditing {
     }
   }
 
-  /// Returns edits that remove every occurrence of the flags from the file.
-  package static func remove(
-    _ names: String..., from set: FlagSet, file: SourceFile
-  ) -> [TextEdit]? {
-    remove(Set(names), from: set, file: file)
-  }
-
   /// Returns edits that remove a set of flags together, so that no continuation backslash is left
   /// dangling.
   package static func remove(

@@ -140,10 +140,18 @@ enum PasteCleanup {
       let text = input.with(text.file, printedBy: text.command)
       var part = Formats.readWholeFile(text)
       if !part.isValid { part = readDocument(in: text) ?? part }
+      if !part.isRecognized { part = readDescription(in: text) }
       if part.isRecognized { result.merge(part) }
     }
     let isBetter = result.problems.count < whole.problems.count || !whole.isRecognized
     return result.isRecognized && isBetter ? result : nil
+  }
+
+  /// Reads a code block or a command's output as a description, with the evidence that a scan requires.
+  private static func readDescription(in input: FormatInput) -> ReadResult {
+    let file = SourceFile(
+      id: input.file.id, path: input.file.path + ".yaml", bytes: input.file.bytes)
+    return ClaimResolver(input.with(file), formats: ReadResult()).result
   }
 
   /// Reads a well-formed document that is surrounded by other text, if there is one.

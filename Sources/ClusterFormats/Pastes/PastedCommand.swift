@@ -20,16 +20,11 @@ struct PastedCommand {
 
   private static let maxLines = 20_000
   private static let maxLineLength = 500
-  private static let commandMarkers: [StaticString] = [
-    "--context", "use-context", "kubectx ", "--kubeconfig", "KUBECONFIG=", " -l ", "selector",
-    "get no",
-  ]
 
   /// Applies each command's context and filters to the fragments read from its output.
   static func note(in parts: inout [ClusterFragment], of file: SourceFile) {
     PastedEvidence.note(in: &parts, of: file)
-    guard parts.contains(where: \.isLive), commandMarkers.contains(where: file.bytes.contains),
-      !file.looksLikeJSON
+    guard parts.contains(where: \.isLive), !file.looksLikeJSON
     else { return }
     let commands = all(in: file)
     for index in parts.indices where parts[index].isLive && !parts[index].isWhole {

@@ -36,6 +36,10 @@ enum PastedDocument {
         isBegun = true
         continue
       }
+      // A comment does not resume the document after other text.
+      if below != nil, !starts.isEmpty, file.bytes[line.lowerBound] == UInt8(ascii: "#") {
+        continue
+      }
       // A template is not a paste.
       if ["{{", "{%"].contains(where: { file.bytes[line].starts(with: $0.utf8) }) { return [] }
       switch kind(of: file.bytes[line]) {

@@ -59,10 +59,7 @@ enum PastedEvidence {
   }
 
   private static func certificateOwner(in file: SourceFile) -> ManagingTool? {
-    guard file.bytes.contains("--cacert") || file.bytes.contains("ETCDCTL_CACERT") else {
-      return nil
-    }
-    return file.lines.prefix(maxLines).filter { $0.count < 2000 }.firstResult { line in
+    file.lines.prefix(maxLines).filter { $0.count < 2000 }.firstResult { line in
       let words = file.wordRanges(in: line).map(file.located)
       let path = (words.value(of: "--cacert") ?? words.value(of: "ETCDCTL_CACERT"))?.value
       return path.flatMap { ManagingTool(certificatePath: String($0.drop { "'\"".contains($0) })) }
@@ -71,8 +68,7 @@ enum PastedEvidence {
 
   /// kubectl tries localhost:8080 if it has no kubeconfig, which says nothing about the cluster.
   private static func apiError(in file: SourceFile, after offset: Int) -> Located<String>? {
-    guard file.bytes.contains(" server") else { return nil }
-    return file.lines.prefix(maxLines).filter { line in
+    file.lines.prefix(maxLines).filter { line in
       line.lowerBound > offset && apiErrors.contains { file.bytes[line].starts(with: $0.utf8) }
     }.map(file.located).last {
       !$0.value.hasSubstring("localhost:8080") && !$0.value.hasSubstring("metrics")

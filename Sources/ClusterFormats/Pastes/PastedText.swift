@@ -37,10 +37,8 @@ enum PastedText {
         start = min(end + 1, file.bytes.count)
         last = Separator()
       } else if let separator = machines[place].map({ _ in Separator() })
-        ?? (continues || mayBeSeparator(line, isFirst: isFirst)
-          ? parseSeparator(
-            String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
-          : nil)
+        ?? parseSeparator(
+          String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
       {
         texts.append((start..<place, last))
         start = separator.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
@@ -53,13 +51,11 @@ enum PastedText {
     }
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
-    return texts.compactMap { range, separator in
+    return texts.filter { file.bytes[$0.range].contains { !isBlank($0) } }.map { range, separator in
       // Drop the page's extension so that its code blocks are not treated as pages.
       let name =
         separator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.directory(of: file.path) ?? ".") + "/" + PathName.base($0) }
-      let text = SourceFile(id: file.id, path: path ?? file.path, bytes: Array(file.bytes[range]))
-      guard FormatInput(text).hasSignature else { return nil }
       return (file.excerpt(range, path: path), separator?.command)
     }
   }
@@ -101,7 +97,7 @@ enum PastedText {
     if let title = file.lines.first(where: isFilled), title.count < 200,
       file.bytes[title.lowerBound] != UInt8(ascii: "#"),
       let next = file.lines.first(where: { $0.lowerBound > title.lowerBound && isFilled($0) }),
-      isFileTitle(file.text(title).trimmed, file.bytes[next])
+      isFileTitle(file.text(title)[...].trimmed, file.bytes[next])
     {
       frame.append(title)
     }
@@ -155,18 +151,6 @@ enum PastedText {
     return !isTitle(String(decoding: key, as: UTF8.self)[...])
   }
 
-  /// Whether a line could be a separator. This cheap test rules out most lines.
-  private static func mayBeSeparator(_ line: ArraySlice<UInt8>, isFirst: Bool) -> Bool {
-    let text = line.drop(while: isBlank)
-    guard let first = text.first else { return false }
-    return isFirst || first >= 0x80 || "{`~+=".utf8.contains(first)
-      || text.starts(with: "----".utf8) || text.last { !isBlank($0) } == UInt8(ascii: ":")
-      || firstLetters.contains(first) || text.contains { "$#%>".utf8.contains($0) }
-  }
-
-  private static let firstLetters = Set(
-    (ShellPrompt.promptlessCommands + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
-
   /// A separator line between texts. `continues` is set if it continues on the next line, and `file`
   /// is the file that its command prints.
   private struct Separator {
@@ -178,7 +162,7 @@ enum PastedText {
   }
 
   private static func parseSeparator(_ line: String, continues: Bool, isFirst: Bool) -> Separator? {
-    let text = line.trimmed
+    let text = line[...].trimmed
     if continues { return Separator(continues: text.hasSuffix("\\")) }
     if text.hasPrefix("```") || text.hasPrefix("~~~") {
       // An info string such as `yaml` or `{.yaml}` is part of the fence.
@@ -234,14 +218,4 @@ enum PastedText {
   }
 
   private static func isBlank(_ byte: UInt8) -> Bool { byte <= 0x20 }
-}
-
-extension StringProtocol where SubSequence == Substring {
-  /// The text without leading and trailing whitespace.
-  fileprivate var trimmed: Substring {
-    var text = self[...]
-    while text.first?.isWhitespace == true { text = text.dropFirst() }
-    while text.last?.isWhitespace == true { text = text.dropLast() }
-    return text
-  }
 }

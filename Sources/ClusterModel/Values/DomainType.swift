@@ -61,10 +61,10 @@ public struct DomainType: Sendable {
     .init(
       "hypervisor", rank: 6, [.section],
       synonyms: "hypervisor hostnode targetnode proxmoxnode pvenode hostsystemid",
-      hints: "host node esx esxi pve proxmox kvm hv", substitutes: "host"),
+      hints: "node esx esxi pve proxmox kvm hv", substitutes: "host"),
     .init(
       "host", rank: 6, [],
-      synonyms: "esxi esxihost esxhost pve pvehost proxmoxhost kvmhost vmhost physicalhost",
+      synonyms: "host esxi esxihost esxhost pve pvehost proxmoxhost kvmhost vmhost physicalhost",
       substitutes: "hypervisor"),
     .init("datastore", []),
     .init(

@@ -11,9 +11,13 @@ struct EtcdMembersText {
   /// A sentence or a field that etcdctl prints, or a row with at least three separators.
   static let signature: Signature = .any(
     " is healthy: ", " is unhealthy: ", " alarm:", .key("ClusterID", "Health"),
-    .all(
-      .any("started", "true", "false"),
-      .line { $0.count { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "|") || $0 == 0xE2 } > 2 }))
+    .all(.any("started", "true", "false"), .test { !$0.outline.isManifest && hasColumns($0.file) }))
+
+  private static func hasColumns(_ file: SourceFile) -> Bool {
+    file.lines.contains {
+      file.bytes[$0].count { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "|") || $0 == 0xE2 } > 2
+    }
+  }
 
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
@@ -52,17 +56,14 @@ struct EtcdMembersText {
         || Self.isMemberRow(Self.fields(line, broken))
     }
     self.queriedAllMembers = queriedAllMembers
-    let mayHaveAlarm = file.bytes.contains("larm")
     var isDisarmed = false
     for line in Self.lines(of: file) {
-      if mayHaveAlarm {
-        let text = Self.field(line, file)
-        if let found = EtcdWriteOutage.alarm(in: text) {
-          alarm = isDisarmed ? nil : found
-        } else {
-          // `alarm disarm` prints the alarms that it cleared.
-          isDisarmed = text.value.hasSuffix("alarm disarm")
-        }
+      let text = Self.field(line, file)
+      if let found = EtcdWriteOutage.alarm(in: text) {
+        alarm = isDisarmed ? nil : found
+      } else {
+        // `alarm disarm` prints the alarms that it cleared.
+        isDisarmed = text.value.hasSuffix("alarm disarm")
       }
       if let answer = Self.json(line, file) {
         members += answer.memberList.statedAt == nil ? [] : answer.members
@@ -108,11 +109,10 @@ struct EtcdMembersText {
 
   /// Returns whether one of the first lines is etcdctl output.
   static func hasDistinctiveContent(_ file: SourceFile) -> Bool {
-    let mayHaveAlarm = file.bytes.contains(" alarm:")
     let lines = file.lines.lazy.map { trimmed($0, file) }.filter { !$0.isEmpty }
     return lines.prefix(maxLinesSearched).contains { line in
       if health(line, file) != nil { return true }
-      if mayHaveAlarm, EtcdWriteOutage.alarm(in: field(line, file)) != nil { return true }
+      if EtcdWriteOutage.alarm(in: field(line, file)) != nil { return true }
       if let (key, value) = entry(line, file) {
         return key == "ClusterID" && UInt64(value.value) != nil || key == "Health"
       }

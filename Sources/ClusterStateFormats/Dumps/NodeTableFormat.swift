@@ -14,7 +14,7 @@ package enum NodeTableFormat: Format {
   private static let headings: Signature = .any(
     .all("STATUS", .any("ROLE", "RESTARTS")), .all("ENDPOINTS", "kubernetes"),
     .all("HOLDER", .words(["\(identityLeasePrefix)"])), "MACHINE TYPE", "kindest/node", "k3d-",
-    .all(pods, .any("CONTAINER", "POD ID", "NODE", .all("MESSAGE", "ealthy"))),
+    .all(pods, .any("CONTAINER", "POD ID", "NODE", .all("MESSAGE", .any("Healthy", "Unhealthy")))),
     "API SERVER AVAILABLE", "PROVIDERID", "MACHINETYPE",
     .all("UP-TO-DATE", .any("NODE NAME", "INITIALIZED")),
     .all("ControlPlane - ", .test { $0.isSavedOutput }), .all("NODE", "COMPONENT"),

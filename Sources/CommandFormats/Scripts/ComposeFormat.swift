@@ -5,7 +5,7 @@ internal import Syntax
 /// Compose files. Each service is read as the equivalent `docker run` command.
 package enum ComposeFormat: Format {
   package static let signature: Signature = .all(
-    .key("services"), .any("rancher/k3s:", "kube-apiserver", "initial-cl", "INITIAL_CL"))
+    .key("services"), .any("rancher/k3s:", "kube-apiserver", "initial-cluster", "INITIAL_CLUSTER"))
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(key: "services") && !input.outline.has(key: "nodes") ? .possible : .none

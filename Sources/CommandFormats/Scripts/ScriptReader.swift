@@ -259,7 +259,7 @@ struct ScriptReader {
     // The text above the block, or a comment above the command, may name several machines.
     let isForSeveral =
       (block != nil || part.joins)
-      && sentence(above: item.command.span)?.refersToMultipleMachines == true
+      && blockCaption?.refersToMultipleMachines == true
     guard item.host?.isKnown != false, !isForSeveral || machines.count > 1 else {
       serverStartedInLoop = serverStartedInLoop ?? part
       return
@@ -273,7 +273,7 @@ struct ScriptReader {
 
   /// Adds a server from a config listing in documentation.
   private mutating func add(shown part: ClusterFragment) {
-    let sentence = sentence(above: part.anchor)
+    let sentence = blockCaption
     let names = sentence?.listsOnlyMachines == true ? sentence?.machines ?? [] : []
     if names.isEmpty, sentence?.refersToMultipleMachines == true {
       serverStartedInLoop = serverStartedInLoop ?? part
@@ -306,14 +306,9 @@ struct ScriptReader {
     }
   }
 
-  /// Returns the text above the current block, or the comment above a script command.
-  private func sentence(above place: Span) -> MachineCaption? {
-    if let block { return MachineCaption(above: block, in: file, isBlock: true) }
-    let line = file.line(at: Int(place.start))
-    guard line.lowerBound > 0,
-      file.bytes[file.line(at: line.lowerBound - 1)].first == UInt8(ascii: "#")
-    else { return nil }
-    return MachineCaption(above: file.span(line), in: file)
+  /// The text above the current block.
+  private var blockCaption: MachineCaption? {
+    block.map { MachineCaption(above: $0, in: file, isBlock: true) }
   }
 
   /// Returns the machines that run a command, with `nil` for an unnamed one. The name comes from
@@ -331,7 +326,7 @@ struct ScriptReader {
         && file.bytes[file.line(at: place)].prefix(12).elementsEqual(
           file.bytes[line].prefix(12))
     }
-    let above = [MachineCaption(above: file.span(line), in: file), sentence(above: first.span)]
+    let above = [MachineCaption(above: file.span(line), in: file), blockCaption]
       .compactMap(\.self).first(where: \.listsOnlyMachines)
     guard let above, above.machines.count == 1 || !isOwn else {
       hasUnassignedCommands = hasUnassignedCommands || block != nil
@@ -347,7 +342,7 @@ struct ScriptReader {
   private mutating func part(
     of command: ShellCommand, _ input: FormatInput, isShown: Bool
   ) -> ClusterFragment? {
-    guard Self.mayRunComponent(command), Self.startsProgram(command) else { return nil }
+    guard Self.startsProgram(command) else { return nil }
     // In a process listing, a leading `etcd` may be the user name.
     if let first = command.words.first {
       let line = file.line(at: Int(first.span.start))

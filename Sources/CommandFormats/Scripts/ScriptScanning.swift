@@ -30,14 +30,6 @@ extension ScriptReader {
     }?.lowerBound
   }
 
-  /// A cheap filter that rules out most commands.
-  static func mayRunComponent(_ command: ShellCommand) -> Bool {
-    command.words.contains { word in
-      ByteSearch.contains("etcd", in: word.text.bytes)
-        || ByteSearch.contains("kube", in: word.text.bytes)
-    }
-  }
-
   /// Returns whether the command starts the program named after `--`. A container runtime does, but
   /// `kubectl exec` does not.
   static func startsProgram(_ command: ShellCommand) -> Bool {

@@ -5,7 +5,7 @@ internal import Syntax
 /// systemd units that run a control-plane component, with their drop-ins and environment files.
 package enum SystemdUnitFormat: Format {
   package static let signature: Signature = .all(
-    .any("xecStart", "xecstart", "[Container]"), .servers)
+    .any(.words(["execstart"], ignoringCase: true), "[Container]"), .servers)
   package static let traits: [ReaderTrait] = [.neverEmbedded]
 
   package static func detect(_ input: FormatInput) -> Detection {

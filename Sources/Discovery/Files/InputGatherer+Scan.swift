@@ -19,9 +19,23 @@ extension InputGatherer {
     ".tox",
   ]
 
-  struct Ignores {
+  /// The patterns of one .gitignore file.
+  final class Ignores {
     let directory: String
     let patterns: IgnorePatterns
+
+    /// The files below the directory that are in git's index, and their directories. Git never ignores these.
+    lazy var tracked: Set<String> = {
+      let command = ["git", "-c", "core.fsmonitor=false", "-C", directory, "ls-files", "-z"]
+      let paths = ((try? System.run(command))?.output ?? []).split(separator: 0)
+      return Set(
+        paths.flatMap { PathName.ancestorDirectories(from: String(decoding: $0, as: UTF8.self)) })
+    }()
+
+    init(directory: String, patterns: IgnorePatterns) {
+      self.directory = directory
+      self.patterns = patterns
+    }
   }
 
   /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
@@ -121,7 +135,7 @@ extension InputGatherer {
       let bytes = try? System.read(path, limit: 1 << 22)
     else { return false }
     return ServerTableFormat.isSpreadsheet(
-      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.utf8(bytes) ?? bytes))
+      SourceFile(id: FileID(0), path: path, bytes: TextEncoding.text(of: bytes, at: path)))
   }
 
   private mutating func visit(
@@ -157,8 +171,8 @@ extension InputGatherer {
     }
   }
 
-  /// Returns whether .gitignore excludes a path. Users often keep real config out of git, or commit
-  /// it before the pattern, so skipping config adds a notice.
+  /// Returns whether .gitignore excludes a path. Users often keep real config out of git, so
+  /// skipping config adds a notice.
   private mutating func isGitIgnored(_ path: String, isDirectory: Bool, _ ignores: [Ignores])
     -> Bool
   {
@@ -212,8 +226,15 @@ extension InputGatherer {
     for ignore in ignores.reversed() {
       let relative =
         ignore.directory == "." ? path : String(path.dropFirst(ignore.directory.count + 1))
-      if let verdict = ignore.patterns.verdict(path: relative, isDirectory: isDirectory) {
-        return verdict
+      // A scan enters an ignored directory only for its tracked files.
+      let parents = PathName.ancestorDirectories(from: relative).dropFirst().dropLast()
+      let isInIgnored = parents.contains {
+        ignore.patterns.verdict(path: $0, isDirectory: true) == true && ignore.tracked.contains($0)
+      }
+      if let verdict = isInIgnored
+        ? true : ignore.patterns.verdict(path: relative, isDirectory: isDirectory)
+      {
+        return verdict && !ignore.tracked.contains(relative)
       }
     }
     return false

@@ -135,7 +135,7 @@ package struct InputGatherer {
     guard seen.insert(path).inserted else { return }
     found.append(
       Found(
-        path: path, origin: origin, bytes: TextEncoding.utf8(text.bytes) ?? text.bytes,
+        path: path, origin: origin, bytes: TextEncoding.text(of: text.bytes, at: path),
         sourceMap: text.sourceMap, copy: copy, isLink: isLink, freshness: freshness))
   }
 

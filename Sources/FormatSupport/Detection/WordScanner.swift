@@ -9,13 +9,17 @@ package struct WordScanner: Sendable {
     let text: String
     /// Whether the word counts only as a whole word that a colon follows.
     let isKey: Bool
+    /// Whether the word, which is in lowercase, matches in any letter case.
+    let ignoresCase: Bool
     /// The FNV-1a hash of the word, which identifies it in the result of a scan.
     let id: UInt64
 
-    init(_ text: String, isKey: Bool = false) {
+    init(_ text: String, isKey: Bool, ignoresCase: Bool) {
       assert(text.utf8.count >= WordScanner.minLength, "`\(text)` is too short")
-      (self.text, self.isKey) = (text, isKey)
-      id = text.utf8.reduce(isKey ? 1 : 0xCBF2_9CE4_8422_2325) {
+      self.text = text
+      self.isKey = isKey
+      self.ignoresCase = ignoresCase
+      id = text.utf8.reduce(isKey ? 1 : ignoresCase ? 2 : 0xCBF2_9CE4_8422_2325) {
         ($0 ^ UInt64($1)) &* 0x100_0000_01B3
       }
     }
@@ -42,6 +46,7 @@ package struct WordScanner: Sendable {
     /// The offset of the hashed bytes in the word.
     let offset: Int
     let isKey: Bool
+    let ignoresCase: Bool
     let id: UInt64
     /// The number of the next entry in the same slot, or 0.
     let next: UInt16
@@ -84,15 +89,16 @@ package struct WordScanner: Sendable {
         entries.append(
           Entry(
             range: start..<letters.count, offset: best.start - start, isKey: word.isKey,
+            ignoresCase: word.ignoresCase,
             id: word.id, next: slots[slot]))
         slots[slot] = UInt16(entries.count)
       }
     }
   }
 
-  /// Hashes four bytes. Only half of the last one counts, so a word of three needs only 16 entries.
+  /// Hashes four bytes in any letter case. Only half of the last one counts, so a word of three needs only 16 entries.
   @inline(__always) private static func hash(_ gram: UInt32) -> Int {
-    Int((gram &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
+    Int(((gram | 0x2020_2020) &* (0x9E37_79B1 &<< 4)) &>> (32 &- hashBits))
   }
 
   /// Returns whether a scan can find the word.
@@ -145,7 +151,8 @@ package struct WordScanner: Sendable {
       guard start >= 0, end <= text.count else { continue }
       var length = 0
       while length < entry.range.count,
-        text[start + length] == letters[entry.range.lowerBound + length]
+        text[start + length] | (entry.ignoresCase && text[start + length].isUppercase ? 0x20 : 0)
+          == letters[entry.range.lowerBound + length]
       {
         length += 1
       }

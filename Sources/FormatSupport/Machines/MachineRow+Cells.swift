@@ -6,8 +6,8 @@ extension MachineRow {
   /// One column, key or variable of a machine, with its value.
   package typealias Cell = (key: Located<String>, value: Located<String>)
 
-  /// The keys that name the hypervisor, if the machine has a name of its own.
-  package static let hostKeys = ["host", "node", "device", "server"]
+  /// The keys that may name a machine's host, but also its disk, its model or its role. They are never read as a host.
+  package static let doubtfulKeys = ["node", "device", "server"]
 
   /// Reads the variables of an inventory's host or the attributes of a Terraform machine.
   package init(
@@ -30,7 +30,7 @@ extension MachineRow {
 
   /// Returns whether a key may give a failure domain or a status.
   package static func mayRead(_ key: String) -> Bool {
-    !types(of: key).isEmpty || MachineState.isKey(key)
+    !types(of: key).isEmpty || MachineState.isKey(key) || doubtfulKeys.contains(key.inLowercase)
       || DomainType.suggested(by: key.inLowercase) != nil
   }
 
@@ -41,23 +41,30 @@ extension MachineRow {
     if ["name", "id", "no", "number"].contains(words.last) { words.removeLast() }
     if ["node", "vm", "server", "machine"].contains(words.first) { words.removeFirst() }
     let stated = DomainType.stated(by: name)
-    return stated.isEmpty ? DomainType.stated(by: words.joined()) : stated
+    // `host name` is the name of the machine itself.
+    return stated.isEmpty && words != ["host"] ? DomainType.stated(by: words.joined()) : stated
   }
 
   /// Returns whether a cell says that its fact is not known yet.
   package static func isUnknown(_ text: String) -> Bool {
-    ["", "tbd", "tba", "tbc", "todo", "unknown", "none", "null", "unassigned", "pending"].contains(
-      Words.normalized(text)) || ["n/a", "#n/a", "n.a.", "—", "–"].contains(text.inLowercase)
+    ["", "tbd", "tba", "tbc", "todo", "unknown", "none", "null", "unassigned", "pending", "dhcp"]
+      .contains(
+        Words.normalized(text)) || ["n/a", "#n/a", "n.a.", "—", "–"].contains(text.inLowercase)
       || Placeholder.isUnknown(text)
   }
 
-  /// Reads a status or a failure domain, and returns whether the key gave one.
+  /// Reads a status, a cluster or a failure domain, and returns whether the key gave one.
   package mutating func read(
     _ values: [Located<String>], key: Located<String>, as type: DomainType? = nil
   )
     -> Bool
   {
     guard let value = values.first else { return false }
+    if ServerColumn(heading: key.value) == .cluster {
+      if !Self.isUnknown(value.value) { cluster = cluster ?? value }
+      evidence.append(value.span)
+      return true
+    }
     if let state = MachineState(key: key.value, value: value.value) {
       let isFlag = !MachineState.isKey(key.value)
       if state != .inService, status == nil || state == .removed {
@@ -67,13 +74,11 @@ extension MachineRow {
       if state != .unknown { evidence.append(value.span) }
       return state != .unknown
     }
-    var types = type.map { [$0] } ?? Self.types(of: key.value)
-    // If a machine has no address, a qualified name is one.
-    if Self.hostKeys.contains(key.value.inLowercase), name != nil,
-      address != nil || !value.value.hasSubstring(".")
-    {
+    let types = type.map { [$0] } ?? Self.types(of: key.value)
+    if key.value.inLowercase == "host" {
+      // If a machine has no address, a qualified name is one.
+      guard name != nil, address != nil || !value.value.hasSubstring(".") else { return false }
       isOwnHost = isSame(as: .init(address: value, span: value.span))
-      types = [DomainType("host")]
     }
     guard let type = types.first(where: { type in !domains.contains { $0.level == type.name } }),
       let names = Self.names(in: values.map(\.value), of: type)

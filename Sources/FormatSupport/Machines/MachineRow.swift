@@ -14,6 +14,8 @@ package struct MachineRow {
   package var outOfService: Located<String>?
   /// The status, unless the machine is in service.
   package var status: (state: MachineState, text: Located<String>)?
+  /// The cluster or environment that the machine belongs to, if its row names one.
+  package var cluster: Located<String>?
   /// Whether the machine is listed as its own hypervisor, and so is not a VM.
   package var isOwnHost = false
   package var cpus: Int?
@@ -82,6 +84,7 @@ extension MachineRow {
     lacksEtcd = lacksEtcd ?? other.lacksEtcd
     outOfService = outOfService ?? other.outOfService
     status = status ?? other.status
+    cluster = cluster ?? other.cluster
     balancer = balancer.completed(by: other.balancer)
     origins += other.origins
     if absorb(other.domains) { evidence += other.evidence }

@@ -21,7 +21,7 @@ package enum MachineState {
     (.unknown, "reserved"),
   ])
   private static let others = table([
-    (.inService, "free idle unused new ok on poweredon production deployed inuse")
+    (.inService, "free idle unused new ok on poweredon production inproduction deployed inuse")
   ])
   /// The words that may precede `status` in the key for the machine's own state.
   private static let owners = [

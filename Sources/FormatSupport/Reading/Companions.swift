@@ -8,9 +8,14 @@ package protocol Companions: AnyObject {
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID?
   /// An object that a reader has computed once for the whole run. Only that reader knows its type.
   var runContext: AnyObject? { get }
+  /// Whether signatures and other filters may skip files.
+  var usesShortcuts: Bool { get }
 }
 
 extension Companions {
+  /// Only tests turn the shortcuts off.
+  package var usesShortcuts: Bool { true }
+
   /// Without a context, each file is read by itself.
   package var runContext: AnyObject? { nil }
 

@@ -3,6 +3,7 @@ package import Syntax
 /// A file and its lazily parsed documents, shared by all formats. An instance is confined to the
 /// task that reads the file.
 package final class FormatInput {
+  /// The text that readers see, which has no comments.
   package let file: SourceFile
   /// The formats that read this file, and any file that it embeds.
   package let formats: any FormatCatalog.Type
@@ -22,7 +23,8 @@ package final class FormatInput {
   /// Whether the file holds nothing but haplan specs. No other reader applies to it, so a run on
   /// specs never builds the scanner.
   package private(set) lazy var hasOnlySpecs: Bool =
-    ["yaml", "yml"].contains(ending) && contains("haplan.dev/") && outline.isManifest
+    usesShortcuts && ["yaml", "yml"].contains(ending) && contains("haplan.dev/")
+    && outline.isManifest
     && !outline.contains { !$0.apiVersion.hasPrefix("haplan.dev/") || !$0.has("spec") }
     && !looksLikeScript
   /// The signatures' words that occur in the file.
@@ -32,12 +34,14 @@ package final class FormatInput {
   private(set) lazy var mayRunProgram: Bool = Signature.hasProgramOutsideProse(self)
 
   /// Whether anything could read the file.
-  package private(set) lazy var hasSignature: Bool = hasOnlySpecs || matches(formats.signatures)
+  package private(set) lazy var hasSignature: Bool =
+    !usesShortcuts || hasOnlySpecs || matches(formats.signatures)
 
   /// Whether any document has a `kind` or an `apiVersion`.
   package private(set) lazy var hasObjects: Bool = outline.hasObjects
 
   private let companions: (any Companions)?
+  var usesShortcuts: Bool { companions?.usesShortcuts != false }
   /// The companion files that were read together with this one.
   package private(set) var readWith: Set<FileID> = []
 
@@ -56,7 +60,7 @@ package final class FormatInput {
     _ file: SourceFile, formats: any FormatCatalog.Type, companions: (any Companions)? = nil,
     printedBy command: String? = nil
   ) {
-    self.file = file
+    self.file = file.withoutComments
     self.formats = formats
     self.companions = companions
     self.command = command
@@ -152,9 +156,6 @@ package final class FormatInput {
 
   /// Whether the file contains `word`.
   package func contains(_ word: StaticString) -> Bool { file.bytes.contains(word) }
-
-  /// Whether the file may have a command-line flag.
-  package private(set) lazy var hasDoubleDash = contains("--")
 
   /// Whether the file contains any of `words`.
   package func contains(oneOf words: StaticString...) -> Bool {

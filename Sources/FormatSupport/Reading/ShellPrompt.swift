@@ -3,12 +3,9 @@ internal import Syntax
 /// Recognizes the prompts and commands in text that was copied from a terminal.
 package enum ShellPrompt {
   /// The commands that are recognized without a prompt.
-  package static let promptlessCommands: Set<String> = [
+  private static let promptlessCommands: Set<String> = [
     "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
   ]
-
-  /// Returns whether a byte can mark a prompt, which is a quick test before `command(in:)`.
-  static func mayContain(_ byte: UInt8) -> Bool { byte >= 0x80 || "$#%\\".utf8.contains(byte) }
 
   /// Returns the command on a line, with or without a prompt. A bare prompt returns an empty string.
   package static func command(in text: Substring) -> Substring? {
@@ -40,16 +37,6 @@ package enum ShellPrompt {
     else {
       return nil
     }
-    return text
-  }
-}
-
-extension StringProtocol where SubSequence == Substring {
-  /// The text without leading and trailing whitespace.
-  fileprivate var trimmed: Substring {
-    var text = self[...]
-    while text.first?.isWhitespace == true { text = text.dropFirst() }
-    while text.last?.isWhitespace == true { text = text.dropLast() }
     return text
   }
 }

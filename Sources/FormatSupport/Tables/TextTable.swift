@@ -51,7 +51,6 @@ package struct TextTable {
           tables.append(TextTable(headings: headings.map(\.text), isCut: sorted != nil))
         }
       } else if columns != nil, line.count < 1000,
-        file.bytes[line].contains(where: ShellPrompt.mayContain),
         ShellPrompt.command(in: file.text(line)[...]) != nil
       {
         columns = nil

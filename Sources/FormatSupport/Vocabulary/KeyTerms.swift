@@ -240,7 +240,10 @@ package struct KeyTerms {
 
   /// Plurals need no entry, because `s` is a filler.
   private static let table: [(Term, String)] = [
-    (.subject(.controlPlane), RoleWords.controlPlane.joined(separator: " ")),
+    (
+      .subject(.controlPlane),
+      RoleWords.controlPlane.filter { !$0.hasSuffix("node") }.joined(separator: " ")
+    ),
     (.subject(.worker), RoleWords.worker.joined(separator: " ")),
     (.subject(.loadBalancer), "lb loadbalancer balancer loadbalancing"),
     (.subject(.component(.apiServer)), "apiserver api"),

@@ -3,12 +3,56 @@ internal import Syntax
 
 /// The words that people use for the roles of machines, in keys, group names, tables and scripts.
 package enum RoleWords {
+  /// How much a word shows by itself that a machine is a Kubernetes control-plane node.
+  package enum Certainty: Comparable {
+    /// The word is also an ordinary noun, as in `access control` or `ingress controller`.
+    case ambiguous
+    /// The word is a role of machines, although other products may have it too.
+    case role
+    /// Only Kubernetes has such machines.
+    case kubernetes
+  }
+
   /// The words for a control-plane node, in the singular and without separators.
-  package static let controlPlane = [
-    "master", "controlplane", "cp", "control", "controller", "ctrl",
+  private static let table: [(word: String, certainty: Certainty)] = [
+    ("controlplane", .kubernetes), ("controlnode", .kubernetes), ("master", .role), ("cp", .role),
+    ("controller", .ambiguous), ("control", .ambiguous), ("ctrl", .ambiguous),
   ]
+
+  /// All words for a control-plane node.
+  package static let controlPlane = words(from: .ambiguous)
   /// The words for a worker node.
   package static let worker = ["worker", "agent", "minion", "compute"]
+
+  /// Returns the words for a control-plane node that are at least this certain.
+  package static func words(from certainty: Certainty) -> [String] {
+    table.filter { $0.certainty >= certainty }.map(\.word)
+  }
+
+  /// Returns the signature of a text with one of these words, in any letter case and with any separator.
+  package static func signature(from certainty: Certainty) -> Signature {
+    let parts = words(from: certainty).map { $0.hasSuffix("plane") ? "plane" : $0 }
+    let short = parts.filter { $0.utf8.count < WordScanner.minLength }
+    return .any(
+      .words(
+        parts.filter { !short.contains($0) } + ["control-node", "control_node"], ignoringCase: true),
+      .test { input in short.contains { starts(aWordWith: $0, in: input.file.bytes) } })
+  }
+
+  /// Returns whether a word starts with these letters, as `cp1` and `numCP` do and `tcp` does not.
+  private static func starts(aWordWith letters: String, in bytes: [UInt8]) -> Bool {
+    [letters, letters.uppercased(), letters.prefix(1).uppercased() + letters.dropFirst()].contains {
+      spelling in
+      var place = 0
+      while let start = ByteSearch.firstIndex(of: spelling, in: bytes, from: place) {
+        let before = start > 0 ? bytes[start - 1] : 0
+        if !before.isLetter || before.isLowercase && bytes[start].isUppercase { return true }
+        place = start + 1
+      }
+      return false
+    }
+  }
+
   /// The roles that only a database or a data platform has beside its masters.
   private static let foreign: Set = [
     "slave", "standby", "sentinel", "shard", "tserver", "regionserver",
@@ -29,7 +73,8 @@ package enum RoleWords {
 
   /// Returns whether a text has one of a role's words, as `CP + etcd` and `master-1` do.
   package static func mentions(_ role: [String], in text: String) -> Bool {
-    KeyTerms.words(of: text).contains { role.contains(singular($0.inLowercase)) }
+    let words = KeyTerms.words(of: text).map { singular($0.inLowercase) }
+    return (words + zip(words, words.dropFirst()).map(+)).contains(where: role.contains)
   }
 
   /// Returns whether a name is only one of a role's words, as `control_plane_nodes` is.
@@ -50,7 +95,7 @@ package enum RoleWords {
 
   /// Returns whether a role means a control-plane node even in a file that does not mention Kubernetes.
   package static func isControlPlaneAnywhere(_ role: String) -> Bool {
-    ["controlplane", "controlnode"].contains(Words.normalized(role))
+    words(from: .kubernetes).contains(Words.normalized(role))
   }
 
   /// Returns whether a role is only a word for a machine. An asset register calls everything a server.
@@ -72,13 +117,15 @@ package enum RoleWords {
       guard skipsOtherWords, Section(key: phrase) != .foreign, !phrase.hasSubstring("{") else {
         return []
       }
-      return [
-        "master", "controlplane", "cp", "apiserver", "etcd", "worker", "haproxy", "loadbalancer",
-      ]
-      .filter { $0.count > 4 ? words.joined().hasSubstring($0) : words.contains($0) }
-      .flatMap { RoleWords.roles(in: $0) ?? [] }
+      return (Self.words(from: .role) + ["apiserver", "etcd", "worker", "haproxy", "loadbalancer"])
+        .filter { $0.count > 4 ? words.joined().hasSubstring($0) : words.contains($0) }
+        .flatMap { RoleWords.roles(in: $0) ?? [] }
     }
   }
+
+  /// The signature of a list for which `listsControlPlane` may be true.
+  package static let listSignature: Signature = .any(
+    signature(from: .ambiguous), .words(["etcd", "api", "agent"], ignoringCase: true), "主节点")
 
   /// Returns whether the roles of a list's rows are those of Kubernetes. If the only other
   /// role is `replica`, then `master` refers to a database.
@@ -96,9 +143,7 @@ package enum RoleWords {
   private static func singular(_ word: String) -> String {
     word.hasSuffix("s") ? String(word.dropLast()) : word
   }
-}
 
-extension RoleWords {
   /// Roles of machines outside the control plane.
   private static let otherRoles: Set = [
     "node", "infra", "bastion", "storage", "ingress", "gpu", "monitoring", "registry",

@@ -20,6 +20,8 @@ package struct Description {
   var isSpecBody = false
 
   var names: [Located<String>] = []
+  /// The cell that names this cluster, if the list has several.
+  var clusterName: Located<String>?
   var versions: [Located<String>] = []
   var endpoints: [Located<String>] = []
   package var topologies: [Located<EtcdCluster.Topology>] = []
@@ -69,7 +71,7 @@ package struct Description {
   init(root: DataNode) { self.root = root }
 
   /// The place that identifies the description.
-  package var anchor: Span { root.span }
+  package var anchor: Span { clusterName?.span ?? root.span }
 
   /// Whether the description counts or lists machines that it calls control-plane nodes.
   package var statesNodes: Bool {

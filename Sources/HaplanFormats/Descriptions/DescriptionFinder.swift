@@ -37,7 +37,7 @@ package struct DescriptionFinder {
       let found =
         root.kind == .mapping ? clusters(in: root) : read(Self.children(of: root), inheriting: nil)
       if root["apiVersion"] != nil || root["kind"] != nil {
-        groups.append(found)
+        groups.append(found.flatMap(\.separatedByCluster))
       } else if input.documents.documents.count == 1
         || found.contains(where: { $0.statesNodes || $0.statesEtcd })
       {
@@ -48,7 +48,7 @@ package struct DescriptionFinder {
     }
     // A document without a cluster of its own is reported as unread.
     if !plain.isEmpty { plain[0].entries += strays }
-    groups.append(plain)
+    groups.append(plain.flatMap(\.separatedByCluster))
   }
 
   private static func hasRoles(_ list: DataNode) -> Bool {

@@ -4,21 +4,23 @@ package import Syntax
 
 /// A cluster that is described in the user's own words, in YAML or JSON.
 package enum DescriptionFormat: Format {
-  /// The words lack their first letter, so that they match in camel case too.
+  private static let roles = RoleWords.words(from: .role)
+  /// The words besides roles that only a description of a cluster has.
+  private static let clusterWords = ["etcd", "stacked", "k3s", "rke2"]
+
   package static let signature: Signature = .any(
     "haplan", .test { $0.isNamedCluster || hasMisspelledRole($0) },
     .all(
-      .any("aster", "ASTER", "lane", "LANE", "tcd", "TCD", "k3s", "rke2", stacked),
-      .test { $0.isData },
+      .test { input in
+        input.isData
+          && (!input.hasObjects
+            || input.outline.contains { DocumentOwner.mayDescribeCluster(kind: $0.kind) })
+      },
       .any(
-        stacked,
-        .test { input in
-          !input.hasObjects
-            || input.outline.contains { DocumentOwner.mayDescribeCluster(kind: $0.kind) }
-        })))
+        .words(clusterWords, ignoringCase: true), RoleWords.signature(from: .role),
+        .key("controller"))),
+    .words(["stacked"], ignoringCase: true))
   package static let traits: [ReaderTrait] = [.readsSpecs]
-
-  private static let stacked: Signature = .any("tacked", "TACKED")
 
   package static func detect(_ input: FormatInput) -> Detection {
     // haplan's own reports, which have a `formatVersion`, list clusters too.
@@ -30,44 +32,21 @@ package enum DescriptionFormat: Format {
   /// A description competes with the other formats for its file, so the catalog has to decide.
   package static func read(_ input: FormatInput) -> ReadResult { input.formats.read(input) }
 
-  /// Returns whether a key or a role is about the control plane or etcd. It is much faster than reading
-  /// the document, and unlike the signature, it sees no comments.
+  /// Returns whether a key or a role is about the control plane or etcd. A scan requires this of a description.
   package static func mentionsControlPlane(_ node: DataNode, depth: Int = 0) -> Bool {
     func isRelevant(_ node: DataNode) -> Bool {
       guard node.kind == .scalar, node.span.range.count < 64 else { return false }
       let text = node.text.inLowercase
-      return ["etcd", "stacked", "k3s", "rke2"].contains(where: text.hasSubstring)
-        || ["master", "plane"].contains(where: text.hasSubstring)
-          && RoleWords.mentions(RoleWords.controlPlane, in: node.text)
+      return clusterWords.contains(where: text.hasSubstring)
+        || RoleWords.mentions(roles, in: node.text)
           && (!text.hasSubstring(" ") || RoleWords.roles(in: text) != nil)
     }
     guard depth < maxDepth, !node.isAlias else { return false }
-    return isRelevant(node) || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
+    return isRelevant(node) || node["controller"]?.bool() == true
+      || node.children.contains { mentionsControlPlane($0, depth: depth + 1) }
       || node.writtenEntries.contains {
         isRelevant($0.key) || mentionsControlPlane($0.value, depth: depth + 1)
       }
-  }
-
-  /// Returns whether any key has a meaning in a description or a server list. A document
-  /// without one can state neither nodes nor etcd, whatever its values are.
-  package static func hasKnownKey(_ root: DataNode) -> Bool {
-    var seen: Set<String> = []
-    var seenColumns: Set<String> = []
-    func search(_ node: DataNode, depth: Int) -> Bool {
-      guard depth < maxDepth else { return true }
-      guard node.kind != .scalar, !node.isAlias else { return false }
-      return node.items.contains { search($0, depth: depth + 1) }
-        || node.writtenEntries.contains { key, value in
-          // A heading names a column, whose cells are scalars or lists.
-          let text = key.text
-          let isKnown =
-            seen.insert(text).inserted && KeyTerms(text)?.terms.contains { $0 != .filler } == true
-            || value.kind != .mapping && seenColumns.insert(text).inserted
-              && ServerColumn(heading: text) == .role
-          return isKnown || search(value, depth: depth + 1)
-        }
-    }
-    return search(root, depth: 0)
   }
 
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
@@ -94,7 +73,7 @@ package enum DescriptionFormat: Format {
     var keys = KeyTerms()
     var isStacked = false
     for line in input.file.lines.prefix(1000) {
-      let text = input.file.bytes[line].prefix(1000).prefix { $0 != UInt8(ascii: "#") }
+      let text = input.file.bytes[line].prefix(1000)
       for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
         let name = String(decoding: word, as: UTF8.self)
         isStacked = isStacked || name.inLowercase.hasSubstring("stacked")

@@ -170,7 +170,9 @@ extension DescriptionReader {
     if scope.terms.subject == nil, item.roles == [.component(.etcd)] {
       inner.terms = inner.terms + (KeyTerms("etcd") ?? KeyTerms())
     }
-    for field in item.others { visit(field, inner) }
+    for field in item.others where !MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) {
+      visit(field, inner)
+    }
   }
 
   /// Reads a witness, a list of them, their number, or whether there is one.

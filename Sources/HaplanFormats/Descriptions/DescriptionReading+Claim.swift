@@ -42,6 +42,9 @@ extension DescriptionReading {
       }
       return Claim(namesOtherProduct ? .weak : hasOtherTier ? .plausible : .strong, subject)
     }
+    if listsMachinesByRole {
+      return Claim(.strong, "it lists machines with the control-plane role")
+    }
     guard !namesOtherProduct, !description.header.hasSubstring("/") else { return nil }
     // Other systems have a lease too, and a service mesh has a control plane.
     let hasLease = description.settings.contains { $0.component == nil }
@@ -59,6 +62,22 @@ extension DescriptionReading {
       hasLease && !countsUnknownParts || controlPlaneTerm != nil || isServerList
         ? .plausible : .weak,
       "\(subject), but nothing specific to Kubernetes")
+  }
+
+  /// Whether the top level lists `masters` beside `workers`, or `nodes` with a control-plane role on some, as
+  /// custom scripts, Talos tools and OpenShift's helper node do.
+  package var listsMachinesByRole: Bool {
+    let root = description.root
+    let list = root["workers"] == nil ? nil : root["masters"]
+    let machines = [list ?? root["nodes"]].compactMap(\.self).flatMap {
+      $0.children + $0.entries.map(\.value)
+    }
+    return description.statesNodes && root["kind"] == nil
+      && machines.allSatisfy { $0.kind == .mapping }
+      && machines.contains { machine in
+        list != nil || machine["controller"]?.bool() == true
+          || machine.entries.contains { RoleWords.isControlPlaneAnywhere($0.value.text) }
+      }
   }
 
   /// Whether the file is a list of servers with roles. Beside unknown settings, `nodes` may be any system's.

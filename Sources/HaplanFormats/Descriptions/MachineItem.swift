@@ -137,16 +137,24 @@ struct MachineItem {
       )
     }
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
-    for (field, _) in fields where !readCell(field, isServer: isServer) && !read(field) {
+    for (field, _) in fields
+    where isDoubtful(field) || !readCell(field, isServer: isServer) && !read(field) {
       others.append(field)
     }
+  }
+
+  /// Returns whether a field such as `device: /dev/sda` is neither the machine's name nor its address.
+  private func isDoubtful(_ field: Entry) -> Bool {
+    MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) && machine.name != nil
+      && field.value.boolean == nil
+      && field.value.located.map { IPAddress.parse($0.value) == nil } == true
   }
 
   /// Reads a status or a failure domain.
   private mutating func readCell(_ field: Entry, isServer: Bool) -> Bool {
     guard let key = field.key.located else { return false }
     // In a description, `host` is the machine's address, unless it has another.
-    if !isServer, MachineRow.hostKeys.contains(key.value.inLowercase),
+    if !isServer, key.value.inLowercase == "host",
       machine.address == nil || field.value.located.flatMap({ HostReference($0).host }) != nil
     {
       return false

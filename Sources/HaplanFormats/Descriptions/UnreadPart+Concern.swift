@@ -337,7 +337,7 @@ extension UnreadPart {
     guard
       namesMachine
         ? value.count > 1 || value.isString && !context.path.isEmpty
-        : context.list != nil && isShared || isOfAll
+        : context.list != nil && isShared && RoleWords.roles(in: value.text) == nil || isOfAll
     else { return nil }
     return keys.reversed().firstResult(Self.suggestedType).map {
       "{name: m1, \($0.synonyms.isEmpty ? "site" : $0.name): a}"

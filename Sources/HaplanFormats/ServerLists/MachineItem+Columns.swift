@@ -43,7 +43,7 @@ extension MachineItem {
     let digits = text.value.prefix { $0.isNumber || $0 == "." }
     let unit = Words.normalized(heading + text.value.dropFirst(digits.count))
     switch column {
-    case .count, .status, .domain: return false
+    case .count, .status, .domain, .cluster: return false
     case _ where MachineRow.isUnknown(text.value): break
     case .name, .address: return identify(text, as: column)
     case .role: return readRoleCell(value, heading: heading)
@@ -82,7 +82,7 @@ extension MachineItem {
   /// known role.
   private mutating func readRoleCell(_ value: DataNode, heading: String) -> Bool {
     let text = value.oneOrMore.map(\.value).joined(separator: ", ")
-    let isFirst = roleText == nil && heading.inLowercase != "type"
+    let isFirst = roleText == nil && !heading.inLowercase.hasSuffix("type")
     let found = RoleWords.roles(inCell: text, skipsOtherWords: roleText == nil)
     if found.isEmpty, RoleWords.namesEquipment(text), roleText == nil {
       equipment = text

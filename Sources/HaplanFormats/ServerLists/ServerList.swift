@@ -43,12 +43,17 @@ package struct ServerList {
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
     problems = description.problems + Self.problems(inRows: description.rows)
+    if let other = description.clusterNames.last {
+      let names = Words.few(description.clusterNames.map(\.value))
+      problems.report(
+        "this list has several clusters (\(names)); pass the servers of one", other.span)
+    }
     guard problems.isEmpty else { return }
     var (servers, statedRoles) = Self.assigned(in: description)
     let assigned = servers
     let rows = Set(description.rows.map(\.machine.span))
     let otherWorkers = description.namedWorkers.filter { !rows.contains($0.span) }
-    for machine in description.unassigned {
+    for machine in description.unassigned.uniqued(by: \.label?.value) {
       if let index = assigned.firstIndex(ofSame: machine) {
         servers[index].absorb(machine)
       } else if otherWorkers.firstIndex(ofSame: machine) == nil {
@@ -201,7 +206,7 @@ package struct ServerList {
   private static func problems(inRows rows: [(machine: MachineRow, isUsable: Bool)])
     -> [InputProblem]
   {
-    var seen: [String: (name: String, span: Span)] = [:]
+    var seen: [String: MachineRow] = [:]
     return rows.filter(\.isUsable).map(\.machine).compactMap { server in
       guard let name = server.label?.value else { return problem(ofUnnamedAt: server.span) }
       if let address = server.address, IPNetwork(address.value) == nil,
@@ -211,14 +216,24 @@ package struct ServerList {
       {
         return InputProblem("the address of \(name) is not a valid IP address", address.span)
       }
+      // A machine may have a row for each role or interface, but is in one place.
       for (field, text) in [("name", server.name), ("address", server.host)] {
         guard let text,
-          let first = seen.updateValue((name, text.span), forKey: field + HostName.key(text.value))
+          let first = seen.updateValue(server, forKey: field + HostName.key(text.value)),
+          first.label?.value != name
+            || !first.domains.isEmpty && !server.domains.isEmpty
+              && first.domains.map(\.names) != server.domains.map(\.names)
         else { continue }
         let message =
           field == "name"
-          ? "two servers have the name \(name)" : "\(first.name) and \(name) have the same address"
-        return InputProblem(message, text.span, related: [.init("first listed here", first.span)])
+          ? "two servers have the name \(name)"
+          : "\(first.label?.value ?? "") and \(name) have the same address"
+        return InputProblem(
+          message, text.span,
+          related: [
+            .init(
+              "first listed here", (field == "name" ? first.name : first.host)?.span ?? first.span)
+          ])
       }
       return nil
     }

@@ -9,8 +9,11 @@ struct ServerTable {
   private(set) var problems: [InputProblem] = []
   private let headings: [Located<String>]
   private let columns: [ServerColumn?]
+  private let headingsEnd: Int
   /// `nil` for columns that spaces separate.
   private let separator: UInt8?
+  /// The Markdown heading above the table.
+  private var section: Located<String>?
   /// The numbers of cells that the rows have had. An export may end every row with a separator.
   private var widths: Set<Int> = []
 
@@ -30,24 +33,31 @@ struct ServerTable {
     var followsGap = false
     var linesLeft = needsRoles || input.isPage ? maxLinesAbove : maxTitleLines
     var place = file.byteOrderMarkLength
+    var title: Located<String>?
     while place < file.bytes.count, linesLeft > 0 {
       let end = file.bytes[place...].firstIndex(where: DelimitedRecord.isLineBreak)
       let line = place..<(end ?? file.bytes.count)
       place = nextLine(after: line.upperBound, in: file)
+      if !input.isSpreadsheet, file.bytes[line].first == UInt8(ascii: "#") {
+        title = file.located(line).map { String($0.drop { $0 == "#" }.trimmed) }
+      }
       // A title such as `Address,1 Mill Lane` resembles headings with one known column.
       let mayBeTitle =
         tables.last.map { $0.knownCount == 1 && $0.rows.count < maxTitleLines } == true
       if !isOpen || followsGap || mayBeTitle,
-        let table = ServerTable(headings: line, in: input, needsRoles: needsRoles),
+        var table = ServerTable(headings: line, in: input, needsRoles: needsRoles),
         !isOpen || table.knownCount > 1
       {
         if isOpen, mayBeTitle { tables.removeLast() }
+        place = max(place, nextLine(after: table.headingsEnd, in: file))
+        table.section = title
         tables.append(table)
         isOpen = true
         followsGap = false
       } else if isOpen {
         let last = tables.count - 1
-        let record = tables[last].record(at: line, in: file)
+        let record = record(
+          at: line, upTo: file.bytes.count, in: file, separator: tables[last].separator)
         let isGap = isGap(record.cells, hasSeparator: tables[last].separator != nil)
         isOpen =
           isOneList || tables[last].continues(with: record.cells, afterGap: followsGap, isGap)
@@ -65,10 +75,19 @@ struct ServerTable {
       }
     }
     if input.isPage { tables.removeAll { $0.knownCount == 1 } }
-    guard isOneList || !needsRoles, var all = tables.first else { return tables }
-    all.rows = tables.flatMap(\.rows)
+    let hasSections = Set(tables.compactMap(\.section?.value)).count > 1
+    guard isOneList || !needsRoles || hasSections, var all = tables.first else { return tables }
+    all.rows = tables.flatMap { hasSections ? $0.rowsWithSection : $0.rows }
     all.problems = tables.flatMap(\.problems)
     return [all]
+  }
+
+  /// The rows with a cell for the table's heading, which names a failure domain (`Site A`) or else a cluster.
+  private var rowsWithSection: [DataTree.Row] {
+    guard let section else { return rows }
+    let type = KeyTerms.words(of: section.value).firstResult { DomainType.stated(by: $0).first }
+    let cell = (key: section.map { _ in type?.name ?? "cluster" }, value: section)
+    return rows.map { ($0.span, ($0.cells + [cell]).uniqued(by: \.key.value.inLowercase)) }
   }
 
   private static func nextLine(after end: Int, in file: SourceFile) -> Int {
@@ -82,19 +101,23 @@ struct ServerTable {
     let file = input.file
     // A line of config, such as `machine: {type: worker}`, may consist of the same words.
     guard line.count < Self.maxHeadingBytes,
-      input.isSpreadsheet || !file.bytes[line].contains(where: "{}=:".utf8.contains),
-      !needsRoles || file.bytes[line].withUnsafeBufferPointer(ServerColumn.mayNameRoles)
+      input.isSpreadsheet || !file.bytes[line].contains(where: "{}=:".utf8.contains)
     else { return nil }
     let separators: [UInt8?] =
-      "|;,\t".utf8.filter(file.bytes[line].contains) + (needsRoles ? [nil] : [])
+      "|;,\t".utf8.filter { input.isSpreadsheet || file.bytes[line].contains($0) }
+      + (needsRoles ? [nil] : [])
     let splits = separators.map { separator in
-      let cells = TextTable.cells(of: line, in: file, by: separator)
-      return (separator, cells, columns: cells.map { ServerColumn(heading: $0.value) })
+      // A spreadsheet's heading may have a line break.
+      let limit =
+        input.isSpreadsheet
+        ? min(file.bytes.count, line.lowerBound + Self.maxHeadingBytes) : line.upperBound
+      let (cells, end, _) = Self.record(at: line, upTo: limit, in: file, separator: separator)
+      return (separator, cells, columns: cells.map { ServerColumn(heading: $0.value) }, end)
     }
     func knownColumns(_ columns: [ServerColumn?]) -> Int { columns.count { $0 != nil } }
     let best = splits.max { knownColumns($0.columns) < knownColumns($1.columns) }
     guard let best else { return nil }
-    (separator, headings, columns) = best
+    (separator, headings, columns, headingsEnd) = best
     let names = headings.map(\.value)
     guard names.count(where: { !$0.isEmpty }) > 1,
       !names.contains(where: { IPAddress.parse($0) != nil }),
@@ -109,14 +132,16 @@ struct ServerTable {
 
   // MARK: Rows
 
-  private func record(at line: Range<Int>, in file: SourceFile) -> (
+  private static func record(
+    at line: Range<Int>, upTo limit: Int, in file: SourceFile, separator: UInt8?
+  ) -> (
     cells: [Located<String>], end: Int, unclosedQuote: Span?
   ) {
     guard let separator else {
       return (TextTable.cells(of: line, in: file, by: nil), line.upperBound, nil)
     }
     let record = DelimitedRecord(
-      at: line.lowerBound..<file.bytes.count, in: file, separator: separator)
+      at: line.lowerBound..<limit, in: file, separator: separator)
     return (record.cells, record.end, record.unclosedQuote)
   }
 

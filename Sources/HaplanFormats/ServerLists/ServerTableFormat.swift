@@ -7,11 +7,12 @@ package import Syntax
 /// table joins the config beside it.
 package enum ServerTableFormat: Format {
   package static let signature: Signature = .all(
-    .any("etcd", "ontrol", "aster", "orker", "ASTER", "ONTROL", .test { $0.isSpreadsheet }),
-    .line(ServerColumn.mayNameRoles))
+    .test { detect($0) != .none }, RoleWords.listSignature,
+    .test { !ServerTable.tables(in: $0, needsRoles: true).isEmpty })
 
   package static func detect(_ input: FormatInput) -> Detection {
-    !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects ? .possible : .none
+    (!input.isData || input.isNamed) && !input.looksLikeJSON && !input.hasObjects
+      && !input.looksLikeScript ? .possible : .none
   }
 
   /// Returns whether a file that a scan would skip as data is a spreadsheet of control-plane machines.
@@ -35,13 +36,15 @@ package enum ServerTableFormat: Format {
         continue
       }
       if let excess = description.excess { return ReadResult(exceeding: excess) }
-      let reading = DescriptionReading(description, in: input)
+      let readings = description.separatedByCluster.map { DescriptionReading($0, in: input) }
       let unnamed = description.lists.flatMap(\.machines).filter { $0.label == nil }.map(\.span)
         .uniqued
-      let problems = table.problems + reading.doubts + unnamed.map(ServerList.problem(ofUnnamedAt:))
+      let problems =
+        table.problems + readings.flatMap(\.doubts).uniqued
+        + unnamed.map(ServerList.problem(ofUnnamedAt:))
       result.isRecognized = true
       result.problems += problems
-      if problems.isEmpty, let part = fragment(of: reading) { result.parts.append(part) }
+      if problems.isEmpty { result.parts += readings.compactMap(fragment) }
     }
     return result
   }
@@ -65,6 +68,7 @@ package enum ServerTableFormat: Format {
       return record
     }
     guard var part = ClusterFragment.nodes(records, isList: true) else { return nil }
+    part.name = reading.cluster.description.clusterName
     part.balancers = reading.part.balancers
     part.stated.balancersStatedAt = reading.part.stated.balancersStatedAt
     part.stated.outages = reading.part.stated.outages

@@ -11,16 +11,19 @@ package enum ShellListFormat: Format {
   private static let minListSize = 3
 
   private static let endings = ["sh", "bash", "env"]
+  private static let kubernetes: Signature = .words(
+    ["kube", "k8s", "k3s", "rke2", "k0s"], ignoringCase: true)
+
   package static let signature: Signature = .all(
-    .any("MASTER", "master", "CONTROL", "control", "CP_", "cp_", "CPS=", "cps="),
-    .any("kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s"),
-    .any(pastedNames, .test { endings.contains($0.ending) }))
+    kubernetes, .any(pastedNames, .test { endings.contains($0.ending) }),
+    RoleWords.signature(from: .ambiguous))
+
   /// The end of a command that printed such a file.
   private static let pastedNames = Signature.words(
     endings.flatMap { [".\($0)\n", ".\($0)\r", ".\($0) "] })
 
   package static func detect(_ input: FormatInput) -> Detection {
-    endings.contains(input.ending) ? .possible : .none
+    endings.contains(input.ending) && input.matches(kubernetes) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -29,8 +32,7 @@ package enum ShellListFormat: Format {
     /// The name of the array that is still being read.
     var open: String?
     for line in file.lines where line.count < 2000 {
-      var words = file.bytes[line].split { $0.isWhitespace || "\"',;".utf8.contains($0) }
-        .prefix { $0.first != UInt8(ascii: "#") }
+      var words = file.bytes[line].split { $0.isWhitespace || "\"',;".utf8.contains($0) }[...]
       var isArray = open != nil
       if !isArray {
         let place = words.prefix(3).firstIndex { word in

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Matches the clusters of two sides, first by name and relative path, then by name alone. The path
+/// Matches the clusters of two sides, first by name and relative path, then by name alone, then by machines. The path
 /// that a run appends to an ambiguous name is not part of the name.
 struct ClusterPairs {
   /// A cluster with the keys by which it is matched.
@@ -14,6 +14,8 @@ struct ClusterPairs {
     /// The path of its first file, relative to the side's root. It is empty if the root is that
     /// file.
     let path: String
+    /// The addresses of its nodes. A node without one counts by its name, unless haplan made that up.
+    let machines: Set<String>
   }
 
   /// The matched clusters. `before` or `after` is `nil` if only one side has the cluster.
@@ -27,6 +29,15 @@ struct ClusterPairs {
     // `old/hosts.ini` and `new/hosts.ini` are named after the directories that are being compared.
     match(&old, &new) { entry in
       "\(entry.path)\0\(entry.cluster.stated.formerName?.own ?? entry.own)"
+    }
+    // A cluster whose directory was renamed still has its machines.
+    for entry in new {
+      let machines = entry.machines
+      guard let index = old.firstIndex(where: { !$0.machines.isDisjoint(with: machines) }) else {
+        continue
+      }
+      pairs.append((entry.displayName, old.remove(at: index).cluster, entry.cluster))
+      new.removeAll { $0.displayName == entry.displayName }
     }
     // If each side has a single cluster, the user means to compare them whatever their names.
     if pairs.isEmpty, old.count == 1, new.count == 1 { match(&old, &new) { _ in "" } }
@@ -56,7 +67,9 @@ struct ClusterPairs {
       name.path = name.path.map { relativePath(side.root, $0) }.flatMap { $0.isEmpty ? nil : $0 }
       return Entry(
         cluster: cluster, displayName: name.text, own: name.own,
-        path: path.map { relativePath(side.root, $0) } ?? "")
+        path: path.map { relativePath(side.root, $0) } ?? "",
+        machines: Set(
+          cluster.nodes.compactMap { $0.address?.value ?? ($0.isUnnamed ? nil : $0.name) }))
     }
   }
 

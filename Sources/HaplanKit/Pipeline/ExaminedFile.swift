@@ -12,6 +12,8 @@ internal import SystemCalls
 /// so a file that an early rule settles is never parsed.
 final class ExaminedFile {
   let input: FormatInput
+  /// The file as it is written, with its comments.
+  let file: SourceFile
   /// Whether the user passed the file by name, or `--strict` treats it so.
   let isNamed: Bool
   /// The scanned directory; `nil` if the file was passed by name or is listed under `clusters`.
@@ -27,6 +29,7 @@ final class ExaminedFile {
     _ listed: InputList.Input, isStrict: Bool, isFront: Bool, use: Declarations.Use?,
     groups: DeclaredGroups?, companions: any Companions
   ) {
+    file = listed.file
     self.isFront = isFront
     self.groups = groups
     isNamed = listed.origin == .named || isStrict
@@ -35,8 +38,6 @@ final class ExaminedFile {
     input.isNamed = root == nil
     input.domainKeys = listed.configuration?.domains ?? [:]
   }
-
-  var file: SourceFile { input.file }
 
   /// The result of the formats. Its `template` is set for an encrypted file too.
   var result: ReadResult { content.result }
@@ -47,7 +48,8 @@ final class ExaminedFile {
   /// Whether a scanned file is a form to fill in. It is an example, but its problems stand if nothing
   /// else describes a cluster.
   var isBlankForm: Bool {
-    root != nil && !isNamed && result.template == nil && BlankForm.matches(file, result.problems)
+    root != nil && !isNamed && result.template == nil
+      && BlankForm.matches(input.file, result.problems)
   }
 
   private func read() -> (result: ReadResult, isEncrypted: Bool) {

@@ -34,12 +34,14 @@ final class FileCache: @unchecked Sendable {
   /// The paths of the files from each SSH host, by the host.
   private let hostFiles: [InputList.Source: [String]]
   private let sources: InputList.Sources
+  fileprivate let usesShortcuts: Bool
   fileprivate private(set) var provisioning: ProvisioningContext?
 
   init(
     _ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false,
-    sources: InputList.Sources = InputList.Sources()
+    sources: InputList.Sources = InputList.Sources(), usesShortcuts: Bool = true
   ) {
+    self.usesShortcuts = usesShortcuts
     self.sources = sources
     let collected = inputs.map(\.path).filter {
       if case .host = sources[$0] { true } else { false }
@@ -166,9 +168,10 @@ private final class CompanionFiles: Companions {
   }
 
   var runContext: AnyObject? { cache.provisioning }
+  var usesShortcuts: Bool { cache.usesShortcuts }
 
   func file(_ path: String) -> SourceFile? {
-    hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)
+    hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)?.withoutComments
   }
 
   func add(_ rendering: TemplateOrigin, at path: String) -> FileID? {

@@ -54,15 +54,11 @@ extension FileReading {
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
-      && file.hasLine { line in
-        // The second letter rules out most lines that the first one does not.
-        line.count > 1 && initials.contains { $0 == (line[0], line[1]) }
-          && commands.contains { line.starts(with: $0.utf8) }
+      && file.lines.contains { line in commands.contains { file.bytes[line].starts(with: $0.utf8) }
       }
   }
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
-  private static let initials = commands.map { Array($0.utf8) }.map { ($0[0], $0[1]) }
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {

@@ -127,7 +127,7 @@ struct FileReading: Sendable {
   private static func readPagesIfAlone(_ readings: inout [FileReading], cache: FileCache) {
     guard readings.allSatisfy({ $0.documents.isEmpty && $0.unrendered.isEmpty }) else { return }
     for index in readings.indices
-    where readings[index].origin != .named && FormatInput(readings[index].file).isPage {
+    where readings[index].origin != .named && PathName.isPage(readings[index].file.name) {
       readAsNamed(&readings, index, cache: cache)
     }
   }

@@ -32,6 +32,8 @@ package struct Options: Sendable, Equatable {
   package var asOf: Int?
   /// The number of threads (default: the number of processors). It does not affect the output.
   package var jobs: Int?
+  /// Whether signatures and other filters may skip files. Tests turn them off, which must change no answer.
+  package var usesShortcuts = true
   /// The rules or categories to run; empty means all.
   package var selected: Set<String> = []
   package var ignored: Set<String> = []

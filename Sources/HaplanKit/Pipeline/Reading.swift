@@ -98,7 +98,7 @@ package struct Reading: Sendable {
   /// Returns the reason why no fix can apply to a file. Only part of a filtered dump is in memory,
   /// and only in a dump does a kube-system pod have a `nodeName`.
   package func reasonNotToEdit(_ id: FileID) -> String? {
-    guard let file = file(id) else { return nil }
+    guard let file = file(id)?.withoutComments else { return nil }
     if file.sourceMap != nil { return "the file is too large to edit" }
     guard
       ByteSearch.contains("nodeName: ", in: file.bytes)

@@ -17,7 +17,7 @@ struct UngroupedInventory {
     // Other programs have .ini files too.
     guard input.status == .unrelated || input.isUnsupported, input.limit >= .sample,
       input.notes.isEmpty, PathClassifier.isInventory(path),
-      ByteSearch.contains("ansible_", in: input.file.bytes)
+      ByteSearch.contains("ansible_", in: input.file.withoutComments.bytes)
         || PathClassifier.isInventory(PathName.stem(path))
         || PathClassifier.isInventory(PathName.directory(of: path) ?? "")
     else { return nil }

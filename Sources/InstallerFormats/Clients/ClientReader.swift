@@ -52,10 +52,7 @@ package enum ClientReader {
   /// Returns whether Cilium has several API server URLs, which it prefers to the Service host
   /// (cilium pkg/k8s/client).
   private static func ciliumFailsOver(_ file: SourceFile) -> Bool {
-    guard file.bytes.contains("apiServerURLs") || file.bytes.contains("k8s-api-server-urls") else {
-      return false
-    }
-    return file.lines.contains { line in
+    file.lines.contains { line in
       let text = file.text(line).prefix { $0 != "#" }
       let key =
         text.rangeOfSubstring("apiServerURLs") ?? text.rangeOfSubstring("k8s-api-server-urls")

@@ -34,17 +34,22 @@ struct ClusterAPIReader {
     isListedPatch = overlay?.patches.contains(input.file.path) == true
     hasPlainSibling = overlay?.hasPlainSibling(input) == true
     isUnlistedPatch = overlay?.omits(input.file) == true && clusterObjects.allSatisfy(\.isPatch)
-    nearby =
-      isComplete && !isListedPatch ? objects : ClusterAPIObjects(own + Self.objects(beside: input))
+    // A complete file may still have its Machines beside it.
+    let label: StaticString =
+      isComplete && !isListedPatch ? "cluster.x-k8s.io/control-plane" : "cluster.x-k8s.io"
+    nearby = ClusterAPIObjects(
+      own + (objects.isEmpty ? [] : Self.objects(beside: input, containing: label)))
   }
 
-  private static func objects(beside input: FormatInput) -> [ClusterAPIObject] {
+  private static func objects(beside input: FormatInput, containing word: StaticString)
+    -> [ClusterAPIObject]
+  {
     let names = input.companionNames(inDirectory: PathName.directory(of: input.file.path) ?? ".")
       .files
       .filter { $0 != input.file.name && PathName.isYAML($0) }
     guard names.count <= maxNeighbors else { return [] }
     return names.sorted().compactMap { input.peek(input.directory + $0) }
-      .filter { $0.bytes.contains("cluster.x-k8s.io") }
+      .filter { $0.bytes.contains(word) }
       .flatMap { YAMLParser.parse($0).documents.flatMap(\.root.objects) }.compactMap(
         ClusterAPIObject.init)
   }
@@ -173,10 +178,12 @@ struct ClusterAPIReader {
 
   /// Replaces the nodes generated from `replicas` with the actual Machines, if all are present.
   private func readMachines(of cluster: ClusterAPIObject, into part: inout ClusterFragment) {
-    let machines = objects.machines(of: cluster)
+    let own = objects.machines(of: cluster)
+    let machines = own.isEmpty ? nearby.machines(of: cluster) : own
     guard !machines.isEmpty, part.nodes.isEmpty || part.nodes.count == machines.count else {
       return
     }
+    part.includedFiles += machines.map(\.place.file).uniqued.filter { $0 != part.anchor.file }
     part.nodes = machines.compactMap { machine in
       guard let name = facts.fact(machine.node["metadata"]?["name"], "metadata.name") else {
         return nil

@@ -44,10 +44,11 @@ struct Overlay {
       entries.filter { $0.hasPrefix("../") }.map { $0.fields(at: "/").joined(separator: "/") })
   }
 
-  /// Returns whether a file is in the directory of an overlay that has a base but never names the file.
+  /// Returns whether a file is in the directory of an overlay that has a base but does not list the file.
   func omits(_ other: SourceFile) -> Bool {
     !bases.isEmpty && other.path == directory + other.name && other.path != file.path
-      && !file.text(file.span).hasSubstring(other.name)
+      && !paths(under: "resources", "patches", "patchesStrategicMerge", "patchesJson6902").contains(
+        other.path)
   }
 
   /// Returns whether an overlay beside this one uses the same base, and patches no control plane.

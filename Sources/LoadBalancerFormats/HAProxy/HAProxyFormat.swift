@@ -6,8 +6,8 @@ internal import Syntax
 /// those is not recognized.
 package enum HAProxyFormat: Format {
   package static let signature: Signature = .all(
-    "server", .any("ackend ", "isten ", "rontend "),
-    .line { startsSection($0.drop { !$0.isLetter }) })
+    "server", .words(["backend ", "listen ", "frontend "], ignoringCase: true),
+    .test { !$0.outline.isManifest })
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration && !input.looksLikeScript && hasSection(input.file) ? .possible : .none

@@ -81,7 +81,8 @@ package struct KubeVIPReader {
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)
     // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
-    vip.isSinglePod = isOneMachine && path.hasSubstring("server/manifests/")
+    vip.isSinglePod =
+      isOneMachine && ["k3s", "rke2"].contains { path.hasSubstring("\($0)/server/manifests/") }
     vip.leaseServer =
       KubeVIPLease(
         container: container, pod: spec, environment: values, version: Self.version(of: container)

@@ -4,15 +4,13 @@ package import FormatSupport
 internal import InstallerFormats
 internal import Syntax
 
-/// The formats that describe machines as pools or lists: Rancher, hetzner-k3s, Omni (Talos) and
-/// custom machine lists.
+/// The formats that describe machines as pools: Rancher, hetzner-k3s and Omni (Talos).
 package enum MachinePoolFormat: Format {
   static let rancher = "provisioning.cattle.io/"
 
   package static let signature: Signature = .any(
     .words([rancher] + CountedMachines.tools.map(\.group)), .key("masters_pool"),
-    .all("ControlPlane", .key("machines", "machineClass")), "kubernetes-control-plane",
-    .all(.key("masters"), .key("workers")), .all(.key("nodes"), ListedMachines.roles))
+    .all("ControlPlane", .key("machines", "machineClass")), "kubernetes-control-plane")
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
@@ -20,9 +18,7 @@ package enum MachinePoolFormat: Format {
         || document.has("masters_pool") || isOmni(document) || CountedMachines.mayMatch(document)
     }
     let isOfJuju = input.outline.has(key: "applications")
-    guard isOurs, !isOfJuju || input.contains("kubernetes-control-plane") else {
-      return input.outline.contains { ListedMachines.mayMatch($0, in: input) } ? .possible : .none
-    }
+    guard isOurs, !isOfJuju || input.contains("kubernetes-control-plane") else { return .none }
     return input.looksLikeScript ? .possible : .certain
   }
 
@@ -43,7 +39,7 @@ struct MachinePoolReader {
   private let facts: FactReader
 
   static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
-    if let part = CountedMachines.part(of: root, facts) ?? ListedMachines.part(of: root, facts) {
+    if let part = CountedMachines.part(of: root, facts) {
       return [part]
     }
     if root["apiVersion"]?.text.hasPrefix(MachinePoolFormat.rancher) == true,

@@ -4,13 +4,9 @@ internal import Syntax
 
 /// The attributes that say where a machine is.
 extension TerraformMachines {
-  private static let addressKeys = [
-    "ip", "ip_address", "ip_addr", "ipv4", "ipv4_address", "address", "private_ip",
-  ]
-
   /// Returns the address of a machine that is given as an address, or as an object with one.
   static func address(of machine: HCLValue, _ fields: [Setting]) -> Located<String>? {
-    let named = fields.filter { addressKeys.contains($0.key.value) }.map(\.value)
+    let named = fields.filter { ServerColumn(heading: $0.key.value) == .address }.map(\.value)
     // An address may have the length of its network's prefix.
     return ([machine] + named).compactMap { $0.text?.map { String($0.prefix { $0 != "/" }) } }
       .first { IPAddress.parse($0.value) != nil }

@@ -19,7 +19,6 @@ package struct TerraformMachines {
   /// Words that distinguish the node that bootstraps a cluster from the nodes that join it.
   private static let bootstrapOrderWords = ["first", "initial", "additional", "other", "join"]
   private static let countSuffixes = ["s", "nodes", "instances", "size", "replicas"]
-  private static let roles = ["machine_type", "node_type", "k3s_type", "role", "node_role", "type"]
   /// The suffixes of resource types that create machines.
   private static let machines = [
     "instance", "server", "vm", "qemu", "domain", "machine", "droplet", "instance_v2",
@@ -61,7 +60,6 @@ package struct TerraformMachines {
   /// Returns the clusters that variables, locals and resource arguments list or count.
   func listed(in body: HCLBody, variables: [Setting], label: Located<String>?) -> [ClusterFragment]
   {
-    guard words.mayHaveMachines else { return [] }
     func settings(_ attributes: [HCLBody.Attribute]) -> [Setting] {
       attributes.map { ($0.name, $0.value) }
     }
@@ -74,7 +72,7 @@ package struct TerraformMachines {
 
   /// Returns the cluster that the machine resources of a configuration create.
   func created(in body: HCLBody) -> ClusterFragment? {
-    words.mayHaveMachines ? createdCluster(by: body.all("resource")) ?? marker(in: body) : nil
+    createdCluster(by: body.all("resource")) ?? marker(in: body)
   }
 
   /// Returns whether the name of a variable says that it counts control-plane nodes.
@@ -329,7 +327,9 @@ package struct TerraformMachines {
     let roles =
       switch role {
       case .controlPlane:
-        ["controlplane"] + (words.isAboutKubernetes ? ["controller", "master", "cp"] : [])
+        words.isAboutKubernetes
+          ? ["controlplane", "controller"] + RoleWords.words(from: .role)
+          : RoleWords.words(from: .kubernetes)
       case .etcd: ["etcd"]
       case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
       }
@@ -369,7 +369,9 @@ package struct TerraformMachines {
     if case .bool(let isTrue) = field.value {
       return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
     }
-    guard Self.roles.contains(field.key.value), let role = field.value.text else { return false }
+    guard ServerColumn(heading: field.key.value) == .role, let role = field.value.text else {
+      return false
+    }
     return RoleWords.isControlPlaneAnywhere(role.value)
       || words.isAboutKubernetes && field.key.value != "type"
         && RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)

@@ -14,7 +14,8 @@ struct TerraformWorkspace: Sendable {
 
   /// Reads the modules that `inputs` belong to; `companions` provides their remaining files.
   init(inputs: [SourceFile], companions: (any Companions)?) {
-    let own = inputs.filter { TerraformModule.FileKind(name: $0.name) != nil }
+    let own = inputs.filter { TerraformModule.FileKind(name: $0.name) != nil }.map(
+      \.withoutComments)
     guard !own.isEmpty else { return }
     let loader = TerraformLoader(inputs: own, besides: inputs, companions: companions)
     let modules = loader.directories.compactMap(loader.module)
@@ -120,8 +121,10 @@ final class TerraformLoader {
   private let otherInputs: [SourceFile]
   /// The addresses in the inventories of the run that mention Kubernetes.
   private lazy var inventoryAddresses = Set(
-    otherInputs.filter { $0.bytes.contains("ansible_host") && TerraformWords.namesKubernetes([$0]) }
-      .flatMap(Self.addresses))
+    otherInputs.filter { $0.bytes.contains("ansible_host") }.map(\.withoutComments).filter {
+      TerraformWords.namesKubernetes([$0])
+    }
+    .flatMap(Self.addresses))
 
   init(inputs: [SourceFile], besides others: [SourceFile] = [], companions: (any Companions)?) {
     otherInputs = others
@@ -153,11 +156,9 @@ final class TerraformLoader {
     var words = TerraformWords(files)
     let isRelevant =
       words.mayHaveBalancer || words.callsLocalModule
-      || words.mayHaveMachines && files.contains(where: TerraformWords.hasRoleInCode)
+      || words.mayHaveMachines || companions?.usesShortcuts == false
     // A module that only creates the machines need not mention what Ansible installs on them.
-    if isRelevant, !words.isAboutKubernetes,
-      files.contains(where: { $0.bytes.contains("master") })
-    {
+    if isRelevant, !words.isAboutKubernetes {
       words.isAboutKubernetes = files.flatMap(Self.addresses).contains {
         inventoryAddresses.contains($0)
       }
@@ -190,9 +191,9 @@ struct TerraformWords {
     "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
     "digitalocean_loadbalancer", "openstack_lb_")
 
-  private static let roles: [StaticString] = [
-    "master", "control", "MASTER", "cp_", "k3s_type", "server_",
-  ]
+  /// k3s and RKE2 call a control-plane node a server.
+  private static let roles: Signature = .any(
+    RoleWords.signature(from: .ambiguous), "k3s_type", "server_")
 
   /// The parts of the types of managed databases, whose `master` is not a machine of the control plane.
   static let databaseTypes: [StaticString] = ["_db_", "_rds_", "_sql_"]
@@ -201,12 +202,11 @@ struct TerraformWords {
     func has(_ words: StaticString...) -> Bool {
       words.contains { word in files.contains { $0.bytes.contains(word) } }
     }
-    mayHaveMachines = Self.roles.contains { has($0) }
+    mayHaveMachines = files.contains { Self.roles.appears(in: $0.bytes) }
     mayHaveBalancer = files.contains {
       Self.balancerTypes.appears(in: $0.bytes) && $0.bytes.contains("resource")
     }
     callsLocalModule = has("\"./", "\"..") && has("module")
-    guard mayHaveMachines || callsLocalModule else { return }
     isAboutKubernetes = Self.namesKubernetes(files)
     (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
     hasK3s = has("k3s")
@@ -214,26 +214,6 @@ struct TerraformWords {
     hasNodeLocalBalancing = hasServers || has("talos")
     hasAgents = hasServers && has("agent_")
     hasDatastoreFlag = hasK3s && has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
-  }
-
-  /// Returns whether a role is named outside comment lines and databases. If not, parsing finds no machine.
-  static func hasRoleInCode(_ file: SourceFile) -> Bool {
-    guard roles.contains(where: { ByteSearch.contains($0, in: file.bytes) }) else { return false }
-    var isInDatabase = false
-    return file.hasLine { line in
-      func has(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: line) }
-      guard let first = line.first, first != UInt8(ascii: "#") else { return false }
-      if !first.isWhitespace {
-        let type = line.dropFirst("resource \"".utf8.count).prefix { !$0.isQuote }
-        isInDatabase =
-          line.starts(with: "resource \"".utf8) && line.last == UInt8(ascii: "{")
-          && databaseTypes.contains { ByteSearch.contains($0, in: .init(rebasing: type)) }
-      } else if isInDatabase {
-        // A file may also indent its blocks, or go on after the end of one.
-        isInDatabase = !["resource", "variable", "locals", "module", "data "].contains(where: has)
-      }
-      return !isInDatabase && roles.contains(where: has)
-    }
   }
 
   /// Returns whether any of the files mentions Kubernetes or one of its distributions.

@@ -6,7 +6,10 @@ internal import Syntax
 extension Cluster {
   /// The topology in one phrase: `3 control-plane nodes in 3 zones with stacked etcd`.
   var outline: String {
-    let control = isControlPlaneComplete ? nodesOutline : "an unknown number of control-plane nodes"
+    let control =
+      isControlPlaneComplete
+      ? Words.counted(controlPlaneNodes.count, "control-plane node") + namedDomains
+      : "an unknown number of control-plane nodes"
     let countsMembers = etcd.isComplete && etcd.topology?.value != .stacked && datastoreName == nil
     var parts = [control + (countsMembers ? ", " : " with ") + datastoreOutline]
     if stated.balancersStatedAt != nil, !balancers.isEmpty {
@@ -37,6 +40,18 @@ extension Cluster {
     }
     parts += accessOutline
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
+  }
+
+  /// The failure domains of the control-plane nodes by name, so that a misread one is visible.
+  private var namedDomains: String {
+    let domains = controlPlaneNodes.flatMap(\.domains)
+    let phrases = levels.sorted { DomainType($0).rank ?? .max < DomainType($1).rank ?? .max }
+      .compactMap { level -> String? in
+        let names = domains.filter { $0.level == level }.flatMap(\.names).uniqued
+        let noun = Words.noun(DomainType(level).noun, for: names.count)
+        return names.isEmpty ? nil : "\(noun) \(Words.truncated(names, after: 5))"
+      }
+    return phrases.isEmpty ? "" : " (\(phrases.joined(separator: "; ")))"
   }
 
   private var nodesOutline: String {

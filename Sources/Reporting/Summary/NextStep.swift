@@ -23,15 +23,6 @@ package enum NextStep: Hashable, Sendable {
     case balancers(
       LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?, isSeen: Bool)
     case allEtcdEndpoints
-
-    /// Whether the input shows the value. Any other is written as a placeholder, which is not valid input.
-    var isSeen: Bool {
-      switch self {
-      case .foundNodes, .foundBalancers, .inventoryGroups: true
-      case .nodeCount, .nodeZones, .allEtcdEndpoints: false
-      case .endpoint(_, let isSeen), .balancers(_, _, _, _, _, let isSeen): isSeen
-      }
-    }
   }
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.

@@ -20,7 +20,7 @@ package struct Summary: Hashable, Sendable {
   package var errors: [String] = []
   /// The origin of the node count, when that is not a declarative format.
   package var source: String?
-  /// The topology that haplan understood from a description.
+  /// The topology that haplan understood from a description or a server list.
   package var readAs: String?
   /// The keys of a description that the result ignores.
   package var notRead: [String] = []
@@ -181,7 +181,8 @@ extension Assessment {
       source: cluster.stated.isStarter
         ? "the unedited starter spec from `haplan init`, which describes no real cluster"
         : cluster.stated.countSource?.text,
-      readAs: cluster.stated.isDescription || cluster.stated.lacksHeader ? cluster.outline : nil,
+      readAs: cluster.stated.isDescription || cluster.stated.lacksHeader
+        || cluster.stated.serverTable != nil && cluster.foundOutline == nil ? cluster.outline : nil,
       notRead: unread.map(\.name.value), found: cluster.foundOutline,
       now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,

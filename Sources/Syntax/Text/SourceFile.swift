@@ -62,19 +62,6 @@ public final class SourceFile: Sendable {
   /// The ranges of the lines, excluding line feeds and the byte order mark.
   public var lines: some Sequence<Range<Int>> { bytes.lines(from: byteOrderMarkLength) }
 
-  /// Returns whether any of `lines` meets a condition. It is faster than a loop over the ranges.
-  public func hasLine(where isMet: (UnsafeBufferPointer<UInt8>) -> Bool) -> Bool {
-    var start = byteOrderMarkLength
-    return bytes.withUnsafeBufferPointer { bytes in
-      while start < bytes.count {
-        let end = ByteSearch.firstIndex(of: 0x0A, in: bytes, start..<bytes.count) ?? bytes.count
-        if isMet(UnsafeBufferPointer(rebasing: bytes[start..<end])) { return true }
-        start = end + 1
-      }
-      return false
-    }
-  }
-
   /// Length of a leading UTF-8 byte order mark, 0 or 3.
   public var byteOrderMarkLength: Int {
     bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0

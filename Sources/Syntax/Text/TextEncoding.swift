@@ -31,6 +31,22 @@ public enum TextEncoding {
     return text.map { Array($0.utf8) }
   }
 
+  /// The characters that Windows-1252 has from 0x80 to 0x9F. Its other bytes are those of Latin-1.
+  private static let windowsCharacters = Array("€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ".unicodeScalars)
+
+  /// Returns a file's text in UTF-8. A spreadsheet that is not Unicode is in Windows-1252, as Excel saves it.
+  public static func text(of bytes: [UInt8], at path: String) -> [UInt8] {
+    let text = utf8(bytes) ?? bytes
+    guard [".csv", ".tsv"].contains(where: path.inLowercase.hasSuffix), !text.contains(0),
+      String(validating: text, as: UTF8.self) == nil
+    else { return text }
+    return text.flatMap { byte in
+      String(
+        (0x80..<0xA0).contains(byte) ? windowsCharacters[Int(byte) - 0x80] : Unicode.Scalar(byte)
+      ).utf8
+    }
+  }
+
   /// Returns whether the bytes start with a UTF-16 or UTF-32 byte order mark.
   public static func hasByteOrderMark(_ bytes: [UInt8]) -> Bool {
     [[0xFF, 0xFE], [0xFE, 0xFF], [0, 0, 0xFE, 0xFF]].contains { bytes.starts(with: $0) }

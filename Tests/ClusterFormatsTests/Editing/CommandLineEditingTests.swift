@@ -23,7 +23,7 @@ import Testing
     let set = Self.flagSet(of: example.before)
     let edits =
       example.value.map { FlagEditing.set(example.name, to: $0, in: set, file: file) }
-      ?? FlagEditing.remove(example.name, from: set, file: file)
+      ?? FlagEditing.remove([example.name], from: set, file: file)
     #expect(edits.map { file.text(after: $0) } == example.after)
   }
 

@@ -25,7 +25,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
     let set = try #require(Self.set(read, example.component))
     let edits = try #require(
       example.value.map { FlagEditing.set(example.name, to: $0, in: set, file: read.file) }
-        ?? FlagEditing.remove(example.name, from: set, file: read.file))
+        ?? FlagEditing.remove([example.name], from: set, file: read.file))
     let text = read.file.text(after: edits)
     #expect(text == example.after)
     let again = Rendering(text)
@@ -38,7 +38,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
       kubeadm("v1beta3", "etcd: {external: {endpoints: [\"https://a:2379\"], caFile: /a}}\n"))
     let set = try #require(read.result.parts.first?.flagSets.first)
     #expect(FlagEditing.set("etcd-servers", to: "https://b:2379", in: set, file: read.file) == nil)
-    #expect(FlagEditing.remove("etcd-cafile", from: set, file: read.file) == nil)
+    #expect(FlagEditing.remove(["etcd-cafile"], from: set, file: read.file) == nil)
     let unknown = Rendering(pod("    command: [etcd, \"--name=${NAME}\"]\n"))
     let other = try #require(Self.set(unknown, .etcd))
     #expect(FlagEditing.set("name", to: "e0", in: other, file: unknown.file) == nil)

@@ -34,7 +34,7 @@ import Testing
       } == Self.variables.replacing("# end", with: "ETCD_ELECTION_TIMEOUT=\"1000\"\n# end"))
     #expect(
       edited(Self.variables, "etcd.env") {
-        FlagEditing.remove("strict-reconfig-check", from: $0, file: $1)
+        FlagEditing.remove(["strict-reconfig-check"], from: $0, file: $1)
       } == "ETCD_LISTEN_PEER_URLS=\"http://10.2.0.1:2380\"\n# end\n")
   }
 
@@ -59,7 +59,7 @@ import Testing
       } == Self.scheduler.replacing("10s\n", with: "10s\n  retryPeriod: 2s\n"))
     #expect(
       edited(Self.scheduler, "s.yaml") {
-        FlagEditing.remove("leader-elect-lease-duration", from: $0, file: $1)
+        FlagEditing.remove(["leader-elect-lease-duration"], from: $0, file: $1)
       } == Self.scheduler.replacing("  leaseDuration: 10s\n", with: ""))
     #expect(
       edited(Self.scheduler, "s.yaml") {

@@ -30,7 +30,7 @@ import Testing
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
-  @Test(.requires("dpkg-deb", CompletionTests.has("dpkg-deb")))
+  @Test(.slow, .requires("dpkg-deb", CompletionTests.has("dpkg-deb")))
   func `the packages are complete and reproducible`() throws {
     let directory = try TemporaryDirectory()
     let script = """

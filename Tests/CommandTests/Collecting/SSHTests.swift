@@ -5,7 +5,7 @@ import Testing
 
 /// Runs the real script against directory trees, through a stand-in for ssh.
 @Suite(.requires("openssl")) struct SSHTests {
-  @Test(arguments: HostTrees.Layout.allCases)
+  @Test(.slow, arguments: HostTrees.Layout.allCases)
   func `one command finds the faults, and no secret leaves a host`(_ layout: HostTrees.Layout)
     throws
   {
@@ -24,14 +24,16 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("echo 'Permission denied (publickey).' >&2; exit 255", "status 255: Permission denied"),
-    ("sleep 600", "timed out after"),
-    ("yes '|endless'", "printed more than 8 MiB"),
-    ("echo 'This account is not available.'; exit", "did not run the script"),
-    ("echo '#haplan host cp3'; exit", "sent truncated output"),
-    (#"printf '#haplan host cp3\n#haplan file /../cp1:/x\n#haplan end\n'; exit"#, "not absolute"),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("echo 'Permission denied (publickey).' >&2; exit 255", "status 255: Permission denied"),
+      ("sleep 600", "timed out after"),
+      ("yes '|endless'", "printed more than 8 MiB"),
+      ("echo 'This account is not available.'; exit", "did not run the script"),
+      ("echo '#haplan host cp3'; exit", "sent truncated output"),
+      (#"printf '#haplan host cp3\n#haplan file /../cp1:/x\n#haplan end\n'; exit"#, "not absolute"),
+    ])
   func `a host that fails is named`(behavior: String, message: String) throws {
     let trees = try HostTrees(.kubeadm)
     try trees.addSSH(prelude: "if [ $host = cp3 ]; then \(behavior); fi")
@@ -140,7 +142,7 @@ import Testing
       "\(result.stdout)")
   }
 
-  @Test(arguments: [SIGINT, SIGTERM, SIGHUP])
+  @Test(.slow, arguments: [SIGINT, SIGTERM, SIGHUP])
   func `a signal ends the commands too`(_ number: Int32) throws {
     let directory = try TemporaryDirectory()
     // The command signals haplan, and would create the file a second later.

@@ -103,13 +103,15 @@ import Testing
     #expect(try run(["check", "-v"], on: text).contains("costCenter"))
   }
 
-  @Test(arguments: [
-    ("host=db.example.com user=k3s password=hunter2x", "a database at db.example.com"),
-    ("postgres://k3s:hunter2x@db.example.com:5432/k3s", "postgres at db.example.com"),
-    ("mysql://k3s:hunter2x@tcp(db:3306)/k3s", "mysql at db"),
-    ("postgres://db/k3s?password=a@hunter2x", "postgres"),
-    ("Server=db;Pwd=hunter2x", "a database at db"),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("host=db.example.com user=k3s password=hunter2x", "a database at db.example.com"),
+      ("postgres://k3s:hunter2x@db.example.com:5432/k3s", "postgres at db.example.com"),
+      ("mysql://k3s:hunter2x@tcp(db:3306)/k3s", "mysql at db"),
+      ("postgres://db/k3s?password=a@hunter2x", "postgres"),
+      ("Server=db;Pwd=hunter2x", "a database at db"),
+    ])
   func `only the kind and the host of a datastore are printed`(datastore: String, name: String)
     throws
   {

@@ -1,4 +1,5 @@
 import CommandTestSupport
+import TestSupport
 import Testing
 
 /// `--fix` deletes or renames only what a component is certain to reject.
@@ -31,20 +32,22 @@ import Testing
 
   private static let locked = "feature-gates=SidecarContainers=false"
 
-  @Test(arguments: [
-    ("1.33", ["feature-gates=kube:WatchList=true, kube: ImageVolume = true"], [false, false]),
-    ("1.33", ["feature-gates=kube:WatchList=true,ImageVolume=true"], [true, false]),
-    ("1.33", ["feature-gates=other:WatchList=true"], [true, false]),
-    ("1.30", ["feature-gates=kube:WatchList=true"], [true, false]),
-    ("1.33", ["feature-gates=kube:EphemeralContainers=true"], [true, true]),
-    ("1.33", ["feature-gates=SidecarContainers = true"], [false, false]),
-    ("1.33", [locked], [true, true]),
-    ("1.33", [locked, "emulated-version=kube=1.32"], [false, false]),
-    ("1.33", [locked, "emulated-version=1.33"], [true, true]),
-    ("1.33", [locked, "emulated-version=${VERSION}"], [false, false]),
-    ("1.45", ["feature-gates=AddedAfterThisRelease=true"], [false, false]),
-    ("1.45", ["node-monitor-period=5s"], [false, false]),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("1.33", ["feature-gates=kube:WatchList=true, kube: ImageVolume = true"], [false, false]),
+      ("1.33", ["feature-gates=kube:WatchList=true,ImageVolume=true"], [true, false]),
+      ("1.33", ["feature-gates=other:WatchList=true"], [true, false]),
+      ("1.30", ["feature-gates=kube:WatchList=true"], [true, false]),
+      ("1.33", ["feature-gates=kube:EphemeralContainers=true"], [true, true]),
+      ("1.33", ["feature-gates=SidecarContainers = true"], [false, false]),
+      ("1.33", [locked], [true, true]),
+      ("1.33", [locked, "emulated-version=kube=1.32"], [false, false]),
+      ("1.33", [locked, "emulated-version=1.33"], [true, true]),
+      ("1.33", [locked, "emulated-version=${VERSION}"], [false, false]),
+      ("1.45", ["feature-gates=AddedAfterThisRelease=true"], [false, false]),
+      ("1.45", ["node-monitor-period=5s"], [false, false]),
+    ])
   func `feature gates and flags are fixed only if certainly invalid`(
     _ version: String, _ flags: [String], _ expected: [Bool]
   ) throws {

@@ -1,12 +1,13 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Inputs that exceed a limit are rejected by name, and emitted addresses are validated.
 @Suite struct SizeLimitTests {
   private static let tooMany = "the number of control-plane machines exceeds the limit of 1000"
 
-  @Test(arguments: ["nodes.txt", "hosts.csv", "guide.md"])
+  @Test(.slow, arguments: ["nodes.txt", "hosts.csv", "guide.md"])
   func `more than 1,000 control-plane machines are rejected`(name: String) throws {
     let text =
       switch name {

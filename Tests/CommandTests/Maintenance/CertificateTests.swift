@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Certificate dates from reports, specs and dumps, and their effect on the cluster.
@@ -32,7 +33,7 @@ import Testing
     )
   }
 
-  @Test(arguments: ["NODE/certs.txt", "reports/NODE-certs.txt", "NODE.txt"])
+  @Test(.slow, arguments: ["NODE/certs.txt", "reports/NODE-certs.txt", "NODE.txt"])
   func `quorum is lost on the day of the second expiry`(_ layout: String) throws {
     let dates = ["cp-1": "Mar 09, 2031", "cp-2": "Mar 04, 2031", "cp-3": "Mar 06, 2031"]
     let directory = try cluster(

@@ -44,7 +44,7 @@ import Testing
     "v1.33.1+k3s1": "k3s", "v1.33.1+rke2r1": "RKE2", "v1.33.1+k0s": "k0s", "v1.33.1": "etcd",
   ]
 
-  @Test(arguments: versions.keys.sorted(), [1, 2])
+  @Test(.slow, arguments: versions.keys.sorted(), [1, 2])
   func `the first step is the repair, and its command works`(version: String, down: Int) throws {
     let states = ["Ready", "NotReady", down == 1 ? "Ready" : "NotReady"]
     let files = ["nodes.txt": Self.nodes(states, version: version), "members.txt": Self.members(3)]

@@ -33,25 +33,27 @@ import Testing
   }
 
   /// Both the printed YAML and the edited input must meet the requirement.
-  @Test(arguments: [
-    ("1 zone", Self.twoZones),
-    ("1 zone", Specs.spec(named: "n", "controlPlane: {zones: {a: 3}}", "etcd: stacked")),
-    ("2 nodes", Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked")),
-    ("1 zone", Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked")),
-    (
-      "1 zone",
-      Specs.spec(
-        named: "n", "controlPlane:", "  zones:", "    a: 1", "    b: 1", "    c: 1",
-        "  etcdEndpoints: all", "etcd:", "  topology: external", "  zones:", "    a: 3",
-        "    b: 1  # new", "    c: 1", "loadBalancers: {kind: haproxy, count: 1, vip: 10.0.0.9}")
-    ),
-    (
-      "1 machine",
-      Specs.spec(
-        named: "n", "controlPlane: {nodes: [{name: m1, address: 10.0.0.1}]}", "etcd: stacked",
-        "loadBalancers:", "  - {name: lb-1, kind: haproxy, backends: [\"10.0.0.1:6443\"]}")
-    ),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("1 zone", Self.twoZones),
+      ("1 zone", Specs.spec(named: "n", "controlPlane: {zones: {a: 3}}", "etcd: stacked")),
+      ("2 nodes", Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked")),
+      ("1 zone", Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked")),
+      (
+        "1 zone",
+        Specs.spec(
+          named: "n", "controlPlane:", "  zones:", "    a: 1", "    b: 1", "    c: 1",
+          "  etcdEndpoints: all", "etcd:", "  topology: external", "  zones:", "    a: 3",
+          "    b: 1  # new", "    c: 1", "loadBalancers: {kind: haproxy, count: 1, vip: 10.0.0.9}")
+      ),
+      (
+        "1 machine",
+        Specs.spec(
+          named: "n", "controlPlane: {nodes: [{name: m1, address: 10.0.0.1}]}", "etcd: stacked",
+          "loadBalancers:", "  - {name: lb-1, kind: haproxy, backends: [\"10.0.0.1:6443\"]}")
+      ),
+    ])
   func `the improved spec meets the requirement`(_ asked: String, _ spec: String) throws {
     let directory = try TemporaryDirectory()
     try directory.write("own.yaml", spec)

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// End-to-end tests of `plan`.
@@ -196,15 +197,17 @@ import Testing
       "\(result.stderr)")
   }
 
-  @Test(arguments: [
-    ["--zones", "a,b", "--survive", "lots"], ["--zones", "a,a"], ["--topology", "round"],
-    ["--zones", "a", "--survive", "1 zoned"], ["--zones", "a", "--cost", "node=-1"],
-    ["--zones", "a", "--availability", "often"], [],
-    ["--zones", "a", "--load-balancers", "3..1"], ["--witness", "a"], ["/no/such/file"],
-    ["--zones", "a,b,c", "--survive", "zone=1", "--members", "9, nodes: 2"],
-    ["--zones", "a", "--assume", "node=7"], ["--zones", "a", "--cost", "rack=1"],
-    ["--zones", "a", "--load-balancers", "2}"], ["--zones", "a", "--nodes", "0"],
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ["--zones", "a,b", "--survive", "lots"], ["--zones", "a,a"], ["--topology", "round"],
+      ["--zones", "a", "--survive", "1 zoned"], ["--zones", "a", "--cost", "node=-1"],
+      ["--zones", "a", "--availability", "often"], [],
+      ["--zones", "a", "--load-balancers", "3..1"], ["--witness", "a"], ["/no/such/file"],
+      ["--zones", "a,b,c", "--survive", "zone=1", "--members", "9, nodes: 2"],
+      ["--zones", "a", "--assume", "node=7"], ["--zones", "a", "--cost", "rack=1"],
+      ["--zones", "a", "--load-balancers", "2}"], ["--zones", "a", "--nodes", "0"],
+    ])
   func `an invalid request is a problem`(_ flags: [String]) throws {
     let result = try Haplan.run(["plan"] + flags)
     #expect(result.status == 2, "\(result.stdout)")

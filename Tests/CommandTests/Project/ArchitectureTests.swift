@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Structural rules that the source tree must follow.
@@ -191,7 +192,7 @@ import Testing
 
   /// Initializers, stored properties without a default, and protocol witnesses are exempt, because
   /// their properties, type or protocol document them.
-  @Test func `package declarations have doc comments`() {
+  @Test(.slow) func `package declarations have doc comments`() {
     for file in Sources.all {
       for (index, line) in file.lines.enumerated() where Self.needsComment(line) {
         var above = index - 1

@@ -77,7 +77,7 @@ import Testing
     #expect(try !example.inputs().isEmpty)
   }
 
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `output matches the recording`(_ example: Example) throws {
     for (file, words) in Self.commands(for: example) {
       let printed = try Haplan.run(words, env: ["COLUMNS": "80"]).stdout

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite(.requires("python3")) struct GenerateScriptTests {
-  @Test func `the interface list gains new entries and keeps lost ones`() throws {
+  @Test(.slow) func `the interface list gains new entries and keeps lost ones`() throws {
     let checkout = try TemporaryDirectory()
     let list = "Tools/data/interface.txt"
     try checkout.write(list, "# A comment.\nhaplan check --lost\n")

@@ -30,11 +30,13 @@ import Testing
     try expect("cluster", accepts: true, files)
   }
 
-  @Test(arguments: [
-    ("masters: 3\netcd: embedded\ncontrolPlane: [m1]", true),
-    ("name: a\nloadBalancers: {type: f5, count: 2}", true),
-    ("name: a\ncontrolPlane: {count: -3}", false),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("masters: 3\netcd: embedded\ncontrolPlane: [m1]", true),
+      ("name: a\nloadBalancers: {type: f5, count: 2}", true),
+      ("name: a\ncontrolPlane: {count: -3}", false),
+    ])
   func `without a header, other keys and shapes are allowed`(text: String, isValid: Bool) throws {
     let directory = try TemporaryDirectory()
     try expect("cluster", accepts: isValid, [try directory.write("c.yaml", text + "\n").path])
@@ -66,7 +68,7 @@ import Testing
     try expect("cluster", accepts: true, files)
   }
 
-  @Test func `reports with problems, requirements and availability are valid`() throws {
+  @Test(.slow) func `reports with problems, requirements and availability are valid`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("full.yaml", Self.full)
     try directory.write("zero.yaml", Specs.spec(named: "zero", "controlPlane: {count: 0}"))
@@ -116,7 +118,7 @@ import Testing
     try expect("what-if-report", accepts: true, files)
   }
 
-  @Test func `possible and impossible migration reports are valid`() throws {
+  @Test(.slow) func `possible and impossible migration reports are valid`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("one.yaml", MigrationCase.stacked([(1, "a")]))
     try directory.write("three.yaml", MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")]))
@@ -132,7 +134,7 @@ import Testing
     try expect("migration-report", accepts: true, files)
   }
 
-  @Test func `invalid reports are rejected`() throws {
+  @Test(.slow) func `invalid reports are rejected`() throws {
     let directory = try TemporaryDirectory()
     let place = try directory.write("wrong.json", #"{"formatVersion": "1", "clusters": [{}]}"#)
     try expect("check-report", accepts: false, [place.path])

@@ -42,7 +42,7 @@ import Testing
     "plan a.yaml --virtual-address 10.0.0.9 --emit \(tools),keepalived --output-folder o >/dev/null && \"$1\" what-if o --fail "
   }
 
-  @Test(arguments: cases)
+  @Test(.slow, arguments: cases)
   func `the output suits a review`(command: String, present: String, absent: String) throws {
     let directory = try TemporaryDirectory()
     for (path, text) in Self.files { try directory.write(path, text) }

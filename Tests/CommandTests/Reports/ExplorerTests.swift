@@ -215,7 +215,7 @@ import Testing
     "dependencies: [{name: vault, kind: kms, domains: {zone: paris}}]",
     "assumptions: {node: {unavailability: 0.01}, zone: {unavailability: 0.0002}}")
 
-  @Test func `a report is small, has no local path, and is static on request`() throws {
+  @Test(.slow) func `a report is small, has no local path, and is static on request`() throws {
     let directory = try TemporaryDirectory()
     try directory.write("repo/c.yaml", Self.spec)
     try directory.write(

@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// Text output says each thing once and fits the terminal, while JSON keeps everything.
@@ -14,9 +15,11 @@ import Testing
       cwd: directory.url)
   }
 
-  @Test(arguments: [
-    "kubeadm,haproxy,keepalived", "systemd,nginx,keepalived", "kubespray,haproxy,keepalived",
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      "kubeadm,haproxy,keepalived", "systemd,nginx,keepalived", "kubespray,haproxy,keepalived",
+    ])
   func `a fresh plan of 11 machines takes at most 50 lines`(tools: String) throws {
     let plan = try run(
       "plan --zones a,b,c --survive node=2 --topology external --load-balancers 3 --emit \(tools) --output-folder out"

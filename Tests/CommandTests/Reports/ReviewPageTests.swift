@@ -1,5 +1,6 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// The requirements, footnotes and labels of review pages, and the summary of a fleet.
@@ -19,7 +20,7 @@ import Testing
     try Haplan.run(["table", "-v", "-o", format, "-"], text: spec).stdout
   }
 
-  @Test(arguments: ["text", "markdown", "html"])
+  @Test(.slow, arguments: ["text", "markdown", "html"])
   func `requirements come before the assumptions and the scenarios`(_ format: String) throws {
     let page = try table(format, Self.demanding)
     let places = try ["survive 1 zone", "not proven", "Assumed", "takes over after"].map {

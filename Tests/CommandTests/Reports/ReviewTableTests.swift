@@ -116,7 +116,7 @@ import Testing
     ),
   ]
 
-  @Test(arguments: cases.indices)
+  @Test(.slow, arguments: cases.indices)
   func `the output suits a reviewer`(index: Int) throws {
     let (text, command, present, absent) = Self.cases[index]
     let directory = try TemporaryDirectory()

@@ -84,12 +84,14 @@ import Testing
     #expect(try sample.run("--check", "--exact").status == 1)
   }
 
-  @Test(arguments: [
-    ("78f6d2c", "**down**", "works"), ("18fc2673", "**stops**", "works"),
-    ("4e77c547", "**down**", "up"),
-    ("current", "**down**", "up"), ("current", "is not met", "is met"),
-    ("9e45c4d3", "Zones: none", "Zones: any"), ("current", "API unreachable", "API slow"),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ("78f6d2c", "**down**", "works"), ("18fc2673", "**stops**", "works"),
+      ("4e77c547", "**down**", "up"),
+      ("current", "**down**", "up"), ("current", "is not met", "is met"),
+      ("9e45c4d3", "Zones: none", "Zones: any"), ("current", "API unreachable", "API slow"),
+    ])
   func `an edited outcome fails`(_ release: String, _ old: String, _ new: String) throws {
     let sample = try Sample(release, "md")
     try sample.edit(old, new)

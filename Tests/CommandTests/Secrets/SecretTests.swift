@@ -54,7 +54,7 @@ import Testing
     #expect(hasAnswered)
   }
 
-  @Test func `every format is quoted with its secrets masked`() throws {
+  @Test(.slow) func `every format is quoted with its secrets masked`() throws {
     let directory = try TemporaryDirectory()
     let texts = try Self.plant(in: directory)
     let paths = texts.keys.sorted()

@@ -19,7 +19,9 @@ struct ReadFiles {
   /// Reads the inputs. `texts` replaces the contents of referenced files, by path. With `isClosed`,
   /// nothing is read from disk.
   init(_ list: InputList, _ options: Options, texts: [String: [UInt8]], isClosed: Bool) {
-    cache = FileCache(list.files, texts: texts, isClosed: isClosed, sources: list.sources)
+    cache = FileCache(
+      list.files, texts: texts, isClosed: isClosed, sources: list.sources,
+      usesShortcuts: options.usesShortcuts)
     declarations = Declarations(
       options.merges ? InputList() : list, cache: cache, isClosed: isClosed)
     declared = declarations.clusters

@@ -6,50 +6,37 @@ package import Syntax
 /// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
 package enum AnsibleInventoryFormat: Format {
   private static let topGroups = others.union(InventoryGroups.controlPlane)
-  private static let sections: Signature = .any(
-    "[kube", "[etcd", "[k8s", "[k0s", "[cp", "[master", "[Master", "[control", "[Control", "[all")
-  private static let sectionEnds: Signature = .any("cp]", "plane]", "masters]", "master]")
+  private static let sections: Signature = .words(
+    ["[kube", "[etcd", "[k8s", "[k0s", "[cp", "[master", "[control", "[all"], ignoringCase: true)
+  private static let sectionEnds: Signature = .words(
+    ["cp]", "plane]", "masters]", "master]"], ignoringCase: true)
   private static let distributionMarkers: Signature = .any(
-    "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA",
-    .all(.any("server:", "servers:", "[server"), .any("agent:", "agents:", "[agent")),
-    Inventory.roleSignature, .all(.any("k3s", "rke2"), .mark("["), .test { isINI($0.file) }))
+    .words(
+      ["k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_ha"], ignoringCase: true),
+    .all(
+      .words(["server:", "servers:", "[server"], ignoringCase: true),
+      .words(["agent:", "agents:", "[agent"], ignoringCase: true)),
+    Inventory.roleSignature,
+    .all(.words(["k3s", "rke2"], ignoringCase: true), .mark("["), .test { isINI($0.file) }))
+
   package static let signature: Signature = .any(
     .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
-    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), mayBeInventory)
+    .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), "ansible_host",
+    .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
   package static let traits: [ReaderTrait] = [.embeddedOnlyAsFile]
-  private static let mayBeInventory: Signature = .any(
-    "ansible_host", .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
 
   package static func detect(_ input: FormatInput) -> Detection {
-    let written = detect(asWritten: input)
-    return written == .none ? inLowercase(input).map(detect(asWritten:)) ?? .none : written
-  }
-
-  /// Returns a likely inventory in lowercase, because groups are recognized in any letter case.
-  private static func inLowercase(_ input: FormatInput) -> FormatInput? {
-    let file = input.file
-    guard input.matches(mayBeInventory), !input.isPage,
-      file.lines.contains(where: { line in
-        let word = file.bytes[line].drop(while: \.isBlank).prefix { !$0.isWhitespace }
-        return (word.first == UInt8(ascii: "[") || word.last == UInt8(ascii: ":"))
-          && word.contains(where: \.isUppercase)
-      })
-    else { return nil }
-    let bytes = file.bytes.map { $0.isUppercase ? $0 | 0x20 : $0 }
-    return input.with(SourceFile(id: file.id, path: file.path, bytes: bytes))
-  }
-
-  private static func detect(asWritten input: FormatInput) -> Detection {
     if isDynamicInventory(input) { return .possible }
     let hasDistributionMarkers = hasDistributionMarkers(input)
-    if hasDistributionMarkers || input.matches(sections)
-      || input.matches(sectionEnds) && isINI(input.file)
-    {
+    let hasSections =
+      input.matches(sections) && !input.isData
+      || input.matches(.any(sections, sectionEnds)) && isINI(input.file)
+    if hasDistributionMarkers || hasSections {
       if input.looksLikeScript { return .none }
       return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
     }
     guard
-      topGroups.contains(where: input.outline.has(key:))
+      input.outline.contains(where: { $0.keys.contains { topGroups.contains($0.inLowercase) } })
         || input.contains(oneOf: "\n  children:", "plane:\n  hosts:")
     else {
       return .none
@@ -112,8 +99,7 @@ package enum AnsibleInventoryFormat: Format {
     var inventory: Inventory
     var places: [Span] = []
     if hasClusterSection(input.file)
-      || (declared != nil || hasDistributionMarkers(input)
-        || inLowercase(input).map(hasDistributionMarkers) == true) && isINI(input.file)
+      || (declared != nil || hasDistributionMarkers(input)) && isINI(input.file)
     {
       let reader = INIInventoryReader.read(input.file)
       inventory = reader.inventory

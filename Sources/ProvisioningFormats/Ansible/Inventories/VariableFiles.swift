@@ -26,11 +26,10 @@ package final class VariableFiles {
   /// Every document that was read.
   var documents: [DataNode] { documentCache.keys.sorted().flatMap { documentCache[$0] ?? [] } }
 
-  /// Whether the inventory mentions Kubernetes outside its comments, or was passed explicitly and
+  /// Whether the inventory mentions Kubernetes, or was passed explicitly and
   /// mentions no other product.
   var mayBeForKubernetes: Bool {
-    let lines = input.file.lines.map { input.file.bytes[$0].prefix { !"#;".utf8.contains($0) } }
-    let text = String(decoding: Array(lines.joined(separator: [0x0A])), as: UTF8.self).inLowercase
+    let text = input.file.text(input.file.span).inLowercase
     return ["kubernetes", "kubeadm", "k8s", "k3s", "rke2"].contains(where: text.hasSubstring)
       || input.isNamed
         && !["spark", "hadoop", "jenkins", "sql", "swarm"].contains(where: text.hasSubstring)
@@ -42,9 +41,8 @@ package final class VariableFiles {
     let isInReadme = searchDirectories.contains { home in
       let page = input.peek(home == "." ? "README.md" : "\(home)/README.md")
       let heading = page.map { Array($0.bytes.prefix(400)) } ?? []
-      return ["ubernetes", "k8s", "K8s", "k3s", "K3s", "kubeadm"].contains {
-        ByteSearch.contains($0, in: heading)
-      }
+      let text = String(decoding: heading, as: UTF8.self).inLowercase
+      return ["kubernetes", "k8s", "k3s", "kubeadm"].contains(where: text.hasSubstring)
     }
     if isInReadme { return true }
     let plays = searchDirectories.map { $0 == "." ? "playbooks" : "\($0)/playbooks" }

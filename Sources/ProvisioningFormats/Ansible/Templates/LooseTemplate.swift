@@ -23,8 +23,10 @@ package struct LooseTemplate {
   var isKeepalived: Bool { name == "keepalived.conf" }
 
   /// Returns the file itself if `isTemplate`, and otherwise the text of its `copy` and `blockinfile` tasks.
-  package static func all(in file: SourceFile, isTemplate: Bool) -> [LooseTemplate] {
-    let isYAML = PathName.isYAML(file.name)
+  package static func all(in written: SourceFile, isTemplate: Bool) -> [LooseTemplate] {
+    let isYAML = PathName.isYAML(written.name)
+    guard isYAML || isTemplate else { return [] }
+    let file = written.withoutComments
     let hasTasks = isYAML && (file.bytes.contains("blockinfile:") || file.bytes.contains("copy:"))
     guard hasTasks || isTemplate && !isYAML, let name = configName(of: file.bytes) else {
       return []

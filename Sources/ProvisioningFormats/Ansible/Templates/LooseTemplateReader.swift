@@ -29,7 +29,7 @@ package final class LooseTemplateReader {
   package init(_ input: FormatInput, isInventory: Bool, variableFiles: [SourceFile]) {
     let sources = VariableFiles(input)
     self.input = input
-    self.variableFiles = variableFiles
+    self.variableFiles = variableFiles.map(\.withoutComments)
     inventory = (isInventory ? InventoryDirectory.read(input.file) : nil) ?? Inventory()
     variables = InventoryVariables(inventory, files: sources)
     files = PlaybookFiles(input, homes: isInventory ? sources.searchDirectories : [])

@@ -40,7 +40,7 @@ struct KubeVIPAdminConfAtInit: Rule {
     guard let first = mounts.first, cluster.stated.outages == nil, cluster.endpointNode == nil,
       let version = cluster.version, version >= KubernetesVersion(major: 1, minor: 29, patch: nil)
     else { return [] }
-    let files = cluster.files.compactMap(view.file)
+    let files = cluster.files.compactMap(view.file).map(\.withoutComments)
     func mentions(_ word: StaticString) -> Bool {
       files.contains { ByteSearch.contains(word, in: $0.bytes) }
     }

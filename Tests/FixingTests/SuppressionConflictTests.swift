@@ -1,0 +1,30 @@
+import Discovery
+import Foundation
+import HaplanKit
+import Syntax
+import Testing
+
+@testable import Fixing
+
+@Suite struct SuppressionConflictTests {
+  /// Returns the conflicts of an edit that inserts a line at the start of a description.
+  private func conflicts(ofInserting line: String) throws -> [String] {
+    let directory = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
+    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: directory) }
+    try Data("masters: [m1, m2]\netcd: stacked\n".utf8).write(
+      to: directory.appending(path: "shop.yaml"))
+    var options = Options()
+    options.paths = [directory.path]
+    let before = FixState(Reading.gather(options), options: options, reading: nil)
+    var edits = EditSet()
+    _ = edits.add([TextEdit(Span(FileID(0), 0, 0), line + "\n")], path: before.path)
+    return FixConflict.changedClusters(before: before, after: before.applying(edits)).map(\.reason)
+  }
+
+  @Test func `an edit is refused if a cluster is read differently afterward`() throws {
+    #expect(try conflicts(ofInserting: "# haplan: ignore[etcd-two-members] on order").isEmpty)
+    #expect(
+      try conflicts(ofInserting: "kind: Secret") == ["the comment would change how shop is read"])
+  }
+}
