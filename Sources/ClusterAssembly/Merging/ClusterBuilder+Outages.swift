@@ -71,6 +71,9 @@ extension ClusterBuilder {
     switch outage.cause {
     case .refusing:
       return etcd.members.isEmpty ? [outage.of("etcd")] : etcd.members.map { outage.of($0.name) }
+    // Without a member list, the address is the only name that the member has.
+    case .silent where outage.failureClass == .etcdMember && etcd.members.isEmpty:
+      name = outage.name
     case .notAMember: name = member(outage.name, of: etcd)?.name ?? outage.name
     case .silentStore(let store):
       let stores = overrides.filter { $0.name == store }

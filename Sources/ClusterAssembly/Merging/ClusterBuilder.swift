@@ -324,6 +324,7 @@ extension StatedFacts {
   /// Adds the facts that accumulate over documents.
   fileprivate mutating func append(listsOf other: StatedFacts) {
     isPartialView = isPartialView || other.isPartialView
+    hasScriptAsNode = hasScriptAsNode || other.hasScriptAsNode
     isDescription = isDescription || other.isDescription
     lacksHeader = lacksHeader || other.lacksHeader
     serverTable = serverTable ?? other.serverTable

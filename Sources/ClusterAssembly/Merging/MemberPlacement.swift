@@ -41,7 +41,7 @@ extension ClusterBuilder {
       let isNameless = fact.name == nil && !open.contains(index)
       let own = usesNodeNames && isNameless ? places[index].map { nodes[$0].name } : nil
       return Member(
-        name: own ?? names[index], isNameStated: fact.name != nil && !fact.isNamePositional,
+        name: own ?? names[index], isNameStated: fact.name != nil,
         clientURLs: fact.clientURLs,
         peerURLs: fact.peerURLs, listenURLs: fact.listenURLs, node: places[index],
         isLearner: fact.isLearner, isStarted: fact.isStarted,

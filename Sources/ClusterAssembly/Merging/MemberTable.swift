@@ -131,7 +131,6 @@ struct MemberTable {
     _ fact: MemberFact, _ keys: Keys, into entry: Int, _ number: Int, _ source: MemberSource
   ) {
     var known = entries[entry].fact
-    if known.name == nil { known.isNamePositional = fact.isNamePositional }
     known.name = known.name ?? fact.name
     if known.clientURLs.isEmpty { known.clientURLs = fact.clientURLs }
     // Other machines cannot use the loopback URL at which a member was queried.

@@ -16,6 +16,23 @@ enum Patches {
     var used: Set<Int> = []
     for index in documents.indices where documents[index].part.isPatch {
       let patch = documents[index].part
+      guard patch.patchedFiles.isEmpty else {
+        let bases = documents.indices.filter { patch.patchedFiles.contains(documents[$0].file) }
+        guard let whole = bases.first(where: { documents[$0].part.isWhole }) else {
+          // The overlay changes only a part of a cluster, such as kube-vip.
+          for base in bases { result[base].missingFacts += patch.missingFacts }
+          if !bases.isEmpty { used.insert(index) }
+          continue
+        }
+        // A Cluster and its control plane may be in different files.
+        let identities = bases.flatMap { documents[$0].part.identities }
+        let owner = documents.indices.first {
+          documents[$0].part.refersTo.contains(where: identities.contains)
+        }
+        result[index] = documents[index].changed { $0.name = documents[owner ?? whole].part.name }
+        if !patch.keepsBase { used.formUnion(bases + [owner].compactMap(\.self)) }
+        continue
+      }
       guard let base = base(of: patch, in: documents) else { continue }
       if !patch.keepsBase { used.insert(base) }
       let overlay = Overlay(base: base, directory: documents[index].directory)

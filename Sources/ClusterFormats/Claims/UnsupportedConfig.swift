@@ -1,4 +1,5 @@
 package import FormatSupport
+internal import InstallerFormats
 internal import Syntax
 
 /// Recognizes the files that configure a control plane in a way that haplan cannot evaluate, so that a
@@ -26,7 +27,7 @@ package enum UnsupportedConfig {
         "installs Kubernetes in an inline script, which is not evaluated; describe the cluster "
         + "in a spec"
     }
-    guard input.isData, input.contains(oneOf: "_apiserver", "kube_vip_", "vip:") else { return nil }
+    guard input.isData else { return nil }
     let steps = input.file.path.fields(at: "/")
     if let name = endpointVariables.first(where: input.outline.has(key:)),
       !steps.contains(where: { $0 == "roles" || $0.hasSuffix("_vars") })
@@ -34,7 +35,12 @@ package enum UnsupportedConfig {
       return
         "sets \(name), but no inventory loads it; if you pass it with `-e`, move it to group_vars"
     }
-    guard input.outline.has(key: "machine"), input.contains("vip:") else { return nil }
-    return "is a Talos patch that no cluster refers to; check the generated machine configs"
+    let mayBePatch =
+      ["machine", "cluster"].contains(where: input.outline.has(key:)) && !input.hasObjects
+      || input.contains(oneOf: "path: /machine/", "path: /cluster/")
+    guard mayBePatch, input.documents.documents.map(\.root).contains(where: LooseTalosPatch.matters)
+    else { return nil }
+    return
+      "is a Talos patch that no cluster refers to; check the output of `talosctl machineconfig patch`"
   }
 }

@@ -28,6 +28,7 @@ extension Assumption {
       "\(Words.plural(DomainType(level).noun)) \(Words.listed(names)) share one layer 2 network, which the VIP needs unless it is announced by BGP"
     case .dumpIsCurrent(let time):
       "nothing has changed since the moment of the dump" + (time.map { " (\($0))" } ?? "")
+    case .embeddedEtcd: "the servers use embedded etcd, because no file sets a datastore"
     case .noEtcdRole: "etcd runs on each control-plane node, because no row has that role"
     case .endpointsInOrder:
       "the etcd endpoints, which match no member, belong to the first ones listed"

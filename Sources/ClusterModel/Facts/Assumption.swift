@@ -33,6 +33,8 @@ public enum Assumption: Hashable, Sendable {
 
   /// No row of a table has the etcd role, so etcd is stacked.
   case noEtcdRole
+  /// No file says which datastore several k3s servers use.
+  case embeddedEtcd
   /// Endpoints that match no member belong to the first members.
   case endpointsInOrder
   /// The nodes without files are in the failure domain of the one that has them.

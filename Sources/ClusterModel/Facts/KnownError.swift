@@ -98,6 +98,11 @@ public struct KnownError: Hashable, Sendable {
       meaning: "the API server cannot serve requests, often because etcd has no quorum",
       step: .askMachines, provesOutage: true),
     KnownError(
+      messages: ["etcdserver: leader changed", "lost leadership"],
+      meaning:
+        "a leader was replaced, often because a disk or the network is slower than the timings allow",
+      step: .other("run `haplan explain timings`")),
+    KnownError(
       messages: ["leaderelection lost", "failed to renew lease"],
       meaning: "a component has lost its lease, because the API or etcd was down or slow",
       step: .askMembers),

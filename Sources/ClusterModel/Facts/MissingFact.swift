@@ -24,6 +24,8 @@ public struct MissingFact: Sendable, Hashable {
     case formerMember = "member"
     /// An atypical etcd member has an address that could belong to any machine.
     case unknownMachine = "machine"
+    /// An entry of a kustomization may change anything about the cluster.
+    case overlay
     /// A webhook's match or pods are unknown.
     case webhook
   }
@@ -39,6 +41,8 @@ public struct MissingFact: Sendable, Hashable {
   public let file: String?
   /// The noun phrase for the thing that was not checked, if the fact is about one.
   public var subject: String?
+  /// If the input has the fact in a form that haplan does not evaluate, the command that lets its own tool do so.
+  public var command: String?
 
   public init(about: String, fact: String, message: String, span: Span, file: String? = nil) {
     self.about = about
@@ -53,6 +57,12 @@ public struct MissingFact: Sendable, Hashable {
     self.init(about: about, fact: topic.rawValue, message: message, span: span, file: file)
   }
 
+  /// Creates the fact that the input at `span` is not evaluated. `command` checks the real tool's output.
+  public init(unevaluated fact: String, _ message: String, at span: Span, command: String) {
+    self.init(about: "cluster", fact: fact, message: message, span: span)
+    self.command = command
+  }
+
   /// Whether the fact is a key that sets failure domains.
   public var isAboutDomains: Bool {
     ["zone", "failureDomain", "domains"].contains(where: fact.hasSubstring)
@@ -63,6 +73,14 @@ extension Cluster {
   /// Returns the missing facts of the input on one topic.
   public func missingFacts(on topic: MissingFact.Topic) -> [MissingFact] {
     missingFacts.filter { $0.topic == topic }
+  }
+
+  /// The parts of the input that haplan did not evaluate, and that nothing else has made up for.
+  public var unevaluated: [MissingFact] {
+    missingFacts.filter { fact in
+      fact.command != nil && !(fact.topic == .nodeCount && isControlPlaneComplete)
+        && !(fact.isAboutDomains && controlPlaneNodes.allSatisfy { !$0.domains.isEmpty })
+    }
   }
 
   /// Returns whether the input lacks a fact on this topic.

@@ -62,7 +62,7 @@ public enum HealthEvidence: Comparable, Sendable {
   case podReady
   /// The `EtcdIsVoter` node condition of k3s and RKE2.
   case voterCondition
-  /// OpenShift's etcd operator, or `kubectl get componentstatuses`.
+  /// OpenShift's etcd operator.
   case reportedHealthy
   case inService
   case leaseCurrent

@@ -28,6 +28,8 @@ public struct StatedFacts: Sendable {
   public var externalBalancer: Span?
   /// Whether a file declares that it lists only some of the nodes.
   public var isPartialView = false
+  /// Whether a node stands for a script or a role, which any number of machines may run.
+  public var hasScriptAsNode = false
   /// Whether the input is the spec that `haplan init` writes, with nothing changed.
   public var isStarter = false
   /// Whether the cluster is a typical topology that stands in for an incomplete input.

@@ -27,6 +27,8 @@ public struct ClusterFragment: Sendable {
   public var isPatch = false
   /// For a patch, whether another overlay uses the same base without a patch.
   public var keepsBase = false
+  /// For an overlay that is not evaluated, the files of the objects that it may change.
+  public var patchedFiles: [FileID] = []
   public var name: Located<String>?
   /// The IDs by which other documents of the same tool refer to this one, such as
   /// `kops/Cluster/prod`.

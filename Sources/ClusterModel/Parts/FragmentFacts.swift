@@ -71,8 +71,6 @@ public struct HostFact: Sendable, Hashable {
 public struct MemberFact: Sendable {
   /// The name; `nil` if none is given, in which case the cluster uses `etcd-1`, `etcd-2` and so on.
   public var name: Located<String>?
-  /// Whether the name is a row of `componentstatuses`, and so only a position in `--etcd-servers`.
-  public var isNamePositional = false
   public var clientURLs: [Located<String>] = []
   public var peerURLs: [Located<String>] = []
   /// The client listen URLs besides the advertised ones, without wildcard or loopback addresses.

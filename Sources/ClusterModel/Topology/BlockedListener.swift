@@ -15,14 +15,16 @@ extension Cluster {
   public var unservedEndpointPort: (port: Int, served: Int)? {
     guard balancers.contains(where: { $0.directPort != nil }) else { return nil }
     let holders = balancers.filter { $0.kind != .nodeLocal }
-    guard let served = holders.first?.directPort, stated.presence.query == nil,
+    let securePorts = flagSets.compactMap { $0.flag("secure-port")?.text.flatMap { Int($0) } }
+    guard let served = securePorts.first ?? holders.first?.directPort, stated.presence.query == nil,
       let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
       port != StandardPort.rke2Supervisor,
       holders.allSatisfy({
-        ![nil, port].contains($0.directPort)
+        // kube-vip's `port` names the port of the API servers, and does not forward to it.
+        $0.directPort != nil && ($0.directPort != port || !securePorts.isEmpty)
           && $0.vip?.value == stated.endpointAddress?.value ?? wanted.host
       }),
-      !flagSets.contains(where: { $0.flag("secure-port")?.text == String(port) })
+      !securePorts.contains(port)
     else { return nil }
     return (port, served)
   }

@@ -112,7 +112,7 @@ package enum NodeTableFormat: Format {
       part?.memberList = .onEachNode
     }
     let components = rows("MESSAGE").compactMap { row in
-      row["NAME"].map { ($0, row["STATUS"]?.value == "Healthy") }
+      row["NAME"].map { ($0, row["STATUS"]?.value == "Healthy" ? nil : row["MESSAGE"]?.value) }
     }
     let serving = rows("ENDPOINTS").filter { $0["NAME"]?.value.hasPrefix("kubernetes") == true }
       .compactMap { $0["ENDPOINTS"] }.flatMap(addresses)
@@ -126,7 +126,7 @@ package enum NodeTableFormat: Format {
       running?.stated.workerNames = all.subtracting(pods.map(\.machine.value))
     }
     return [
-      running, Self.members(components), .serving(serving.isEmpty ? leaseHolders : serving),
+      running, Self.statuses(components), .serving(serving.isEmpty ? leaseHolders : serving),
     ].compactMap(\.self)
   }
 
@@ -313,29 +313,25 @@ extension NodeTableFormat {
     return record
   }
 
-  /// Reads `kubectl get componentstatuses`, which lists each etcd endpoint of one API server.
-  static func members(_ components: [(name: Located<String>, isHealthy: Bool)]) -> ClusterFragment?
-  {
+  /// Reads `kubectl get componentstatuses`. Its `etcd-N` rows come in any order and are not members, so only the
+  /// address in the message of an unhealthy one counts.
+  static func statuses(_ rows: [(name: Located<String>, error: String?)]) -> ClusterFragment? {
     // If the command was repeated, the last result wins.
-    let members = Array(
-      components.reversed().filter { $0.name.value.hasPrefix("etcd-") }.uniqued(by: \.name.value)
-        .reversed())
-    guard let first = members.first else { return nil }
+    let latest = rows.reversed().filter { $0.name.value.hasPrefix("etcd-") }.uniqued(
+      by: \.name.value)
+    guard let first = latest.last else { return nil }
     var part = ClusterFragment(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
-    part.members = members.map { row in
-      var fact = MemberFact(name: row.name, at: row.name.span)
-      fact.isNamePositional = true
-      return fact
+    let outages = latest.reversed().compactMap { name, error -> Outage? in
+      let words = (error ?? "").split { " \"\\".contains($0) }
+      guard
+        let url = words.first(where: { $0.hasPrefix("http") }).flatMap({
+          EndpointURL.parse(String($0))
+        }), !url.isLoopback
+      else { return nil }
+      return Outage(.etcdMember, url.host, .silent, at: name.span)
     }
-    // An API server that uses only its local member lists just that one.
-    if members.count > 1 { part.memberList = .complete(first.name.span) }
-    part.stated.presence.sightings = members.filter(\.isHealthy).map {
-      Sighting(.etcdMember, $0.name.value, .reportedHealthy)
-    }
-    part.stated.outages = members.filter { !$0.isHealthy }.map {
-      Outage(.etcdMember, $0.name.value, .silent, at: $0.name.span)
-    }
+    part.stated.outages = outages.isEmpty ? nil : outages
     return part
   }
 }

@@ -23,10 +23,13 @@ package enum PresenceFormat: Format {
   private static func part(of objects: [DataNode]) -> ClusterFragment? {
     let statuses = objects.filter { $0["kind"]?.text == "ComponentStatus" }.compactMap { status in
       status["metadata"]?.located("name").map { name in
-        (name, status["conditions"]?.children.first?["status"]?.text == "True")
+        let condition = status["conditions"]?.children.first
+        let error =
+          condition?["status"]?.text == "True" ? nil : condition?["message"] ?? condition?["error"]
+        return (name, error?.text)
       }
     }
-    if let part = NodeTableFormat.members(statuses) { return part }
+    if let part = NodeTableFormat.statuses(statuses) { return part }
     let leases = leases(in: objects)
     let query = objects.first { $0["kind"]?.text == LiveQuery.kind }
     let serving = objects.flatMap { object in

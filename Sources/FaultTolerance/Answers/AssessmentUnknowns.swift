@@ -10,7 +10,8 @@ extension Assessment {
     // Several machines may report the same missing fact.
     var messages: Set<String> = []
     var missingFacts = cluster.missingFacts.filter {
-      messages.insert("\($0.about) \($0.message)").inserted
+      ($0.command == nil || cluster.unevaluated.contains($0))
+        && messages.insert("\($0.about) \($0.message)").inserted
     }
     if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return missingFacts }
     var seen = Set(missingFacts.map { "\($0.about) \($0.fact)" })

@@ -35,7 +35,7 @@ extension Assessment {
       if row.figures?.guaranteed == 0, isMain || row.total > 1 { return .fatal }
       if isMain, row.figures == nil || row.isUpperBound { isOpen = true }
     }
-    return isOpen || !unplacedDependencies.isEmpty ? .open : .sound
+    return isOpen || !unplacedDependencies.isEmpty || !cluster.unevaluated.isEmpty ? .open : .sound
   }
 
   /// The external dependencies whose machines and failure domains are unknown. Any failure may take

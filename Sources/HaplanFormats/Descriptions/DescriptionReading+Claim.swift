@@ -14,7 +14,8 @@ extension DescriptionReading {
     let claim = claimAsWritten
     guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
       description.hasStatements || description.workers != nil || description.namesKubernetes,
-      let (typo, meant) = misspelledKey
+      // Among many unknown keys, as in a chart's values, one is likely to resemble a known one.
+      unread.count < 8, let (typo, meant) = misspelledKey
     else { return claim }
     return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
   }
@@ -22,7 +23,8 @@ extension DescriptionReading {
   /// An unread key that would be about the control plane or etcd if it were spelled right.
   private var misspelledKey: (typo: String, meant: String)? {
     unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
-      guard let meant = KeyTerms.corrected(leaf.key.text), let terms = KeyTerms(meant),
+      guard KeyTerms(leaf.key.text) == nil, let meant = KeyTerms.corrected(leaf.key.text),
+        let terms = KeyTerms(meant),
         !terms.hasOnly() || terms.subject != nil,
         [.controlPlane, .component(.etcd)].contains((leaf.context.terms + terms).subject)
       else { return nil }

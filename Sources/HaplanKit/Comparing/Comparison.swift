@@ -99,7 +99,24 @@ package struct Comparison {
     let unreadable = pairs.filter { $0.after == nil && hasFile($0.before, among: broken) }.map(
       \.name)
     pairs.removeAll { $0.after == nil && unreadable.contains($0.name) }
-    var entries = pairs.map { entry($0.name, $0.before, $0.after) }
+    let uncompared = UncomparedFiles.changed(from: base, to: head)
+    let described = Set(
+      (base.reading.describedClusters + head.reading.describedClusters).map(ObjectIdentifier.init))
+    var entries = pairs.compactMap { name, before, after -> DiffReport.Entry? in
+      var entry = entry(name, before, after)
+      let sides = [before, after].compactMap(\.self)
+      guard sides.contains(where: { described.contains(ObjectIdentifier($0)) }) else {
+        // `check` has no summary for a fragment, so only its findings and regressions are reported.
+        entry.isCounted = false
+        let findings = entry.newFindings + entry.gone + entry.suppressed + entry.revealed
+        return entry.isWorse || !findings.isEmpty ? entry : nil
+      }
+      let isPartlyRead = sides.contains {
+        !$0.unevaluated.isEmpty || !$0.isControlPlaneComplete || $0.stated.declaration != nil
+      }
+      entry.isCounted = !(entry.isUnchanged && isPartlyRead && !uncompared.isEmpty)
+      return entry
+    }
     let files = FindingChanges(
       base: base, nil, head: head, nil, acceptance: Acceptance(base: base, nil, head: head, nil))
     if !files.new.isEmpty || !files.gone.isEmpty {
@@ -111,6 +128,7 @@ package struct Comparison {
     }
     var report = DiffReport(entries: entries)
     report.unreadable = unreadable
+    report.uncompared = uncompared
     return report
   }
 
@@ -152,7 +170,9 @@ package struct Comparison {
           before: before, in: base, after: head.assessment(of: after),
           hasOtherFigures: !facts.isEmpty)
       }
-      facts = Self.excusingSpares(facts) + Self.unreadChanges(before, after)
+      facts =
+        (after.listsNodesOnlyAsBackends ? facts : Self.excusingSpares(facts))
+        + Self.unreadChanges(before, after)
     } else if let before {
       if isUnread(before) { facts.append(Self.lossOfCheck("cluster", becoming: "not recognized")) }
       // Without the cluster, nothing checks its requirements any more.
@@ -297,71 +317,7 @@ package struct Comparison {
     }
   }
 
-  // MARK: Figures
-
-  /// Certificates that only the head shows, such as those of new nodes, lower no tolerance: they were
-  /// unknown before.
-  private static func excusingNewCertificates(
-    _ facts: [DiffReport.Fact], _ before: Cluster, _ after: Cluster
-  ) -> [DiffReport.Fact] {
-    let counts = [before, after].map { $0.dependencies.count { $0.kind == .certificate } }
-    return facts.map { fact in
-      guard fact.failureClass == .dependency(.certificate), counts[0] != counts[1],
-        fact.direction == (counts[1] > counts[0] ? .worse : .better)
-      else { return fact }
-      var fact = fact
-      fact.direction = .changed
-      return fact
-    }
-  }
-
-  /// Losing a spare component is not a regression, unless another figure also gets worse.
-  private static func excusingSpares(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
-    func isSpare(_ fact: DiffReport.Fact) -> Bool {
-      fact.metric == .tolerance && fact.after.number ?? 0 >= 1
-        && [.apiServer, .controllerManager, .scheduler, .loadBalancer, .etcdMember].contains(
-          fact.failureClass)
-    }
-    guard facts.allSatisfy({ $0.direction != .worse || isSpare($0) }) else { return facts }
-    return facts.map { fact in
-      var fact = fact
-      if fact.direction == .worse { fact.direction = .changed }
-      return fact
-    }
-  }
-
-  private static func facts(_ old: [ClusterFigures.Figure], _ new: [ClusterFigures.Figure])
-    -> [DiffReport.Fact]
-  {
-    struct Key: Hashable {
-      let metric: DiffReport.Metric
-      let service: Service?
-      let failureClass: FailureClass?
-    }
-    func key(_ figure: ClusterFigures.Figure) -> Key {
-      Key(metric: figure.metric, service: figure.service, failureClass: figure.failureClass)
-    }
-    func fact(
-      _ figure: ClusterFigures.Figure, _ before: DiffReport.Value?, _ after: DiffReport.Value?,
-      _ direction: DiffReport.Direction
-    ) -> DiffReport.Fact {
-      .init(
-        figure.metric, subject: figure.subject, service: figure.service,
-        failureClass: figure.failureClass, before: before ?? .init("not there"),
-        after: after ?? .init("not there"), direction: direction)
-    }
-    let before = Dictionary(old.map { (key($0), $0) }, uniquingKeysWith: { $1 })
-    let after = Set(new.map(key))
-    let changed = new.compactMap { figure -> DiffReport.Fact? in
-      let old = before[key(figure)]
-      guard old?.value.text != figure.value.text else { return nil }
-      return fact(figure, old?.value, figure.value, direction(old, figure))
-    }
-    let lost = old.filter { !after.contains(key($0)) }
-    return changed + lost.map { fact($0, $0.value, nil, .changed) }
-  }
-
-  private static func direction(
+  static func direction(
     _ old: ClusterFigures.Figure?, _ new: ClusterFigures.Figure
   ) -> DiffReport.Direction {
     guard let before = old?.value.number, let after = new.value.number, before != after else {
@@ -373,5 +329,4 @@ package struct Comparison {
     case .lessIsBetter: return after < before ? .better : .worse
     }
   }
-
 }

@@ -19,6 +19,10 @@ package enum ClusterAPIFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
+    if input.matches(Kustomization.signature), let overlay = Overlay.containing(input) {
+      if let part = overlay.unevaluatedPart(input) { return ReadResult(parts: [part]) }
+      if overlay.isComponent { return ReadResult() }
+    }
     let documents = input.documents.documents.map(\.root).flatMap { root in
       [root]
         + (input.matches(Kustomization.signature)

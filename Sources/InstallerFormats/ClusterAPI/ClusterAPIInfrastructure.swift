@@ -55,7 +55,11 @@ enum ClusterAPIInfrastructure {
 
   /// Returns the control-plane failure domains: a mapping up to v1beta1, a list in v1beta2.
   static func domains(_ node: DataNode?) -> [FailureDomain] {
-    guard let domains = node?["failureDomains"], !domains.isNull else { return [] }
+    guard let domains = node?["failureDomains"], !domains.isNull else {
+      // An OpenStackCluster in Git has no status, but may limit the control plane to some zones.
+      let zones = node?["controlPlaneAvailabilityZones"]?.texts ?? []
+      return zones.filter { !Placeholder.isUnknown($0.value) }.map(FailureDomain.zone)
+    }
     func place(_ name: DataNode?, _ settings: DataNode) -> FailureDomain? {
       guard let name, name.isNonEmptyScalar, settings["controlPlane"]?.bool() == true,
         !Placeholder.isUnknown(name.text)

@@ -12,8 +12,13 @@ struct ClusterAPIReader {
   /// Whether a kustomization lists the file as a patch, whatever fields its objects have.
   private let isListedPatch: Bool
   private let hasPlainSibling: Bool
-  /// Whether the file has only patches, and the kustomization beside it does not list it.
-  private let isUnlistedPatch: Bool
+  /// The reason why the file is a patch that haplan does not apply, if it is one.
+  private let reasonToSkip: String?
+  /// The control planes that put each machine in the emptiest failure domain (util/failuredomains, `PickFewest`).
+  /// The kind of a managed topology is empty without its ClusterClass, which is usually kubeadm's.
+  private static let spreadingKinds = [
+    "KubeadmControlPlane", "RKE2ControlPlane", "KThreesControlPlane", "K0sControlPlane", "",
+  ]
   /// The most files of a directory that are searched for referenced objects.
   private static let maxNeighbors = 64
 
@@ -31,9 +36,15 @@ struct ClusterAPIReader {
     self.objects = objects
     let clusterObjects = objects.clusters + objects.controlPlanes
     let overlay = clusterObjects.isEmpty ? nil : Overlay.containing(input)
-    isListedPatch = overlay?.patches.contains(input.file.path) == true
+    isListedPatch = overlay?.patches.contains(PathName.normalized(input.file.path)) == true
     hasPlainSibling = overlay?.hasPlainSibling(input) == true
-    isUnlistedPatch = overlay?.omits(input.file) == true && clusterObjects.allSatisfy(\.isPatch)
+    if let overlay, isListedPatch, overlay.isComponent || overlay.unevaluatedPart(input) != nil {
+      reasonToSkip = "its overlay is not evaluated"
+    } else if overlay?.omits(input.file) == true, clusterObjects.allSatisfy(\.isPatch) {
+      reasonToSkip = "the kustomization beside it does not list it"
+    } else {
+      reasonToSkip = nil
+    }
     // A complete file may still have its Machines beside it.
     let label: StaticString =
       isComplete && !isListedPatch ? "cluster.x-k8s.io/control-plane" : "cluster.x-k8s.io"
@@ -73,8 +84,8 @@ struct ClusterAPIReader {
     let used = Set(planes.compactMap { $0?.place })
     var result = ReadResult()
     result.isRecognized = !objects.isEmpty
-    guard !isUnlistedPatch else {
-      result.notes = ["ignored this patch, because the kustomization beside it does not list it"]
+    if let reasonToSkip {
+      result.notes = ["ignored this patch, because \(reasonToSkip)"]
       return result
     }
     result.parts =
@@ -171,9 +182,20 @@ struct ClusterAPIReader {
       places += [object.node["status"], object.spec]
     }
     readMachines(of: cluster, into: &part)
-    let domains = places.lazy.map(ClusterAPIInfrastructure.domains).first { !$0.isEmpty }
-    // Cluster API puts each machine in the emptiest domain (util/failuredomains, `PickFewest`).
-    part.spread(over: domains ?? [])
+    guard
+      let domains = places.lazy.map(ClusterAPIInfrastructure.domains).first(where: { !$0.isEmpty })
+    else { return }
+    let isOpen =
+      domains.count > 1 && !part.nodes.isEmpty && part.nodes.allSatisfy(\.domains.isEmpty)
+    let kind = part.machineGroups.first { $0.role == .controlPlane }?.kind ?? ""
+    guard !isOpen || Self.spreadingKinds.contains(kind) else {
+      let message =
+        "the zones, because \(kind) need not spread its machines; add its Machines to the input"
+      return part.missingFacts.append(
+        MissingFact(about: "cluster", fact: "zone", message: message, span: domains[0].span))
+    }
+    if isOpen { part.stated.guesses.append(Located(.evenSpread(level: "zone"), domains[0].span)) }
+    part.spread(over: domains)
   }
 
   /// Replaces the nodes generated from `replicas` with the actual Machines, if all are present.

@@ -5,7 +5,10 @@ internal import Syntax
 /// control plane.
 package enum Kustomization {
   package static let signature: Signature = .all(
-    "ControlPlane", .test { $0.file.name.hasPrefix("kustomization.") })
+    .key(
+      "patches", "patchesStrategicMerge", "patchesJson6902", "components", "replacements",
+      "transformers", "replicas"),
+    .test { $0.file.name.hasPrefix("kustomization.") })
 
   /// Returns each patch as a partial object that holds only the patched fields.
   static func patches(in document: DataNode, of file: SourceFile) -> [DataNode] {

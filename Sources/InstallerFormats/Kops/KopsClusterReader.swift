@@ -136,7 +136,7 @@ struct KopsClusterReader {
       facts.mark(
         Located(key, entry.key.valueSpan),
         .ignoredSetting(
-          "etcd-manager ignores `\(key)`; set ETCD_HEARTBEAT_INTERVAL or ETCD_ELECTION_TIMEOUT in "
+          "kOps rejects `\(key)`; set ETCD_HEARTBEAT_INTERVAL or ETCD_ELECTION_TIMEOUT in "
             + "`manager.env`", losesFlags: false))
     }
     let entry = manager?.entry("env")

@@ -76,21 +76,7 @@ package enum KopsFields {
     if let election = settings.entry("leaderElection"),
       let node = facts.mapping(election.value, "\(key.text).leaderElection")
     {
-      if component == .controllerManager {
-        // kOps overwrites this block with `leaderElect: true`
-        // (pkg/model/components/kubecontrollermanager.go).
-        if node.entries.contains(where: { $0.key.text != "leaderElect" || $0.value.bool() == false }
-        ) {
-          facts.mark(
-            Located(election.key.text, election.key.valueSpan),
-            .ignoredSetting(
-              "kOps ignores this setting and configures the controller manager's leader "
-                + "election itself",
-              losesFlags: false))
-        }
-      } else {
-        sets.append(set(node, key: election.key, component: component, facts: facts))
-      }
+      sets.append(set(node, key: election.key, component: component, facts: facts))
     }
     return sets.filter { !$0.flags.isEmpty }
   }

@@ -91,6 +91,7 @@ struct TalhelperReader {
     var scratch = ClusterFragment(format: .talos, anchor: part.anchor, isWhole: false)
     var patches = TalosPatches(facts: facts, isRecent: isRecent)
     patches.read(list, name, into: &scratch)
+    part.missingFacts += scratch.missingFacts
     for file in scratch.includedFiles where !part.includedFiles.contains(file) {
       part.includedFiles.append(file)
     }

@@ -30,6 +30,12 @@ package enum TalosFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = readDocuments(of: input)
+    // A config that is passed by name is the one that the user means to check.
+    if let first = result.parts.indices.first, !input.isNamed,
+      !input.outline.has(key: "clusterName")
+    {
+      result.parts[first].missingFacts += LooseTalosPatch.missingFacts(beside: input)
+    }
     // The setting may be in a patch, so its value is left unknown.
     for index in result.parts.indices where input.contains("localAPIServerPort") {
       for place in result.parts[index].balancers.indices {

@@ -55,8 +55,16 @@ struct TalosPatches {
       }
       // Talos accepts JSON patches (RFC 6902) for single-document configs.
       if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
-        facts.addMissingFact(
-          "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
+        let directory = ShellWord.quoted(PathName.directory(of: self.facts.file.path) ?? ".")
+        var fact = MissingFact(
+          about: "cluster", fact: "flags",
+          message: "the effect of a JSON patch in \(facts.file.path), which is not applied",
+          span: root.span)
+        if part.format == .talos {
+          fact.command =
+            "cd \(directory) && talhelper genconfig && haplan check clusterconfig/*.yaml"
+        }
+        part.missingFacts.append(fact)
       }
       read(operations: root)
     }

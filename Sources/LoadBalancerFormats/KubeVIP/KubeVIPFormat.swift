@@ -68,7 +68,10 @@ package struct KubeVIPReader {
     vip.lease = seconds(values["vip_leaseduration"], default: standard?.lease)
     vip.renewDeadline = seconds(values["vip_renewdeadline"], default: standard?.renewDeadline)
     vip.retryPeriod = seconds(values["vip_retryperiod"], default: standard?.retryPeriod)
-    vip.electsLeader = flag(values["vip_leaderelection"])
+    // In ARP mode, kube-vip always elects a leader.
+    let usesARP = flag(values["vip_arp"]).value == true && flag(values["bgp_enable"]).value == false
+    let election = flag(values["vip_leaderelection"])
+    vip.electsLeader = usesARP && election.value != true ? .defaulted(true) : election
     let method = values["lb_fwdmethod"]?.text ?? ""
     if Placeholder.isUnknown(method) {
       vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")

@@ -49,7 +49,7 @@ extension EmittedCluster {
       let vrrpNote =
         " The VIP comes up once an API server is ready. Change virtual_router_id if another cluster on the network uses 51."
         + (hasServerCredentials
-          ? " The check reads the server's client-admin.key, which an SELinux policy must allow."
+          ? " With SELinux, move the check's command to a script in /usr/libexec/keepalived, so that it can read the server's client-admin.key."
           : "")
       steps.append(
         .init(

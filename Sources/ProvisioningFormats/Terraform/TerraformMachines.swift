@@ -10,17 +10,17 @@ package struct TerraformMachines {
   /// An attribute of a machine, with its value.
   package typealias Setting = (key: Located<String>, value: HCLValue)
 
-  private enum Role { case controlPlane, etcd, balancer }
+  enum Role { case controlPlane, etcd, balancer }
 
   /// The words that follow the role in the name of a machine list, as in `master_nodes`.
-  private static let listSuffixes = [
+  static let listSuffixes = [
     "s", "nodes", "vms", "machines", "hosts", "instances", "servers", "ips", "nodeips", "nodepools",
   ]
   /// Words that distinguish the node that bootstraps a cluster from the nodes that join it.
-  private static let bootstrapOrderWords = ["first", "initial", "additional", "other", "join"]
-  private static let countSuffixes = ["s", "nodes", "instances", "size", "replicas"]
+  static let bootstrapOrderWords = ["first", "initial", "additional", "other", "join"]
+  static let countSuffixes = ["s", "nodes", "instances", "size", "replicas"]
   /// The suffixes of resource types that create machines.
-  private static let machines = [
+  static let machines = [
     "instance", "server", "vm", "qemu", "domain", "machine", "droplet", "instance_v2",
   ]
 
@@ -75,11 +75,6 @@ package struct TerraformMachines {
     createdCluster(by: body.all("resource")) ?? marker(in: body)
   }
 
-  /// Returns whether the name of a variable says that it counts control-plane nodes.
-  func countsControlPlane(_ setting: Setting) -> Bool {
-    setting.value.int != nil && isNamed(setting, for: .controlPlane)
-  }
-
   /// Returns the cluster of the resource instances in a state or plan, which lists them all.
   func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
     func list(_ role: Role) -> HostList {
@@ -88,29 +83,6 @@ package struct TerraformMachines {
     let nodes = list(.controlPlane)
     return nodes.entries.first.map {
       part(of: nodes, list(.etcd), list(.balancer), isComplete: true, at: $0.place, from: $0.place)
-    }
-  }
-
-  /// Returns whether a name refers to one role of a cluster, such as `controlPlaneNodes`.
-  func namesRole(_ name: String) -> Bool {
-    [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
-  }
-
-  /// Returns whether a module with this name creates some machines of a cluster, rather than a
-  /// cluster of its own.
-  func namesPartOfCluster(_ name: String) -> Bool {
-    let words = Self.bootstrapOrderWords + ["bootstrap", "master"]
-    return namesRole(name) || Self.namesMachines(name) || ["zone", "zones", "az"].contains(name)
-      || words.contains(where: name.hasSubstring)
-  }
-
-  /// Returns whether a name is a word for machines of any role, such as `nodes` or `vm`.
-  static func namesMachines(_ name: String) -> Bool { name.count > 1 && refersToMachines(name) }
-
-  /// Returns whether a name refers to the machines of one role, unlike `control_plane_firewall`.
-  func namesMachinesOfRole(_ name: String) -> Bool {
-    [Role.controlPlane, .etcd].contains { role in
-      kind(of: name, for: role).map { Self.refersToMachines($0.filter(\.isLetter)) } ?? false
     }
   }
 
@@ -170,11 +142,6 @@ package struct TerraformMachines {
       }
     }
     return (list, isCountUnknown)
-  }
-
-  /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
-  private static func refersToMachines(_ rest: String) -> Bool {
-    [rest, rest + "s"].contains(where: listSuffixes.contains)
   }
 
   /// Returns a marker for a control plane of unknown size.
@@ -319,49 +286,9 @@ package struct TerraformMachines {
     return list.entries.isEmpty ? nil : (list, isComplete)
   }
 
-  /// Returns `name` without the role and distribution words, or `nil` if it lacks the role.
-  private func kind(of name: String, for role: Role = .controlPlane) -> String? {
-    let name = String(
-      decoding: name.inLowercase.utf8.filter { $0 != UInt8(ascii: "_") && $0 != UInt8(ascii: "-") },
-      as: UTF8.self)
-    let roles =
-      switch role {
-      case .controlPlane:
-        words.isAboutKubernetes
-          ? ["controlplane", "controller"] + RoleWords.words(from: .role)
-          : RoleWords.words(from: .kubernetes)
-      case .etcd: ["etcd"]
-      case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
-      }
-    guard let role = roles.first(where: name.hasSubstring) else { return nil }
-    return [role, "kubernetes", "talos", "k8s", "k3s", "rke2"].reduce(name) {
-      $0.replacing($1, with: "")
-    }
-  }
-
   /// Whether a field gives the size of a pool.
-  private static func isPoolSizeField(_ field: Setting) -> Bool {
+  static func isPoolSizeField(_ field: Setting) -> Bool {
     ["count", "node_count", "instance_count", "server_count"].contains(field.key.value)
-  }
-
-  /// Whether a setting's name denotes the role's machines, like `talos_controlplane_count`.
-  private func isNamed(_ setting: Setting, for role: Role) -> Bool {
-    // k3s and RKE2 have servers and agents.
-    let isServers =
-      role == .controlPlane && setting.value.int != nil
-      && words.callsNodesServers
-    let name =
-      isServers ? setting.key.value.replacing("server", with: "master") : setting.key.value
-    guard let rest = kind(of: name, for: role) else { return false }
-    if case .object(let fields, _) = setting.value, fields.contains(where: Self.isPoolSizeField) {
-      // Also match names like `controlplane_node_group_defaults`.
-      return Self.refersToMachines(rest) || rest.hasPrefix("nodegroup")
-    }
-    guard setting.value.int != nil else { return Self.listSuffixes.contains(rest) }
-    // Match names like `number_of_master_nodes` and `master_nodes_count`.
-    let counted = ["number", "num", "count"].reduce(rest) { $0.replacing($1, with: "") }
-    return Self.countSuffixes.contains(rest)
-      || counted != rest && Self.refersToMachines(counted.replacing("of", with: ""))
   }
 
   /// Whether a machine's field marks it as a control-plane node.

@@ -1,3 +1,4 @@
+internal import FormatSupport
 internal import Syntax
 
 /// The configuration files of one directory, merged as Terraform merges them.
@@ -124,21 +125,7 @@ struct TerraformModule {
     guard let source = call.body["source"]?.text?.value,
       source.hasPrefix("./") || source.hasPrefix("../") || source == ".."
     else { return nil }
-    return Self.normalized("\(directory)/\(source)")
-  }
-
-  /// Returns a path without `.` segments, and with `..` resolved where possible.
-  static func normalized(_ path: String) -> String {
-    var segments: [Substring] = []
-    for segment in path.split(separator: "/") where segment != "." {
-      if segment == "..", let last = segments.last, last != ".." {
-        segments.removeLast()
-      } else {
-        segments.append(segment)
-      }
-    }
-    let joined = segments.joined(separator: "/")
-    return path.hasPrefix("/") ? "/\(joined)" : joined.isEmpty ? "." : joined
+    return PathName.normalized("\(directory)/\(source)")
   }
 }
 

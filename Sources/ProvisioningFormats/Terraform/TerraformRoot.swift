@@ -117,13 +117,21 @@ final class TerraformRoot {
     let isOutranked =
       counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
       && created.map { !$0.nodes.isEmpty && $0.nodes.count != counted.first?.nodes.count } == true
+    let gaps = TerraformGaps(module: module, root: self.module.directory)
+    let creators = named.filter(machines.createsControlPlane)
     guard counted.isEmpty || isOutranked else {
-      return machines.addingTalosEndpoint(
-        of: blocks, to: counted.map { $0.markingDefaultCount(in: module) })
+      let parts = gaps.marking(
+        counted.map { $0.markingDefaultCount(in: module) }, machines: creators)
+      return machines.addingTalosEndpoint(of: blocks, to: parts)
     }
-    var made = created ?? found.first
+    // A module that is named after the control plane has machines, however it creates them.
+    let call = body.all("module").compactMap(\.labels.last).first {
+      machines.namesControlPlaneMachines($0.value)
+    }
+    var made = created ?? found.first ?? call.map { machines.marker(at: $0.span) }
     if made?.name == nil { made?.name = counted.first?.name ?? label }
-    return machines.addingTalosEndpoint(of: blocks, to: [made].compactMap(\.self))
+    return machines.addingTalosEndpoint(
+      of: blocks, to: gaps.marking([made].compactMap(\.self), machines: creators))
   }
 
   /// Names a resource such as `server` after the control plane, if its `count` is computed from one

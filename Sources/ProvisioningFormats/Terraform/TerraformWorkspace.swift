@@ -134,7 +134,7 @@ final class TerraformLoader {
   }
 
   static func directory(of file: SourceFile) -> String {
-    TerraformModule.normalized(PathName.directory(of: file.path) ?? ".")
+    PathName.normalized(PathName.directory(of: file.path) ?? ".")
   }
 
   /// Returns the words of a file that have the form of an IPv4 address.

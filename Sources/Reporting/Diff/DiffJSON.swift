@@ -9,6 +9,9 @@ package enum DiffJSON {
         $0.isWorse
       }
       $0.key("clusters", .list(of: cluster), "The clusters of both sides, by name.") { $0.entries }
+      $0.key("notCompared", .list(of: .text), "The changed files whose effect is unknown.") {
+        $0.uncompared
+      }
     }
   }
 

@@ -129,6 +129,8 @@ package struct DiffReport {
     package let suppressed: [LocatedFinding]
     /// Findings for faults that were already there, but hidden by a larger one.
     package var revealed: [LocatedFinding] = []
+    /// Whether the totals include the entry. They omit a fragment, and a cluster that may have changed unseen.
+    package var isCounted = true
     /// The reasons that the change gives for what it suppresses or accepts.
     package let reasons: [String]
 
@@ -241,6 +243,8 @@ package struct DiffReport {
 
   /// The clusters that cannot be compared, because their config has become unreadable.
   package var unreadable: [String] = []
+  /// The changed files that haplan does not evaluate, or for which a declaration stands in.
+  package var uncompared: [String] = []
 
   package init(entries: [Entry]) { self.entries = entries }
 
@@ -252,8 +256,16 @@ package struct DiffReport {
     guard unreadable.isEmpty else {
       return "could not compare \(Words.few(unreadable)), because of an input problem"
     }
+    guard uncompared.isEmpty else {
+      let files = "not compared: \(Words.truncated(uncompared, after: 5))"
+      return entries.contains { $0.isCounted } ? "\(totals); \(files)" : files
+    }
+    return totals
+  }
+
+  private var totals: String {
     guard !entries.isEmpty else { return "nothing to compare" }
-    let clusters = entries.filter(\.isCluster)
+    let clusters = entries.filter { $0.isCluster && $0.isCounted }
     let (worse, silent) = (clusters.count(where: \.isWorse), clusters.count(where: \.isUnchanged))
     let counts = [
       (worse, "got worse"), (clusters.count - worse - silent, "changed"), (silent, "unchanged"),
@@ -261,7 +273,10 @@ package struct DiffReport {
     var parts = counts.filter { $0.0 > 0 }.enumerated().map { index, part in
       "\(index == 0 ? Words.counted(part.0, "cluster") : String(part.0)) \(part.1)"
     }
-    let others = entries.filter { !$0.isCluster }.flatMap(\.newFindings).count
+    if clusters.isEmpty, entries.contains(where: \.isCluster) {
+      parts.append("no cluster to compare")
+    }
+    let others = entries.filter { !$0.isCluster || !$0.isCounted }.flatMap(\.newFindings).count
     if others > 0 { parts.append(Words.counted(others, "new finding") + " outside the clusters") }
     let isAccepted = entries.contains {
       !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)

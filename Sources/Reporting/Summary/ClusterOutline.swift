@@ -32,10 +32,13 @@ extension Cluster {
     guard let site = stated.site, site.isScanned, stated.managedProvider == nil else { return nil }
     if case .spec = site.home { return nil }
     var parts: [String] = []
-    if !controlPlaneNodes.isEmpty {
+    if !controlPlaneNodes.isEmpty, isControlPlaneComplete || !stated.hasScriptAsNode {
       parts.append((isControlPlaneComplete ? "" : "at least ") + nodesOutline)
     }
-    if etcd.isComplete && !etcd.members.isEmpty || etcd.topology != nil || datastoreName != nil {
+    let isAssumed = stated.guesses.contains { [.embeddedEtcd, .localDatastore].contains($0.value) }
+    if !isAssumed,
+      etcd.isComplete && !etcd.members.isEmpty || etcd.topology != nil || datastoreName != nil
+    {
       parts.append(datastoreOutline)
     }
     parts += accessOutline

@@ -65,7 +65,8 @@ struct Evidence {
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered =
         gap.topic == .datastore && cluster.datastoreName != nil || gap.topic == .dqlite
-      return !isCovered && gap.topic != .kubernetesVersion && !headline.isReason(gap)
+      let isSettled = gap.command != nil && !cluster.unevaluated.contains(gap)
+      return !isCovered && !isSettled && gap.topic != .kubernetesVersion && !headline.isReason(gap)
     }
     let gaps = missingFacts.uniqued(by: \.message)
     let isLong = gaps.count > Self.maxMissingFacts + 1
@@ -110,6 +111,7 @@ struct Evidence {
   private mutating func addDomains(_ working: Assessment) {
     guard let level = cluster.mainLevel else {
       guard cluster.mentionsFailureDomains else { return unasked.append(.zones) }
+      if cluster.unevaluated.contains(where: \.isAboutDomains) { return }
       return unknown.append(.zones)
     }
     let row = working.tolerance(of: .controlPlane, against: .domain(level))

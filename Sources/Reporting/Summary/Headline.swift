@@ -128,7 +128,7 @@ struct Headline {
       let row = assessment.tolerance(of: .controlPlane, against: .machine)
       let reason = status == .works && row?.figures == nil ? row?.reason : status.reason
       return reason == gap.message
-    default: return false
+    default: return gap == unevaluatedCount
     }
   }
 
@@ -158,6 +158,7 @@ struct Headline {
 
   /// The outcome for a typical topology, when the input leaves the real one unknown.
   var hypothetical: Summary.Line? {
+    if cluster.lacks(.overlay) { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
     if let typical = assessment.typicalTolerance {
       let text = survives(
@@ -175,11 +176,17 @@ struct Headline {
       text: "\(Headline(fixed).outcome(isConditional: true)), once the errors are fixed")
   }
 
+  /// The input that may give the number of nodes, if there is one that haplan does not evaluate.
+  private var unevaluatedCount: MissingFact? {
+    guard claim == .missingTopology, cluster.controlPlaneNodes.isEmpty else { return nil }
+    return cluster.unevaluated.first { [.nodeCount, .overlay].contains($0.topic) }
+  }
+
   private var missingTopology: String {
     if cluster.isControlPlaneComplete { return "no file says where etcd runs" }
     let count = cluster.controlPlaneNodes.count
-    return count == 0
-      ? "no file gives the number of control-plane nodes"
+    return count == 0 || cluster.stated.hasScriptAsNode
+      ? unevaluatedCount?.message ?? "no file gives the number of control-plane nodes"
       : "found only \(Words.counted(count, "control-plane node"))"
   }
 

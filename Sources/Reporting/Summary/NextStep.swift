@@ -44,6 +44,8 @@ package enum NextStep: Hashable, Sendable {
   case placeMachines([String], level: String, spec: String?)
   /// Give dependencies their failure domains, or their machines if the cluster has no domains.
   case placeDependencies([String], level: String?, spec: String)
+  /// Check the output of the tool whose input haplan does not evaluate.
+  case evaluate(command: String)
   /// Repeat or widen the query of a running cluster.
   case collect(remedy: String)
 

@@ -45,6 +45,7 @@ extension NextStep {
       return
         "in \(spec), say where \(Words.few(names)) \(names.count == 1 ? "runs" : "run"), as in "
         + "`{name: \(YAMLText.scalar(names.first ?? "")), \(place)}`"
+    case .evaluate(let command): return "run `\(command)`"
     case .collect(let remedy): return remedy
     }
   }

@@ -27,6 +27,12 @@ struct NextSteps {
       cluster.stated.managedProvider == nil || !cluster.nodes.isEmpty
     else { return }
     if cluster.stated.isStarter { steps.append(.editStarterSpec) }
+    let evaluations = cluster.unevaluated.compactMap(\.command).uniqued.map(NextStep.evaluate)
+    // Nothing else is known about such an overlay, so there is nothing else to ask.
+    guard !cluster.lacks(.overlay) else {
+      first = evaluations
+      return
+    }
     confirmGuessedCount()
     let confirmation = settings
     // More facts cannot undo a single point of failure, unless the count was wrong.
@@ -52,6 +58,10 @@ struct NextSteps {
     let isNewEntry = settingsIndex != nil && entry != nil && entry?.existing != .entry
     first = Array(steps.prefix(isNewEntry ? 1 : Self.limit))
     further = steps.dropFirst(first.count) + further
+    // The real tool answers first, and the user's own statement is the alternative.
+    let all = evaluations.prefix(1) + first
+    first = Array(all.prefix(Self.limit))
+    further = all.dropFirst(Self.limit) + evaluations.dropFirst() + further
   }
 
   private var home: ClusterSite.Home {

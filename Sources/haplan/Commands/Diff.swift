@@ -21,7 +21,8 @@ struct Diff: ParsableCommand {
 
       EXIT STATUS
         0  no regressions, or all are accepted
-        1  fault tolerance or a requirement was reduced, or an error or warning is new or worse
+        1  fault tolerance or a requirement was reduced, or an error or warning is new or worse,
+           or --strict is set and a changed file was not compared
         2  the command failed, or an input is invalid
       """)
 
@@ -75,7 +76,9 @@ struct Diff: ParsableCommand {
       Output.printDiagnostics(side.report.problems)
     }
     if hasProblems { throw ExitStatus.impossible }
-    if report.isWorse { throw ExitStatus.found }
+    if report.isWorse || request.options.isStrict && !report.uncompared.isEmpty {
+      throw ExitStatus.found
+    }
   }
 
   private func sides(

@@ -136,7 +136,7 @@ import Testing
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
-    case .collect, .repair, .change: return false
+    case .evaluate, .collect, .repair, .change: return false
     }
   }
 

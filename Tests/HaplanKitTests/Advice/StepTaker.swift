@@ -61,6 +61,8 @@ struct StepTaker {
           })
         return result
       }
+    // `ToolComparisonTests` runs these commands.
+    case .evaluate: return false
     // Only `status` gives this step, and it needs a running cluster.
     case .collect: return false
     // `RepairLawTests` follows this step.

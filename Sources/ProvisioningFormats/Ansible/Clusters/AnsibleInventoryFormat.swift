@@ -116,9 +116,14 @@ package enum AnsibleInventoryFormat: Format {
       places = [root.span]
     }
     let others = InventoryDirectory.others(beside: input)
-    if inventory.hasControlPlane || declared?.controlPlane.contains(where: inventory.has) == true {
-      // An inventory with its own control plane describes another cluster.
-      for other in others where !other.hasControlPlane { inventory.merge(other) }
+    let isOneInventory =
+      others.contains(where: \.hasControlPlane) && InventoryDirectory.isConfigured(around: input)
+    if inventory.hasControlPlane
+      && (!isOneInventory || InventoryDirectory.isFirstWithControlPlane(input))
+      || declared?.controlPlane.contains(where: inventory.has) == true
+    {
+      // Otherwise an inventory with its own control plane describes another cluster.
+      for other in others where isOneInventory || !other.hasControlPlane { inventory.merge(other) }
     } else if others.contains(where: \.hasControlPlane) {
       result = ReadResult()
       result.notes = ["read together with its inventory"]

@@ -42,25 +42,36 @@ extension KubesprayReader {
     }
   }
 
-  /// Determines the k3s or RKE2 datastore. With several servers, the playbooks start the first with
-  /// `--cluster-init`. A single k3s server uses SQLite.
+  /// Determines the k3s or RKE2 datastore from the variables and the roles. If neither states it, it is assumed to be
+  /// that of the usual playbooks: embedded etcd with several servers, and SQLite with one k3s server.
   private mutating func readK3sDatastore() {
     // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, part.anchor)
-    let settings = ["extra_server_args", "server_config_yaml", "k3s_server"].compactMap {
-      clusterVariable($0)?.text
+    let settings = inventory.variableNames(files).sorted().compactMap { name in
+      clusterVariable(name)?.text?.map { "\(name) \($0)" }
     }
-    if let store = settings.first(where: { $0.value.hasSubstring("datastore-endpoint") }) {
-      part.flagSets = K3sDefaults.elsewhere(
-        at: store.span, "the datastore endpoint determines this")
-      part.stated.otherDatastore = Located("another datastore", store.span)
+    let tasks = K3sRoleTexts(facts.input, homes: files.searchDirectories)
+    let store = settings.first {
+      ["datastore-endpoint", "datastore_endpoint"].contains(
+        where: $0.value.inLowercase.hasSubstring)
+    }
+    if let place = store?.span ?? (tasks.setsDatastore ? part.anchor : nil) {
+      part.flagSets = K3sDefaults.elsewhere(at: place, "the datastore endpoint determines this")
+      part.stated.otherDatastore = Located("another datastore", place)
     } else if controlPlane.count > 1 || groups.isRKE2 {
       part.topology = Located(.stacked, part.anchor)
       part.memberList = .onEachNode
       part.flagSets = K3sDefaults.embedded(at: part.anchor)
+      // RKE2 always embeds etcd, unless it is given a datastore.
+      guard !groups.isRKE2, !tasks.initializesCluster,
+        !settings.contains(where: { $0.value.hasSubstring("cluster-init") })
+      else { return }
+      part.stated.assumesStackedEtcd = true
+      part.stated.guesses.append(Located(.embeddedEtcd, part.anchor))
     } else {
       part.flagSets = K3sDefaults.elsewhere(at: part.anchor, "k3s uses SQLite as its datastore")
       part.stated.otherDatastore = Located("SQLite", part.anchor)
+      part.stated.guesses.append(Located(.localDatastore, part.anchor))
     }
   }
 

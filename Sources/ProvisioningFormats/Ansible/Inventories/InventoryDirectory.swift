@@ -18,6 +18,26 @@ enum InventoryDirectory {
     return names.compactMap(input.companion).compactMap(read)
   }
 
+  /// Returns whether an ansible.cfg above the input names its whole directory as the inventory.
+  static func isConfigured(around input: FormatInput) -> Bool {
+    let own = PathName.normalized(input.directory)
+    return PathName.ancestorDirectories(from: own).dropFirst().prefix(2).contains { home in
+      guard let file = input.peek(PathName.normalized("\(home)/ansible.cfg")) else { return false }
+      return file.lines.contains { line in
+        let words = file.text(line).split { " =\t\r".contains($0) }
+        return words.count == 2 && words[0] == "inventory"
+          && PathName.normalized("\(home)/\(words[1])") == own
+      }
+    }
+  }
+
+  /// Returns whether no other file with control-plane hosts comes before the input in its directory.
+  static func isFirstWithControlPlane(_ input: FormatInput) -> Bool {
+    !siblings(of: input).contains {
+      $0 < input.file.path && input.peek($0).flatMap(read)?.hasControlPlane == true
+    }
+  }
+
   /// Returns a file beside the inventory that configures a plugin, which finds more hosts at run time.
   static func plugin(beside input: FormatInput) -> SourceFile? {
     siblings(of: input).compactMap(input.peek).first { file in

@@ -19,6 +19,11 @@ package struct YAMLInventoryReader {
     var reader = YAMLInventoryReader()
     reader.isInventoryListOutput = root["_meta"] != nil
     for entry in root.entries { reader.readGroup(entry.key, entry.value, depth: 0) }
+    for (host, variables) in [root["_meta"]?["hostvars"]].compactMap(\.self).flatMap(\.entries) {
+      for (key, value) in variables.entries {
+        reader.inventory.set(variable(key, value), of: host.text)
+      }
+    }
     if let problem = reader.inventory.hostLimitProblem { reader.problems.append(problem) }
     return reader
   }

@@ -43,19 +43,21 @@ struct EtcdLearnerCounted: Rule {
   }
 
   private func counted(_ etcd: EtcdCluster, in cluster: Cluster) -> Violation? {
-    guard let learner = etcd.members.first(where: \.isLearner), etcd.voters.count >= 2 else {
+    guard let learner = etcd.members.first(where: \.isLearner), !etcd.voters.isEmpty else {
       return nil
     }
     let voters = etcd.voters.count
     // The tolerance after promotion. A member that never started raises the quorum but cannot vote.
     let after = etcd.members.count(where: \.canVote) - EtcdCluster.quorum(of: etcd.members.count)
-    guard after > etcd.tolerance else { return nil }
-    var violation = Violation(
-      "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
-        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(after)",
-      of: etcd.title, at: learner.span)
+    guard after > etcd.tolerance || voters == 1 else { return nil }
+    let message =
+      voters == 1
+      ? "\(learner.name) is still a learner, so no other member can join"
+      : "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
+        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(after)"
+    var violation = Violation(message, of: etcd.title, at: learner.span)
     violation.label = "learners do not vote"
-    violation.grade = etcd.tolerance == 0 ? Self.noToleranceGrade : nil
+    violation.grade = etcd.tolerance == 0 && voters > 1 ? Self.noToleranceGrade : nil
     violation.help =
       promotionHelp(for: learner, in: cluster)
       ?? "run `etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))` "

@@ -54,7 +54,7 @@ struct EtcdSingleMember: Rule {
     var violation = Violation(
       "the only \(etcd.memberNoun) is a single point of failure\(view.outageScope(of: etcd) ?? sharing)",
       of: etcd.title,
-      at: etcd.statedAt)
+      at: etcd.members.count > 1 ? etcd.voters[0].span : etcd.statedAt)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")

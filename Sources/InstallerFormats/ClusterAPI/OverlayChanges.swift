@@ -1,0 +1,213 @@
+internal import FormatSupport
+internal import Syntax
+
+/// The entries of a kustomization that could change a control-plane object, and whether haplan evaluates them.
+///
+/// It evaluates the patches of one kustomization that set the replicas, the version, the endpoint or the flags
+/// of Cluster API objects.
+struct OverlayChanges {
+  /// A control-plane object among the resources.
+  struct Object {
+    let kind: String
+    let name: String
+    let isClusterAPI: Bool
+    let file: FileID
+  }
+
+  /// One entry that could change such an object.
+  struct Change {
+    let span: Span
+    let objects: [Object]
+    var isEvaluated = false
+    /// The fields that the entry sets, if a later entry would replace them.
+    var fields: Set<String> = []
+    /// The directory of the patch. Those of one overlay are applied together only if they share it.
+    var directory: String?
+  }
+
+  private(set) var objects: [Object] = []
+  private(set) var changes: [Change] = []
+  private let input: FormatInput
+  private var visited: Set<String> = []
+
+  private static let evaluatedFields: Set = [
+    "replicas", "version", "controlPlaneEndpoint", "extraArgs",
+  ]
+  /// The other fields of Cluster API objects that haplan reads.
+  private static let otherFields: Set = [
+    "topology", "failureDomains", "controlPlaneAvailabilityZones", "external", "storage",
+    "externalDatastoreSecret", "controlPlaneLoadBalancer", "apiServerLoadBalancer", "maxSurge",
+    "controlPlaneConfig", "$patch",
+  ]
+  private static let groups = ["cluster.x-k8s.io/", "kops.k8s.io/", "haplan.dev/"]
+  /// The most kustomizations that are followed from one overlay.
+  private static let maxKustomizations = 64
+
+  init(of overlay: Overlay, _ input: FormatInput) {
+    self.input = input
+    add(overlay, isTop: true)
+  }
+
+  /// The first entry that keeps haplan from knowing the result.
+  var unevaluated: Span? {
+    let isRepeated = ["replicas", "version"].contains { field in
+      changes.count { $0.fields.contains(field) } > 1
+    }
+    return
+      (changes.first { !$0.isEvaluated }
+      ?? (isRepeated || Set(changes.map(\.directory)).count > 1 ? changes.last : nil))?.span
+  }
+
+  private mutating func add(_ overlay: Overlay, isTop: Bool) {
+    guard visited.count < Self.maxKustomizations, visited.insert(overlay.directory).inserted else {
+      return
+    }
+    for path in overlay.paths(under: "resources", "bases") {
+      if let base = Overlay(directory: path + "/", input) {
+        add(base, isTop: false)
+      } else if let file = input.peek(path) {
+        objects += Self.objects(in: file)
+      }
+    }
+    let inherited = changes.count
+    for path in overlay.paths(under: "components") {
+      if let component = Overlay(directory: path + "/", input) { add(component, isTop: false) }
+    }
+    guard !objects.isEmpty else { return }
+    let earlier = changes.count
+    for item in ["patches", "patchesStrategicMerge", "patchesJson6902"].flatMap({
+      overlay.root[$0]?.children ?? []
+    }) {
+      addPatch(item, of: overlay)
+    }
+    for item in ["replacements", "transformers"].flatMap({ overlay.root[$0]?.children ?? [] }) {
+      addTransformer(item, of: overlay)
+    }
+    for item in overlay.root["replicas"]?.children ?? [] {
+      append(Change(span: item.span, objects: objects.filter { $0.name == item["name"]?.text }))
+    }
+    // Without changes of its own, an overlay is the same as its base, which is checked by itself.
+    guard !isTop || changes.count > inherited else { return changes = [] }
+    for index in changes.indices.prefix(isTop ? earlier : .max) {
+      changes[index].isEvaluated = false
+    }
+  }
+
+  private static func objects(in file: SourceFile) -> [Object] {
+    guard
+      (groups + ["kube-vip"]).contains(where: {
+        ByteSearch.firstIndex(of: $0, in: file.bytes, from: 0) != nil
+      })
+    else { return [] }
+    return YAMLParser.parse(file).documents.flatMap(\.root.objects).compactMap { node in
+      let kind = node["kind"]?.text ?? ""
+      let name = node["metadata"]?["name"]?.text ?? ""
+      let group = groups.first { node["apiVersion"]?.text.hasSubstring($0) == true }
+      let isRelevant =
+        group == nil
+        ? ["DaemonSet", "Pod"].contains(kind) && name.hasSubstring("kube-vip")
+        : ["Cluster", "ControlPlane", "ControlPlaneTemplate", "InstanceGroup"].contains(
+          where: kind.hasSuffix)
+          && node["spec"]?["role"]?.text != "Node"
+      return isRelevant
+        ? Object(kind: kind, name: name, isClusterAPI: group == groups[0], file: file.id) : nil
+    }
+  }
+
+  private mutating func append(_ change: Change) {
+    if !change.objects.isEmpty { changes.append(change) }
+  }
+
+  /// Returns the documents of an entry, which are inline or in a file, and that file's path.
+  private func documents(of item: DataNode, in overlay: Overlay) -> (
+    roots: [DataNode], path: String?
+  ) {
+    let inline = item["patch"] ?? (item.text.hasSubstring("\n") ? item : nil)
+    if let inline {
+      return (YAMLParser.parse(inline.mappedText, in: overlay.file).documents.map(\.root), nil)
+    }
+    guard let name = (item["path"] ?? item).located?.value else { return ([item], nil) }
+    let path = overlay.path(of: name)
+    return (input.peek(path).map { YAMLParser.parse($0).documents.map(\.root) } ?? [], path)
+  }
+
+  /// Returns the objects that a target or a partial object may select. A name may be a pattern or have a prefix.
+  private func selected(by target: DataNode) -> [Object] {
+    let name = (target["name"] ?? target["metadata"]?["name"])?.text
+    return objects.filter { object in
+      let kind = target["kind"]?.text
+      let isKind = kind == nil || kind == object.kind || kind?.allSatisfy(\.isLetter) == false
+      return isKind
+        && (!["DaemonSet", "Pod"].contains(object.kind) || name?.hasSubstring("vip") != false)
+    }
+  }
+
+  private mutating func addPatch(_ item: DataNode, of overlay: Overlay) {
+    let (roots, path) = documents(of: item, in: overlay)
+    let target = item["target"]
+    for patch in roots {
+      let selected = selected(by: target ?? patch)
+      let operations = patch.children.filter { $0["op"]?.text != "test" }
+      let steps = operations.map { ($0["path"]?.text ?? "").fields(at: "/").map { String($0) } }
+      let keys = Set(
+        steps.joined()
+          + (operations.compactMap { $0["value"] } + [patch["spec"]].compactMap(\.self)).flatMap(
+            Self.keys)
+      )
+      .union(patch.entries.map(\.key.text))
+      let isAboutVIP = patch.flowText.hasSubstring("kube-vip")
+      var change = Change(span: (item["path"] ?? item).span, objects: selected)
+      change.fields = keys.intersection(Self.evaluatedFields)
+      let isPlain =
+        selected.allSatisfy(\.isClusterAPI) && keys.isDisjoint(with: Self.otherFields)
+        && !isAboutVIP
+      if isPlain, change.fields.isEmpty { continue }
+      let isByName = target?.entries.allSatisfy { !$0.key.text.hasSuffix("Selector") } != false
+      if patch.kind == .mapping {
+        let isOwnName =
+          target == nil || selected.contains { $0.name == patch["metadata"]?["name"]?.text }
+        change.directory = PathName.directory(of: path ?? overlay.path(of: overlay.file.name))
+        // `Overlay.containing` finds the kustomization from the patch's directory or the one above.
+        let own = PathName.directory(of: overlay.path(of: overlay.file.name))
+        let isFound =
+          change.directory == own || change.directory.map(PathName.directory) == .some(own)
+        change.isEvaluated = isPlain && isByName && isOwnName && isFound && !Self.hasNull(patch)
+      } else {
+        let areAssignments = zip(operations, steps).allSatisfy { operation, steps in
+          Self.evaluatedFields.isDisjoint(with: steps)
+            || ["add", "replace"].contains(operation["op"]?.text)
+              && !steps.contains { $0 == "-" || Int($0) != nil }
+        }
+        change.directory = PathName.directory(of: overlay.path(of: overlay.file.name))
+        change.isEvaluated =
+          isPlain && isByName && areAssignments && path == nil
+          && target?["kind"]?.text.hasSuffix("ControlPlane") == true
+      }
+      append(change)
+    }
+  }
+
+  /// Adds replacements or a transformer, if they mention a control-plane object and a field that haplan reads.
+  private mutating func addTransformer(_ item: DataNode, of overlay: Overlay) {
+    let text = documents(of: item, in: overlay).roots.map { ($0["targets"] ?? $0).flowText }
+      .joined()
+    let hasField = Self.evaluatedFields.union(Self.otherFields).contains(where: text.hasSubstring)
+    append(
+      Change(
+        span: item.span,
+        objects: objects.filter { text.hasSubstring($0.kind) && (hasField || !$0.isClusterAPI) }))
+  }
+
+  private static func keys(below node: DataNode) -> [String] {
+    guard !node.isAlias else { return [] }
+    return node.children.flatMap(keys) + node.entries.flatMap { [$0.text] + keys(below: $1) }
+  }
+
+  /// Returns whether a merge patch deletes a field.
+  private static func hasNull(_ node: DataNode) -> Bool {
+    !node.isAlias
+      && node.entries.contains {
+        $0.key.text != "creationTimestamp" && ($0.value.isNull || hasNull($0.value))
+      }
+  }
+}

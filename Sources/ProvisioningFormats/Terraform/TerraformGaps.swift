@@ -1,0 +1,73 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Names the counts and placements of control-plane machines that haplan does not evaluate.
+struct TerraformGaps {
+  let module: TerraformModule
+  /// The directory of the root module, in which Terraform runs.
+  let root: String
+
+  /// The attributes that place a machine, besides those that `DomainType` knows.
+  private static let placementKeys = ["subnet_id", "subnetwork", "node_name", "resource_pool_id"]
+
+  /// Returns the parts with a missing fact for an unknown count, or for a placement that differs between the `machines`.
+  func marking(_ parts: [ClusterFragment], machines: [HCLBody.Block]) -> [ClusterFragment] {
+    guard parts.count == 1, var part = parts.first,
+      !part.missingFacts.contains(where: { $0.command != nil })
+    else { return parts }
+    if part.nodes.isEmpty {
+      let count = machines.firstResult {
+        $0.body.instanceCount == nil ? $0.body["count"] ?? $0.body["for_each"] : nil
+      }
+      part.missingFacts += missingFact(
+        MissingFact.Topic.nodeCount.rawValue, at: count?.span ?? part.anchor
+      ) {
+        "the node count is not evaluated (\($0))"
+      }
+    } else if part.nodes.count > 1, part.nodes.allSatisfy(\.domains.isEmpty),
+      let placement = placement(of: machines)
+    {
+      part.missingFacts += missingFact("zone", at: placement.name.span) {
+        "the placement of the nodes, because `\(placement.name.value)` is not evaluated (\($0))"
+      }
+    }
+    return [part]
+  }
+
+  /// Returns an attribute that depends on the instance, or that the resources set differently.
+  private func placement(of machines: [HCLBody.Block]) -> HCLBody.Attribute? {
+    let written = module.body.blocks.filter { block in machines.contains { $0.span == block.span } }
+    let attributes = written.flatMap {
+      $0.body.attributes + $0.body.blocks.flatMap(\.body.attributes)
+    }.filter {
+      Self.placementKeys.contains($0.name.value)
+        || !DomainType.stated(by: $0.name.value).isEmpty && $0.name.value != "host"
+    }
+    func text(_ attribute: HCLBody.Attribute) -> String {
+      module.files.first { $0.id == attribute.name.span.file }.map { file in
+        let rest = file.bytes[Int(attribute.name.span.end)...].prefix { $0 != 0x0A }
+        return file.text(rest.indices)
+      } ?? ""
+    }
+    return attributes.first { attribute in
+      ["count.index", "each."].contains(where: text(attribute).hasSubstring)
+        || attributes.contains {
+          $0.name.value == attribute.name.value && text($0) != text(attribute)
+        }
+    }
+  }
+
+  private func missingFact(_ fact: String, at span: Span, _ message: (_ place: String) -> String)
+    -> [MissingFact]
+  {
+    guard let file = module.files.first(where: { $0.id == span.file }) else { return [] }
+    let line = LineMap(file.bytes).position(of: Int(span.start)).line
+    let option = root == "." ? "" : " " + ShellWord.quoted("-chdir=\(root)")
+    return [
+      MissingFact(
+        unevaluated: fact, message("\(file.name):\(line)"), at: span,
+        command: "terraform\(option) show -json | haplan check -")
+    ]
+  }
+}

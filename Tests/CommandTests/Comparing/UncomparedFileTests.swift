@@ -1,0 +1,62 @@
+import CommandTestSupport
+import Testing
+
+/// `diff` never calls something unchanged that it did not read.
+@Suite struct UncomparedFileTests {
+  private func diff(_ options: String..., of files: (_ isNew: Bool) -> [String: String]) throws
+    -> Haplan.Result
+  {
+    let directory = try TemporaryDirectory()
+    for (side, isNew) in [("old", false), ("new", true)] {
+      for (path, text) in files(isNew) { try directory.write("\(side)/\(path)", text) }
+    }
+    return try Haplan.run(["diff", "old", "new"] + options, cwd: directory.url)
+  }
+
+  private func terraform(isNew: Bool) -> [String: String] {
+    [
+      "main.tf":
+        "resource \"aws_instance\" \"control_plane\" {\n  count = var.size - \(isNew ? 2 : 1)\n}\n"
+    ]
+  }
+
+  @Test func `a changed count that is not evaluated is named, and fails with --strict`() throws {
+    let result = try diff(of: terraform)
+    #expect(result.stdout == "not compared: main.tf\n" && result.status == 0)
+    #expect(try diff("--strict", of: terraform).status == 1)
+  }
+
+  @Test func `a comment in such a file is no change`() throws {
+    let result = try diff("--strict") { isNew in
+      terraform(isNew: false).mapValues { $0 + (isNew ? "# note\n" : "") }
+    }
+    #expect(!result.stdout.contains("not compared") && result.status == 0)
+  }
+
+  @Test func `a file for which a declaration stands in is named`() throws {
+    let result = try diff { isNew in
+      [
+        ".haplan.yaml": "clusters: [{name: shop, paths: ['*'], control-planes: 3}]\n",
+        "kubeadm.yaml":
+          "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterName: shop\n",
+        "vms.tf": "resource \"aws_instance\" \"vm\" {\n  count = \(isNew ? 2 : 3)\n}\n",
+      ]
+    }
+    #expect(result.stdout == "not compared: vms.tf\n")
+  }
+
+  @Test func `dropping a backend is a regression if no other file lists the nodes`() throws {
+    let result = try diff { isNew in
+      let servers = (1...(isNew ? 2 : 3)).map { "  server cp\($0) 10.0.0.\($0):6443 check\n" }
+      return [
+        "haproxy.cfg": "listen kube-apiserver\n  bind :6443\n  mode tcp\n" + servers.joined(),
+        "kubeadm.yaml": """
+        apiVersion: kubeadm.k8s.io/v1beta4
+        kind: ClusterConfiguration
+        etcd: {external: {endpoints: ["https://10.0.1.1:2379", "https://10.0.1.2:2379", "https://10.0.1.3:2379"]}}
+        """,
+      ]
+    }
+    #expect(result.status == 1, "\(result.stdout)")
+  }
+}
