@@ -101,41 +101,20 @@ struct CIJob {
       ?? "test"
   }
 
-  /// Returns whether a job already creates a pipeline for every merge request. With `workflow`, a job
-  /// needs no rules to run in those.
-  private static func hasMergeRequestJob(_ pipeline: [DataNode]) -> Bool {
-    guard pipeline.allSatisfy({ $0["workflow"]?["rules"] == nil }) else { return false }
-    for (name, job) in pipeline.flatMap({ Array($0.entries) }) where !name.text.hasPrefix(".") {
-      if job["only"]?.items.contains(where: { $0.text == "merge_requests" }) == true { return true }
-      let rules = job["rules"].map { Array($0.items) } ?? []
-      guard let first = rules.first, Array(first.entries).count == 1 else { continue }
-      let condition = first["if"]?.text.filter { !" \"'".contains($0) }
-      if condition == "$CI_PIPELINE_SOURCE==merge_request_event" { return true }
-    }
-    return false
-  }
-
   /// Returns the GitLab CI job to add to a pipeline, which may be empty. It must not create a merge
   /// request pipeline of its own, because GitLab would then ignore the tests in the branch pipeline.
   func gitLab(for text: [UInt8]) -> String {
     let file = SourceFile(id: FileID(0), path: "", bytes: text)
     let pipeline = YAMLParser.parse(file).documents.map(\.root)
-    let rules =
-      Self.hasMergeRequestJob(pipeline)
-      ? """
-      # Other jobs run in merge request pipelines, so this one does too.
-        rules:
-          - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-          - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
-      """
-      : "# Without `rules`, this job runs in the same pipelines as your other jobs without them."
     return """
       # Checks the control plane on every change, and reports findings in merge requests.
       haplan:
         # This must be one of the pipeline's stages.
         stage: \(YAMLText.scalar(Self.stage(in: pipeline)))
         image: debian:stable-slim
-        \(rules)
+        # If your other jobs run in merge request pipelines, uncomment the next line, or this job
+        # cannot block a merge. Otherwise leave it, or those pipelines would skip your other jobs.
+        # rules: [{if: $CI_MERGE_REQUEST_IID}, {if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH}]
         variables:
           # The URL of the directory with the release files. A CI/CD variable overrides it.
           HAPLAN_RELEASE: "\(release?.url ?? "")"

@@ -14,48 +14,55 @@ struct Haplan: ParsableCommand {
       EXAMPLES
         haplan check cluster.yaml        show findings and fault tolerance
         haplan check .                   check every cluster in this directory
-        haplan table cluster.yaml        print a table for a design review
         haplan improve cluster.yaml      find the fewest changes that help
-        haplan what-if --fail zone=a .   simulate the loss of zone a
-        haplan status                    show the health of the running cluster
+        haplan table cluster.yaml        print a table for a design review
         haplan can-drain m1              check whether m1 can be taken down now
         kubectl … | haplan check -       read from standard input
 
       EXIT STATUS
-        0  no findings at or above --fail-on
-        1  findings at or above --fail-on
+        0  the check passed, or the answer is yes
+        1  the check failed, or the answer is no
         2  the command failed, or an input is invalid
       """,
     version: HaplanVersion.text,
-    groupedSubcommands: [
-      CommandGroup(
-        name: "Analysis",
-        subcommands: [Check.self, Table.self, WhatIf.self, Report.self, Diagram.self]),
-      CommandGroup(name: "Live", subcommands: [Status.self, CanDrain.self]),
-      CommandGroup(
-        name: "Planning", subcommands: [Improve.self, PlanCommand.self, Migrate.self, Diff.self]),
-      CommandGroup(name: "Reference", subcommands: [Explain.self, Rules.self, SchemaCommand.self]),
-      CommandGroup(name: "Input", subcommands: [Inputs.self, Convert.self]),
-      CommandGroup(
-        name: "Setup",
-        subcommands: [Init.self, Config.self, LSP.self, Completions.self, Man.self]),
-    ])
+    subcommands: [
+      Check.self, Improve.self, Diff.self, Table.self, Report.self, WhatIf.self, PlanCommand.self,
+      Migrate.self,
+      Status.self, CanDrain.self, Init.self, Explain.self,
+    ] + otherCommands)
+
+  /// The commands that `--help` only names.
+  static let otherCommands: [any ParsableCommand.Type] = [
+    Diagram.self, Convert.self, Inputs.self, Rules.self, SchemaCommand.self, Config.self, LSP.self,
+    Completions.self, Man.self,
+  ]
 
   static var commandNames: [String] {
     configuration.subcommands.compactMap { $0.configuration.commandName }
   }
 
+  /// The arguments of this run.
+  private static var arguments: [String] {
+    Plugin.arguments(Array(CommandLine.arguments.dropFirst()), commands: commandNames)
+  }
+
+  private static var givenCommand: (any ParsableCommand.Type)? {
+    configuration.subcommands.first { $0.configuration.commandName == arguments.first }
+  }
+
   /// The commands that do what other tools offer under these names.
   private static let equivalents = [
     "fix": ["improve --write", "check --fix"], "validate": ["check"], "lint": ["check"],
-    "compare": ["diff", "table --compare"],
+    "compare": ["diff", "table --compare"], "improve --fix": ["improve --write"],
+    "check --write": ["check --fix", "improve --write"], "check --dry-run": ["check --diff"],
+    "improve --dry-run": ["improve --diff"], "check --format": ["check -o FORMAT"],
   ]
 
   /// The commands that the user probably meant, if the first argument is not one.
   private static var meantCommands: [String] {
     let words = CommandLine.arguments.dropFirst()
     guard let word = words.first, !word.hasPrefix("-") else { return [] }
-    if word == "improve", words.contains("--fix") { return ["improve --write"] }
+    if let meant = words.firstResult({ equivalents["\(word) \($0)"] }) { return meant }
     if commandNames.contains(word) { return [] }
     return equivalents[word] ?? [Spelling.nearest(to: word, among: commandNames)].compactMap(\.self)
   }
@@ -75,7 +82,10 @@ struct Haplan: ParsableCommand {
     do {
       let words = Array(CommandLine.arguments.dropFirst())
       if !Plugin.isActive, let request = CheckFastPath.check(words) { try request.run() }
-      var command = try parseAsRoot(Plugin.arguments(words, commands: commandNames))
+      var command = try parseAsRoot(arguments)
+      for flags in (command as? any ClusterCommand)?.ignoredFlags ?? [] {
+        Output.notice(flags.warning)
+      }
       try command.run()
     } catch let status as ExitStatus {
       Output.exit(status)
@@ -98,14 +108,13 @@ struct Haplan: ParsableCommand {
       if !meant.isEmpty {
         Output.printToStandardError("Did you mean \(Words.listed(meant, "or"))?\n")
       }
-      if let file = fileGivenAsFormat, SharedOptions.isAccepted("output-file") {
+      if let file = fileGivenAsFormat, givenCommand is any ClusterCommand.Type {
         Output.printToStandardError("-o selects a format. Did you mean '--output-file \(file)'?\n")
       }
       return .impossible
     }
-    let text = text + (SharedOptions.pointer.map { "\n\($0)" } ?? "")
-    let help = Plugin.isActive ? text.replacing("\n  haplan ", with: "\n  kubectl haplan ") : text
-    do throws(ExitStatus) { try Output.print(help + "\n") } catch { return error }
+    let help = Help.page(for: arguments) ?? text + "\n"
+    do throws(ExitStatus) { try Output.print(help) } catch { return error }
     return .done
   }
 }

@@ -33,106 +33,80 @@ extension NameSpecification {
 
 /// Flags of every command that reads inputs.
 struct InputOptions: ParsableArguments {
+  /// The heading of these options in help.
+  static let title = "Input and output"
+
   @Argument(
     help: """
       Files, directories (scanned recursively), - for standard input, or live: or live:CONTEXT for \
-      a running cluster. (default: \
-      \(Plugin.isActive ? "live:" : "none for plan, live: for status and can-drain, otherwise the current directory"))
+      a running cluster.
       """, completion: .file())
   var paths: [String] = []
 
   @Option(
     name: .customLong("stdin-filename"),
-    help: SharedOptions.help(
-      "stdin-filename",
-      "File name to display for standard input."))
+    help: "File name to display for standard input.")
   var standardInputName: String?
 
   @Option(
     name: .customLong("output-file"),
-    help: SharedOptions.help(
-      "output-file",
-      "Write to this file instead of standard output."),
+    help: "Write to this file instead of standard output.",
     completion: .file())
   var outputFile: String?
 
   @Option(
-    help: SharedOptions.help(
-      "color",
-      "When to use color; auto uses it on a terminal."))
+    help: "When to use color; auto uses it on a terminal.")
   var color = ColorChoice.auto
 
   @Option(
-    help: SharedOptions.help(
-      "profile",
-      "Strictness profile, which sets the severity of findings."))
+    help: "Strictness profile, which sets the severity of findings.")
   var profile: ProfileChoice?
 
   @Option(
-    help: SharedOptions.help(
-      "config",
-      """
+    help: """
       Use this config file instead of HAPLAN_CONFIG or the nearest .haplan.yaml.
-      """), completion: .file())
+      """, completion: .file())
   var config: String?
 
   @ArgumentParser.Flag(
-    help: SharedOptions.help(
-      "isolated",
-      "Ignore all haplan config files."))
+    help: "Ignore all haplan config files.")
   var isolated = false
 
   @ArgumentParser.Flag(
-    help: SharedOptions.help(
-      "strict",
-      "Treat templates and unsupported files in a directory as errors."))
+    help: "Treat templates and unsupported files in a directory as errors.")
   var strict = false
 
   @ArgumentParser.Flag(
-    help: SharedOptions.help(
-      "allow-empty",
-      "Do not fail if no control-plane config is found."))
+    help: "Do not fail if no control-plane config is found.")
   var allowEmpty = false
 
   @ArgumentParser.Flag(
-    help: SharedOptions.help(
-      "merge",
-      "Treat all inputs as a single cluster."))
+    help: "Treat all inputs as a single cluster.")
   var merge = false
 
   @Option(
-    help: SharedOptions.help(
-      "control-planes",
-      """
+    help: """
       Number of control-plane nodes, if no file gives it: a total (3), or per zone (a=1,b=1,c=1).
-      """))
+      """)
   var controlPlanes: String?
 
   @Option(
-    help: SharedOptions.help(
-      "as-of",
-      "Check certificates as of this day, such as 2027-03-04. (default: now)"))
+    help: "Check certificates as of this day, such as 2027-03-04. (default: now)")
   var asOf: String?
 
   @Option(
     name: [.customShort("j", allowingJoined: true), .customLong("jobs")],
-    help: SharedOptions.help(
-      "jobs",
-      "Number of files to read in parallel. Does not affect the output."))
+    help: "Number of files to read in parallel. Does not affect the output.")
   var jobs: Int?
 
   @ArgumentParser.Flag(
     name: .shortAndLong,
-    help: SharedOptions.help(
-      "quiet",
-      "Show only findings at or above --fail-on."))
+    help: "Show only findings at or above --fail-on.")
   var quiet = false
 
   @ArgumentParser.Flag(
     name: .shortAndLong,
-    help: SharedOptions.help(
-      "verbose",
-      "Show all details, and list each input and its detected format on standard error."))
+    help: "Show all details, and list each input and its detected format on standard error.")
   var verbose = false
 
   mutating func validate() throws {

@@ -1,3 +1,4 @@
+internal import ClusterModel
 import Discovery
 import HaplanKit
 import Reporting
@@ -51,6 +52,11 @@ struct InputRequest {
     }
     if isVerbose {
       for line in reading.verboseLines { Output.notice(line) }
+    }
+    if options.controlPlanes != nil, !reading.clusters.isEmpty,
+      reading.clusters.allSatisfy({ $0.controlPlaneBasis == .stated })
+    {
+      Output.notice("--control-planes is ignored, because the input gives the number of nodes")
     }
     let kubectl = "  kubectl get nodes,pods -n kube-system -o yaml | haplan check -\n"
     if reading.isUnsupported {

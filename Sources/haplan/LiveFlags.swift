@@ -5,55 +5,44 @@ import Syntax
 
 /// The flags that select a running cluster, the user to query it as, and further evidence to collect.
 struct LiveFlags: ParsableArguments {
+  /// The heading of these options in help.
+  static let title = "Running clusters"
+
   @Option(
-    help: SharedOptions.help(
-      "context",
-      "The kubeconfig context to query. Without a path, that cluster is the input."))
+    help: "The kubeconfig context to query. Without a path, that cluster is the input.")
   var context: String?
 
   @Option(
-    help: SharedOptions.help(
-      "kubeconfig",
-      "The kubeconfig file to use."), completion: .file())
+    help: "The kubeconfig file to use.", completion: .file())
   var kubeconfig: String?
 
   @Option(
-    help: SharedOptions.help(
-      "cluster",
-      "The kubeconfig cluster to use."))
+    help: "The kubeconfig cluster to use.")
   var cluster: String?
 
   @Option(
-    help: SharedOptions.help(
-      "user",
-      "The kubeconfig user to use."))
+    help: "The kubeconfig user to use.")
   var user: String?
 
   @Option(
     name: .customLong("as"),
-    help: SharedOptions.help(
-      "as",
-      "The user to impersonate."))
+    help: "The user to impersonate.")
   var impersonated: String?
 
   @Option(
-    help: SharedOptions.help(
-      "request-timeout",
-      "The timeout for each request or command, such as 5s (default: 20s)."))
+    help: "The timeout for each request or command, such as 5s (default: 20s).")
   var requestTimeout: String?
 
   @Option(
     name: .customLong("from-command"),
-    help: SharedOptions.help(
-      "from-command",
+    help: ArgumentHelp(
       "Run this shell command and read its output as an input, again on each retry. Repeatable.",
       valueName: "command"))
   var commands: [String] = []
 
   @Option(
     name: .customLong("ssh"),
-    help: SharedOptions.help(
-      "ssh",
+    help: ArgumentHelp(
       """
       Read config, certificates and etcd's status from these machines with your own ssh. \
       `haplan explain ssh` prints the read-only script.

@@ -12,20 +12,20 @@ struct MigrationRun {
   var from: [String]
   var to: [String] = []
   var live: [String] = []
-  /// The flags that say how to query FROM.
-  var running: LiveFlags?
+  /// The options with which FROM is read.
+  var request = InputRequest()
   var migrator = Migrator()
 
   /// Plans the repair of FROM.
   func repair(recovers: Bool) throws -> MigrationReport {
-    let source = try read(from, running)
+    let source = try read(from, isSource: true)
     return try liveMigrator().repair(source, recovers: recovers)
   }
 
   /// Plans the migration. Exits with status 2 if an input is invalid or the sides cannot be
   /// compared.
   func report() throws -> MigrationReport {
-    let from = try read(self.from, running)
+    let from = try read(self.from, isSource: true)
     let to = try read(self.to)
     return try report(from: from, to: to)
   }
@@ -35,7 +35,7 @@ struct MigrationRun {
   func report(
     surviving asked: [Requirements.Survive]
   ) throws -> MigrationReport {
-    let reading = try reading(of: from, running)
+    let reading = try reading(of: from, isSource: true)
     let source: MigrationSource = (reading.clusters, reading.parts)
     guard let cluster = source.clusters.first, source.clusters.count == 1 else {
       throw Refusal(
@@ -48,7 +48,7 @@ struct MigrationRun {
       Output.notice("\(cluster.name): \(reason)")
       if case .unknown = answer {
         Output.notice(
-          "run `haplan check \(from.map(ShellWord.quoted).joined(separator: " "))` to see what to add"
+          "run `\(SuggestedCommand(["check"], input: cluster.commandInput).text)` to see what to add"
         )
         throw ExitStatus.impossible
       }
@@ -90,15 +90,18 @@ struct MigrationRun {
     return migrator
   }
 
-  private func read(_ paths: [String], _ running: LiveFlags? = nil) throws -> MigrationSource {
-    let reading = try reading(of: paths, running)
+  private func read(_ paths: [String], isSource: Bool = false) throws -> MigrationSource {
+    let reading = try reading(of: paths, isSource: isSource)
     return (reading.clusters, reading.parts)
   }
 
-  private func reading(of paths: [String], _ running: LiveFlags?) throws -> Reading {
-    var request = InputRequest()
+  private func reading(of paths: [String], isSource: Bool) throws -> Reading {
+    var request = request
     request.options.paths = paths
-    running?.apply(to: &request)
+    if !isSource {
+      request.options.controlPlanes = nil
+      request.options.collectors = Collectors()
+    }
     request.options.merges = paths.count > 1
     let reading = try request.read()
     // A dead host is still queried, because an answer from it is evidence against the repair.

@@ -15,7 +15,7 @@ struct PlanEmission: ParsableArguments {
   var emit: [String] = []
 
   @Option(
-    name: [.long, .customLong("output-dir")],
+    name: [.customLong("output-dir"), .long],
     help: "Output directory for --emit, created if necessary.", completion: .directory)
   var outputFolder: String?
 
@@ -45,12 +45,12 @@ struct PlanEmission: ParsableArguments {
   func writer(for plan: Plan) throws(Refusal) -> DirectoryWriter? {
     guard !emit.isEmpty else {
       if outputFolder != nil || overwrite {
-        throw Refusal("--output-folder and --overwrite require --emit")
+        throw Refusal("--output-dir and --overwrite require --emit")
       }
       return nil
     }
     guard let path = outputFolder, !path.isEmpty else {
-      throw Refusal("--emit requires --output-folder")
+      throw Refusal("--emit requires --output-dir")
     }
     guard plan.isFeasible else { return nil }
     let bare = path.reversed().drop { $0 == "/" }.reversed()

@@ -86,8 +86,7 @@ struct TableDocument {
   }
 
   private var updateCommand: String {
-    (["haplan", "table", "--update", path] + options.paths).map(ShellWord.quoted)
-      .joined(separator: " ")
+    SuggestedCommand(["table", "--update", path], input: options.commandInput).text
   }
 
   private func staleFacts() -> [String] {

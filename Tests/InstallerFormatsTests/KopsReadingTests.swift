@@ -122,7 +122,7 @@ import Testing
         #"flag kube-scheduler leader-elect-renew-deadline=20s 17:41 "20s""#,
         #"set etcd variableList 21:15 "env""#, #"flag etcd election-timeout=2000 21:59 "2000""#,
         #"mark 20:5 "heartbeatInterval""#,
-        #"mark 13:5 "leaderElection""#,
+        #"set kube-controller-manager mapping(stringsOnly: false) 13:5 "leaderElection""#,
       ], forbidden: ["problem", "flag kube-apiserver image", "flag etcd x"]),
     ReadingCase(
       title: "etcd clusters that no API server uses are skipped",

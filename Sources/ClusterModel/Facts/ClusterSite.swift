@@ -45,12 +45,8 @@ public struct ClusterSite: Sendable, Hashable {
   /// Whether the run collected files from hosts.
   public let hasHosts: Bool
 
-  /// The paths that give another command this cluster, including `live:`.
-  public var paths: [String] = []
-  /// The `--ssh` destinations, by host name.
-  public var destinations: [String: String] = [:]
-  /// Whether the run read the output of `--from-command`.
-  public var hasCommands = false
+  /// The arguments that give another command this cluster.
+  public var input = CommandInput(paths: [])
   /// The reason why `live:` could not be read, if it is a known error.
   public var queryError: KnownError?
 

@@ -120,7 +120,7 @@ extension Assessment {
     let stale = etcd.members.filter { !$0.canVote }.map(\.name)
     guard !failures.isEmpty || !stale.isEmpty else {
       let error = cluster.stated.presence.pastedError?.value ?? cluster.stated.site?.queryError
-      let hasHosts = cluster.stated.site?.destinations.isEmpty == false
+      let hasHosts = cluster.stated.site?.input.destinations.isEmpty == false
       return error.map {
         .reported($0, next: $0.next(for: cluster.managingTool, hasHosts: hasHosts))
       }

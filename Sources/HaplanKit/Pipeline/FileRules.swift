@@ -75,7 +75,10 @@ enum FileRules {
 
   /// A format has claimed the file, so its problems count too.
   private static func recognizedFormat(_ file: ExaminedFile) -> FileDecision? {
-    file.result.isRecognized ? .parsed(.read) : nil
+    guard file.result.isRecognized else { return nil }
+    let isOnlyBroken =
+      file.result.isOwnFormat && file.result.parts.isEmpty && file.input.file.knownError() != nil
+    return (isOnlyBroken ? pastedError(file) : nil) ?? .parsed(.read)
   }
 
   /// An error message is not broken YAML.

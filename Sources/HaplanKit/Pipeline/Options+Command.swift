@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Discovery
 package import Reporting
 internal import Rules
@@ -8,9 +8,18 @@ internal import Syntax
 extension Options {
   /// Returns a command that runs with these options. `words` are its name and its own flags.
   package func command(_ words: [String]) -> SuggestedCommand {
+    SuggestedCommand(words + checkFlags, input: commandInput)
+  }
+
+  /// The arguments with which another command reads the same input.
+  package var commandInput: CommandInput {
     // The order of the paths changes no result, so it must not change the command.
-    let inputs = paths.sorted().map { $0.hasPrefix("-") && $0 != "-" ? "./" + $0 : $0 }
-    return SuggestedCommand(arguments: words + inputFlags + checkFlags + inputs)
+    var input = CommandInput(paths: paths.sorted())
+    input.flags = inputFlags
+    input.merges = merges
+    input.hasCommands = !collectors.commands.isEmpty
+    for host in collectors.hosts { input.destinations[host.name] = host.destination }
+    return input
   }
 
   /// The options without those that only `check` accepts.
@@ -40,10 +49,9 @@ extension Options {
     }
     if let profile { flags += ["--profile", profile.rawValue] }
     if isStrict { flags.append("--strict") }
-    if merges { flags.append("--merge") }
     if let controlPlanes { flags += ["--control-planes", controlPlanes.text] }
     if let asOf { flags += ["--as-of", Timestamp.date(asOf)] }
-    return flags
+    return flags + live.flags
   }
 
   private var checkFlags: [String] {

@@ -81,7 +81,7 @@ struct ElementNames {
     let suggestion = suggestion(name, classes.flatMap { names(of: FailureClass($0)) })
     throw Refusal(
       "\(flag): no machine, component or failure domain named `\(name)`"
-        + (suggestion.isEmpty ? "; use a name from `haplan diagram`, or CLASS=NAME" : suggestion))
+        + (suggestion.isEmpty ? "; use a name from `haplan diagram`, or TYPE=NAME" : suggestion))
   }
 
   /// Returns the distinct elements with a name. A machine includes the components named after it.

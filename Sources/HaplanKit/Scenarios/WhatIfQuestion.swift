@@ -17,7 +17,13 @@ package struct WhatIfQuestion: Sendable {
   package var maintained: [String] = []
   /// The `--partition` argument. `|` separates the sides, and commas separate the names.
   package var partition: String?
-  package var sweep: Sweep?
+  /// The sweep that the user asked for.
+  package var requestedSweep: Sweep?
+
+  /// A question without any scenario is about every single failure.
+  private var sweep: Sweep? {
+    requestedSweep ?? (failures.isEmpty && maintained.isEmpty && partition == nil ? .singles : nil)
+  }
 
   package init() {}
 
@@ -43,11 +49,6 @@ package struct WhatIfQuestion: Sendable {
     let failed = try names.elements(failures, flag: "--fail")
     let partition = try partition.map { text throws(Refusal) in
       try sides(of: text, names)
-    }
-    guard partition != nil || sweep != nil || !maintained.isEmpty || !failed.isEmpty else {
-      throw Refusal(
-        "no failure given; pass --fail CLASS=NAME, --maintain NODE, --partition 'a|b,c', "
-          + "--all-single or --all-pairs")
     }
     guard partition == nil || sweep == nil else {
       throw Refusal("--partition cannot be combined with --all-single or --all-pairs")

@@ -42,7 +42,7 @@ extension MigrationContext {
     if vips.contains(where: { $0 == endpoint.host }) { return [] }
     let work =
       balancers.added.isEmpty
-      ? "set up a load balancer or VIP for \(endpoint.title); `haplan plan --emit` writes the config"
+      ? "set up a load balancer or VIP for \(endpoint.title); `haplan plan --help` shows how to generate the config"
       : "point the DNS record of \(endpoint.host ?? endpoint.title) at the new load balancers"
     return Shell.manual(work, until: "\(endpoint.title) is set up")
   }

@@ -189,11 +189,6 @@ package enum PlanText {
     lines.append(
       "etcd: quorum is \(quorum) of \(best.placement.members); it can lose "
         + "\(Words.counted(best.placement.members - quorum, "member")).")
-    if plan.request.survive.isEmpty, plan.request.unavailability == nil, !plan.isAsWritten {
-      lines.append(
-        "No requirements were given, so this is the smallest cluster that runs. Add one, such as "
-          + "--survive '1 zone'.")
-    }
     lines += [assumption(plan.request)].compactMap(\.self)
     lines += availability(plan, best)
     let dependencies = plan.request.keptDependencies
@@ -232,6 +227,7 @@ package enum PlanText {
       of: request.assumed.map { ImprovementWording.spoken($0.failures) })
     let size =
       request.minimizesChanges || !request.required.isEmpty || request.servers != nil
+        || request.existing == nil
       ? "" : ", and must not shrink"
     return
       "Assumed that the cluster must survive \(loss)\(size). Pass --survive to set other goals."

@@ -57,7 +57,7 @@ package enum ServerPlanText {
     if hasPath, request.tools.isEmpty, remarks.running.isEmpty, !plan.isUnusable {
       let tools = suggestedTools(request, best.placement).map(\.rawValue).joined(separator: ",")
       let label = Terminal.padded("Next", max(4, facts.map(\.label.count).max() ?? 0) + 2)
-      let options = "--emit \(tools) --output-folder \(ShellWord.quoted(request.name))"
+      let options = "--emit \(tools) --output-dir \(ShellWord.quoted(request.name))"
       let line = "\(label)\(command) \(options)"
       let broken = ["\(label)\(command) \\", Terminal.padded("", label.count + 2) + options]
       lines += (DisplayWidth.of(line) <= terminal.width ? [line] : broken).map(terminal.shown)

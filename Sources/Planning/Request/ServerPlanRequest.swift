@@ -61,7 +61,9 @@ package enum ServerPlanRequest {
     request.level = mainLevel(of: machines, counts: counts, request)
     // A server whose place is unknown may share it with any other.
     let unplaced = machines.filter { $0.role == nil && $0.names(at: request.level).isEmpty }
-    if machines.count - unplaced.count >= ServerValidation.minServers {
+    if cluster.levels.contains(request.level),
+      machines.count - unplaced.count >= ServerValidation.minServers
+    {
       machines.removeAll(where: Set(unplaced).contains)
       let reason = "\(DomainType(request.level).noun) unknown"
       request.servers?.excluded += unplaced.map { ($0.name, reason) }
@@ -162,6 +164,15 @@ extension PlanRequest.Machine {
 }
 
 extension PlanRequest {
+  /// Gives a request without a goal the default ones: to survive the loss of a machine, and of a failure domain if
+  /// there are enough. A limit of fewer than three machines rules out both.
+  package mutating func assumeGoalsIfNone() {
+    guard survive.isEmpty, unavailability == nil, min(maxMembers, maxNodes) >= 3 else { return }
+    assumed = ([FailureClass.machine.name] + (zones.count >= 3 ? [level] : [])).map(
+      goal(losingOne:))
+    survive = assumed
+  }
+
   /// Returns the goal of surviving one failure of a type.
   func goal(losingOne type: String) -> Requirements.Survive {
     .init(

@@ -286,6 +286,9 @@ package struct DiffReport {
       separator: ", ")
   }
 
+  /// The arguments with which `check` reads the newer side.
+  package var headInput = CommandInput(paths: [])
+
   /// How to accept a deliberate regression; `nil` if there is none to accept.
   var help: String? {
     let failing = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }
@@ -300,7 +303,8 @@ package struct DiffReport {
       return "A requirement is no longer met. Undo the change, or agree on another requirement."
     }
     guard rules.isEmpty else {
-      return "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
+      return
+        "If this is deliberate, suppress the new findings: `\(SuggestedCommand(["check", "--add-ignore"], input: headInput).text)`."
     }
     // A file that is gone or superseded cannot hold the comment.
     let isRemoval = entries.contains { entry in

@@ -5,33 +5,49 @@ internal import Syntax
 
 /// Renders the result of `improve` for a terminal.
 package enum ImproveText {
-  /// Returns the report as UTF-8. `input` is the path that the user passed.
+  /// Returns the report as UTF-8. `goals` are the values of `--survive`, which a suggested command repeats.
   package static func render(
-    _ report: ImproveReport, input: String = "INPUT", on terminal: Terminal
+    _ report: ImproveReport, goals: [String] = [], on terminal: Terminal
   ) -> [UInt8] {
     let blocks = report.clusters.map { entry in
       (headingLines(entry, terminal) + [""] + startupNote(entry, terminal)
         + body(entry, report.files, terminal) + settings(entry, terminal)
-        + runbookStep(entry, input: input, terminal))
+        + runbookStep(entry, goals: goals, terminal))
         .joined(separator: "\n") + "\n"
     }
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
   /// Returns the way to the runbook for a new kubeadm endpoint, which takes more than an edit.
-  private static func runbookStep(_ entry: ImproveReport.Entry, input: String, _ terminal: Terminal)
+  private static func runbookStep(
+    _ entry: ImproveReport.Entry, goals: [String], _ terminal: Terminal
+  )
     -> [String]
   {
     guard case .change(_, let best, _) = entry.answer, best.cluster.stated.isEndpointShared,
       best.cluster.managingTool == .kubeadm
     else { return [] }
-    // The new spec must not become part of the input.
-    let target = input == "." ? "../new.yaml" : "new.yaml"
-    let path = terminal.shown(ShellWord.quoted(input))
+    var input = entry.assessment.cluster.commandInput
+    // The new specs must not become part of the input.
+    let directory = input.paths.contains(".") ? "../" : ""
+    let target = directory + "new.yaml"
+    let flags = goals.flatMap { ["--survive", $0] }
+    var commands = [
+      SuggestedCommand(["improve"] + flags, input: input, trailing: ["-o", "yaml"]).text
+        + " >\(target)"
+    ]
+    // migrate takes one path for each side.
+    if input.paths.count != 1 {
+      let source = directory + "old.yaml"
+      commands.append(SuggestedCommand(["convert"], input: input).text + " >\(source)")
+      input = CommandInput(paths: [source])
+    }
+    input.merges = false
+    commands.append(SuggestedCommand(["migrate"], input: input, trailing: [target]).text)
     return [""]
       + terminal.paragraph(
         "For the steps, save the new spec, fill in its addresses, and pass it to migrate:")
-      + ["  haplan improve \(path) -o yaml >\(target)", "  haplan migrate \(path) \(target)"]
+      + commands.map { "  " + terminal.shown($0) }
   }
 
   private static func headingLines(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
@@ -42,7 +58,8 @@ package enum ImproveText {
   private static func startupNote(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
     guard entry.assessment.onceStarted != nil else { return [] }
     return terminal.paragraph(
-      "The settings that keep components from starting need a fix too; `haplan check` shows them.")
+      "The settings that keep components from starting need a fix too; \(entry.command("check")) shows them."
+    )
   }
 
   private static func body(
@@ -50,7 +67,7 @@ package enum ImproveText {
   ) -> [String] {
     switch entry.answer {
     case .kept where entry.assessment.damage != nil:
-      return terminal.paragraph("Repair the cluster first, then run `haplan improve` again.")
+      return terminal.paragraph("Repair the cluster first, then run \(entry.command("improve")).")
     case .kept(let improvement):
       return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
@@ -77,7 +94,8 @@ package enum ImproveText {
     guard entry.asked.isEmpty else {
       let loss = ImprovementWording.loss(of: entry.asked)
       if assessment.standing == .fatal {
-        return "The topology already survives \(loss). \(remainingRisk)"
+        return "The topology already survives \(loss). A single point of failure remains; "
+          + "to remove it, run \(entry.command("improve")) without --survive."
       }
       return entry.findings.isEmpty
         ? "No changes needed to survive \(loss)." : "The topology already survives \(loss)."
@@ -177,9 +195,6 @@ package enum ImproveText {
     return lines + [""] + terminal.paragraph(notes.compactMap(\.self).joined(separator: " "))
   }
 
-  private static let remainingRisk =
-    "A single point of failure remains; run `haplan improve` without --survive to remove it."
-
   /// States the result, starting with any goal that the headline of the changed cluster does not show.
   private static func result(
     _ entry: ImproveReport.Entry, _ goals: ImprovementGoals, _ best: Improvement.Option,
@@ -218,5 +233,12 @@ package enum ImproveText {
     }
     return terminal.paragraph(
       "\(kind) (\(Words.counted(option.count, "change"))): \(words.advice).\(result ?? "")")
+  }
+}
+
+extension ImproveReport.Entry {
+  /// Returns a command for this cluster, in backticks.
+  package func command(_ name: String) -> String {
+    "`\(SuggestedCommand([name], input: assessment.cluster.commandInput).text)`"
   }
 }

@@ -9,33 +9,31 @@ extension Assessment {
   }
 
   /// Returns the arguments that read the cluster again, without the sources that cannot answer.
-  private func repairInput(_ damage: Damage) -> [String] {
-    guard let site = cluster.stated.site else { return ["INPUT"] }
-    let down = MachineNames([cluster])
+  private func repairInput(_ damage: Damage) -> CommandInput {
+    var input = cluster.commandInput
+    let names = MachineNames([cluster])
     let silent = cluster.failures.filter { $0.failureClass == .node }.map(\.name)
-    let hosts = site.destinations.filter { !silent.contains(down.machine($0.key) ?? "") }.values
-      .sorted()
-    var paths = site.paths
+    input.destinations = input.destinations.filter { !silent.contains(names.machine($0.key) ?? "") }
     // The API needs a quorum and valid certificates.
     switch damage {
     case .noQuorum, .expiredCertificates:
-      let files = paths.filter { PathName.liveContext(of: $0) == nil }
-      let hasOtherSources = !files.isEmpty || !hosts.isEmpty || site.hasCommands
-      if hasOtherSources, cluster.stated.presence.query == nil { paths = files }
+      let files = input.paths.filter { PathName.liveContext(of: $0) == nil }
+      let hasOtherSources = !files.isEmpty || !input.destinations.isEmpty || input.hasCommands
+      if hasOtherSources, cluster.stated.presence.query == nil { input.paths = files }
     default: break
     }
-    return (paths.count > 1 ? ["--merge"] : []) + paths
-      + (hosts.isEmpty ? [] : ["--ssh", hosts.joined(separator: ",")])
-      + (site.hasCommands ? ["--from-command", "COMMAND"] : [])
+    // Without --merge, migrate takes a second path for the target.
+    input.merges = input.paths.count > 1
+    return input
   }
 }
 
 extension Damage {
   /// Returns the repair as an instruction. Bringing a machine back always comes before replacing it.
-  package func advice(_ tool: ManagingTool?, input: [String]) -> String {
+  package func advice(_ tool: ManagingTool?, input: CommandInput) -> String {
     func migrate(_ flags: [String] = []) -> String {
       guard tool != .other else { return "see `haplan explain recovery`" }
-      return "run `haplan migrate \((input + flags).map(ShellWord.quoted).joined(separator: " "))`"
+      return "run `\(SuggestedCommand(["migrate"], input: input, trailing: flags).text)`"
     }
     func dead(_ names: [String]) -> [String] { ["--dead", names.joined(separator: ",")] }
     switch self {

@@ -26,7 +26,7 @@ package enum NextStep: Hashable, Sendable {
   }
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
-  case repair(Damage, by: ManagingTool?, input: [String])
+  case repair(Damage, by: ManagingTool?, input: CommandInput)
   /// Make a change that no finding asks for.
   case change(String)
   case editStarterSpec

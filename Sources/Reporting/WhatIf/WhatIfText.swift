@@ -231,7 +231,22 @@ package enum WhatIfText {
     if bad.count > maxScenarios {
       blocks.append(.omitted("and \(bad.count - maxScenarios) more (use -o json to list them all)"))
     }
-    return blocks
+    return blocks + (isPairs ? [] : survived(scenarios, of: entry))
+  }
+
+  /// Lists the single failures after which every service is known to be up, by type.
+  private static func survived(_ scenarios: [WhatIfReport.Scenario], of entry: WhatIfReport.Entry)
+    -> [Block]
+  {
+    let elements = scenarios.filter { $0.services.allSatisfy { $0.status == .works } }.flatMap(
+      \.failed)
+    return elements.map(\.failureClass).uniqued.map { failureClass in
+      let names = elements.filter { $0.failureClass == failureClass }.map {
+        entry.titles[$0] ?? $0.name
+      }
+      let lost = Words.named(Words.noun(of: failureClass), names)
+      return .outage("survives the loss of \(lost)", isSingle: false)
+    }
   }
 
   private static func listed(_ services: [Service]) -> String {

@@ -20,7 +20,7 @@ struct SkippedCheck: ExpressibleByArgument {
   }
 }
 
-struct CanDrain: ParsableCommand {
+struct CanDrain: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "can-drain",
     abstract: "Check whether it is safe to take machines down now.",
@@ -63,8 +63,10 @@ struct CanDrain: ParsableCommand {
     help: ArgumentHelp("Override one check; the answer says so. Repeatable.", valueName: "code"))
   var skip: [SkippedCheck] = []
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
+
+  var inputPaths: [String] { (try? live.presentPaths(input.paths)) ?? [] }
 
   /// The delay between retries with `--wait`.
   private static let retryDelaySeconds = 5

@@ -20,7 +20,7 @@ enum FailOn: String, ExpressibleByArgument, CaseIterable {
   var severity: Severity? { Severity(rawValue: rawValue) }
 }
 
-struct Check: ParsableCommand {
+struct Check: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
     abstract: "Find high-availability problems and show how to fix them.",
@@ -62,10 +62,7 @@ struct Check: ParsableCommand {
   var severity: [String] = []
 
   @Option(
-    help: """
-      Also write a report to a file, as FORMAT=FILE. Repeatable. For a GitHub job summary, use \
-      --report markdown="$GITHUB_STEP_SUMMARY".
-      """,
+    help: "Also write a report to a file, as FORMAT=FILE, such as sarif=haplan.sarif. Repeatable.",
     completion: .list(CheckFormat.allCases.map { "\($0.rawValue)=" }))
   var report: [String] = []
 
@@ -102,8 +99,8 @@ struct Check: ParsableCommand {
   @ArgumentParser.Flag(help: "Print the changes that --fix would make, without writing files.")
   var diff = false
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func validate() throws {
     if let kubernetesVersion, KubernetesVersion.parse(kubernetesVersion) == nil {

@@ -9,7 +9,7 @@ enum ConvertFormat: String, ExpressibleByArgument, CaseIterable {
   case yaml, json
 }
 
-struct Convert: ParsableCommand {
+struct Convert: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "convert",
     abstract: "Convert any supported input to an equivalent haplan Cluster spec.",
@@ -27,8 +27,8 @@ struct Convert: ParsableCommand {
   @Option(name: .output, help: "Output format.")
   var output = ConvertFormat.yaml
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

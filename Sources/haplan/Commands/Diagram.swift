@@ -7,7 +7,7 @@ enum DiagramFormat: String, ExpressibleByArgument, CaseIterable {
   case mermaid, dot, svg
 }
 
-struct Diagram: ParsableCommand {
+struct Diagram: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "diagram",
     abstract: "Draw the topology: failure domains, machines and connections.",
@@ -24,8 +24,8 @@ struct Diagram: ParsableCommand {
   @ArgumentParser.Flag(help: "Make the SVG 390 pixels wide instead of 830, for mobile screens.")
   var narrow = false
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func validate() throws {
     if narrow, output != .svg { throw ValidationError("--narrow requires -o svg") }

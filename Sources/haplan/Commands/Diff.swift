@@ -1,4 +1,5 @@
 import ArgumentParser
+internal import ClusterModel
 import Discovery
 import HaplanKit
 import Reporting
@@ -6,10 +7,10 @@ import Settings
 import Syntax
 import SystemCalls
 
-struct Diff: ParsableCommand {
+struct Diff: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff",
-    abstract: "Compare two versions of a cluster's config and report regressions.",
+    abstract: "Compare two versions of the config, and report regressions.",
     discussion: """
       EXAMPLES
         haplan diff before.yaml after.yaml
@@ -36,8 +37,8 @@ struct Diff: ParsableCommand {
       """)
   var rev: String?
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func validate() throws {
     let isCollected = !live.collectors.isEmpty
@@ -61,8 +62,10 @@ struct Diff: ParsableCommand {
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
-    let report = Comparison.report(
+    var report = Comparison.report(
       from: base, to: head, oldBaseline: oldBaseline(at: ends?.base, request.options))
+    report.headInput = request.options.commandInput
+    if rev == nil { report.headInput.paths = Array(request.options.paths.dropFirst()) }
     let bytes =
       switch output {
       case .text: DiffText.render(report, on: request.terminal)

@@ -28,11 +28,11 @@ struct Explain: ParsableCommand {
   @Option(name: .output, help: "Output format. Markdown is available for rules and manual pages.")
   var output = Format.text
 
-  private static var names: [String] { Explanation.names + [SharedOptions.topic] }
+  private static var names: [String] { Explanation.names + [Help.optionsTopic] }
 
   func run() throws {
     guard let name else { return try Output.print(Explanation.index) }
-    if name == SharedOptions.topic { return try Output.print(SharedOptions.page) }
+    if name == Help.optionsTopic { return try Output.print(Help.optionsPage) }
     let text = output == .text ? Explanation.text(of: name) : Manual.markdown(of: name)
     guard let text else {
       let near = Spelling.nearest(to: name, among: Self.names)

@@ -13,10 +13,10 @@ enum ImproveFormat: String, ExpressibleByArgument, CaseIterable {
   case text, json, yaml
 }
 
-struct Improve: ParsableCommand {
+struct Improve: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "improve",
-    abstract: "Find the fewest changes that make a cluster meet its requirements.",
+    abstract: "Find the fewest changes that meet a cluster's requirements.",
     discussion: """
       Use improve --write to change the machines and fix the flags of an existing cluster's file.
 
@@ -55,8 +55,8 @@ struct Improve: ParsableCommand {
   @ArgumentParser.Flag(help: "With --write or --diff, include fixes that change behavior.")
   var unsafeFixes = false
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func validate() throws {
     if write, diff || output != .text || input.request(live).outputFile != nil {
@@ -81,13 +81,12 @@ struct Improve: ParsableCommand {
     }
     if write || diff { return try edit(list, reading, request) }
     let report = try Improving.report(of: reading, surviving: survive)
-    let paths = request.options.paths
     lazy var spec = ImprovedSpec(report, of: reading, options: request.options)
     let bytes =
       switch output {
       case .text:
         ImproveText.render(
-          report, input: paths.count > 1 ? "INPUT" : paths.first ?? ".", on: request.terminal)
+          report, goals: survive.map(\.failures.described), on: request.terminal)
       case .json: ImproveJSON.form(report.files).render(report)
       case .yaml: spec.bytes
       }
@@ -134,7 +133,8 @@ struct Improve: ParsableCommand {
     }
     let hasTasks = !result.tasks.isEmpty
     for entry in unresolved where !hasTasks {
-      Output.notice("\(entry.name) does not meet the goal yet; run `haplan check` for the cause")
+      Output.notice(
+        "\(entry.name) does not meet the goal yet; run \(entry.command("check")) for the cause")
     }
     if isLeft || !unresolved.isEmpty { throw .found }
     if result.changes.isEmpty, !hasTasks, !request.isQuiet {

@@ -2,7 +2,7 @@ import ArgumentParser
 import HaplanKit
 import Reporting
 
-struct Inputs: ParsableCommand {
+struct Inputs: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "inputs",
     abstract: "Show how each file was detected, and which facts were found or missing.",
@@ -16,8 +16,8 @@ struct Inputs: ParsableCommand {
   @Option(name: .output, help: "Output format.")
   var output = AnswerFormat.text
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func run() throws {
     let request = input.request(live)

@@ -15,10 +15,11 @@ extension ManagingTool: ExpressibleByArgument {
   public static var allValueDescriptions: [String: String] { [:] }
 }
 
-struct Migrate: ParsableCommand {
+struct Migrate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "migrate",
-    abstract: "List the steps to change a cluster's topology safely, or to repair it.",
+    abstract: "List the steps to change a cluster's topology, or to repair it.",
+    usage: "haplan migrate [options] FROM [TO]",
     discussion: """
       Use migrate for the steps on the running cluster; improve --write changes only its file.
 
@@ -31,7 +32,7 @@ struct Migrate: ParsableCommand {
         haplan migrate cluster.yaml --dead m2,m3 --recover       restore lost quorum
 
       FROM and TO are inputs that list the etcd members: a haplan spec, an inventory, or the output \
-      of `etcdctl member list -w json`. FROM can also be live:. If it includes the output of \
+      of `etcdctl member list -w json`. FROM can also be live:, or several paths with --merge. If it includes the output of \
       `etcdctl endpoint status --cluster -w json`, members that did not respond are treated as dead. \
       With FROM alone, migrate prints the steps for a full etcd or expired certificates. See \
       `haplan explain recovery`.
@@ -41,15 +42,6 @@ struct Migrate: ParsableCommand {
         1  the migration or recovery is refused, or --live matches no step
         2  the command failed, or an input is invalid
       """)
-
-  @Argument(
-    help: ArgumentHelp(
-      "The current cluster (FROM), and then the target cluster (TO), if any.", valueName: "input"),
-    completion: .file())
-  var inputs: [String] = []
-
-  @ArgumentParser.Flag(help: "Treat all inputs as the current cluster.")
-  var merge = false
 
   @Option(
     help: """
@@ -68,25 +60,23 @@ struct Migrate: ParsableCommand {
   var recover = false
 
   @Option(
+    name: .customLong("live"),
     help: "File with the current output of `etcdctl member list`, to find the step to resume at.",
     completion: .file())
-  var live: [String] = []
+  var members: [String] = []
 
-  @Option(
-    name: .customLong("output-file"), help: "Write to this file instead of standard output.",
-    completion: .file())
-  var outputFile: String?
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
-  @Option(help: "When to use color; auto uses it on a terminal.")
-  var color = ColorChoice.auto
+  var inputPaths: [String] { live.paths(input.paths + members) }
 
-  @OptionGroup var running: LiveFlags
-
-  private var from: [String] { running.paths(merge ? inputs : Array(inputs.prefix(1))) }
+  private var inputs: [String] { input.paths }
+  private var merge: Bool { input.merge }
+  private var from: [String] { live.paths(merge ? inputs : Array(inputs.prefix(1))) }
   private var to: String? { merge ? nil : inputs.dropFirst().first }
 
   func validate() throws {
-    if from.isEmpty, running.collectors.isEmpty {
+    if from.isEmpty, live.collectors.isEmpty {
       throw ValidationError("pass the current cluster")
     }
     if !merge, inputs.count > 2 {
@@ -103,10 +93,8 @@ struct Migrate: ParsableCommand {
   }
 
   func run() throws {
-    var request = InputRequest()
-    request.outputFile = outputFile
-    request.color = color
-    var run = MigrationRun(from: from, to: [to].compactMap(\.self), live: live, running: running)
+    let request = input.request(live)
+    var run = MigrationRun(from: from, to: [to].compactMap(\.self), live: members, request: request)
     run.migrator = migration.migrator
     let isRepair = to == nil || to == inputs.first && !migration.dead.isEmpty
     let report =
@@ -119,7 +107,7 @@ struct Migrate: ParsableCommand {
       case .markdown: MigrationMarkdown.render(report)
       case .json: MigrationJSON.form.render(report)
       }
-    try Output.deliver(bytes, to: outputFile)
+    try Output.deliver(bytes, to: request.outputFile)
     if !report.isFeasible { throw ExitStatus.found }
   }
 }

@@ -19,7 +19,7 @@ enum EndpointChoice: String, ExpressibleByArgument, CaseIterable {
   case local, all
 }
 
-struct PlanCommand: ParsableCommand {
+struct PlanCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "plan",
     abstract: "Find the cheapest topology that meets the requirements.",
@@ -29,17 +29,18 @@ struct PlanCommand: ParsableCommand {
       EXAMPLES
         haplan plan servers.yaml               choose a role for each server
         haplan plan servers.csv --vip 10.0.0.5 --from cluster.yaml
-        haplan plan servers.yaml --emit kubeadm,kube-vip --output-folder lab
-        haplan plan --zones a,b,c --survive '1 zone' -o text
+        haplan plan servers.yaml --emit kubeadm,kube-vip --output-dir lab
+        haplan plan --zones a,b,c              survive any 1 machine or zone
         haplan plan --zones a,b,c --survive zone=1,node=1 --members 9 > cluster.yaml
         haplan plan --zones a,b --witness c --survive zone=1 -o text
         haplan plan request.yaml -o json
         haplan plan cluster.yaml -o text       plan for the requirements in the spec
         haplan plan request.yaml --from cluster.yaml -o text    with migration steps
         haplan plan --from cluster.yaml --fewest-changes --survive '1 zone' -o text
-        haplan plan design.yaml --as-written --emit k3s --output-folder prod
+        haplan plan design.yaml --as-written --emit k3s --output-dir prod
 
-      The input is a server list, a PlanRequest or a cluster. Without one, the options are the request.
+      The input is a server list, a PlanRequest or a cluster. Without one, the options are the request. \
+      Without a goal, the plan survives the loss of a machine, and of a failure domain if there are three.
 
       SERVER LIST (also JSON, CSV or an Ansible inventory)
         vip: 10.0.0.5
@@ -126,7 +127,7 @@ struct PlanCommand: ParsableCommand {
   var endpoint: String?
 
   @Option(
-    name: [.long, .customLong("vip")],
+    name: [.customLong("vip"), .long],
     help: "Virtual IP (VIP). Without --load-balancers, the control-plane nodes hold it.")
   var virtualAddress: String?
 
@@ -136,8 +137,24 @@ struct PlanCommand: ParsableCommand {
   var searchSteps = Plan.defaultStepLimit
 
   @OptionGroup(title: "Migration steps for --from") var migration: MigrationOptions
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
+
+  var inputPaths: [String] { live.paths(input.paths + [from].compactMap(\.self)) }
+
+  var ignoredOwnFlags: [IgnoredFlags] {
+    guard from == nil else { return [] }
+    let steps: KeyValuePairs = [
+      "dead": !migration.dead.isEmpty, "tool": migration.tool != nil,
+      "accept-outage": migration.acceptOutage,
+    ]
+    return [
+      IgnoredFlags(steps, without: "--from"),
+      IgnoredFlags(
+        ["control-planes": input.controlPlanes != nil && file == nil],
+        without: "an existing cluster; the goals decide the number of nodes"),
+    ].compactMap(\.self)
+  }
 
   private var file: String? { input.paths.first }
   private var outputFile: String? { input.outputFile }
@@ -168,7 +185,7 @@ struct PlanCommand: ParsableCommand {
   func run() throws {
     guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
       throw Refusal(
-        "pass a server list or a request file, or --zones and --survive; see `haplan plan --help`")
+        "pass a server list or a request file, or --zones; see `haplan plan --help`")
     }
     let shared = input.request(live)
     let isTerminalOutput = outputFile == nil && System.isTerminal(1)
@@ -273,6 +290,7 @@ struct PlanCommand: ParsableCommand {
     request.kubernetesVersion = kubernetesVersion ?? request.kubernetesVersion
     if let virtualAddress { request.setVirtualAddress(virtualAddress) }
     request.endpoint = endpoint ?? request.endpoint
+    if !asWritten { request.assumeGoalsIfNone() }
     request.changesRunningCluster = from != nil
     request.complete(for: try emission.tools())
     if fewestChanges { request.minimizeChanges() }

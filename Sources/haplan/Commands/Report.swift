@@ -9,10 +9,10 @@ enum ReportFormat: String, ExpressibleByArgument, CaseIterable {
   case html
 }
 
-struct Report: ParsableCommand {
+struct Report: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
-    abstract: "Generate an HTML report with a summary, diagram, tables and findings.",
+    abstract: "Generate an HTML report with a diagram, tables and findings.",
     discussion: """
       EXAMPLES
         haplan report cluster.yaml >report.html
@@ -31,8 +31,8 @@ struct Report: ParsableCommand {
   var isStatic = false
 
   @OptionGroup var review: ReviewOptions
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func run() throws {
     var request = input.request(live)
@@ -59,13 +59,12 @@ struct Report: ParsableCommand {
 }
 
 extension Options {
-  /// The arguments with which `what-if` reads the same cluster.
+  /// The arguments with which a reviewer's `what-if` reads the same files.
   var whatIfArguments: [String] {
-    let zones = controlPlanes.map { given in
-      let names = given.zones.compactMap(\.self)
-      return names.isEmpty ? "\(given.zones.count)" : names.map { "\($0)=1" }.joined(separator: ",")
-    }
-    return (paths.isEmpty ? ["."] : paths) + (merges ? ["--merge"] : [])
-      + (zones.map { ["--control-planes", $0] } ?? [])
+    var shared = Options()
+    shared.paths = paths.isEmpty ? ["."] : paths
+    shared.merges = merges
+    shared.controlPlanes = controlPlanes
+    return shared.commandInput.arguments
   }
 }

@@ -12,10 +12,10 @@ enum StatusFormat: String, ExpressibleByArgument, CaseIterable {
   case text, json, prometheus
 }
 
-struct Status: ParsableCommand {
+struct Status: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "status",
-    abstract: "Show what is down in a running cluster, and how much more it can lose.",
+    abstract: "Show what is down in a running cluster, and what it can still lose.",
     discussion: """
       EXAMPLES
         haplan status                      query the current kubectl context
@@ -39,8 +39,10 @@ struct Status: ParsableCommand {
     completion: .file())
   var since: String?
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
+
+  var inputPaths: [String] { (try? live.presentPaths(input.paths)) ?? [] }
 
   func validate() throws {
     if since != nil, output == .prometheus {

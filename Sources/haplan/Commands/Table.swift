@@ -13,10 +13,10 @@ enum TableFormat: String, ExpressibleByArgument, CaseIterable {
   case text, markdown, json, csv, html, openpsa
 }
 
-struct Table: ParsableCommand {
+struct Table: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "table",
-    abstract: "Show the findings and the effect of each failure, for a design review.",
+    abstract: "Show the effect of each failure, for a design review.",
     discussion: """
       EXAMPLES
         haplan table cluster.yaml
@@ -33,10 +33,7 @@ struct Table: ParsableCommand {
 
   @Option(
     name: .output,
-    help: """
-      Output format: \(TableFormat.allValueStrings.joined(separator: ", ")) (default: text on a \
-      terminal, otherwise markdown).
-      """)
+    help: "Output format (default: text on a terminal, otherwise markdown).")
   var output: TableFormat?
 
   @ArgumentParser.Flag(help: "Print one row per cluster, worst first.")
@@ -66,8 +63,13 @@ struct Table: ParsableCommand {
   var service = "api-write"
 
   @OptionGroup var review: ReviewOptions
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
+
+  var ignoredOwnFlags: [IgnoredFlags] {
+    let isIgnored = service != Service.apiWrite.rawValue && output != .openpsa
+    return [IgnoredFlags(["service": isIgnored], without: "-o openpsa")].compactMap(\.self)
+  }
 
   func validate() throws {
     if check != nil, update != nil {

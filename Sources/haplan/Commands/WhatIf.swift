@@ -2,12 +2,13 @@ import ArgumentParser
 import HaplanKit
 import Reporting
 
-struct WhatIf: ParsableCommand {
+struct WhatIf: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "what-if",
-    abstract: "Simulate failures or a network partition, and show what stays up.",
+    abstract: "Simulate failures or a network partition.",
     discussion: """
       EXAMPLES
+        haplan what-if cluster.yaml                       every single failure
         haplan what-if cluster.yaml --fail a,m3           zone a plus node m3
         haplan what-if cluster.yaml --maintain m1 --all-single
         haplan what-if cluster.yaml --partition 'a|b,c'
@@ -35,14 +36,15 @@ struct WhatIf: ParsableCommand {
       """)
   var partition: String?
 
-  @ArgumentParser.Flag(help: "Simulate every single failure in turn.")
+  @ArgumentParser.Flag(
+    help: "Simulate every single failure in turn (default, if no other scenario is given).")
   var allSingle = false
 
   @ArgumentParser.Flag(help: "Simulate every pair of failures.")
   var allPairs = false
 
-  @OptionGroup var input: InputOptions
-  @OptionGroup var live: LiveFlags
+  @OptionGroup(title: InputOptions.title) var input: InputOptions
+  @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
   func validate() throws {
     if allSingle, allPairs {
@@ -57,7 +59,7 @@ struct WhatIf: ParsableCommand {
     question.failures = fail
     question.maintained = maintain
     question.partition = partition
-    question.sweep = allSingle ? .singles : allPairs ? .pairs : nil
+    question.requestedSweep = allSingle ? .singles : allPairs ? .pairs : nil
     let report: WhatIfReport
     do {
       report = try question.report(of: reading)

@@ -37,14 +37,12 @@ import Testing
     #expect(try run("init --ci gitlab --print").contains("\n  stage: \(stage)\n"))
   }
 
-  @Test(arguments: [
-    ("unit: {script: [make]}\n", false), ("unit: {script: [make], only: [merge_requests]}\n", true),
-    ("unit:\n  rules:\n  - if: $CI_PIPELINE_SOURCE == 'merge_request_event'\n", true),
-    (".base: {only: [merge_requests]}\nunit: {script: [make]}\n", false),
-  ])
-  func `the GitLab job creates no pipeline of its own`(pipeline: String, hasRules: Bool) throws {
-    try directory.write(".gitlab-ci.yml", pipeline)
-    #expect(try run("init --ci gitlab --print").contains("\n  rules:\n") == hasRules)
+  @Test func `the GitLab job leaves the choice of rules to the user`() throws {
+    let alone = try run("init --ci gitlab --print")
+    try directory.write(".gitlab-ci.yml", "unit: {script: [make], only: [merge_requests]}\n")
+    #expect(try run("init --ci gitlab --print") == alone)
+    #expect(
+      alone.contains("\n  # rules: [{if: $CI_MERGE_REQUEST_IID}") && !alone.contains("\n  rules:"))
   }
 
   @Test func `kubespray's eviction variable sets the toleration`() throws {

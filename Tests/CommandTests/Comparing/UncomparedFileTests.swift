@@ -36,7 +36,7 @@ import Testing
   @Test func `a file for which a declaration stands in is named`() throws {
     let result = try diff { isNew in
       [
-        ".haplan.yaml": "clusters: [{name: shop, paths: ['*'], control-planes: 3}]\n",
+        ".haplan.yaml": "clusters: [{name: shop, paths: [.], control-planes: 3}]\n",
         "kubeadm.yaml":
           "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterName: shop\n",
         "vms.tf": "resource \"aws_instance\" \"vm\" {\n  count = \(isNew ? 2 : 3)\n}\n",

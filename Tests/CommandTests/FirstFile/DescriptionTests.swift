@@ -25,7 +25,7 @@ import Testing
     ),
     (
       "sites: [{name: a, masters: 2}, {name: b, masters: 2}, {name: c, masters: 1}]\netcd: stacked",
-      "5 control-plane nodes in 3 sites with stacked etcd"
+      "5 control-plane nodes (sites a, b, c) with stacked etcd"
     ),
     (
       "nodes: [k8s-master-1, k8s-master-2, k8s-master-3, k8s-worker-1]\netcd: stacked",
@@ -57,7 +57,7 @@ import Testing
     ),
     (
       "placement: {a: {masters: 1}, b: {masters: 1}, c: {masters: 1}}\netcd: {runs_on: masters}",
-      "3 control-plane nodes in 3 zones with stacked etcd"
+      "3 control-plane nodes (zones a, b, c) with stacked etcd"
     ),
     (
       "master: {count: 3}\netcd: {hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3]}",

@@ -65,7 +65,7 @@ import Testing
     ],
     "Documentation": [
       "Planning", "HaplanKit", "Settings", "Migrating", "Reporting", "Rules", "FaultTolerance",
-      "HaplanFormats", "ClusterStateFormats", "ClusterModel", "Syntax",
+      "HaplanFormats", "ClusterStateFormats", "FormatSupport", "ClusterModel", "Syntax",
     ],
     "LanguageService": [
       "Documentation", "Fixing", "Planning", "HaplanKit", "Discovery", "Settings", "Reporting",

@@ -28,21 +28,30 @@ import Testing
     text.matches(of: /\n  (?:-\w, )?(--[a-z-]+)/).map { String($0.1) }
   }
 
-  @Test(arguments: [("diagram", 10), ("check", 24), ("can-drain", 16)])
-  func `help shows a command's own options first, and points to the rest`(
-    command: String, limit: Int
-  ) throws {
+  private static let mainCommands = [
+    "check", "improve", "diff", "table", "report", "what-if", "plan", "migrate", "status",
+    "can-drain", "init", "explain",
+  ]
+
+  @Test(arguments: mainCommands.dropLast(2) + ["diagram", "convert", "inputs"])
+  func `help shows at most ten options, and the others are still documented`(command: String) throws
+  {
     let help = try Haplan.run([command, "--help"]).stdout
     let shown = Self.options(in: help)
     let shared = Self.options(in: try Haplan.run(["explain", "options"]).stdout)
-    #expect(shown.count <= limit && help.contains("haplan explain options"))
-    #expect(!shared.contains(shown[0]))
-    #expect(shared.contains("--as-of") && shared.contains("--kubeconfig"))
     let all = Self.options(in: try Haplan.run([command, "--help-hidden"]).stdout)
-    #expect(Set(all) == Set(shown + shared))
+    #expect((1...10).contains(shown.count) && help.contains("haplan \(command) --help-hidden"))
+    #expect(shared.contains("--as-of") && shared.contains("--kubeconfig"))
+    #expect(Set(all).isSuperset(of: shown + shared))
     let manual = try Haplan.run(["man", "haplan-\(command)"]).stdout.replacing("\\-", with: "-")
     let completions = try Haplan.run(["completions", "bash"]).stdout
-    #expect(shared.filter { !manual.contains($0) || !completions.contains($0) } == [])
+    #expect(all.filter { !manual.contains($0) || !completions.contains($0) } == [])
+  }
+
+  @Test(arguments: [[]] + mainCommands.map { [$0] }, [50, 80])
+  func `help fits the terminal`(words: [String], width: Int) throws {
+    let help = try Haplan.run(words + ["--help-hidden"], env: ["COLUMNS": "\(width)"]).stdout
+    #expect(help.contains("USAGE") && help.split(separator: "\n").filter { $0.count > width } == [])
   }
 
   @Test func `explain alone lists topics that it can explain`() throws {
@@ -71,7 +80,10 @@ import Testing
 
   @Test func `help names every command`() throws {
     let help = try Haplan.run(["--help"]).stdout
-    for command in Self.commands { #expect(help.contains("  \(command) ")) }
+    #expect(help.matches(of: /\n  ([a-z-]+)  +[A-Z]/).map { String($0.1) } == Self.mainCommands)
+    #expect(
+      help.contains(
+        "Also: diagram, convert, inputs, rules, schema, config, lsp, completions, man\n"))
     #expect(help.contains("EXIT STATUS"))
   }
 

@@ -29,7 +29,10 @@ import Testing
     ("hosts.ini", masters, "group k8s_masters, hosts.ini:1 (guessed from its name)"),
     ("main.tf", terraform, "main.tf:2 (guessed from its name, a variable's default)"),
     ("examples/hosts.ini", kubespray, "examples/hosts.ini:1 (an example file)"),
-    ("k8s.sh", "# kubeadm\nMASTERS=(10.0.0.1 10.0.0.2 10.0.0.3)\n", "a shell variable, k8s.sh:2"),
+    (
+      "k8s.sh", "apt-get install kubeadm\nMASTERS=(10.0.0.1 10.0.0.2 10.0.0.3)\n",
+      "a shell variable, k8s.sh:2"
+    ),
   ])
   func `a guessed count is labeled and does not fail the run`(
     path: String, text: String, source: String

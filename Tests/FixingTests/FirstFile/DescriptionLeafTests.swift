@@ -54,7 +54,7 @@ import Testing
     ("survive_2_nodes: true", "requirements: {survive: [2 machines]}"),
     (
       "masters: [{name: a, xen_host: x}, {name: b, xen_host: x}, {name: c, xen_host: x}]",
-      "{name: m1, hypervisor: a}"
+      "{name: m1, host: a}"
     ),
   ])
   func `the warning suggests a form that fits the key and is read`(lines: String, form: String) {

@@ -232,7 +232,10 @@ import Testing
     terraform: String, ansible: String, outcome: String
   ) throws {
     let repository = try TestRepository([
-      ("\(terraform)/variables.tf", "variable \"master_count\" {\n  default = 2\n}\n# kubeadm\n"),
+      (
+        "\(terraform)/variables.tf",
+        "variable \"master_count\" {\n  default = 2\n}\nvariable \"kubernetes_version\" {}\n"
+      ),
       ("\(ansible)/hosts.ini", Self.inventory(1)),
     ])
     #expect(repository.outcomes(of: repository.read())["\(terraform)/variables.tf"] == outcome)

@@ -105,7 +105,9 @@ import Testing
       verifyJSON(of: page, rows, comment)
 
       let result = CommandRunner(repository: repository).run(
-        SuggestedCommand(arguments: ["improve", "--write", "--unsafe-fixes", repository.path]))
+        SuggestedCommand(
+          ["improve", "--write", "--unsafe-fixes", repository.path], input: CommandInput(paths: []))
+      )
       guard result.obstacles.isEmpty, !result.changes.isEmpty, !named.isEmpty else { continue }
       let fixed = try Page(repository)
       for row in rows {

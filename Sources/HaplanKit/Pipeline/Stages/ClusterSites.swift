@@ -50,12 +50,15 @@ struct ClusterSites {
       with: all.map { cluster in
         var stated = cluster.stated
         stated.site = sites.site(of: cluster)
-        stated.site?.paths = all.count == 1 ? options.givenPaths : sites.ownPaths(of: cluster)
-        if all.count == 1 { stated.site?.queryError = list.queryError }
-        stated.site?.hasCommands = !options.collectors.commands.isEmpty
-        for host in options.collectors.hosts {
-          stated.site?.destinations[host.name] = host.destination
+        var input = options.commandInput
+        if all.count > 1 {
+          input.paths = sites.ownPaths(of: cluster)
+          input.merges = input.paths.count > 1
+        } else if input.paths.isEmpty, options.collectors.isEmpty {
+          input.paths = ["."]
         }
+        stated.site?.input = input
+        if all.count == 1 { stated.site?.queryError = list.queryError }
         return cluster.with(stated: stated)
       })
   }
@@ -197,9 +200,4 @@ struct ClusterSites {
     }
     return paths.uniqued
   }
-}
-
-extension Options {
-  /// The paths of the run, with the default in place of none.
-  fileprivate var givenPaths: [String] { paths.isEmpty && collectors.isEmpty ? ["."] : paths }
 }
