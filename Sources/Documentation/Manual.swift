@@ -164,7 +164,8 @@ package enum Manual {
           """
           `haplan check --write-baseline haplan-baseline.json .` records all current findings. Set \
           `baseline` in `.haplan.yaml` to report only new ones. Owners and expiry dates that you add \
-          to the file are preserved when it is rewritten.
+          to the file are preserved. Its paths are relative to the Git repository, or else to the \
+          current directory.
           """), "", "## Environment variables", "",
         "| variable | description |", "|---|---|",
         "| `HAPLAN_CONFIG` | Configuration file to use instead of the nearest one. |",

@@ -83,8 +83,13 @@ struct Reference {
       let title = section.path.isEmpty ? "Top level" : "`\(section.path)`"
       let items = section.entries.map { entry in
         let example = entry.name + (entry.example.map { ": \($0)" } ?? "")
-        return
-          "- `\(example)` (\(entry.form)\(entry.isRequired ? "; required" : "")). \(entry.about)"
+        // The example shows the type, unless there are other forms or limits.
+        let hasAlternatives = ["`", " or ", "("].contains(where: entry.form.hasSubstring)
+        let notes =
+          (hasAlternatives || entry.example == nil ? [entry.form] : [])
+          + (entry.isRequired ? ["required"] : [])
+        let suffix = notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
+        return "- `\(example)`\(suffix). \(entry.about)"
       }
       let about = described.contains(section.about) ? [] : [section.about, ""]
       return ["", "### \(title)", ""] + about + items

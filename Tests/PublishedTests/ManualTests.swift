@@ -118,6 +118,16 @@ import Testing
     }
   }
 
+  @Test func `the manual and the README are short`() throws {
+    func text(_ page: String) throws -> String {
+      try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
+    }
+    let pages = try Manual.markdownFiles(in: "docs").map(text)
+    #expect(pages.count <= 20)
+    #expect(pages.joined().split(whereSeparator: \.isWhitespace).count <= 21_000)
+    #expect(try text("README.md").count { $0 == "\n" } <= 150)
+  }
+
   @Test func `the index lists every page`() throws {
     let index = try String(
       contentsOf: Haplan.root.appending(path: "docs/README.md"), encoding: .utf8)

@@ -1,6 +1,6 @@
 /// The POSIX shell script that `--ssh` runs on each host, and that `explain ssh` prints.
 ///
-/// docs/evidence.md and SECURITY.md list what it reads, and `HostReport` parses its output.
+/// docs/running-cluster.md and SECURITY.md list what it reads, and `HostReport` parses its output.
 package enum HostScript {
   /// The source of the script.
   package static let text = ##"""
