@@ -138,7 +138,7 @@ package enum Manual {
         Add a comment on the finding's line or the line above, in any format that supports \
         comments. `until=` sets an optional expiry date. A comment that no longer suppresses \
         anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
-        every current finding.
+        every current finding. For a CSV file or a Markdown table, use a baseline.
         """), "",
       wrapped(
         """

@@ -6,7 +6,8 @@ internal import Syntax
 enum IgnoreComments {
   /// Returns one comment for each line on which a finding starts, indented like that line. For a
   /// command with continuation lines, the comment goes above its first line. Findings about
-  /// suppressions are skipped, and so are JSON files, which cannot have comments.
+  /// suppressions are skipped, and so are JSON files, sheets and Markdown tables, which a comment
+  /// would break for other programs.
   static func proposals(for report: CheckReport, reason: String) -> [Proposal] {
     let findings = report.findings.filter { $0.category != .suppression }
     let byPlace = Dictionary(grouping: findings) { finding -> Span? in
@@ -17,6 +18,9 @@ enum IgnoreComments {
         line -= 1
       }
       let range = lines.range(ofLine: line)
+      let isSheet = [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
+      let isTableRow = PathName.isPage(file.path) && file.bytes[range].first == UInt8(ascii: "|")
+      guard !isSheet, !isTableRow else { return nil }
       return Span(file.id, max(range.lowerBound, file.byteOrderMarkLength), range.upperBound)
     }
     let lines = byPlace.keys.compactMap(\.self).sorted()

@@ -56,7 +56,8 @@ struct RuleFixes {
         let reason = refusal(path) ?? (isFiltered ? "the file is too large to edit" : nil)
         return entry(
           finding, IgnoreComments.fix([]),
-          obstacle: reason.map { .refused($0) } ?? .canceled("a comment cannot be added here"),
+          obstacle: reason.map { .refused($0) }
+            ?? .canceled("a comment cannot be added here; use --write-baseline instead"),
           state)
       }
       if let fix = fix(of: finding, state) {

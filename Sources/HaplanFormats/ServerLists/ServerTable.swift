@@ -75,11 +75,21 @@ struct ServerTable {
       }
     }
     if input.isPage { tables.removeAll { $0.knownCount == 1 } }
-    let hasSections = Set(tables.compactMap(\.section?.value)).count > 1
+    // Headings such as `etcd` or `Contacts` name neither a place nor a cluster.
+    let peers = needsRoles ? tables.filter(\.listsControlPlane) : tables
+    let hasSections = Set(peers.compactMap(\.section?.value)).count > 1
     guard isOneList || !needsRoles || hasSections, var all = tables.first else { return tables }
     all.rows = tables.flatMap { hasSections ? $0.rowsWithSection : $0.rows }
     all.problems = tables.flatMap(\.problems)
     return [all]
+  }
+
+  /// Whether a column of roles names a control-plane node.
+  var listsControlPlane: Bool {
+    let cells = rows.flatMap(\.cells)
+    let keys = Set(cells.map(\.key.value)).filter { ServerColumn(heading: $0) == .role }
+    return RoleWords.listsControlPlane(
+      cells.filter { keys.contains($0.key.value) }.map(\.value.value))
   }
 
   /// The rows with a cell for the table's heading, which names a failure domain (`Site A`) or else a cluster.

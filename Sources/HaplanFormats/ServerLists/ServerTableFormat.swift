@@ -21,12 +21,7 @@ package enum ServerTableFormat: Format {
   }
 
   private static func tables(in input: FormatInput) -> [ServerTable] {
-    ServerTable.tables(in: input, needsRoles: true).filter { table in
-      let cells = table.rows.flatMap(\.cells)
-      let keys = Set(cells.map(\.key.value)).filter { ServerColumn(heading: $0) == .role }
-      return RoleWords.listsControlPlane(
-        cells.filter { keys.contains($0.key.value) }.map(\.value.value))
-    }
+    ServerTable.tables(in: input, needsRoles: true).filter(\.listsControlPlane)
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {

@@ -214,7 +214,17 @@ package struct Comparison {
     to new: (cluster: Cluster, figures: ClusterFigures)
   ) -> [DiffReport.Fact] {
     if old.figures.hasVerdict, !new.figures.hasVerdict {
-      return [lossOfCheck("fault tolerance", becoming: "unknown")]
+      let nodes = [old, new].map { $0.cluster.controlPlaneNodes.map(\.name) }
+      let loss = lossOfCheck("fault tolerance", becoming: "unknown")
+      guard !nodes[1].isEmpty, nodes[1].count < nodes[0].count else { return [loss] }
+      let subject =
+        old.cluster.listsNodesOnlyAsBackends
+        ? "backends of the load balancer" : "control-plane nodes found"
+      let removal = DiffReport.Fact(
+        .nodesFound, subject: subject, before: .init(Words.few(nodes[0])),
+        after: .init(Words.few(nodes[1])),
+        direction: .worse)
+      return [removal, loss]
     }
     let counts = [old, new].map { $0.cluster.balancers.count { $0.kind != .nodeLocal } }
     let access = [old, new].map(\.figures.clientAccess)

@@ -77,7 +77,8 @@ enum FileRules {
   private static func recognizedFormat(_ file: ExaminedFile) -> FileDecision? {
     guard file.result.isRecognized else { return nil }
     let isOnlyBroken =
-      file.result.isOwnFormat && file.result.parts.isEmpty && file.input.file.knownError() != nil
+      file.result.parts.isEmpty && !file.result.problems.isEmpty
+      && file.input.file.knownError() != nil
     return (isOnlyBroken ? pastedError(file) : nil) ?? .parsed(.read)
   }
 

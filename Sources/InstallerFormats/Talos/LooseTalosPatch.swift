@@ -50,9 +50,7 @@ package enum LooseTalosPatch {
         && roots.contains { patch in matters(patch) && !config.contains { isApplied(patch, to: $0) }
         }
     }
-    let options = patches.map { " --patch " + ShellWord.quoted("@" + $0.path) }.joined()
-    let command =
-      "talosctl machineconfig patch \(ShellWord.quoted(input.file.path))\(options) | haplan check -"
+    let command = Self.command(applying: patches, to: input.file)
     input.note(companions: Set(patches.map(\.id)))
     return patches.map { patch in
       let name = patch.path.fields(at: "/").suffix(2).joined(separator: "/")
@@ -60,6 +58,23 @@ package enum LooseTalosPatch {
         unevaluated: "flags", "the effect of the patch \(name), which is not applied",
         at: Span(patch.id, 0, 0), command: command)
     }
+  }
+
+  /// Returns the command that checks the patched config. A patch with a host name is for that node alone.
+  private static func command(applying patches: [SourceFile], to config: SourceFile) -> String {
+    let own = patches.filter { file in
+      YAMLParser.parse(file).documents.contains { document in
+        document.root["machine"]?["network"]?["hostname"] != nil
+          || document.root["kind"]?.text == "HostnameConfig"
+      }
+    }.map(\.path)
+    let shared = patches.map(\.path).filter { own.count < 2 || !own.contains($0) }
+    let patch =
+      "talosctl machineconfig patch \(ShellWord.quoted(config.path))"
+      + shared.map { " --patch " + ShellWord.quoted("@" + $0) }.joined()
+    guard own.count > 1 else { return "\(patch) | haplan check -" }
+    let nodes = own.map(ShellWord.quoted).joined(separator: " ")
+    return "for p in \(nodes); do \(patch) --patch \"@$p\"; echo ---; done | haplan check -"
   }
 
   /// Returns whether a config already has every value of a patch.

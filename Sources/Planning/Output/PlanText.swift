@@ -205,7 +205,9 @@ package enum PlanText {
           : "\(kind == .other ? "The load balancer" : kind.rawValue) runs on \(Words.listed(nodes))."
       }
     } else if best.placement.balancers == 0 {
-      lines.append("No load balancers were requested, so client access to the API is not covered.")
+      lines.append(
+        "Client access to the API is not covered. To include it, pass --vip IP or --load-balancers 2."
+      )
     }
     return lines
   }

@@ -75,9 +75,11 @@ package enum ImproveText {
     case .unknown
     where entry.assessment.cluster.controlPlaneNodes.count == 1
       && !entry.assessment.cluster.isControlPlaneComplete:
+      let command = SuggestedCommand(
+        ["improve", "--control-planes", "1"], input: entry.assessment.cluster.commandInput)
       return terminal.paragraph(
         "The number of control-plane nodes is unknown. If there is only the one that haplan found, "
-          + "pass --control-planes 1.")
+          + "run `\(command.text)`.")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
       return change(entry, improvement, best, files, terminal)

@@ -27,6 +27,10 @@ package enum NextStep: Hashable, Sendable {
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.
   case repair(Damage, by: ManagingTool?, input: CommandInput)
+  /// Confirm that the one known node is the only one, and ask `improve` for the way to grow it.
+  case growSingleNode(CommandInput)
+  /// Give the zones of load balancers that a spec only counts.
+  case placeBalancers([String], spec: String)
   /// Make a change that no finding asks for.
   case change(String)
   case editStarterSpec

@@ -11,6 +11,14 @@ extension NextStep {
     let example = yaml.map { ", as in `\($0)`" } ?? ""
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
+    case .growSingleNode(let input):
+      let command = SuggestedCommand(["improve", "--control-planes", "1"], input: input)
+      return
+        "without controlPlaneEndpoint, no other node can join; to grow this one, run `\(command.text)`"
+    case .placeBalancers(_, let spec):
+      return
+        "in \(spec), replace the `count` of the load balancers with their number in each zone, "
+        + "as in `zones: {a: 1, b: 1}`"
     case .change(let text): return text
     case .editStarterSpec: return "edit the spec to match your control plane"
     case .declare(let settings, let entry) where entry.isDraftable:

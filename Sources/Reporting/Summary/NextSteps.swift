@@ -59,9 +59,17 @@ struct NextSteps {
     first = Array(steps.prefix(isNewEntry ? 1 : Self.limit))
     further = steps.dropFirst(first.count) + further
     // The real tool answers first, and the user's own statement is the alternative.
-    let all = evaluations.prefix(1) + first
+    let all = evaluations.prefix(1) + growth + first
     first = Array(all.prefix(Self.limit))
     further = all.dropFirst(Self.limit) + evaluations.dropFirst() + further
+  }
+
+  /// The step for a kubeadm node that no other can join, unless the config has changed since.
+  private var growth: [NextStep] {
+    guard cluster.formats == [.kubeadm], cluster.endpoint == nil, !cluster.isControlPlaneComplete,
+      cluster.controlPlaneNodes.count <= 1, assessment.standing != .fatal
+    else { return [] }
+    return [.growSingleNode(cluster.commandInput)]
   }
 
   private var home: ClusterSite.Home {
@@ -259,6 +267,10 @@ struct NextSteps {
       !isAsked || !sharedBalancers.contains { $0.name == name }
     }
     guard !open.isEmpty else { return }
+    let areCounted = open == sharedBalancers.filter(\.isUnnamed).map(\.name)
+    if level == "zone", areCounted, let specPath {
+      return steps.append(.placeBalancers(open, spec: specPath))
+    }
     // An entry can place only the control-plane nodes, and only in zones.
     guard entry != nil, level == "zone",
       open.allSatisfy({ name in nodes.contains { $0.name == name } })

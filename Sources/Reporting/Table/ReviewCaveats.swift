@@ -96,7 +96,8 @@ struct ReviewCaveats {
         switch unknown {
         case .input(let own): own.message == gap.message
         case .nodeCount: gap.topic == .nodeCount
-        case .clientAccess, .balancerRedundancy, .endpoint: gap.topic == .clientAccess
+        case .clientAccess, .externalClients, .balancerRedundancy, .endpoint:
+          gap.topic == .clientAccess
         case .tolerance(let level, _, let reason): gap.fact == level || reason == gap.message
         default: false
         }
@@ -119,6 +120,7 @@ extension Unknown {
   fileprivate var uncoveredPart: String? {
     switch self {
     case .clientAccess(balancersFound: 0): "the load balancer, which the input does not describe"
+    case .externalClients: "the load balancer for clients outside the cluster"
     case .clientAccess, .balancerRedundancy:
       "the load balancer's redundancy, which the input does not give"
     default: nil

@@ -95,7 +95,8 @@ package struct Terminal: Sendable {
     return lines + [line]
   }
 
-  /// Splits text at spaces, but keeps a command in backticks whole if it fits on a line.
+  /// Splits text at spaces, but keeps text in backticks whole if it fits on a line. A command to run is always
+  /// kept whole, because a line break would be pasted with it.
   private static func words(of text: String, availableWidth: Int) -> [Substring] {
     let words = text.split(separator: " ")
     guard text.utf8.contains(UInt8(ascii: "`")) else { return words }
@@ -107,9 +108,9 @@ package struct Terminal: Sendable {
         isInCode.toggle()
       }
     }
-    return groups.flatMap { group in
+    return zip([[]] + groups, groups).flatMap { previous, group in
       let whole = group.joined(separator: " ")
-      return DisplayWidth.of(whole) <= availableWidth ? [whole[...]] : group
+      return previous == ["run"] || DisplayWidth.of(whole) <= availableWidth ? [whole[...]] : group
     }
   }
 

@@ -71,6 +71,13 @@ struct Init: ParsableCommand {
     let pair = [InitTemplate.specPath, InitTemplate.schemaPath]
     let refused = kept.map(\.path).filter { !pair.contains($0) || written.isEmpty }
     for path in refused where path != InitTemplate.schemaPath {
+      if ci == .gitlab {
+        let source = from.map { " --from " + ShellWord.quoted($0) } ?? ""
+        Output.notice(
+          "\(path) already exists; to append the job, run `haplan init --ci gitlab\(source) --print >>\(path)`"
+        )
+        continue
+      }
       Output.notice(
         "\(path) already exists and was not changed; use --print to see the new content")
     }

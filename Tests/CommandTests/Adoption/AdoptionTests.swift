@@ -174,12 +174,8 @@ import Testing
   }
 
   @Test func `completions cover every command`() throws {
-    let help = try Haplan.run(["--help"]).stdout
-    let commands = help.split(separator: "\n").drop { !$0.hasSuffix(" SUBCOMMANDS:") }.dropFirst()
-      .filter { $0.dropFirst(2).first?.isLowercase == true }
-      .compactMap { line in
-        line.dropFirst(2).first == " " ? nil : line.split(separator: " ").first.map(String.init)
-      }
+    let help = try Haplan.run(["--help-hidden"]).stdout
+    let commands = help.matches(of: /\n  ([a-z-]+)  +[A-Z]/).map { String($0.1) }
     #expect(Set(commands).isSuperset(of: ["check", "diff", "init", "lsp", "config", "man"]))
     for shell in ["bash", "zsh", "fish"] {
       let script = try Haplan.run(["completions", shell]).stdout

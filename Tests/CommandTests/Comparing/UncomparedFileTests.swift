@@ -45,6 +45,19 @@ import Testing
     #expect(result.stdout == "not compared: vms.tf\n")
   }
 
+  @Test func `a change that leaves one backend names the others`() throws {
+    let result = try diff { isNew in
+      let servers = (1...(isNew ? 1 : 3)).map { "  server cp\($0) 10.0.0.\($0):6443 check\n" }
+      return [
+        "haproxy.cfg": "listen api\n  bind :6443\n  mode tcp\n" + servers.joined(),
+        "kubeadm.yaml":
+          "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: api.test:6443\n",
+      ]
+    }
+    #expect(
+      result.stdout.contains("cp1, cp2 and cp3 → cp1") && result.status == 1, "\(result.stdout)")
+  }
+
   @Test func `dropping a backend is a regression if no other file lists the nodes`() throws {
     let result = try diff { isNew in
       let servers = (1...(isNew ? 2 : 3)).map { "  server cp\($0) 10.0.0.\($0):6443 check\n" }

@@ -73,7 +73,7 @@ import Testing
     let text = "masters: 3\netcd: stacked\nscheduler: {leader-elect: false}\n"
     let output = try run(
       ["check", "--isolated", "--select", "leader-election"], on: text, path: path)
-    #expect(output.contains("\n  haplan check --fix --isolated --select leader-election \(path)\n"))
+    #expect(output.contains("\n  haplan check --fix --select leader-election --isolated \(path)\n"))
   }
 
   @Test func `an unmet requirement is in the headline, without invented names`() throws {

@@ -25,6 +25,38 @@ import Testing
     #expect(output.contains("terraform show -json | haplan check -"))
   }
 
+  @Test func `the heading of a page's only list of servers is not a failure domain`() throws {
+    let rows = (1...3).map { "| n\($0) | control plane, etcd | 10.3.0.\($0) |\n" }.joined()
+    let page =
+      "# The server room\n\n| Name | Role | IP |\n|---|---|---|\n\(rows)\n"
+      + "## People\n\n| Name | Role |\n|---|---|\n| team-a | on call |"
+    let output = try check(["servers.md": page])
+    #expect(
+      output.contains("any 1 machine") && !output.contains("room") && !output.contains("team-a"))
+  }
+
+  @Test func `counted load balancers are placed by their number in each zone`() throws {
+    let spec =
+      "name: oak\ncontrolPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\nloadBalancers: {count: 2, vip: 10.3.0.9}"
+    let form = try #require(try check(["oak.yaml": spec]).firstMatch(of: /as in `(zones: [^`]+)`/))
+      .1
+    #expect(
+      try check(["oak.yaml": spec.replacing("count: 2", with: form)]).contains("or any 1 zone"))
+  }
+
+  @Test(arguments: [("nodes.csv", ","), ("nodes.md", " | ")])
+  func `--add-ignore leaves a table as it is`(name: String, separator: String) throws {
+    let rows = [
+      ["Name", "Role"], ["n1", "control plane + etcd"], ["n2", "control plane + etcd"],
+    ]
+    let edge = separator == "," ? "" : "|"
+    let text = rows.map { edge + $0.joined(separator: separator) + edge + "\n" }.joined()
+    let directory = try TemporaryDirectory()
+    try directory.write(name, text)
+    let result = try Haplan.run(["check", "--add-ignore", name], cwd: directory.url)
+    #expect(try directory.read(name) == text && result.stderr.contains("--write-baseline"))
+  }
+
   @Test func `a learner beside the only voting member is named`() throws {
     let output = try check([
       "members.txt": """

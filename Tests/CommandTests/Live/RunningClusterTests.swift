@@ -210,7 +210,7 @@ import Testing
       "exec \"$0\" \"$@\"", [plugin.path, "--context", "x", "can-drain", "m1"], env: environment)
     #expect(flagsFirst.stdout.hasPrefix("yes: without m1"), "\(flagsFirst)")
     let help = try Haplan.shell("exec \"$0\" \"$@\"", [plugin.path, "--help"], env: environment)
-    #expect(help.stdout.contains("USAGE: kubectl haplan"))
+    #expect(help.stdout.contains("USAGE\n  kubectl haplan"))
   }
 
   @Test func `metrics report the remaining fault tolerance`() throws {

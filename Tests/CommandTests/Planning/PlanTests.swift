@@ -166,9 +166,9 @@ import Testing
 
   @Test func `a request without requirements gets a notice`() throws {
     let text = try Haplan.run(["plan", "--zones", "a", "-o", "text"])
-    #expect(text.stdout.contains("No requirements were given"))
+    #expect(text.stdout.contains("Assumed that the cluster must survive"))
     let kept = try Haplan.run(["plan", "--zones", "a", "-o", "text", "--survive", "1 node"])
-    #expect(!kept.stdout.contains("No requirements were given"))
+    #expect(!kept.stdout.contains("Assumed that the cluster must survive"))
   }
 
   /// Two load balancers in one zone are a common setup.

@@ -109,7 +109,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ([], "no failure given"), (["--fail", "zone"], "CLASS=NAME"), (["--fail", "zne=a"], "`zone`"),
+    (["--fail", "zone"], "TYPE=NAME"), (["--fail", "zne=a"], "`zone`"),
     (["--fail", "node=master-9"], "did you mean `master-1`?"),
     (["--maintain", "zone=a"], "a node"),
     (["--partition", "a"], "two sides"), (["--partition", "a|"], "each side"),

@@ -136,7 +136,8 @@ import Testing
       return Assessment(cluster).unplaced(at: level).allSatisfy { !names.contains($0.name) }
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
-    case .evaluate, .collect, .repair, .change: return false
+    case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
+    case .growSingleNode, .evaluate, .collect, .repair, .change: return false
     }
   }
 

@@ -50,6 +50,10 @@ struct StepTaker {
     case .placeMachines(let names, let level, let spec):
       guard let spec else { return false }
       editCluster(in: spec) { [self] in placing(names, at: level, in: $0) }
+    case .placeBalancers(let names, let spec):
+      editCluster(in: spec) { [self] in placing(names, at: "zone", in: $0) }
+    // `PrintedCommandLawTests` runs this command.
+    case .growSingleNode: return false
     case .placeDependencies(let names, _, let spec):
       editCluster(in: spec) { document in
         var result = document

@@ -57,7 +57,9 @@ struct PlaceholderLeft: Rule {
   }
 
   private func violation(ofMadeUp marks: [TextMark]) -> Violation? {
-    guard let first = marks.first else { return nil }
+    // The message names the placeholders, so it points at one of them rather than at a guess.
+    guard let first = marks.first(where: { $0.madeUpValue?.placedMachines == nil }) ?? marks.first
+    else { return nil }
     let values = marks.compactMap(\.madeUpValue).uniqued
     let names = values.filter { $0.placedMachines == nil }.map(\.text).uniqued
     let fault =
@@ -70,7 +72,9 @@ struct PlaceholderLeft: Rule {
       mark.madeUpValue?.placedMachines == nil ? "placeholder" : "guess"
     }
     violation.label = noun(first)
-    violation.related = marks.dropFirst().map { .init("another \(noun($0))", at: $0.span) }
+    violation.related = marks.filter { $0.span != first.span }.map {
+      .init(noun($0) == noun(first) ? "another \(noun($0))" : noun($0), at: $0.span)
+    }
     let cleanup =
       values.contains { $0.placedMachines != nil }
       ? ", then delete the \(Words.noun("comment", for: marks.count))"
