@@ -314,7 +314,7 @@ package struct ImprovementWording {
     case .assumeDedicatedMachines(let members):
       "run \(Words.listed(members)) on \(members.count == 1 ? "its own machine" : "separate machines")"
     case .addStackedMembers(let nodes):
-      "run an etcd member on \(nodes.count == 1 ? "" : "each of ")\(Words.listed(nodes))"
+      "add an etcd member on \(nodes.count == 1 ? "" : "each of ")\(Words.listed(nodes))"
     case .completeBackends: "list every API server as a backend of every load balancer"
     case .fixBalancers(let names, true):
       "fix the config errors that keep \(Words.listed(names)) from passing traffic"

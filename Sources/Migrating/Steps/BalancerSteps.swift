@@ -82,7 +82,7 @@ extension MigrationContext {
     let tools = kind.rawValue + (needsKeepalived ? ",keepalived" : "")
     let target = targetPath.map { ShellWord.quoted(Visible.text($0)) } ?? "SPEC"
     return [
-      "# `haplan plan \(target) --as-written --emit \(tools) --output-dir lb` writes the config, and a README that says where it goes"
+      "# `haplan plan \(target) --as-written --emit \(tools) --output-dir lb` writes the config, and a README that says where it goes; install it only on this machine now"
     ]
   }
 

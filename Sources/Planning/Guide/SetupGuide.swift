@@ -95,7 +95,7 @@ struct SetupGuide {
       request.usesBGP
         ? "These files announce the VIP by ARP. Configure BGP and its peers before you use them."
         : nil,
-      flags.isEmpty
+      flags.isEmpty || cluster.installer == nil
         ? nil : "Add your own values of \(Words.listed(flags)) to the generated config.",
       unlabeled.isEmpty
         ? nil

@@ -204,11 +204,8 @@ package enum PlanText {
           ? "The load balancer \(Words.listed(own.map(\.name))) (\(kind.rawValue)) needs no machine."
           : "\(kind == .other ? "The load balancer" : kind.rawValue) runs on \(Words.listed(nodes))."
       }
-    } else if best.placement.balancers == 0 {
-      lines.append(
-        "Client access to the API is not covered. To include it, pass --vip IP or --load-balancers 2."
-      )
     }
+    lines += [uncoveredClientAccess(plan)].compactMap(\.self)
     return lines
   }
 
@@ -233,6 +230,15 @@ package enum PlanText {
       ? "" : ", and must not shrink"
     return
       "Assumed that the cluster must survive \(loss)\(size). Pass --survive to set other goals."
+  }
+
+  /// Returns the notice for a plan that has neither a load balancer nor a VIP.
+  package static func uncoveredClientAccess(_ plan: Plan) -> String? {
+    guard let placement = plan.best?.placement, placement.balancers == 0,
+      plan.request.kept.all(in: PlannedCluster(placement, plan.request)).isEmpty
+    else { return nil }
+    return
+      "Client access to the API is not covered. To include it, pass --vip IP or --load-balancers 2."
   }
 
   /// The notice for an availability requirement that has no failure rates to check against.

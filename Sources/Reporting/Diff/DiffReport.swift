@@ -331,7 +331,9 @@ extension Summary {
     result.onceFixed =
       headline == other?.headline && onceFixed != other?.onceFixed ? onceFixed : nil
     result.awaitsRepair = awaitsRepair
-    result.hypothetical = hypothetical == other?.hypothetical ? nil : hypothetical
+    // A typical topology would read as reassurance beside a verdict that the change has lost.
+    let isNew = other == nil || other?.hypothetical != nil && hypothetical != other?.hypothetical
+    result.hypothetical = isNew ? hypothetical : nil
     result.assumed = assumed.filter { other?.assumed.map(\.text).contains($0.text) != true }
     result.unknown = unknown.filter { other?.unknown.map(\.text).contains($0.text) != true }
     return result

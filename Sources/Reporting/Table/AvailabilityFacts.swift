@@ -71,10 +71,10 @@ extension Assessment {
       "\(subject) \(share) (MTBF \(duration(repair * (1 - rate.unavailability) / rate.unavailability)), MTTR \(duration(repair)))"
   }
 
-  /// The failures that account for the largest share of the downtime.
+  /// The failures that account for most of the downtime; `nil` if none is involved in half of it.
   private var largestContributor: String? {
     let importance = availability(of: .apiWrite)?.importance ?? []
-    guard let share = importance.first?.critical, share > 0 else { return nil }
+    guard let share = importance.first?.critical, share >= 0.5 else { return nil }
     let labels = importance.filter { abs(($0.critical ?? 0) - share) < 1e-6 }.map(\.event)
     let names = failureRates.flatMap(\.elements).filter { labels.contains($0.label) }.map(
       Words.nameWithType)

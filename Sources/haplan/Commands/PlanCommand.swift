@@ -255,6 +255,11 @@ struct PlanCommand: ClusterCommand {
   private func printDiagnostics(_ plan: Plan) {
     if plan.lacksFailureRates { Output.notice(PlanText.missingFailureRatesNotice) }
     if let assumption = PlanText.assumption(plan.request) { Output.notice(assumption) }
+    if zones != nil, endpoint == nil, !input.quiet,
+      let notice = PlanText.uncoveredClientAccess(plan)
+    {
+      Output.notice(notice)
+    }
     if let best = plan.best, !plan.isProven || plan.needsConfigChange {
       Output.notice(PlanText.proof(plan, best))
     }
