@@ -12,6 +12,7 @@ struct FixState {
   let report: CheckReport
   /// The files that an edit can apply to, by path.
   let files: [String: SourceFile]
+  let reasonsNotToEdit: [FileID: String]
   private let list: InputList
   private let options: Options
 
@@ -25,6 +26,7 @@ struct FixState {
     // An old baseline is matched by the former names in the summaries.
     let detail: Checking.Detail = options.baseline == nil ? .findings : .complete
     report = Checking.report(of: self.reading, options: options, detail: detail)
+    reasonsNotToEdit = self.reading.reasonsNotToEdit
     files = Dictionary(self.reading.files.filter { $0.origin == nil }.map { ($0.path, $0) }) { $1 }
   }
 

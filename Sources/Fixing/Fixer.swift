@@ -135,7 +135,7 @@ package struct Fixer {
 
   private func reasonToRefuse(_ edits: [TextEdit]) -> String? {
     edits.map(\.span.file).uniqued.firstResult {
-      refusal(state.path($0)) ?? state.reading.reasonNotToEdit($0)
+      refusal(state.path($0)) ?? state.reasonsNotToEdit[$0]
     }
   }
 

@@ -66,6 +66,7 @@ enum MachineAssignment {
   /// Returns whether a document is a script or a role that any number of machines may run. A number in
   /// its name, as in `master-2.sh`, shows that it is for one.
   private static func runsAnywhere(_ document: Document) -> Bool {
+    guard !document.part.members.isEmpty || !document.part.flagSets.isEmpty else { return false }
     let isScript = [".sh", ".bash"].contains(where: document.path.hasSuffix)
     let name = PathName.stem(document.path).replacing("k3s", with: "").replacing("rke2", with: "")
       .replacing("k8s", with: "")

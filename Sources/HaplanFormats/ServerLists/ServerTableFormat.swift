@@ -38,10 +38,20 @@ package enum ServerTableFormat: Format {
         table.problems + readings.flatMap(\.doubts).uniqued
         + unnamed.map(ServerList.problem(ofUnnamedAt:))
       result.isRecognized = true
+      result.template = result.template ?? template(around: table, in: input)
       result.problems += problems
       if problems.isEmpty { result.parts += readings.compactMap(fragment) }
     }
     return result
+  }
+
+  /// Returns the problem with Jinja's control flow above a table, unless a code block only quotes it.
+  private static func template(around table: ServerTable, in input: FormatInput) -> InputProblem? {
+    guard let problem = input.template, let start = problem.span?.start, let row = table.rows.first,
+      start < row.span.start
+    else { return nil }
+    let isQuoted = input.file.bytes[..<Int(start)].contains(UInt8(ascii: "`"))
+    return isQuoted ? nil : problem
   }
 
   /// Returns the machines as a list of nodes, which leaves it to other files to say where etcd runs.

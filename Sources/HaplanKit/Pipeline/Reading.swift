@@ -95,17 +95,24 @@ package struct Reading: Sendable {
   /// Returns the file with this ID, or `nil` if there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 
-  /// Returns the reason why no fix can apply to a file. Only part of a filtered dump is in memory,
-  /// and only in a dump does a kube-system pod have a `nodeName`.
-  package func reasonNotToEdit(_ id: FileID) -> String? {
-    guard let file = file(id)?.withoutComments else { return nil }
-    if file.sourceMap != nil { return "the file is too large to edit" }
-    guard
-      ByteSearch.contains("nodeName: ", in: file.bytes)
-        || ByteSearch.contains("\"nodeName\":", in: file.bytes),
+  /// The reason why no fix can apply to a file, for each file that has one. Only part of a filtered dump is in
+  /// memory, and only in a dump does a kube-system pod have a `nodeName`.
+  package var reasonsNotToEdit: [FileID: String] {
+    func isDump(_ file: SourceFile) -> Bool {
       ByteSearch.contains("kube-system", in: file.bytes)
-    else { return nil }
-    return "this file is a dump of a running cluster; edit the manifests on its nodes"
+        && (ByteSearch.contains("nodeName: ", in: file.bytes)
+          || ByteSearch.contains("\"nodeName\":", in: file.bytes))
+    }
+    var reasons: [FileID: String] = [:]
+    for file in files {
+      if file.sourceMap != nil {
+        reasons[file.id] = "the file is too large to edit"
+      } else if isDump(file), isDump(file.withoutComments) {
+        reasons[file.id] =
+          "this file is a dump of a running cluster; edit the manifests on its nodes"
+      }
+    }
+    return reasons
   }
 
   /// Whether every input is a well-formed file that is not control-plane config.

@@ -43,7 +43,9 @@ package enum ClientReader {
       found.append(
         joining(kind, "server", server, isRKE2: input.file.path.hasSubstring("rancher/rke2/")))
     }
-    if ciliumFailsOver(input.file) { found.removeAll { $0.name == "cilium" } }
+    if found.contains(where: { $0.name == "cilium" }), ciliumFailsOver(input.file) {
+      found.removeAll { $0.name == "cilium" }
+    }
     return Array(
       found.uniqued { [$0.name, $0.machine ?? ""] + $0.servers.map(\.value) }.prefix(maxClients + 1)
     )

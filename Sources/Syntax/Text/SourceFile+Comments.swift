@@ -3,9 +3,14 @@ extension SourceFile {
   /// comment markers stay. A file whose name shows no language, such as a paste, is unchanged.
   public var withoutComments: SourceFile {
     guard let syntax = CommentSyntax(of: self) else { return self }
+    let comments = syntax.comments(in: self)
+    guard !comments.isEmpty else { return self }
     var code = bytes
-    for comment in syntax.comments(in: self) {
-      for place in comment where !syntax.keptBytes.contains(code[place]) { code[place] = 0x20 }
+    let kept = syntax.keptBytes
+    code.withUnsafeMutableBufferPointer { buffer in
+      for comment in comments {
+        for place in comment where !kept.contains(buffer[place]) { buffer[place] = 0x20 }
+      }
     }
     return SourceFile(
       id: id, path: path, bytes: code, variables: variables, sourceMap: sourceMap, origin: origin)

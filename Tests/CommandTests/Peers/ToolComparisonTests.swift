@@ -77,7 +77,7 @@ import Testing
   /// Returns the files of an overlay that sets the replicas, in one of the ways that Kustomize offers.
   private static func overlay(_ way: Int, replicas: Int) -> [String: String] {
     let target = "target: {kind: KubeadmControlPlane, name: elm}"
-    let operation = "[{op: replace, path: /spec/replicas, value: \(replicas)}]"
+    let operation = #"[{"op": "replace", "path": "/spec/replicas", "value": \#(replicas)}]"#
     let merge = controlPlane("{replicas: \(replicas)}")
     let base = "resources: [../base]\n"
     let inline = "patches:\n- \(target)\n  patch: '\(operation)'\n"

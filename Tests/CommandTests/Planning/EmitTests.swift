@@ -21,7 +21,10 @@ import Testing
 
   @Test func `every emitted file is listed`() throws {
     for plan in try EmittedPlan.all.get() {
-      let expected = ["Latency is not modeled", "share one layer 2 network", "new machine"]
+      let expected = [
+        "Latency is not modeled", "share one layer 2 network", "new machine",
+        "Client access to the API is not covered", "Assumed that the cluster must survive",
+      ]
       let notices = plan.result.stderr.split(separator: "\n").filter {
         !expected.contains(where: $0.contains)
       }
@@ -156,7 +159,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (["--emit", "kubeadm"], "--output-folder"),
+    (["--emit", "kubeadm"], "--output-dir"),
     (["--output-folder", "x"], "--emit"),
     (["--emit", "ansible", "--output-folder", "x"], "expected one of kubeadm, systemd"),
     (["--emit", "kubeadm,systemd", "--output-folder", "x"], "both manage the control plane"),

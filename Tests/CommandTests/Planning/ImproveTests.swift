@@ -244,11 +244,11 @@ import Testing
   @Test(arguments: [
     (
       ["etcd:", "  topology: stacked", "  members: [{name: e1, node: m1}, {name: e2, node: m2}]"],
-      "run an etcd member on m3"
+      "add an etcd member on m3"
     ),
     (
       ["etcd:", "  topology: stacked", "  members: [{name: m1, node: m1}]"],
-      "run an etcd member on each of m2 and m3"
+      "add an etcd member on each of m2 and m3"
     ),
     (
       ["etcd: stacked", "sources: [{path: haproxy.cfg}]"],

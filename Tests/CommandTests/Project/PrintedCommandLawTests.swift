@@ -5,13 +5,13 @@ import Testing
 
 /// Every haplan command that haplan prints can be run as it is. kubectl and ssh are stand-ins that fail.
 @Suite(.slow) struct PrintedCommandLawTests {
-  /// Runs each command that can suggest another, on the directory `input`.
-  private static let script = """
-    for words in check improve 'improve --control-planes 1' status table migrate what-if \
-      'plan -o text --search-steps 200' 'can-drain m1' 'diff ../empty'; do
-      "$0" $words input
-    done 2>&1
-    """
+  /// The commands whose advice depends most on the input.
+  private static let advisers = ["check", "improve", "status", "migrate"]
+  /// The other commands that can suggest one. The recorded cases run them only with `--exhaustive`.
+  private static let others = [
+    "improve --control-planes 1", "table", "what-if", "plan -o text --search-steps 200",
+    "can-drain m1", "diff ../empty",
+  ]
 
   /// Returns the files of each recorded case of the pipeline.
   private static func recordedCases() throws -> [[(path: String, text: String)]] {
@@ -42,11 +42,13 @@ import Testing
   }
 
   /// Runs the commands that are printed for the input in `directory`, unless they are in `seen`.
-  private func runPrintedCommands(in directory: TemporaryDirectory, seen: inout Set<String>) throws
-  {
+  private func runPrintedCommands(
+    of printers: [String], in directory: TemporaryDirectory, seen: inout Set<String>
+  ) throws {
     try directory.write("empty/.keep", "")
     let work = directory.file("work")
-    let output = try Haplan.shell(Self.script, [Haplan.binary.path], cwd: work).stdout
+    let script = "for words; do \"$0\" $words input; done 2>&1"
+    let output = try Haplan.shell(script, [Haplan.binary.path] + printers, cwd: work).stdout
     for command in Self.commands(in: output) where seen.insert(command).inserted {
       let result = try Haplan.shell(
         "haplan() { \"$0\" \"$@\"; }; \(command)", [Haplan.binary.path], cwd: work)
@@ -58,17 +60,19 @@ import Testing
 
   @Test func `no printed command is a usage error`() throws {
     var seen: Set<String> = []
+    let isExhaustive = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
     for example in Example.all.sampled {
       let directory = try TemporaryDirectory()
       try directory.write("work/.keep", "")
       try FileManager.default.copyItem(at: example.url, to: directory.file("work/input"))
-      try runPrintedCommands(in: directory, seen: &seen)
+      try runPrintedCommands(of: Self.advisers + Self.others, in: directory, seen: &seen)
     }
     for files in try Self.recordedCases().sampled {
       let directory = try TemporaryDirectory()
       try directory.write("work/input/.keep", "")
       for (path, text) in files { try directory.write("work/input/" + path, text) }
-      try runPrintedCommands(in: directory, seen: &seen)
+      try runPrintedCommands(
+        of: Self.advisers + (isExhaustive ? Self.others : []), in: directory, seen: &seen)
     }
     let names = Set(seen.map { $0.split(separator: " ")[1] })
     #expect(names.isSuperset(of: ["check", "improve", "migrate", "init", "plan"]), "\(names)")

@@ -127,7 +127,7 @@ import Testing
     case .editStarterSpec: return !cluster.stated.isStarter
     case .declare(let settings, _), .editSpec(let settings, _, _), .mergeSpec(let settings):
       return settings.allSatisfy { isSettled($0, from: before, to: after) }
-    case .passNodeCount: return cluster.isControlPlaneComplete
+    case .passNodeCount, .growSingleNode: return cluster.isControlPlaneComplete
     case .add(.nodes, _), .add(.terraform, _): return cluster.controlPlaneBasis == .stated
     case .add(let listing, _):
       return !summary.next.contains { if case .add(listing, _) = $0 { true } else { false } }
@@ -137,7 +137,7 @@ import Testing
         && !summary.unknown.contains(.zones)
     case .placeDependencies: return Assessment(cluster).unplacedDependencies.isEmpty
     case .placeBalancers: return Assessment(cluster).unplaced(at: "zone").isEmpty
-    case .growSingleNode, .evaluate, .collect, .repair, .change: return false
+    case .evaluate, .collect, .repair, .change: return false
     }
   }
 

@@ -52,8 +52,8 @@ struct StepTaker {
       editCluster(in: spec) { [self] in placing(names, at: level, in: $0) }
     case .placeBalancers(let names, let spec):
       editCluster(in: spec) { [self] in placing(names, at: "zone", in: $0) }
-    // `PrintedCommandLawTests` runs this command.
-    case .growSingleNode: return false
+    // This command changes no input, and `PrintedCommandLawTests` runs it. The step beside it must settle the count.
+    case .growSingleNode: break
     case .placeDependencies(let names, _, let spec):
       editCluster(in: spec) { document in
         var result = document
