@@ -91,7 +91,7 @@ package struct FixAdvice {
     return improve(
       coversRun ? (options.paths.isEmpty ? ["."] : options.paths) : files.map(path),
       coversRun ? report.clusters : files.flatMap { clustersByFile[$0] ?? [] },
-      changingOnly: faulty, unsafe: allowsUnsafeFixes(report))
+      changingOnly: faulty, of: report)
   }
 
   /// Returns the first faulty clusters that are in a file which `improve` may write.
@@ -116,7 +116,8 @@ package struct FixAdvice {
 
   /// Returns `nil` unless the command sees these clusters as `check` does, and changes only faulty ones.
   private func improve(
-    _ paths: [String], _ clusters: [ClusterReport], changingOnly faulty: Set<String>, unsafe: Bool
+    _ paths: [String], _ clusters: [ClusterReport], changingOnly faulty: Set<String>,
+    of report: CheckReport
   ) -> Run? {
     var own = options.withoutCheckOptions
     own.paths = paths
@@ -132,7 +133,7 @@ package struct FixAdvice {
     else { return nil }
     let result = Fixer.fix(
       ownList, reading: ownReading, options: configured,
-      way: .improve(surviving: options.survive, unsafe: unsafe),
+      way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
       refusal: FixedFiles.refusal(for: ownList, standardInput: nil))
     let changed = result.topologyChanges.map(\.cluster)
     guard !changed.isEmpty, faulty.isSuperset(of: changed),
@@ -143,7 +144,8 @@ package struct FixAdvice {
     return Run(
       command: own.command(["improve", "--write"] + result.unsafeFlag), result: result,
       after: isSameRun
-        ? result.report : FixState(list, options: options, texts: result.texts).report)
+        ? result.report
+        : report.rechecked(list, reading: reading, options: options, texts: result.texts))
   }
 
   private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }

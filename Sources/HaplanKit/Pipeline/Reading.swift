@@ -69,7 +69,7 @@ package struct Reading: Sendable {
 
   /// Returns a function that lists a cluster's files and those that were read with them, such as
   /// group_vars. Any of them can have a finding or a suppression.
-  func filesWithCompanions() -> (Cluster) -> [FileID] {
+  package func filesWithCompanions() -> (Cluster) -> [FileID] {
     let companions = Dictionary(
       inputs.lazy.filter { !$0.readWith.isEmpty }.map { ($0.file.id, $0.readWith.sorted()) }
     ) { first, _ in first }

@@ -9,11 +9,13 @@ import Testing
 /// Runs `check` and the commands that it recommends on a repository, as their commands do.
 struct CommandRunner {
   let repository: TestRepository
+  var usesShortcuts = true
 
   private func options(_ paths: [String]) -> Options {
     var options = Options()
     options.paths = paths
     options.jobs = 1
+    options.usesShortcuts = usesShortcuts
     return options
   }
 
