@@ -42,6 +42,9 @@ struct ClaimResolver {
       owner.map { DocumentOutcome(kind: .unrelated, evidence: $0.rawValue, span: root.span) }
     }
     if owner == .playbook { return result }
+    if !isTrusted, !input.isNamedCluster, DescriptionFormat.hasOnlyUnknownKeys(input) {
+      return result
+    }
     let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []

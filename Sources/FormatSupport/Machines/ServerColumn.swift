@@ -67,6 +67,16 @@ package enum ServerColumn: Hashable {
       || heading.inLowercase.hasSuffix("type") && terms.hasOnly(.layout, .machines)
   }
 
+  /// Returns `false` if no part of a line can be the heading of the roles. This is much faster than
+  /// splitting the line and reading each cell.
+  package static func mayHaveRoles(inHeadings line: String) -> Bool {
+    roleWords.contains(where: Words.normalized(line).hasSubstring)
+  }
+
+  /// Every heading of the roles contains one of these words.
+  private static let roleWords =
+    byHeading.filter { $0.value.column == .role }.keys + KeyTerms.words(meaning: .role)
+
   /// Returns the position of a heading in the order in which a row's cells are read.
   package static func rank(ofHeading heading: String) -> Int {
     byHeading[Words.normalized(heading)]?.rank ?? .max

@@ -41,7 +41,8 @@ package final class FormatInput {
   package private(set) lazy var hasObjects: Bool = outline.hasObjects
 
   private let companions: (any Companions)?
-  var usesShortcuts: Bool { companions?.usesShortcuts != false }
+  /// Whether filters may skip work that cannot change the result. Only tests turn them off.
+  package var usesShortcuts: Bool { companions?.usesShortcuts != false }
   /// The companion files that were read together with this one.
   package private(set) var readWith: Set<FileID> = []
 
@@ -153,6 +154,9 @@ package final class FormatInput {
 
   /// Whether the extension is that of a documentation page, whose code is indented or fenced.
   package private(set) lazy var isPage: Bool = PathName.isPage(file.name)
+
+  /// Whether the file may contain a command-line flag.
+  package private(set) lazy var mayHaveFlags: Bool = contains("--")
 
   /// Whether the file contains `word`.
   package func contains(_ word: StaticString) -> Bool { file.bytes.contains(word) }

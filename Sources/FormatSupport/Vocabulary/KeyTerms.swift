@@ -218,6 +218,11 @@ package struct KeyTerms {
 
   // MARK: Vocabulary
 
+  /// Returns the words of the vocabulary that have this meaning.
+  static func words(meaning term: Term) -> [String] {
+    table.filter { $0.0 == term }.flatMap { $0.1.split(separator: " ").map(String.init) }
+  }
+
   private static let maxLength = 64
 
   private static let correctable = vocabulary.joined().map(\.letters).filter { $0.count > 3 }

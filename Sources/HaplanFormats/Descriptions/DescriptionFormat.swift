@@ -49,10 +49,32 @@ package enum DescriptionFormat: Format {
       }
   }
 
+  /// Returns whether reading a scanned file would be wasted: it is large, and none of its keys has a
+  /// meaning in a description or a server list. In a small file, every key may be misspelled.
+  package static func hasOnlyUnknownKeys(_ input: FormatInput) -> Bool {
+    guard input.usesShortcuts, input.file.bytes.count >= smallFileBytes else { return false }
+    var headings: Set<String> = []
+    func hasKnownKey(_ node: DataNode, depth: Int) -> Bool {
+      guard depth < maxDepth else { return true }
+      guard !node.isAlias else { return false }
+      return node.children.contains { hasKnownKey($0, depth: depth + 1) }
+        || node.writtenEntries.contains { key, value in
+          KeyTerms(key.text)?.terms.contains { $0 != .filler } == true
+            || value.kind != .mapping && headings.insert(key.text).inserted
+              && ServerColumn(heading: key.text) != nil
+            || hasKnownKey(value, depth: depth + 1)
+        }
+    }
+    return !input.documents.documents.contains { hasKnownKey($0.root, depth: 0) }
+  }
+
+  private static let smallFileBytes = 4096
+
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
   /// that none of the signature's words is left.
   package static func hasMisspelledRole(_ input: FormatInput) -> Bool {
-    guard input.file.bytes.count < 4096, input.isData, !input.contains("apiVersion") else {
+    guard input.file.bytes.count < smallFileBytes, input.isData, !input.contains("apiVersion")
+    else {
       return false
     }
     return input.outline.documents.contains { document in

@@ -137,7 +137,7 @@ package struct DescriptionReader {
   /// Reads what needs no known key: the settings under a machine's name, and command lines.
   private mutating func readUnknownKeys() {
     let names = Set(result.lists.flatMap(\.machines).compactMap(\.label?.value))
-    let hasFlags = !unknown.isEmpty && facts.input.contains("--")
+    let hasFlags = !unknown.isEmpty && facts.input.mayHaveFlags
     var index = 0
     while index < unknown.count {
       var (entry, scope) = unknown[index]

@@ -113,6 +113,11 @@ struct ServerTable {
     guard line.count < Self.maxHeadingBytes,
       input.isSpreadsheet || !file.bytes[line].contains(where: "{}=:".utf8.contains)
     else { return nil }
+    if needsRoles, input.usesShortcuts, !input.isSpreadsheet,
+      !ServerColumn.mayHaveRoles(inHeadings: file.text(line))
+    {
+      return nil
+    }
     let separators: [UInt8?] =
       "|;,\t".utf8.filter { input.isSpreadsheet || file.bytes[line].contains($0) }
       + (needsRoles ? [nil] : [])

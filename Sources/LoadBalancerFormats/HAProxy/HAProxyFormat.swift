@@ -7,7 +7,11 @@ internal import Syntax
 package enum HAProxyFormat: Format {
   package static let signature: Signature = .all(
     "server", .words(["backend ", "listen ", "frontend "], ignoringCase: true),
-    .test { !$0.outline.isManifest })
+    .test { input in
+      // In a paste, a line may have a prefix such as `>` or its number.
+      !input.outline.isManifest
+        && input.file.lines.contains { startsSection(input.file.bytes[$0].drop { !$0.isLetter }) }
+    })
 
   package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration && !input.looksLikeScript && hasSection(input.file) ? .possible : .none

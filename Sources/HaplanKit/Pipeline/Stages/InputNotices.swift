@@ -103,10 +103,11 @@ extension FileOutcomes {
 
   /// Names a scanned file whose webhooks or encryption providers are lost to a damaged syntax.
   private static func damageHint(for reading: FileReading) -> String? {
-    guard !reading.isRecognized, reading.limit > .sample else { return nil }
+    guard !reading.isRecognized, reading.limit > .sample,
+      reading.file.bytes.contains("Configuration")
+    else { return nil }
     let input = FormatInput(reading.file)
-    guard input.contains("Configuration"),
-      input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
+    guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
       reading.backup == nil, !input.contains("{{"),
       [".yaml", ".yml", ".json"].contains(where: reading.file.name.hasSuffix),
       let reason = FileReading.problemOfUnsupported(input)?.message
