@@ -44,6 +44,14 @@ struct MigrationRun {
     let answer = Improving.answer(for: reading.evaluate([cluster])[0], surviving: asked)
     switch answer {
     case .kept: return try report(from: source, to: source)
+    case .unknown where cluster.mayHaveOneNode:
+      let goals = asked.flatMap { ["--survive", $0.failures.described] }
+      let command = SuggestedCommand(
+        ["migrate", "--control-planes", "1"], input: cluster.commandInput, trailing: goals)
+      Output.notice(
+        "the number of control-plane nodes is unknown; if there is only the one that haplan found, "
+          + "run `\(command.text)`")
+      throw ExitStatus.impossible
     case .impossible(let reason), .unknown(let reason):
       Output.notice("\(cluster.name): \(reason)")
       if case .unknown = answer {

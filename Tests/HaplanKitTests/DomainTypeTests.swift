@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Fixing
 import HaplanKit
 import Reporting
 import Syntax
@@ -12,6 +13,23 @@ import Testing
     let nodes = domains.enumerated().map { "  - {name: m\($0), domains: {\($1)}}\n" }.joined()
     let text = "etcd: stacked\nload_balancer: {type: nlb}\n\(more)\nmasters:\n\(nodes)"
     return try #require(try TestRepository([("cluster.yaml", text)]).read().clusters.first)
+  }
+
+  @Test(arguments: ["zone", "rack", "room", "hypervisor"])
+  func `a single load balancer has a failure domain of any type`(level: String) throws {
+    let nodes = ["a", "b", "c"].map { "  - {name: m\($0), \(level): \($0)}\n" }.joined()
+    let balancer = "load_balancer: {hostname: proxy1, ip: 10.0.0.5, \(level): b}\n"
+    let text = "etcd: stacked\n\(balancer)masters:\n\(nodes)"
+    let cluster = try #require(try TestRepository([("cluster.yaml", text)]).read().clusters.first)
+    #expect(cluster.balancers.flatMap(\.domains).map { [$0.level] + $0.names } == [[level, "b"]])
+    #expect(cluster.stated.unreadKeys.isEmpty)
+
+    // It stays there when a second one is added, so the user has nothing to confirm.
+    let runner = CommandRunner(repository: try TestRepository([("cluster.yaml", text)]))
+    let steps = runner.run(try #require(runner.check.improveCommand)).topologyChanges.flatMap(
+      \.steps)
+    #expect(steps.contains { $0.hasPrefix("add a load balancer") })
+    #expect(!steps.contains { $0.contains("proxy1") })
   }
 
   @Test(arguments: [

@@ -142,6 +142,9 @@ public final class Cluster: Sendable {
   /// Whether the number of control-plane nodes is known.
   public var isControlPlaneComplete: Bool { controlPlaneBasis != .unknown }
 
+  /// Whether one control-plane node was found, and the input does not show that there are no others.
+  public var mayHaveOneNode: Bool { !isControlPlaneComplete && controlPlaneNodes.count == 1 }
+
   /// The nodes that run control-plane components, in the order of `nodes`.
   public var controlPlaneNodes: [Node] {
     nodes.allSatisfy(\.isControlPlane) ? nodes : nodes.filter(\.isControlPlane)

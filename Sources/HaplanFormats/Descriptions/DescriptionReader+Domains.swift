@@ -75,6 +75,17 @@ extension DescriptionReader {
     return true
   }
 
+  /// Reads a key such as `room: a` in the section of the load balancers, which it applies to.
+  mutating func readBalancerDomain(_ entry: Entry, _ own: KeyTerms?, _ scope: Scope) -> Bool {
+    // `host` names the load balancer itself, and a number may be a count.
+    guard scope.role == .balancers, own == nil || own?.level != nil,
+      entry.value.isNonEmptyScalar, entry.value.number == nil, entry.value.boolean == nil,
+      let type = DomainType.stated(by: entry.key.text).first, !scope.isIn(.foreign),
+      facts.known(entry.value, entry.key.text) != nil
+    else { return false }
+    return readDomains(entry, level: type.name, scope)
+  }
+
   /// Reads `zones: 3`, `masters_per_zone: 2`, or `zone: 1`, which is a name.
   mutating func readDomainCount(
     _ number: Int, _ entry: Entry, _ own: KeyTerms, level: String, _ scope: Scope

@@ -93,6 +93,7 @@ package struct DescriptionReader {
       if value.kind == .mapping, own == nil || own?.has(.backends) == true {
         sections.append((entry, outer))
       }
+      if readBalancerDomain(entry, own, outer) { return }
       guard let own else { return unknown.append((entry, outer)) }
       if own.has(.kubernetes) { readDistribution(Located(String(key.prefix(4)), entry.key.span)) }
       isRead = readCommand(entry, scope) || readValue(entry, own, scope)

@@ -70,7 +70,8 @@ package struct WhatIfQuestion: Sendable {
         name: assessment.cluster.name, failed: all,
         maintained: maintained.filter { ElementNames.has(assessment, $0) },
         answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
-        ground: supposed?.ground, gap: Self.gap(of: assessment),
+        ground: supposed.map { "\($0.reason), so this is the result \($0.words)" },
+        gap: Self.gap(of: assessment),
         memberAliases: assessment.cluster.memberAliases)
       for element in assessment.elements(of: .loadBalancer) + assessment.elements(of: .machine) {
         entry.titles[element] = assessment.cluster.title(of: element).map {

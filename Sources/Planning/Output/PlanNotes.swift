@@ -40,8 +40,11 @@ extension Plan {
           ? "" : " The \(noun) of \(Words.few(unplaced)) is unknown, and may be any.")
     }
     let hasAddresses = request.zones.flatMap(\.machines).contains { $0.address != nil }
+    // An unread column may be the reason to prefer another server.
+    let hasChoice = best.map { !PlannedCluster($0.placement, request).spares.isEmpty } == true
     let unread =
       "Not read: \(Words.truncated(servers.unreadKeys, after: 12))."
+      + (hasChoice ? " To keep a server out of the plan, give it the role worker." : "")
       + (hasAddresses ? "" : " To give the servers' addresses, add a column or key named IP.")
     let removed =
       cluster.map { planned in

@@ -72,9 +72,7 @@ package enum ImproveText {
       return terminal.paragraph(unchanged(entry)) + remainingFindings(entry, files, terminal)
         + (improvement.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("No change found: \(reason)")
-    case .unknown
-    where entry.assessment.cluster.controlPlaneNodes.count == 1
-      && !entry.assessment.cluster.isControlPlaneComplete:
+    case .unknown where entry.assessment.cluster.mayHaveOneNode:
       let command = SuggestedCommand(
         ["improve", "--control-planes", "1"], input: entry.assessment.cluster.commandInput)
       return terminal.paragraph(

@@ -44,7 +44,8 @@ extension DrainVerdict {
         return "cannot tell: the input does not show the whole control plane; to confirm, add the "
           + "output of `kubectl get nodes -o yaml`"
       }
-      return "cannot tell: \(typical.ground): \(verdict.sentence(machines, typical.assessment))"
+      return "cannot tell: \(typical.reason); \(typical.words): "
+        + verdict.sentence(machines, typical.assessment)
     case .unknown(_, let reason): return "cannot tell: \(reason)"
     }
   }

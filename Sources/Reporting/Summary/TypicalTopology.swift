@@ -21,16 +21,15 @@ extension Assessment {
     return (words, supposed)
   }
 
-  /// The typical topology to answer a question about, and the reason for using it. This is `nil`
-  /// when the answer depends on which machine runs an etcd member, which would be a pure guess.
-  package var assumingTypicalTopology: (assessment: Assessment, ground: String)? {
+  /// The typical topology to answer a question about, the reason for using it, and a phrase naming it.
+  /// This is `nil` when the answer depends on which machine runs an etcd member, which would be a pure guess.
+  package var assumingTypicalTopology: (assessment: Assessment, reason: String, words: String)? {
     guard status(of: .controlPlane) != .down, let typicalTopology,
       !typicalTopology.assessment.cluster.lacks(.unknownMachine),
       let condition = cluster.conditions.last
     else { return nil }
-    let ground =
-      "\(condition.message) (to confirm, provide \(condition.confirmation)); \(typicalTopology.words)"
-    return (typicalTopology.assessment, ground)
+    let reason = "\(condition.message) (to confirm, provide \(condition.confirmation))"
+    return (typicalTopology.assessment, reason, typicalTopology.words)
   }
 
   /// The number of machine failures that the control plane always survives, if it is known.

@@ -219,7 +219,9 @@ package struct DescriptionEditing {
     let machine = cluster.lists[.balancers]?.machines.first
     let name = machine?.name.flatMap { root.path(to: $0.span).last }
     let fields = [name, host].compactMap(\.self).sorted { $0.span < $1.span }
-    let placed = changes.first { $0.action == .place }
+    let ownDomains =
+      changes.first { $0.action == .place }?.domains
+      ?? (machine?.domains ?? []).map { ($0.level, $0.names[0]) }
     let items = ([nil] + changes.filter { $0.action == .add }).map { (new: MachineEdit?) in
       let values = new.map {
         NewMachineValues(
@@ -228,7 +230,7 @@ package struct DescriptionEditing {
       return fields.map { field in
         let value = values?.renamed(field.value.text) ?? field.value.text
         return (key: field.key?.text ?? "", value: text.scalar(value, like: field.value))
-      } + text.entries((new ?? placed)?.domains ?? [])
+      } + text.entries(new?.domains ?? ownDomains)
     }
     let list =
       items.allSatisfy { $0.count == 1 }

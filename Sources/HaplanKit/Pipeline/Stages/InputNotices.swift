@@ -89,7 +89,8 @@ extension FileOutcomes {
     let agents = inputs.filter { $0.notes.contains(K3sFormat.agentNote) }
     guard !agents.isEmpty else { return nil }
     let paths = Words.truncated(agents.map(\.file.path), after: 1)
-    return "ignored \(paths): a config with only `server` and `token` may belong to an agent"
+    return "did not count \(paths) as a server, because such a config may belong to an agent; "
+      + "to confirm, add the output of `kubectl get nodes`"
   }
 
   /// Names the Ansible inventories that have no known control-plane group, with the line that declares one.
