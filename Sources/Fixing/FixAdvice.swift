@@ -18,8 +18,10 @@ package struct FixAdvice {
   private struct Run {
     let command: SuggestedCommand
     let result: FixResult
-    /// The findings that `check` would report afterward.
+    /// The findings that `check` would report afterward, except those in `unaffected` files.
     let after: CheckReport
+    /// The paths of the files whose findings the command cannot change.
+    var unaffected: Set<String> = []
   }
 
   package init(_ list: InputList, reading: Reading, options: Options) {
@@ -34,7 +36,7 @@ package struct FixAdvice {
     guard options.isRepeatable, report.problems.isEmpty,
       let run = improvement(of: report) ?? (isTopologyOnly ? nil : fixes(of: report))
     else { return report }
-    let count = fixedCount(report, after: run.after)
+    let count = fixedCount(report, after: run)
     guard count > 0 else { return report }
     var report = report
     plan(&report, after: run)
@@ -141,11 +143,28 @@ package struct FixAdvice {
       !result.answers.contains(where: { if case .unknown = $0.answer { true } else { false } })
     else { return nil }
     own.survive = options.survive
-    return Run(
-      command: own.command(["improve", "--write"] + result.unsafeFlag), result: result,
-      after: isSameRun
-        ? result.report
-        : report.rechecked(list, reading: reading, options: options, texts: result.texts))
+    let command = own.command(["improve", "--write"] + result.unsafeFlag)
+    if isSameRun { return Run(command: command, result: result, after: result.report) }
+    let unaffected = options.usesShortcuts ? standaloneSpecs.subtracting(result.texts.keys) : []
+    let after = FixState(list.without(unaffected), options: options, texts: result.texts)
+    return Run(command: command, result: result, after: after.report, unaffected: unaffected)
+  }
+
+  /// The paths of the specs that need no other file, and that no other cluster needs. A change
+  /// elsewhere does not affect them, so a fleet is not evaluated twice.
+  private var standaloneSpecs: Set<String> {
+    let filesOfCluster = reading.filesWithCompanions()
+    var standalone: Set<FileID> = []
+    var shared: Set<FileID> = []
+    for cluster in reading.models {
+      let files = filesOfCluster(cluster)
+      if cluster.formats == [.haplan], files.count == 1 {
+        standalone.formUnion(files)
+      } else {
+        shared.formUnion(files)
+      }
+    }
+    return Set(standalone.subtracting(shared).map(path))
   }
 
   private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
@@ -157,16 +176,18 @@ package struct FixAdvice {
   // MARK: The effect
 
   /// Returns the number of findings that are gone, counting repeated ones once, as text output does.
-  private func fixedCount(_ before: CheckReport, after: CheckReport) -> Int {
+  private func fixedCount(_ before: CheckReport, after run: Run) -> Int {
     func counts(_ report: CheckReport) -> [[String]: Int] {
       var report = report
       report.clusters = before.clusters
+      let files = report.files
+      report.findings.removeAll { run.unaffected.contains(files.file($0.span.file)?.path ?? "") }
       let keys = report.mergingDuplicates.findings.map {
         [$0.rule, $0.severity.rawValue, report.files.path($0.span.file)]
       }
       return Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
     }
-    let left = counts(after)
+    let left = counts(run.after)
     return counts(before).reduce(0) { $0 + max(0, $1.value - left[$1.key, default: 0]) }
   }
 

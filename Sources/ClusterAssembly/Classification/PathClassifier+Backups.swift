@@ -116,8 +116,8 @@ extension PathClassifier {
   /// Returns the name of the original file, or `nil` if `name` does not look like a copy.
   package static func original(of name: String) -> String? {
     var text = name[...]
-    while text.hasSuffix("~") || text.hasSuffix("#") { text = text.dropLast() }
-    for mark in ["#", ".#", "._cfg0000_"] where text.hasPrefix(mark) {
+    while text.utf8.last?.isOne(of: "~#") == true { text = text.dropLast() }
+    for mark in ["#", ".#", "._cfg0000_"] where text.utf8.starts(with: mark.utf8) {
       text = text.dropFirst(mark.count)
     }
     // `Copy of hosts.ini`, `Copia de hosts.ini`, `Копия hosts.ini`
@@ -271,13 +271,15 @@ extension PathClassifier {
   private static func removingBackupSuffix(_ name: Substring) -> Substring? {
     // `.old2`, ` copy 2`, `_BACKUP_4711`
     var word = name
-    while word.last?.isNumber == true { word.removeLast() }
+    while word.utf8.last?.isDigit == true { word.removeLast() }
     if word.endIndex < name.endIndex, let last = word.last, " _".contains(last) {
       word.removeLast()
     }
     // `.dpkg-new` contains two separators.
-    let places = word.utf8.indices.reversed().lazy.filter { " ._-".utf8.contains(word.utf8[$0]) }
-      .prefix(2)
+    let places = word.utf8.indices.reversed().lazy.filter {
+      word.utf8[$0].isOne(of: separatorBytes)
+    }
+    .prefix(2)
     let place = places.first { place in
       let mark = word[word.index(after: place)...].inLowercase
       return backupSuffixes.contains(mark) || localizedCopyWords.contains(mark)
@@ -291,7 +293,9 @@ extension PathClassifier {
 
   /// Removes a suffix such as ` (1)` or ` (another copy)`.
   private static func withoutNumber(_ name: Substring) -> Substring? {
-    guard name.hasSuffix(")"), let open = name.lastIndex(of: "("), open > name.startIndex else {
+    guard name.utf8.last == UInt8(ascii: ")"), let open = name.lastIndex(of: "("),
+      open > name.startIndex
+    else {
       return nil
     }
     let words = name[name.index(after: open)...].dropLast()

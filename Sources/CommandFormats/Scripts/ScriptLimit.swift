@@ -4,7 +4,8 @@ package import Syntax
 
 /// Limits the text that is parsed as shell commands, since each word takes up to 500 bytes of memory.
 package enum ScriptLimit {
-  static let maxWords = 500_000
+  /// The most words in a script. No file with fewer bytes can exceed it.
+  package static let maxWords = 500_000
   /// Command output with more words than this is not searched for commands as well.
   private static let mostWordsOfOutput = 50_000
 

@@ -160,8 +160,9 @@ extension InputGatherer {
       if isBinary ? TextEncoding.utf8(bytes) == nil : isCode {
         return
       }
-      if ScriptLimit.isExceeded(
-        by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
+      if bytes.count > ScriptLimit.maxWords,
+        ScriptLimit.isExceeded(
+          by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
       {
         throw System.Failure(message: ScriptLimit.reason)
       }

@@ -127,6 +127,20 @@ package struct InputList: Sendable {
 
   package init() {}
 
+  /// Returns the list without some files. The others get new IDs, because an ID is an index.
+  package func without(_ paths: Set<String>) -> InputList {
+    var list = self
+    list.inputs = inputs.filter { !paths.contains($0.file.path) }.enumerated().map { index, input in
+      let file = SourceFile(
+        id: FileID(UInt32(index)), path: input.file.path, bytes: input.file.bytes,
+        variables: input.file.variables, sourceMap: input.file.sourceMap, origin: input.file.origin)
+      return Input(
+        file: file, origin: input.origin, copy: input.copy, configuration: input.configuration,
+        freshness: input.freshness)
+    }
+    return list
+  }
+
   /// Returns the list with the contents of some files replaced. `texts` is keyed by path.
   package func with(_ texts: [String: [UInt8]]) -> InputList {
     var list = self

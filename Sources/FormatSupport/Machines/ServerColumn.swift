@@ -74,8 +74,10 @@ package enum ServerColumn: Hashable {
   }
 
   /// Every heading of the roles contains one of these words.
-  private static let roleWords =
-    byHeading.filter { $0.value.column == .role }.keys + KeyTerms.words(meaning: .role)
+  private static let roleWords: [String] = {
+    let all = byHeading.filter { $0.value.column == .role }.keys + KeyTerms.words(meaning: .role)
+    return all.filter { word in !all.contains { $0 != word && word.hasSubstring($0) } }
+  }()
 
   /// Returns the position of a heading in the order in which a row's cells are read.
   package static func rank(ofHeading heading: String) -> Int {

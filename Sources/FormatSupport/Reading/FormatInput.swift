@@ -170,7 +170,7 @@ package final class FormatInput {
   package var isData: Bool { ["yaml", "yml", "json"].contains(ending) }
 
   /// Whether the extension is that of a spreadsheet's export.
-  package var isSpreadsheet: Bool { ["csv", "tsv"].contains(ending) }
+  package private(set) lazy var isSpreadsheet: Bool = ["csv", "tsv"].contains(ending)
 
   /// Whether the extension is typical of saved command output.
   package var isSavedOutput: Bool { ["", "txt", "log", "out"].contains(ending) }

@@ -111,7 +111,7 @@ struct ServerTable {
     let file = input.file
     // A line of config, such as `machine: {type: worker}`, may consist of the same words.
     guard line.count < Self.maxHeadingBytes,
-      input.isSpreadsheet || !file.bytes[line].contains(where: "{}=:".utf8.contains)
+      input.isSpreadsheet || !file.bytes[line].contains(where: { $0.isOne(of: "{}=:") })
     else { return nil }
     if needsRoles, input.usesShortcuts, !input.isSpreadsheet,
       !ServerColumn.mayHaveRoles(inHeadings: file.text(line))

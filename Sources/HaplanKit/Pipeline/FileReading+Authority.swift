@@ -54,7 +54,9 @@ extension FileReading {
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
-      && file.lines.contains { line in commands.contains { file.bytes[line].starts(with: $0.utf8) }
+      && file.lines.contains { line in
+        let text = file.bytes[line]
+        return text.first?.isLowercase == true && commands.contains { text.starts(with: $0.utf8) }
       }
   }
 

@@ -9,7 +9,7 @@ package struct CheckReport {
   package var clusters: [ClusterReport]
   /// The findings, sorted by path, offset, rule, message and cluster.
   package var findings: [Finding]
-  package var problems: ProblemReport
+  package let problems: ProblemReport
   package let skipped: [Skipped]
   /// The number of recognized files, whether read, invalid or skipped.
   package let fileCount: Int

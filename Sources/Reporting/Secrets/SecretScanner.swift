@@ -132,9 +132,3 @@ struct SecretScanner {
     bytes[start(before: offset) { !$0.isLineBreak }..<offset]
   }
 }
-
-extension UInt8 {
-  func isOne(of characters: StaticString) -> Bool {
-    characters.withUTF8Buffer { $0.contains(self) }
-  }
-}

@@ -1,5 +1,10 @@
 /// ASCII character classes shared by the parsers.
 extension UInt8 {
+  /// Returns whether the byte is one of these ASCII characters.
+  public func isOne(of characters: StaticString) -> Bool {
+    characters.withUTF8Buffer { $0.contains(self) }
+  }
+
   /// Whether the byte is a space or tab.
   public var isBlank: Bool { self == 0x20 || self == 0x09 }
   /// Whether the byte is a space, tab, line feed or carriage return (systemd's `WHITESPACE`).

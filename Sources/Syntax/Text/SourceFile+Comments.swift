@@ -34,8 +34,8 @@ private struct CommentSyntax {
 
   init?(of file: SourceFile) {
     // The language may be followed by another extension, as in `haproxy.cfg.j2`.
-    let words = file.name.inLowercase.split(separator: ".")
-    func hasExtension(_ list: Substring...) -> Bool {
+    let words = file.name.inLowercase.words(separatedBy: ".")
+    func hasExtension(_ list: String...) -> Bool {
       words.dropFirst().contains(where: list.contains)
     }
     if hasExtension("json") { return nil }
