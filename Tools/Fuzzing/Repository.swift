@@ -1,4 +1,5 @@
 import ClusterFormats
+import FormatSupport
 import Syntax
 
 /// An Ansible repository in memory, whose shape is chosen by the bytes of a fuzzer's input.

@@ -1,4 +1,5 @@
 import ClusterFormats
+import FormatSupport
 import Syntax
 
 /// The file names under which format detection reads an input, because readers depend on the name.
