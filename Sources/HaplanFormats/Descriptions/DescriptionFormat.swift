@@ -52,7 +52,7 @@ package enum DescriptionFormat: Format {
   /// Returns whether reading a scanned file would be wasted: it is large, and none of its keys has a
   /// meaning in a description or a server list. In a small file, every key may be misspelled.
   package static func hasOnlyUnknownKeys(_ input: FormatInput) -> Bool {
-    guard input.usesShortcuts, input.file.bytes.count >= smallFileBytes else { return false }
+    guard input.usesShortcuts, !isSmall(input) else { return false }
     var headings: Set<String> = []
     func hasKnownKey(_ node: DataNode, depth: Int) -> Bool {
       guard depth < maxDepth else { return true }
@@ -68,12 +68,17 @@ package enum DescriptionFormat: Format {
     return !input.documents.documents.contains { hasKnownKey($0.root, depth: 0) }
   }
 
-  private static let smallFileBytes = 4096
+  /// Returns whether a file is small. Comments do not count, and a reader sees each as `#` and blanks.
+  private static func isSmall(_ input: FormatInput) -> Bool {
+    let limit = 4096
+    let content = input.file.bytes.lazy.filter { !$0.isWhitespace && $0 != UInt8(ascii: "#") }
+    return input.file.bytes.count < limit || !content.dropFirst(limit).contains { _ in true }
+  }
 
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
   /// that none of the signature's words is left.
   package static func hasMisspelledRole(_ input: FormatInput) -> Bool {
-    guard input.file.bytes.count < smallFileBytes, input.isData, !input.contains("apiVersion")
+    guard input.isData, isSmall(input), !input.contains("apiVersion")
     else {
       return false
     }

@@ -37,6 +37,14 @@ import Testing
     })
   }
 
+  @Test func `a long comment does not hide a misspelled key`() throws {
+    let text = "mastrs: 2\nworkers: 3\n"
+    for comment in ["", String(repeating: "# This line is a comment.\n", count: 400)] {
+      let reading = try TestRepository([("prod.yaml", text + comment)]).read()
+      #expect(reading.unchecked.contains { $0.reason.contains("correct `mastrs` to `masters`") })
+    }
+  }
+
   @Test func `the answer is the same without comments`() throws {
     try expectSame(afterChanging: { path, text in
       guard Self.commentDelimiters(of: path, text)?.open == "#" else { return text }
