@@ -20,6 +20,8 @@ package struct FixAdvice {
     let result: FixResult
     /// The findings that `check` would report afterward, except those in `unaffected` files.
     let after: CheckReport
+    /// The clusters of `after`, whose file IDs may differ from those before the run.
+    let clusters: [Cluster]
     /// The paths of the files whose findings the command cannot change.
     var unaffected: Set<String> = []
   }
@@ -60,7 +62,7 @@ package struct FixAdvice {
       refusal: FixedFiles.refusal(for: list, standardInput: nil))
     return Run(
       command: options.command(["check", "--fix"] + result.unsafeFlag), result: result,
-      after: result.report)
+      after: result.report, clusters: result.reading.describedClusters)
   }
 
   /// Returns whether the run may apply unsafe fixes. Notes alone do not justify them. One fix may
@@ -144,10 +146,16 @@ package struct FixAdvice {
     else { return nil }
     own.survive = options.survive
     let command = own.command(["improve", "--write"] + result.unsafeFlag)
-    if isSameRun { return Run(command: command, result: result, after: result.report) }
+    if isSameRun {
+      return Run(
+        command: command, result: result, after: result.report,
+        clusters: result.reading.describedClusters)
+    }
     let unaffected = options.usesShortcuts ? standaloneSpecs.subtracting(result.texts.keys) : []
     let after = FixState(list.without(unaffected), options: options, texts: result.texts)
-    return Run(command: command, result: result, after: after.report, unaffected: unaffected)
+    return Run(
+      command: command, result: result, after: after.report,
+      clusters: after.reading.describedClusters, unaffected: unaffected)
   }
 
   /// The paths of the specs that need no other file, and that no other cluster needs. A change
@@ -177,18 +185,19 @@ package struct FixAdvice {
 
   /// Returns the number of findings that are gone, counting repeated ones once, as text output does.
   private func fixedCount(_ before: CheckReport, after run: Run) -> Int {
-    func counts(_ report: CheckReport) -> [[String]: Int] {
+    func counts(_ report: CheckReport, of clusters: [Cluster]) -> [[String]: Int] {
       var report = report
-      report.clusters = before.clusters
       let files = report.files
       report.findings.removeAll { run.unaffected.contains(files.file($0.span.file)?.path ?? "") }
-      let keys = report.mergingDuplicates.findings.map {
+      let keys = report.mergingDuplicates(of: clusters).findings.map {
         [$0.rule, $0.severity.rawValue, report.files.path($0.span.file)]
       }
       return Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
     }
-    let left = counts(run.after)
-    return counts(before).reduce(0) { $0 + max(0, $1.value - left[$1.key, default: 0]) }
+    let left = counts(run.after, of: run.clusters)
+    return counts(before, of: before.clusters.map(\.cluster)).reduce(0) {
+      $0 + max(0, $1.value - left[$1.key, default: 0])
+    }
   }
 
   /// Gives each finding that the run resolves the edit or the changes of topology that do so.

@@ -1,17 +1,20 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Rules
 internal import Syntax
 
 extension CheckReport {
   /// The report with findings that repeat across machines merged into the first, which names the
   /// others. Only for human-readable formats; tools need every location.
-  package var mergingDuplicates: CheckReport {
+  package var mergingDuplicates: CheckReport { mergingDuplicates(of: clusters.map(\.cluster)) }
+
+  /// The same for a report without summaries, which lacks the clusters that its findings are about.
+  package func mergingDuplicates(of clusters: [Cluster]) -> CheckReport {
     var report = self
-    report.mergeDuplicates()
+    report.mergeDuplicates(of: clusters)
     return report
   }
 
-  private mutating func mergeDuplicates() {
+  private mutating func mergeDuplicates(of clusters: [Cluster]) {
     guard findings.count > 1 else { return }
     // Report a finding in a file shared by several clusters only once.
     var told: [Span: Set<String>] = [:]
@@ -22,9 +25,9 @@ extension CheckReport {
     var names: [FileID: MachineNameIndex?] = [:]
     let affected = Set(findings.map(\.span.file))
     for (index, cluster) in clusters.enumerated()
-    where !affected.isDisjoint(with: cluster.cluster.files) {
-      let own = MachineNameIndex(cluster.cluster, index)
-      for file in cluster.cluster.files { names[file] = names[file] == nil ? own : .some(nil) }
+    where !affected.isDisjoint(with: cluster.files) {
+      let own = MachineNameIndex(cluster, index)
+      for file in cluster.files { names[file] = names[file] == nil ? own : .some(nil) }
     }
     var folded: [DuplicateGroup] = []
     var known: [DuplicateGroup.Key: [(place: Int, copy: DuplicateGroup)]] = [:]
