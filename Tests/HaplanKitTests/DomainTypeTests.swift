@@ -18,8 +18,8 @@ import Testing
   @Test(arguments: ["zone", "rack", "room", "hypervisor"])
   func `a single load balancer has a failure domain of any type`(level: String) throws {
     let nodes = ["a", "b", "c"].map { "  - {name: m\($0), \(level): \($0)}\n" }.joined()
-    let balancer = "load_balancer: {hostname: proxy1, ip: 10.0.0.5, \(level): b}\n"
-    let text = "etcd: stacked\n\(balancer)masters:\n\(nodes)"
+    let loadBalancer = "load_balancer: {hostname: proxy1, ip: 10.0.0.5, \(level): b}\n"
+    let text = "etcd: stacked\n\(loadBalancer)masters:\n\(nodes)"
     let cluster = try #require(try TestRepository([("cluster.yaml", text)]).read().clusters.first)
     #expect(cluster.balancers.flatMap(\.domains).map { [$0.level] + $0.names } == [[level, "b"]])
     #expect(cluster.stated.unreadKeys.isEmpty)

@@ -56,9 +56,8 @@ import Testing
     #expect(try sample.run("--check").status == 0)
     let exact = try sample.run("--check", "--exact")
     #expect(exact.status == 0, "\(exact.stderr)")
-    #expect(
-      exact.stderr.contains("haplan table --update \(sample.file) ")
-        && exact.stderr.contains(" two-zones.yaml"))
+    let inputs = sample.inputs.sorted().joined(separator: " ")
+    #expect(exact.stderr.contains("haplan table --update \(sample.file) \(inputs)"), "\(exact)")
     #expect(try sample.run("--update").status == 0)
     let updated = try sample.run("--check", "--exact")
     #expect(updated.status == 0 && updated.stderr.isEmpty, "\(updated.stderr)")
