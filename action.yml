@@ -13,8 +13,10 @@ inputs:
     description: Version to download from the release URL.
     default: "0.1.0"
   fail-on:
-    description: Lowest severity that fails the step (error, warning, note or never).
-    default: error
+    description: >-
+      Lowest severity that fails the step (error, warning, note or never). If empty, `fail-on` in
+      .haplan.yaml applies, or else error.
+    default: ""
   sarif:
     description: Path of a SARIF report to write, for github/codeql-action/upload-sarif. It omits suppressed findings.
     default: ""
@@ -98,7 +100,8 @@ runs:
         set -euo pipefail
         # Reads all lines; read returns 1 at the end of its input.
         read -r -d '' -a paths <<<"$PATHS" || true
-        arguments=(-o github --fail-on "$FAIL_ON")
+        arguments=(-o github)
+        if [ -n "$FAIL_ON" ]; then arguments+=(--fail-on "$FAIL_ON"); fi
         # With a comparison, the next step writes the summary.
         if [ -z "$COMPARE" ]; then arguments+=(--report "markdown=$GITHUB_STEP_SUMMARY"); fi
         all="$RUNNER_TEMP/haplan-all.sarif"

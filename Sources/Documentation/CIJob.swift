@@ -11,6 +11,9 @@ struct CIJob {
     "the repository variable HAPLAN_RELEASE (Settings > Secrets and variables > Actions)"
   /// The name and location of the setting on GitLab.
   static let gitLabSetting = "the CI/CD variable HAPLAN_RELEASE (Settings > CI/CD > Variables)"
+  /// The line that adds the GitLab job to merge request pipelines.
+  static let gitLabRules =
+    "rules: [{if: $CI_MERGE_REQUEST_IID}, {if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH}]"
   /// The value that the variable needs.
   static var value: String {
     "the URL of the directory with haplan-\(HaplanVersion.text)-linux-amd64.tar.gz and checksums.txt"
@@ -114,7 +117,7 @@ struct CIJob {
         image: debian:stable-slim
         # If your other jobs run in merge request pipelines, uncomment the next line, or this job
         # cannot block a merge. Otherwise leave it, or those pipelines would skip your other jobs.
-        # rules: [{if: $CI_MERGE_REQUEST_IID}, {if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH}]
+        # \(Self.gitLabRules)
         variables:
           # The URL of the directory with the release files. A CI/CD variable overrides it.
           HAPLAN_RELEASE: "\(release?.url ?? "")"
@@ -134,7 +137,8 @@ struct CIJob {
           - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .
           - |
             if [ -n "${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" ]; then
-              haplan diff --rev "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD"
+              # In a merged results pipeline, HEAD includes the target branch's newer commits.
+              haplan diff --rev "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}..HEAD"
             elif [ "${CI_COMMIT_BRANCH:-$CI_DEFAULT_BRANCH}" != "$CI_DEFAULT_BRANCH" ]; then
               haplan diff --rev "origin/$CI_DEFAULT_BRANCH...HEAD"
             fi

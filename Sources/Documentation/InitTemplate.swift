@@ -35,6 +35,17 @@ package enum InitTemplate: String, CaseIterable, Sendable {
       "the job cannot download haplan yet: set \(setting) to \(CIJob.value), or pass --from URL"
   }
 
+  /// The step without which the job may not block a merge; `nil` if there is none.
+  package var mergeHelp: String? {
+    guard self == .gitlab else { return nil }
+    return """
+      If your other jobs run in merge request pipelines, this job cannot block a merge
+      until you uncomment this line in \(path):
+        \(CIJob.gitLabRules)
+
+      """
+  }
+
   private static var hooks: String {
     """
     # Blocks commits that have an error or reduce the control plane's fault tolerance.

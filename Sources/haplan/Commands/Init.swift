@@ -61,12 +61,17 @@ struct Init: ParsableCommand {
         try starterFiles()
       }
     defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
-    if print { return try Output.print(files[0].text) }
+    if print {
+      try Output.print(files[0].text)
+      return Output.printToStandardError(ci?.mergeHelp ?? "")
+    }
     let kept = files.filter(Self.exists)
     let new = files.filter { !Self.exists($0) }
     for (path, text) in new { try Output.deliver(text, to: path, makingDirectory: true) }
     let written = new.map(\.path)
-    if !written.isEmpty { Output.printToStandardError(Self.instructions(afterWriting: written)) }
+    if !written.isEmpty {
+      Output.printToStandardError(Self.instructions(afterWriting: written) + (ci?.mergeHelp ?? ""))
+    }
     // An existing spec is what the schema is for, and an existing schema serves a new spec.
     let pair = [InitTemplate.specPath, InitTemplate.schemaPath]
     let refused = kept.map(\.path).filter { !pair.contains($0) || written.isEmpty }

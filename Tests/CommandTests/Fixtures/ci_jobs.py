@@ -118,11 +118,13 @@ def run(job, variable=None, release=url):
     assert "rules" not in job
     env = {**job["variables"], "CI_PROJECT_DIR": str(work), "TMPDIR": str(temp), "CI_DEFAULT_BRANCH": "main",
            **({"HAPLAN_RELEASE": variable} if variable else {})}
-    branch, merge_request = (
+    target = git("rev-parse", "origin/main").strip()
+    branch, merge_request, merged_results = (
         shell("\n".join(job["before_script"] + job["script"]), {**env, **pipeline})
         for pipeline in ({"CI_COMMIT_BRANCH": "topic"},
-                         {"CI_MERGE_REQUEST_DIFF_BASE_SHA": git("rev-parse", "origin/main").strip()}))
-    assert branch.returncode == merge_request.returncode, (branch, merge_request)
+                         {"CI_MERGE_REQUEST_DIFF_BASE_SHA": target, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA": ""},
+                         {"CI_MERGE_REQUEST_DIFF_BASE_SHA": "HEAD~", "CI_MERGE_REQUEST_TARGET_BRANCH_SHA": target}))
+    assert branch.returncode == merge_request.returncode == merged_results.returncode, (branch, merge_request, merged_results)
     return branch.returncode, branch.stdout
 
 
@@ -152,7 +154,8 @@ else:
     expect(run(job), 2, "variable HAPLAN_RELEASE")
     expect(run(job, variable=url + "/"), 0)
     job, remark = generate("--from", url)
-    assert not remark, remark
+    assert "HAPLAN_RELEASE" not in remark, remark
+    assert ("cannot block a merge" in remark and "  rules: [" in remark) if system == "gitlab" else not remark, remark
 expect(run(job), 0)
 # `check` fails this change, and only `diff` fails the next two.
 commit("a: 1, b: 1")
@@ -163,6 +166,12 @@ commit("a: 2, b: 2, c: 1", requirements="[]")
 expect(run(job), 1)
 commit("a: 2, b: 2, c: 1")
 expect(run(job), 0)
+# A requirement that cannot be verified is a warning, which fails only under the repository's own policy.
+commit("a: 2, b: 2, c: 1", requirements="[1 rack]")
+git("update-ref", "refs/remotes/origin/main", "HEAD")
+expect(run(job), 0)
+(work / ".haplan.yaml").write_text("fail-on: warning\n")
+expect(run(job), 1)
 with next(dist.glob("*.tar.gz")).open("ab") as archive:
     archive.write(b"x")
 expect(run(job), 1, "FAILED")
