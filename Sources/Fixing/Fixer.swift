@@ -151,7 +151,10 @@ package struct Fixer {
     }
     var conflicts =
       sideEffects + FixConflict.all(before: state, after: after, edits: edits, batch: batch)
-    if case .accept = way { conflicts += FixConflict.changedClusters(before: state, after: after) }
+    if case .accept = way {
+      conflicts += SideEffects.changedData(before: state, after: after, edits: edits)
+      conflicts += FixConflict.changedClusters(before: state, after: after)
+    }
     return (after, conflicts)
   }
 

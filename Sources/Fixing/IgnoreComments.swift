@@ -1,42 +1,65 @@
+internal import FormatSupport
 internal import Reporting
 internal import Rules
 internal import Syntax
 
 /// Builds the `# haplan: ignore[…]` comments that suppress findings.
 enum IgnoreComments {
-  /// Returns one comment for each line on which a finding starts, indented like that line. For a
-  /// command with continuation lines, the comment goes above its first line. Findings about
-  /// suppressions are skipped, and so are JSON files, sheets and Markdown tables, which a comment
-  /// would break for other programs.
+  /// Returns one comment for each statement in which a finding starts. Findings about suppressions
+  /// are skipped.
   static func proposals(for report: CheckReport, reason: String) -> [Proposal] {
-    let findings = report.findings.filter { $0.category != .suppression }
-    let byPlace = Dictionary(grouping: findings) { finding -> Span? in
-      guard let file = report.files.file(finding.span.file), !file.looksLikeJSON else { return nil }
-      let lines = report.files.lines(file.id)
-      var line = lines.position(of: Int(finding.span.start)).line
-      while line > 1, file.bytes[lines.range(ofLine: line - 1)].last == UInt8(ascii: "\\") {
+    let byFile = Dictionary(
+      grouping: report.findings.filter { $0.category != .suppression }, by: \.span.file)
+    return byFile.sorted { $0.key < $1.key }.flatMap { id, findings -> [Proposal] in
+      guard let file = report.files.file(id), allowsComments(file) else { return [] }
+
+      let lines = report.files.lines(id)
+      let strings = MultilineStrings(in: file, lines: lines)
+      let byLine = Dictionary(grouping: findings) { finding in
+        firstLine(ofStatementAt: finding.span, in: file, lines: lines, strings: strings)
+      }
+      return byLine.sorted { $0.key < $1.key }.compactMap { line, findings in
+        proposal(for: findings, above: lines.range(ofLine: line), in: file, reason: reason)
+      }
+    }
+  }
+
+  /// A comment would break a JSON file or a sheet for other programs.
+  private static func allowsComments(_ file: SourceFile) -> Bool {
+    !file.looksLikeJSON && ![".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
+  }
+
+  /// Returns the nearest line at or above a location that continues neither a command nor a string.
+  private static func firstLine(
+    ofStatementAt span: Span, in file: SourceFile, lines: LineMap, strings: MultilineStrings
+  ) -> Int {
+    var line = lines.position(of: Int(span.start)).line
+    while line > 1 {
+      if let start = strings.firstLine(ofStringContinuingOn: line) {
+        line = start
+      } else if file.bytes[lines.range(ofLine: line - 1)].last == .backslash {
         line -= 1
+      } else {
+        break
       }
-      let range = lines.range(ofLine: line)
-      let isSheet = [".csv", ".tsv"].contains(where: file.name.inLowercase.hasSuffix)
-      let isTableRow = PathName.isPage(file.path) && file.bytes[range].first == UInt8(ascii: "|")
-      guard !isSheet, !isTableRow else { return nil }
-      return Span(file.id, max(range.lowerBound, file.byteOrderMarkLength), range.upperBound)
     }
-    let lines = byPlace.keys.compactMap(\.self).sorted()
-    return lines.compactMap { line -> Proposal? in
-      guard let file = report.files.file(line.file), let findings = byPlace[line] else {
-        return nil
-      }
-      let blanks = file.bytes[line.range].prefix { $0 == 0x20 || $0 == 0x09 }
-      let indent = String(decoding: blanks, as: UTF8.self)
-      let isPair = file.bytes[line.range.upperBound...].first == 0x0D
-      let names = Set(findings.map(name)).sorted().joined(separator: ", ")
-      let why = reason.isEmpty ? "" : " \(reason)"
-      let text = "\(indent)# haplan: ignore[\(names)]\(why)\(isPair ? "\r\n" : "\n")"
-      let place = Span(file.id, line.range.lowerBound, line.range.lowerBound)
-      return Proposal(resolving: findings, by: fix([TextEdit(place, text)]), in: file.path)
-    }
+    return line
+  }
+
+  /// Returns the comment, indented like the line below it, or `nil` if it would break a Markdown table.
+  private static func proposal(
+    for findings: [Finding], above line: Range<Int>, in file: SourceFile, reason: String
+  ) -> Proposal? {
+    let start = max(line.lowerBound, file.byteOrderMarkLength)
+    let text = file.bytes[start..<max(start, line.upperBound)]
+    if PathName.isPage(file.path), text.first == UInt8(ascii: "|") { return nil }
+
+    let indent = String(decoding: text.prefix(while: \.isBlank), as: UTF8.self)
+    let names = Set(findings.map(name)).sorted().joined(separator: ", ")
+    let comment = "\(indent)# haplan: ignore[\(names)]" + (reason.isEmpty ? "" : " \(reason)")
+    let edit = TextEdit(
+      Span(file.id, start, start), comment + EditedText(file).lineBreak(at: start))
+    return Proposal(resolving: findings, by: fix([edit]), in: file.path)
   }
 
   /// Returns a finding's rule with its subject, so that the comment hides no other risk.

@@ -31,7 +31,9 @@ package struct SuppressionScan {
   /// Scans bottom-up, so that a comment on its own line can apply to the statement below it.
   private mutating func readComments() {
     guard !file.looksLikeJSON else { return }
-    // The lines of the statement below, including backslash continuations.
+    let strings = MultilineStrings(in: file, lines: lines)
+    // The last line of each statement that continues after a backslash or in a string, by its first line.
+    var lastLines: [Int: Int] = [:]
     var below: ClosedRange<Int>?
     for number in (1...max(1, lines.lineCount)).reversed() {
       let range = lines.range(ofLine: number)
@@ -42,8 +44,12 @@ package struct SuppressionScan {
       }
       let text = file.bytes[trimmed(range)]
       guard let first = text.first, first != UInt8(ascii: "#") else { continue }
-      let end = text.last == .backslash ? below?.upperBound : nil
-      below = number...(end ?? number)
+      if let end = strings.lastLine(ofStringStartingOn: number) {
+        lastLines[number] = lastLines[end] ?? end
+      } else if text.last == .backslash {
+        lastLines[number] = below?.upperBound
+      }
+      below = number...(lastLines[number] ?? number)
     }
   }
 
