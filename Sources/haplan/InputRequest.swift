@@ -43,21 +43,14 @@ struct InputRequest {
   }
 
   /// Prints notices on standard error, and throws if the config is invalid or no input was found.
-  func requireInputs(_ reading: Reading) throws(ExitStatus) {
+  /// `isNew` lets a command that reads twice leave out the notices that it has already printed.
+  func requireInputs(_ reading: Reading, isNew: (_ notice: String) -> Bool = { _ in true })
+    throws(ExitStatus)
+  {
     Output.protect(reading)
     guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
-    for notice in reading.notices(isVerbose: isVerbose) { Output.notice(notice) }
-    if !listsUnchecked || reading.fileCount == 0 && !options.allowsEmpty {
-      for (path, reason) in reading.unchecked { Output.notice("skipped \(path): \(reason)") }
-    }
-    if isVerbose {
-      for line in reading.verboseLines { Output.notice(line) }
-    }
-    if options.controlPlanes != nil, !reading.clusters.isEmpty,
-      reading.clusters.allSatisfy({ $0.controlPlaneBasis == .stated })
-    {
-      Output.notice("--control-planes is ignored, because the input gives the number of nodes")
-    }
+    for notice in notices(about: reading) where isNew(notice) { Output.notice(notice) }
+
     let kubectl = "  kubectl get nodes,pods -n kube-system -o yaml | haplan check -\n"
     if reading.isUnsupported {
       Output.notice("to describe a cluster yourself, start from these lines:")
@@ -77,6 +70,23 @@ struct InputRequest {
       Output.printToStandardError(kubectl)
       throw .impossible
     }
+  }
+
+  private func notices(about reading: Reading) -> [String] {
+    var notices = reading.notices(isVerbose: isVerbose)
+
+    let endsWithoutReport = reading.fileCount == 0 && !options.allowsEmpty
+    if !listsUnchecked || endsWithoutReport {
+      notices += reading.unchecked.map { "skipped \($0.path): \($0.reason)" }
+    }
+    if isVerbose { notices += reading.verboseLines }
+
+    if options.controlPlanes != nil, !reading.clusters.isEmpty,
+      reading.clusters.allSatisfy({ $0.controlPlaneBasis == .stated })
+    {
+      notices.append("--control-planes is ignored, because the input gives the number of nodes")
+    }
+    return notices
   }
 
   /// The path used for standard input, or `nil` if it is not an input.

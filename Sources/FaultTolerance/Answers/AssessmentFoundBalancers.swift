@@ -33,6 +33,22 @@ extension Assessment {
     return knownBalancersTolerance(against: .loadBalancer).flatMap { $0 == .max ? nil : $0 }
   }
 
+  /// Returns whether the load balancers that were found survive as much as those of an earlier version.
+  /// A control plane that grows may then outlast them, although client access is no worse.
+  package func hasFoundBalancers(asGoodAs earlier: Assessment) -> Bool {
+    guard case .open = model.clientPath, case .open = earlier.model.clientPath,
+      model.hasRedundantKnownBalancers, earlier.model.hasRedundantKnownBalancers
+    else { return false }
+
+    return ([.machine] + earlier.cluster.levels.map(FailureClass.domain)).allSatisfy {
+      failureClass in
+      guard let old = earlier.knownBalancersTolerance(against: failureClass),
+        let new = knownBalancersTolerance(against: failureClass)
+      else { return false }
+      return new >= old
+    }
+  }
+
   /// Returns how many failures of a class leave one of the known load balancers working, if the list
   /// may be incomplete. The result is `Int.max` if any number does, and `nil` if the query is too large.
   func knownBalancersTolerance(against failureClass: FailureClass) -> Int? {

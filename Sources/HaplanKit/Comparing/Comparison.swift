@@ -129,6 +129,8 @@ package struct Comparison {
     var report = DiffReport(entries: entries)
     report.unreadable = unreadable
     report.uncompared = uncompared
+    report.hasProblems = !base.report.problems.isEmpty || !head.report.problems.isEmpty
+    report.isStrict = head.reading.options.isStrict
     return report
   }
 
@@ -233,7 +235,7 @@ package struct Comparison {
         .balancersFound, subject: subject, before: .init(values[0]), after: .init(values[1]),
         direction: .worse)
     }
-    if counts[0] > 0, access[1] < access[0] {
+    if counts[0] > 0, new.figures.hasLostClientAccess(since: old.figures) {
       return [fact("how clients reach the API", access.map { "\($0)" })]
     }
     guard access[1] == .unknown, counts[1] < min(counts[0], 2) else { return [] }

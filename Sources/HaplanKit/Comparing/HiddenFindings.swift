@@ -26,14 +26,14 @@ struct HiddenFindings {
       $0.finding.rule == finding.rule && $0.finding.cluster == before.cluster.name
     }
     guard !wasSuppressed else { return false }
-    return hasOtherFigures && (reportsOldWeakness(rule.about) || wasUnproven(finding))
+    return hasOtherFigures && (reportsOldWeakness(rule.about) || wasOpenRequirement(finding))
       || wasSuperseded(rule, finding.severity)
   }
 
-  /// Returns whether the base did not meet a requirement either, but could not show that. A single node,
-  /// for example, has no failover time.
-  private func wasUnproven(_ finding: Finding) -> Bool {
-    finding.rule == Catalog.unmetRequirement.name
+  /// Returns whether a requirement went from unproven to unmet, or the other way, so that the base did not
+  /// meet it either. A single node, for example, has no failover time.
+  private func wasOpenRequirement(_ finding: Finding) -> Bool {
+    finding.category == .requirements
       && (base.findings[before.cluster.name] ?? []).contains {
         $0.category == .requirements && $0.rule != finding.rule && $0.risk.type == finding.risk.type
       }

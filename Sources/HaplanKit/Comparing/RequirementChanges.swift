@@ -23,7 +23,8 @@ enum RequirementChanges {
         "requirement.availability", "downtime limit", old?.unavailability, new?.unavailability
       ) { "\(ClusterFigures.formatNumber($0 * Requirements.minutesPerYear)) min/year" },
       limit(
-        "requirement.controllerTakeover", "takeover limit", old?.controllerTakeover,
+        "requirement.controllerTakeover", "controller and scheduler failover limit",
+        old?.controllerTakeover,
         new?.controllerTakeover
       ) { GoDuration.format($0) },
       limit(

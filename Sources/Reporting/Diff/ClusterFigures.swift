@@ -28,6 +28,8 @@ package struct ClusterFigures {
   package let clientAccess: ClientAccess
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
+  /// The assessment behind `clientAccess`.
+  private let working: Assessment
 
   package init(_ assessment: Assessment, besides other: Cluster?) {
     summary = assessment.summary
@@ -35,12 +37,18 @@ package struct ClusterFigures {
       assessment.cluster.isControlPlaneComplete
       ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
     hasVerdict = evaluated.status(of: .controlPlane) == .down || evaluated.machineTolerance != nil
-    let working = evaluated.onceStarted ?? evaluated
+    working = evaluated.onceStarted ?? evaluated
     clientAccess =
       !working.coversClientAccess
       ? .unknown : working.missingClientAccessFact == nil ? .known : .assumed
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     figures = Self.figures(of: assessment, besides: other)
+  }
+
+  /// Returns whether less is known about client access than in an earlier version, other than because
+  /// the control plane has outgrown the same load balancers.
+  package func hasLostClientAccess(since earlier: ClusterFigures) -> Bool {
+    clientAccess < earlier.clientAccess && !working.hasFoundBalancers(asGoodAs: earlier.working)
   }
 
   /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume

@@ -251,6 +251,20 @@ package struct DiffReport {
   /// Whether anything got worse.
   package var isWorse: Bool { entries.contains { $0.isWorse } }
 
+  /// Whether an input has a problem, on either side.
+  package var hasProblems = false
+  /// Whether a changed file that was not compared fails the run.
+  package var isStrict = false
+
+  /// The result of the run, which decides its last line and its exit status.
+  package enum Outcome { case passed, failed, incomplete }
+
+  /// The result of this comparison.
+  package var outcome: Outcome {
+    if hasProblems { return .incomplete }
+    return isWorse || (isStrict && !uncompared.isEmpty) ? .failed : .passed
+  }
+
   /// `1 cluster changed, 2 unchanged, no regressions`.
   var summary: String {
     guard unreadable.isEmpty else {

@@ -9,8 +9,18 @@ package enum DiffText {
       lines += block(entry, terminal) + [""]
     }
     if let help = report.help { lines += terminal.paragraph(help) }
-    lines.append(report.summary)
+    lines.append(resultLine(report, terminal))
     return Array((lines.joined(separator: "\n") + "\n").utf8)
+  }
+
+  /// Returns the last line, which is never wrapped, because a script may read it.
+  private static func resultLine(_ report: DiffReport, _ terminal: Terminal) -> String {
+    let theme = terminal.theme
+    let result =
+      report.outcome == .passed ? theme.paint("passed", .help) : theme.paint("failed", .error)
+    let isUnexplained = report.outcome == .incomplete && report.unreadable.isEmpty
+    return
+      "\(result): \(isUnexplained ? "an input has a problem; " : "")\(terminal.shown(report.summary))"
   }
 
   private static func block(_ entry: DiffReport.Entry, _ terminal: Terminal) -> [String] {

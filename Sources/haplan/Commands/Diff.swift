@@ -17,13 +17,13 @@ struct Diff: ClusterCommand {
         haplan diff --rev main...HEAD -- clusters/
         haplan diff --rev HEAD -o markdown      compare HEAD with the working tree
 
-      To accept a deliberate regression, suppress its finding in the same change. If it has no \
+      A regression is less fault tolerance, a weaker requirement, or an error or warning that is new \
+      or worse. To accept a deliberate regression, suppress its finding in the same change. If it has no \
       finding, add the comment `# haplan: ignore[regression] REASON` to the cluster's config.
 
       EXIT STATUS
         0  no regressions, or all are accepted
-        1  fault tolerance or a requirement was reduced, or an error or warning is new or worse,
-           or --strict is set and a changed file was not compared
+        1  there is a regression, or --strict is set and a file was not compared
         2  the command failed, or an input is invalid
       """)
 
@@ -72,15 +72,15 @@ struct Diff: ClusterCommand {
       case .markdown: DiffMarkdown.render(report)
       case .json: DiffJSON.form.render(report)
       }
-    try Output.deliver(bytes, to: request.outputFile)
-    var hasProblems = false
     for side in [base, head] where !side.report.problems.isEmpty {
-      hasProblems = true
       Output.printDiagnostics(side.report.problems)
     }
-    if hasProblems { throw ExitStatus.impossible }
-    if report.isWorse || request.options.isStrict && !report.uncompared.isEmpty {
-      throw ExitStatus.found
+    try Output.deliver(bytes, to: request.outputFile)
+
+    switch report.outcome {
+    case .passed: return
+    case .failed: throw ExitStatus.found
+    case .incomplete: throw ExitStatus.impossible
     }
   }
 
@@ -89,13 +89,18 @@ struct Diff: ClusterCommand {
   ) throws -> (base: Comparison.Side, head: Comparison.Side) {
     let paths = request.options.paths
     let isBaseLive = paths.map { PathName.liveContext(of: $0) != nil } == [true, false]
+    var shown: Set<String> = []
     func side(_ path: String?, isHead: Bool) throws -> Comparison.Side {
       var request = request
       request.options.paths = path.map { [$0] } ?? []
       // Collected evidence belongs to the running cluster, or else to the newer side.
       if isHead == isBaseLive { request.options.collectors = Collectors() }
       let options = isHead ? try withBaseline(request.options) : request.options
-      return Comparison.Side(try request.read(), options: options, root: path ?? ".")
+
+      let reading = Reading.read(request.options)
+      let prefix = path.map { $0.hasSuffix("/") ? $0 : $0 + "/" } ?? "./"
+      try request.requireInputs(reading) { shown.insert($0.replacing(prefix, with: "")).inserted }
+      return Comparison.Side(reading, options: options, root: path ?? ".")
     }
     return (try side(paths.first, isHead: false), try side(paths.dropFirst().first, isHead: true))
   }
@@ -111,9 +116,13 @@ struct Diff: ClusterCommand {
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
     Output.protect(new)
     guard new.faults.isEmpty else { throw Output.printDiagnostics(new.faults) }
-    for notice in ends.head == nil ? new.notices(isVerbose: request.isVerbose) : [] {
-      Output.notice(notice)
+
+    let notices = new.notices(isVerbose: request.isVerbose)
+    for notice in old.notices(isVerbose: request.isVerbose) where !notices.contains(notice) {
+      Output.notice("\(ends.base.prefix(12)): \(notice)")
     }
+    for notice in notices { Output.notice(notice) }
+
     return (
       Comparison.Side(old, options: request.options, root: "."),
       Comparison.Side(new, options: try withBaseline(request.options), root: ".")
@@ -125,9 +134,6 @@ struct Diff: ClusterCommand {
       of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
     Output.protect(reading)
-    for notice in reading.notices(isVerbose: request.isVerbose) {
-      Output.notice("\(commit.prefix(12)): \(notice)")
-    }
     return reading
   }
 

@@ -4,14 +4,14 @@ import Foundation
 /// at 10.7.0.1 to 10.7.0.5 in three zones, one node to a line or file, so one edit fits them all.
 enum Mutation: CaseIterable {
   case removeNode, removeBackend, removeEtcdEndpoint, mergeZones, breakLease, relaxRequirement
-  case renameNode, addComment, addWorker
+  case renameNode, addComment, addWorker, addTwoNodes
 
   typealias Files = [(path: String, text: String)]
 
   /// The edits that leave a finding behind.
   static let faults: [Mutation] = [.removeBackend, .removeEtcdEndpoint, .mergeZones, .breakLease]
 
-  var isHarmful: Bool { ![.renameNode, .addComment, .addWorker].contains(self) }
+  var isHarmful: Bool { ![.renameNode, .addComment, .addWorker, .addTwoNodes].contains(self) }
 
   /// Returns the edited files, or `nil` if they have nothing to edit. `number` selects a node from 2 to 5.
   func applied(to files: Files, node number: Int) -> Files? {
@@ -49,7 +49,31 @@ enum Mutation: CaseIterable {
       return Self.editLines(of: Self.replacing("workers: 2", "workers: 3", in: files)) {
         $0.contains("worker1") ? [$0, next($0)] : [$0]
       }
+    case .addTwoNodes: return Self.growing(files, byCopying: name, at: address)
     }
+  }
+
+  /// Adds cp6 and cp7 to the zone of cp5, and to every list that has the copied node.
+  private static func growing(_ files: Files, byCopying name: String, at address: String) -> Files {
+    let zone = files.contains { $0.text.contains("zone-c") } ? "zone-c" : "zone-a"
+    func copies(of text: String) -> [String] {
+      [6, 7].map { number in
+        text.replacing(name, with: "cp\(number)").replacing(address, with: "10.7.0.\(number)")
+          .replacing(/member-\d/, with: "member-\(number)").replacing(/net-\d/, with: "net-5")
+          .replacing(/zone-[abc]/, with: zone)
+      }
+    }
+
+    let own = files.filter { $0.path.contains(name) }
+    let added = own.flatMap { zip(copies(of: $0.path), copies(of: $0.text)) }
+    let endpoint = ",https://\(address):2379"
+    let shared = editLines(of: files.filter { !$0.path.contains(name) }) { line in
+      if line.contains(endpoint) {
+        return [line.replacing(endpoint, with: endpoint + copies(of: endpoint).joined())]
+      }
+      return line.contains(name) || line.contains(address) ? [line] + copies(of: line) : [line]
+    }
+    return replacing("replicas: 5", "replicas: 7", in: shared) + own + added.map { ($0, $1) }
   }
 
   private static func replacing(_ old: String, _ new: String, in files: Files) -> Files {
