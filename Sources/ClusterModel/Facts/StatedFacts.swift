@@ -32,6 +32,8 @@ public struct StatedFacts: Sendable {
   public var hasScriptAsNode = false
   /// Whether the input is the spec that `haplan init` writes, with nothing changed.
   public var isStarter = false
+  /// Whether only notes or examples list the cluster's nodes, so that it may not exist.
+  public var isIllustrative = false
   /// Whether the cluster is a typical topology that stands in for an incomplete input.
   public var isSupposed = false
   /// Whether the input is a description in the user's own words rather than a spec.

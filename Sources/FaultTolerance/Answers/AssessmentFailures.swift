@@ -52,11 +52,15 @@ extension Assessment {
   package func duringMaintenance(
     _ failures: [Requirements.Failures], service: Service
   ) -> Survival {
-    let others = failures.filter { $0.failureClass != .node }
-    let nodes = failures.filter { $0.failureClass == .node }
-      .reduce(1) { $0 + min($1.count, 1_000_000) }
-    return survives(
-      [.init(className: FailureClass.node.name, count: nodes)] + others, service: service)
+    survives(failures.withDrainedNode, service: service)
+  }
+
+  /// Returns whether these failures can take down every load balancer of a list that may be incomplete.
+  func canLoseFoundBalancers(to failures: [Requirements.Failures]) -> Bool {
+    guard case .open = model.clientPath, !cluster.isEndpointExternal,
+      model.knownBalancersLost != .never
+    else { return false }
+    return witness(failures, causing: model.knownBalancersLost, in: model)?.isEmpty != true
   }
 
   /// Returns a smallest set of failures that takes the service down. The result is empty if there
@@ -65,6 +69,12 @@ extension Assessment {
     _ failures: [Requirements.Failures], _ service: Service, in model: SystemModel
   ) -> [Element]? {
     guard case .when(let formula)? = model.failing[service] else { return nil }
+    return witness(failures, causing: formula, in: model)
+  }
+
+  private func witness(
+    _ failures: [Requirements.Failures], causing formula: Formula, in model: SystemModel
+  ) -> [Element]? {
     let limits = FailureLimits(failures, in: model)
     func search() -> [Int]? {
       guard limits.events.count <= Self.maxQueryElements else { return nil }
@@ -108,5 +118,16 @@ extension Assessment {
     let names = (model.unplaced[level] ?? []).map(\.element.name)
     return
       "\(names.first ?? "a machine")\(names.count > 1 ? " and others have" : " has") no \(DomainType(level).noun)"
+  }
+}
+
+extension [Requirements.Failures] {
+  /// The failures with one more node, which is down for maintenance.
+  var withDrainedNode: Self {
+    let nodes = filter { $0.failureClass == .node }.reduce(1) {
+      $0 + Swift.min($1.count, 1_000_000)
+    }
+    return [.init(className: FailureClass.node.name, count: nodes)]
+      + filter { $0.failureClass != .node }
   }
 }

@@ -23,10 +23,32 @@ package struct RequirementOutcome: Sendable {
     case certificateOrBackup(CertificateOrBackupResult)
   }
 
+  /// The reason why a result that haplan could compute still proves nothing.
+  package enum Doubt: Sendable {
+    /// The cluster falls short of the requirement, but it may not exist.
+    case illustrativeCluster
+    /// The failures can take down all of these load balancers, and there may be others.
+    case tooFewBalancersFound(count: Int)
+
+    /// The reason as a clause.
+    package var reason: String {
+      switch self {
+      case .illustrativeCluster:
+        "the cluster falls short of it, but only notes or examples describe that cluster"
+      case .tooFewBalancersFound(1):
+        "it needs more than the 1 load balancer that was found"
+      case .tooFewBalancersFound(let count):
+        "it needs more than the \(count) load balancers that were found"
+      }
+    }
+  }
+
   package let kind: Kind
   package let status: Status
   /// The location that states the requirement.
   package let span: Span
+  /// The reason for `notProven`, unless that is a missing fact which `kind` shows.
+  package var doubt: Doubt?
 
   /// Whether the result depends on the number and placement of machines.
   package var concernsTopology: Bool {
@@ -60,22 +82,47 @@ extension Assessment {
   /// Computes the value that `requirements` caches, in the order of the spec.
   func findRequirements() -> [RequirementOutcome] {
     guard let stated = cluster.stated.requirements else { return [] }
+
     var outcomes = stated.survive.map { entry in
-      let survival = survives(entry.failures, service: entry.service)
-      return RequirementOutcome(
-        kind: .survive(entry, survival), status: survival.status, span: entry.span)
+      outcome(ofSurviving: entry.failures, service: entry.service, at: entry.span) {
+        .survive(entry, $0)
+      }
     }
     if let entry = stated.duringMaintenance {
-      let survival = duringMaintenance(entry.value, service: .controlPlane)
       outcomes.append(
-        .init(kind: .maintenance(entry.value, survival), status: survival.status, span: entry.span))
+        outcome(ofSurviving: entry.value.withDrainedNode, service: .controlPlane, at: entry.span) {
+          .maintenance(entry.value, $0)
+        })
     }
     outcomes += [stated.unavailability.map(outcome), stated.controllerTakeover.map(outcome)]
       .compactMap(\.self)
-    return outcomes
-      + cluster.certificateAndBackupResults.map {
-        .init(kind: .certificateOrBackup($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
-      }
+    outcomes += cluster.certificateAndBackupResults.map {
+      .init(kind: .certificateOrBackup($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
+    }
+
+    guard cluster.stated.isIllustrative else { return outcomes }
+    return outcomes.map { outcome in
+      let failsPolicy = outcome.status == .notMet && !cluster.files.contains(outcome.span.file)
+      return failsPolicy ? outcome.unproven(because: .illustrativeCluster) : outcome
+    }
+  }
+
+  private func outcome(
+    ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
+    kind: (Survival) -> RequirementOutcome.Kind
+  ) -> RequirementOutcome {
+    var survival = survives(failures, service: service)
+    if case .unknown = survival, let witness = certainOutage(within: failures, service: service) {
+      survival = .fails(witness: witness)
+    }
+    let outcome = RequirementOutcome(kind: kind(survival), status: survival.status, span: span)
+
+    let needsClientAccess = service == .controlPlane || service == .apiWrite
+    guard survival == .survives, needsClientAccess, canLoseFoundBalancers(to: failures) else {
+      return outcome
+    }
+    let count = Set(entryPoint.balancers.map(\.machineName)).count
+    return outcome.unproven(because: .tooFewBalancersFound(count: count))
   }
 
   private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
@@ -97,6 +144,18 @@ extension Assessment {
       kind: .takeover(limit: limit.value, latest: latest),
       status: isSlow ? .notMet : latest.count < Component.electing.count ? .notProven : .met,
       span: limit.span)
+  }
+}
+
+extension RequirementOutcome {
+  fileprivate func unproven(because doubt: Doubt) -> RequirementOutcome {
+    let kind: Kind =
+      switch kind {
+      case .survive(let entry, _): .survive(entry, .unknown(doubt.reason))
+      case .maintenance(let failures, _): .maintenance(failures, .unknown(doubt.reason))
+      case .availability, .takeover, .certificateOrBackup: kind
+      }
+    return RequirementOutcome(kind: kind, status: .notProven, span: span, doubt: doubt)
   }
 }
 

@@ -32,7 +32,10 @@ package enum Checking {
     @Sendable func without(_ silent: [any Rule.Type]) -> [any Rule.Type] {
       rules.filter { rule in !silent.contains { $0 == rule } }
     }
-    let others = reading.isUnrendered ? [] : without(StartupFailures.rules)
+    // Templates are not linted, but their verdict must meet the requirements.
+    let others =
+      reading.isUnrendered
+      ? rules.filter { $0.about.category == .requirements } : without(StartupFailures.rules)
     let models = reading.models
     let illustrative = reading.examples
     @Sendable func check(_ index: Int, findsFix: Bool) -> CheckedCluster {

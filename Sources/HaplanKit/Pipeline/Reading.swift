@@ -157,7 +157,7 @@ extension Reading {
       assembled.models, outcomes, read, list, files: selected.files, options)
     let policy = AppliedPolicy(
       located, files: read.cache.files, configurations: read.configurations,
-      examples: outcomes.examples, options)
+      scope: PolicyScope(located, outcomes), options)
     let started = CheckedStartup(
       policy, webhooks: assembled.assembly.objects.unplaced, problems: problems,
       named: list.namedFiles, options)

@@ -31,7 +31,7 @@ package struct ServerListReading {
     cluster =
       AppliedPolicy(
         ClustersAndFragments(clusters: clusters, fragments: []), files: [file],
-        configurations: configuration.map { [file.id: $0] } ?? [:], examples: [], options
+        configurations: configuration.map { [file.id: $0] } ?? [:], scope: PolicyScope(), options
       ).models.clusters.first
   }
 }

@@ -21,6 +21,10 @@ package struct CheckReport {
 
   /// The number of requirements that were neither confirmed nor refuted.
   package var unprovenCount = 0
+  /// Whether any cluster was checked against a requirement.
+  var hasRequirements: Bool {
+    unprovenCount > 0 || clusters.contains { $0.cluster.stated.requirements != nil }
+  }
 
   /// The scanned files that were not checked, although they may describe a cluster.
   package var unchecked: [Skipped] = []

@@ -87,7 +87,7 @@ package enum CheckText {
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
       return line("failed", .error, counts + accepted)
     }
-    if report.fileCount > 0, report.skipped.count == report.fileCount {
+    if report.fileCount > 0, report.skipped.count == report.fileCount, !report.hasRequirements {
       return line("nothing checked", .warning, "only templates were recognized")
     }
     let isClose = ending.failOn == .error && report.count(.warning) > 0 && report.fixCommand == nil

@@ -356,11 +356,3 @@ struct Headline {
       : "not highly available: etcd loses quorum if either of its \(voters) \(noun)s fails"
   }
 }
-
-extension Assessment {
-  /// Whether the input describes etcd and no other part of the control plane.
-  var isEtcdOnly: Bool {
-    !cluster.isControlPlaneComplete && cluster.controlPlaneNodes.isEmpty
-      && !cluster.hasSupposed && !cluster.etcd.members.isEmpty
-  }
-}

@@ -170,7 +170,8 @@ extension Assessment {
     let unread = cluster.stated.unreadKeys
     let isUnproven =
       standing == .sound
-      && (!coversClientAccess || cluster.stated.isStarter || unread.contains { $0.concern != nil })
+      && (!coversClientAccess || cluster.stated.isStarter || unread.contains { $0.concern != nil }
+        || requirements.contains { $0.status == .notProven })
     let isOutageUnproven = claim.isOutageUnproven
     let known = claim.componentsFailingOnEveryNode != nil ? .fatal : isUnproven ? .open : standing
     return Summary(

@@ -2,14 +2,6 @@ internal import ClusterModel
 package import FaultTolerance
 
 extension Assessment {
-  /// Whether the only server found keeps its state in a local file, so that no other can join it.
-  package var isStandaloneServer: Bool {
-    guard cluster.stated.start != nil, cluster.etcd.members.isEmpty else { return false }
-    return cluster.isControlPlaneComplete
-      ? cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
-      : cluster.controlPlaneNodes.count == 1
-  }
-
   /// The typical topology that is evaluated when the input is incomplete, and a phrase naming it.
   var typicalTopology: (words: String, assessment: Assessment)? {
     guard let supposed, !isStandaloneServer else { return nil }

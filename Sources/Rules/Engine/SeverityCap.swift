@@ -8,7 +8,7 @@ enum SeverityCap: CaseIterable {
   case unconfirmed
   /// The cluster is running, although its load balancers' config could not pass traffic.
   case disprovedByLiveState
-  /// Ansible's command line can override any variable, so only an outage or a requirement fails the run.
+  /// Ansible's command line can override any variable, so only an outage fails the run.
   case overridableVariable
   /// The number of control-plane nodes was guessed from a name.
   case guessedCount
@@ -30,13 +30,15 @@ enum SeverityCap: CaseIterable {
   var suffix: String { self == .incompleteInput ? RuleEngine.incompleteInputSuffix : "" }
 
   func applies(to violation: Violation, of rule: RuleMetadata, in view: ClusterView) -> Bool {
+    // The result of a requirement has weighed the evidence already.
+    guard rule.category != .requirements else { return false }
+
     switch self {
     case .unconfirmed: return violation.isUnconfirmed
     case .disprovedByLiveState:
       return rule.category == .loadBalancer && view.cluster.hasDisprovedBalancers
     case .overridableVariable:
-      guard violation.isInTemplate, violation.failingInvocations.isEmpty, rule.outages.isEmpty,
-        rule.category != .requirements
+      guard violation.isInTemplate, violation.failingInvocations.isEmpty, rule.outages.isEmpty
       else { return false }
       return !(violation.grade ?? rule.grades[0]).stopsWorking
         || view.assessment.status(of: .controlPlane) != .down

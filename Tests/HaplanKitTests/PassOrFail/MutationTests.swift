@@ -52,7 +52,7 @@ import Testing
     let text = try String(contentsOf: page, encoding: .utf8).replacing("\n", with: " ")
     let counts =
       "\(edits.count(where: \.isHarmful)) harmful and \(edits.count { !$0.isHarmful }) harmless "
-      + "edits to \(Self.bases.count) bases"
+      + "edits to \(Self.bases.count) clusters"
     #expect(text.contains(counts), "\(counts)")
   }
 

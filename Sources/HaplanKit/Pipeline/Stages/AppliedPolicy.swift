@@ -13,11 +13,12 @@ struct AppliedPolicy {
   /// The `.haplan.yaml` that applies to each file, if any.
   private let configurations: [FileID: Configuration]
   let settings: RuleSettings
+  /// The IDs of the config files that are among `files`, by path.
+  private var configurationIDs: [String: FileID] = [:]
 
-  /// `examples` are the files that only illustrate a cluster.
   init(
     _ given: ClustersAndFragments, files: [SourceFile], configurations: [FileID: Configuration],
-    examples: Set<FileID>, _ options: Options
+    scope: PolicyScope, _ options: Options
   ) {
     (self.models, self.files, self.configurations) = (given, files, configurations)
     settings = RuleSettings(options, configurations: configurations, files: files)
@@ -26,35 +27,49 @@ struct AppliedPolicy {
     }
     let hasPolicy = configurations.values.contains { $0.hasClusterPolicy }
     guard hasPolicy || !options.survive.isEmpty || options.profile != nil else { return }
-    let flags = Self.requirements(ofFlags: options.survive)
-    var numbers: [String: FileID] = [:]
+
     // A config that declares clusters is among the files already.
     for id in models.all.compactMap(\.stated.declaration?.name.span.file) {
-      if let path = files[id]?.path { numbers[path] = id }
+      if let path = files[id]?.path { configurationIDs[path] = id }
     }
-    // A fragment may be all there is of a real cluster, so it is covered too. An example is not.
-    let count = models.clusters.count
+
+    let flags = Self.requirements(ofFlags: options.survive)
     var result = models.all
-    for (index, cluster) in models.all.enumerated()
-    where index < count || count == 0 || !examples.isSuperset(of: cluster.files) {
-      var added: [Requirements] = []
-      for (configuration, policies) in settings.policies(for: cluster) {
-        for requirements in policies.compactMap(\.requirements) {
-          let id = numbers[configuration.path] ?? FileID(UInt32(self.files.count))
-          if numbers.updateValue(id, forKey: configuration.path) == nil {
-            self.files.append(
-              SourceFile(id: id, path: configuration.path, bytes: configuration.bytes))
-          }
-          added.append(requirements.located(in: id))
-        }
+    for (index, model) in models.all.enumerated() {
+      let isFragment = index >= models.clusters.count
+      if isFragment, !scope.covers(fragment: model) { continue }
+
+      var added = configuredRequirements(of: model) + flags
+      if !isFragment, !added.isEmpty, !scope.covers(cluster: model) {
+        added = []
+        notices.append(
+          Notice(
+            "the requirements do not apply to \(model.name), which only notes or examples describe")
+        )
       }
-      added += flags
-      let profile = settings.chosenProfile(of: cluster)
+
+      let profile = settings.chosenProfile(of: model)
       guard !added.isEmpty || profile != nil else { continue }
-      result[index] = cluster.requiring(added, profile: profile)
+      result[index] = model.requiring(
+        added, profile: profile, isIllustrative: scope.isIllustrative(model))
     }
     self.models = models.replacing(with: result)
     noteIdleOverrides(options)
+  }
+
+  /// Returns the requirements that the configs set for a cluster, and adds those configs to `files`.
+  private mutating func configuredRequirements(of cluster: Cluster) -> [Requirements] {
+    var result: [Requirements] = []
+    for (configuration, policies) in settings.policies(for: cluster) {
+      for requirements in policies.compactMap(\.requirements) {
+        let id = configurationIDs[configuration.path] ?? FileID(UInt32(files.count))
+        if configurationIDs.updateValue(id, forKey: configuration.path) == nil {
+          files.append(SourceFile(id: id, path: configuration.path, bytes: configuration.bytes))
+        }
+        result.append(requirements.located(in: id))
+      }
+    }
+    return result
   }
 
   /// Locates each flag in a file that does not exist, which is how rules recognize it as a flag.
@@ -97,13 +112,18 @@ extension Cluster {
   }
 
   /// Returns the cluster with these requirements added to its own.
-  func requiring(_ added: [Requirements], profile: Profile?) -> Cluster {
+  func requiring(_ added: [Requirements], profile: Profile?, isIllustrative: Bool = false)
+    -> Cluster
+  {
     var stated = stated
     stated.selectedProfile = profile
+    stated.isIllustrative = isIllustrative
     for requirements in added {
       let named = requirements.normalizingClassNames(levels)
       stated.requirements = stated.requirements?.adding(named) ?? named
     }
-    return with(supposed: { $0.requiring(added, profile: profile) }, stated: stated)
+    return with(
+      supposed: { $0.requiring(added, profile: profile, isIllustrative: isIllustrative) },
+      stated: stated)
   }
 }

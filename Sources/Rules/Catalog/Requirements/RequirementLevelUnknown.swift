@@ -92,7 +92,9 @@ struct RequirementLevelUnknown: Rule {
   {
     let assessment = view.assessment
     guard let limit = requirements.unavailability,
-      assessment.requirements.contains(where: { $0.span == limit.span && $0.status == .notProven })
+      assessment.requirements.contains(where: {
+        $0.span == limit.span && $0.status == .notProven && $0.doubt == nil
+      })
     else { return nil }
     let assumptions = view.cluster.stated.assumptions
     // Assumptions that could not be parsed are already reported as an input error.

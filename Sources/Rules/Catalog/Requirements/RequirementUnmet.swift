@@ -8,7 +8,8 @@ struct RequirementUnmet: Rule {
     summary: "The cluster does not meet one of its requirements.",
     rationale: """
       Requirements record the fault tolerance and availability that the cluster's users rely on. \
-      The finding lists the failures that violate the requirement.
+      The finding lists the failures that violate the requirement. It is an error even if the files \
+      are templates, or may show only some of the nodes.
       """,
     remedy: "Change the topology to meet the requirement, or relax the requirement.",
     sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
@@ -99,9 +100,7 @@ struct RequirementUnmet: Rule {
       witness.count == 1
       ? "\(view.cluster.loss(of: witness)) is a single point of failure" : "lost together"
     violation.related += witness.compactMap(view.cluster.place).uniqued.map { .init(label, at: $0) }
-    let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
-    violation.dependsOnNodeCount = !witness.isEmpty
-    if !witness.isEmpty, isSeen { violation.basis = .seen }
+    violation.notes += [Self.incompleteInputNote(view)].compactMap { witness.isEmpty ? nil : $0 }
     guard view.offersAdvice else { return }
     violation.causes = witness.isEmpty ? [] : view.causes(ofLosing: witness)
     guard let advice = view.advice else {
@@ -117,6 +116,19 @@ struct RequirementUnmet: Rule {
     violation.related += advice.remedies.compactMap { remedy in
       remedy.dependency.map { .init("\($0.kind.noun) \($0.name)", at: $0.span) }
     }
+  }
+
+  /// Says how to declare the machines that haplan may have missed, if no file states their number.
+  private static func incompleteInputNote(_ view: ClusterView) -> String? {
+    let cluster = view.cluster
+    if cluster.controlPlaneBasis == .seen || cluster.stated.countSource != nil {
+      let found = Words.counted(cluster.controlPlaneNodes.count, "control-plane node")
+      return "haplan found \(found); if there are more, pass --control-planes N, "
+        + "or set `control-planes` under `clusters` in .haplan.yaml"
+    }
+    guard cluster.etcd.basis == .seen else { return nil }
+    return "haplan found \(Words.counted(cluster.etcd.members.count, "etcd member")); if there are "
+      + "more, add their config or the output of `etcdctl member list`"
   }
 
   private func failureReason(_ witness: [Element], _ service: Service, _ view: ClusterView)

@@ -45,6 +45,14 @@ struct RequirementUnproven: Rule {
   private func violation(
     of outcome: RequirementOutcome, _ requirements: Requirements, _ view: ClusterView
   ) -> Violation? {
+    if let doubt = outcome.doubt {
+      var violation = view.violation(
+        "requirement \"\(outcome.risk.subject)\" cannot be proven: \(doubt.reason)",
+        ofRequirementAt: outcome.span)
+      violation.help = Self.help(for: doubt, in: view.cluster)
+      return violation
+    }
+
     switch outcome.kind {
     case .survive(let entry, .unknown(let reason)): return survive(entry, reason, view)
     case .maintenance(_, .unknown(let reason)):
@@ -100,6 +108,18 @@ struct RequirementUnproven: Rule {
       ? "run \(component.program) on at least 2 nodes"
       : "add the manifest or flags of \(component.program), with leader election enabled"
     return violation
+  }
+
+  private static func help(for doubt: RequirementOutcome.Doubt, in cluster: Cluster) -> String {
+    switch doubt {
+    case .illustrativeCluster:
+      "if the cluster is real, pass its files by name, or list them under `clusters` in .haplan.yaml"
+    case .tooFewBalancersFound where cluster.formats == [.haplan]:
+      "state the number of load balancers"
+    case .tooFewBalancersFound:
+      "add the config of the other load balancers, or list them all as `load-balancers` under "
+        + "`clusters` in .haplan.yaml"
+    }
   }
 
   private static func missingTopologyHelp(_ cluster: Cluster) -> String {

@@ -1,0 +1,88 @@
+import CommandTestSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// The exit status and the last line follow the result of each requirement.
+@Suite struct RequirementGateTests {
+  private static let sound = "name: shop\ncontrolPlane: {count: 3}\netcd: stacked\n"
+  private static let strict =
+    "requirements: {survive: [1 machine]}\nseverity: {requirements: error}\n"
+  private static let kind =
+    "apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\nnodes: [{role: control-plane}]\n"
+  private static let oneHost = "[kube_control_plane]\nm1\n[etcd]\nm1\n[kube_node]\nw1\n"
+
+  private func run(_ arguments: [String], _ files: [String: String]) throws -> Haplan.Result {
+    let directory = try TemporaryDirectory()
+    for (path, text) in files { try directory.write(path, text) }
+    return try Haplan.run(arguments, cwd: directory.url)
+  }
+
+  @Test func `nodes that were only found fail, and the finding says how to declare more`() throws {
+    let arguments = ["check", "--isolated", "--survive", "2 machines", "examples/stock/k3s"]
+    let result = try Haplan.run(arguments)
+    #expect(
+      result.status == 1 && result.stdout.contains("if there are more, pass --control-planes N"))
+    #expect(try Haplan.run(arguments + ["--control-planes", "5"]).status == 0)
+    #expect(try Haplan.run(arguments + ["--severity", "requirement-unmet=warning"]).status == 0)
+  }
+
+  @Test func `templates are held to a requirement`() throws {
+    func check(nodes: Int) throws -> Haplan.Result {
+      let files = (1...nodes).map {
+        ("talos/n\($0).yaml.j2", "machine:\n  type: controlplane\n  network: {hostname: n\($0)}\n")
+      }
+      return try run(["check", "--survive", "1 machine"], Dictionary(uniqueKeysWithValues: files))
+    }
+    #expect(try check(nodes: 2).stdout.contains("error[requirement-unmet]"))
+    #expect(try check(nodes: 3).status == 0)
+  }
+
+  @Test func `a kind file or an example beside a real cluster is exempt`() throws {
+    let files = [
+      ".haplan.yaml": Self.strict, "shop/cluster.yaml": Self.sound, "hack/kind.yaml": Self.kind,
+      "examples/hosts.ini": Self.oneHost,
+    ]
+    let result = try run(["check"], files)
+    #expect(result.status == 0 && !result.stdout.contains("requirement"), "\(result.stdout)")
+    #expect(try run(["check", "hack/kind.yaml"], files).status == 1)
+  }
+
+  @Test func `an example alone leaves the requirement unproven`() throws {
+    let files = ["examples/hosts.ini": Self.oneHost]
+    let result = try run(["check", "--survive", "1 machine"], files)
+    #expect(result.status == 0 && result.stdout.contains("1 requirement not proven"))
+    #expect(try run(["check", "--survive", "1 machine", "examples/hosts.ini"], files).status == 1)
+  }
+
+  @Test func `a single point of failure breaks a zone requirement even without zones`() throws {
+    let arguments = ["check", "--survive", "1 zone"]
+    #expect(try run(arguments, ["cluster.yaml": Self.sound.replacing("3", with: "1")]).status == 1)
+    #expect(try run(arguments, ["cluster.yaml": Self.sound]).status == 0)
+  }
+
+  @Test func `one load balancer of an open list proves nothing`() throws {
+    let servers = (1...3).map { "  server m\($0) 10.3.0.\($0):6443 check\n" }.joined()
+    let files = [
+      "kubeadm.yaml":
+        "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: api.example:6443\n",
+      "lb1/haproxy.cfg": "listen api\n  mode tcp\n  bind :6443\n" + servers,
+    ]
+    let result = try run(["check", "--survive", "1 machine"], files)
+    #expect(
+      result.status == 0 && result.stdout.contains("more than the 1 load balancer that was found"))
+  }
+
+  @Test func `diff prints a notice once, and ends with its result`() throws {
+    let files = [
+      "old/shop/cluster.yaml": Self.sound, "old/hack/kind.yaml": Self.kind,
+      "new/shop/cluster.yaml": Self.sound.replacing("3", with: "5"),
+      "new/hack/kind.yaml": Self.kind,
+    ]
+    let growth = try run(["diff", "old", "new"], files)
+    #expect(growth.stderr.ranges(of: "kind.yaml").count == 1)
+    #expect(growth.stdout.hasSuffix("\npassed: 1 cluster changed, no regressions\n"))
+    #expect(
+      try run(["diff", "new", "old"], files).stdout.hasSuffix("\nfailed: 1 cluster got worse\n"))
+  }
+}
