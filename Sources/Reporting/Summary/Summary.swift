@@ -92,11 +92,10 @@ package struct Summary: Hashable, Sendable {
     }
     let reported = "`haplan check` reports \(Words.few(errors.uniqued))"
     var lines = labelled("Errors", errors.count > unmet.count ? [reported] : [])
-    lines += labelled("Source", [source]) + labelled("Read as", [readAs])
+    lines += labelled("Source", [source]) + labelled("Read as", [readAs ?? found])
     lines += labelled("Not read", [unreadLine])
     lines +=
-      labelled("Found", [found])
-      + labelled("Now", [now == headline ? nil : now])
+      labelled("Now", [now == headline ? nil : now])
     lines += [outlook, hypothetical].compactMap(\.self)
     lines += labelled("Accepted", accepted)
     lines += labelled("Assumed", assumed.map(\.text)) + labelled("Unknown", unknown.map(\.text))

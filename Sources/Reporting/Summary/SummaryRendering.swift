@@ -1,8 +1,13 @@
 internal import ClusterModel
-internal import FaultTolerance
+package import FaultTolerance
 internal import Syntax
 
 extension Summary {
+  /// Creates a summary that has only a headline.
+  package init(_ standing: VerdictLevel, _ headline: String) {
+    self.init(standing: standing, headline: headline)
+  }
+
   /// `x` for an outage or a single point of failure, `?` when that is not ruled out. The mark has
   /// no color, so that `grep ^x` finds it.
   package var mark: String {
@@ -21,22 +26,19 @@ extension Summary {
 
   /// Returns the block for a terminal, one string per line.
   package func text(name: String, on terminal: Terminal) -> [String] {
+    heading(name: name, on: terminal) + labeledText(indent: 4, on: terminal)
+  }
+
+  /// Returns the mark, the cluster's name and the headline for a terminal.
+  package func heading(name: String, on terminal: Terminal) -> [String] {
     terminal.fitted(
       "\(name): \(title)", first: mark, rest: "  ",
       standing == .fatal || !demands.isEmpty ? .error : .strong)
-      + labeledText(indent: 4, on: terminal)
   }
 
   /// Returns the labelled lines for a terminal, indented by the given number of columns.
   func labeledText(indent width: Int, on terminal: Terminal) -> [String] {
-    let indent = Terminal.padded("", width)
-    let lines = columnLines
-    let labelWidth = (lines.map(\.label.count).max() ?? 0) + 2
-    let rest = indent + Terminal.padded("", labelWidth)
-    return lines.flatMap { line in
-      terminal.fitted(
-        line.text, first: indent + Terminal.padded(line.label, labelWidth), rest: rest)
-    }
+    lines.text(indent: width, on: terminal)
   }
 
   /// Returns the labelled lines as the items of a Markdown list.
