@@ -8,6 +8,8 @@ package struct Outcome: Sendable, Hashable {
   package let reasons: [Reason]
   /// The imperative that ends the outage, if it is stuck until an operator acts.
   package var recovery: String?
+  /// The number of voting members of the main etcd cluster that are up, if the outcome is known.
+  package var votersUp: Int?
 
   /// The explanation, as a sentence without a period.
   package var why: String { reasons.text }

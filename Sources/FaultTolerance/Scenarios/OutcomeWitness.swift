@@ -20,7 +20,10 @@ extension ScenarioState {
       case .works: upExplanation(service)
       case .down: downExplanation(service)
       }
-    return Outcome(service: service, status: status, reasons: reasons)
+    let hasEtcd = status.reason == nil && cluster.datastoreName == nil
+    return Outcome(
+      service: service, status: status, reasons: reasons,
+      votersUp: hasEtcd ? votersUp(of: 0).count : nil)
   }
 
   // MARK: Services that are up

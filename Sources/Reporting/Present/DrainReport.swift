@@ -36,8 +36,12 @@ package struct DrainReport {
   package var watch: LiveQuery.Plan? { decision?.watch }
 
   /// The answer in one sentence.
-  package var message: String {
-    verdict.sentence(decision?.query.machines ?? query.machines, decision?.assessment)
+  package var message: String { words.sentence }
+
+  private var words: DrainWords {
+    DrainWords(
+      verdict: verdict, machines: decision?.query.machines ?? query.machines,
+      assessment: decision?.assessment)
   }
 
   /// The evaluated cluster, if the answer rests on its control plane.
@@ -75,21 +79,43 @@ package struct DrainReport {
     guard let cluster = decision?.assessment.cluster, status != .unknown else { return [] }
     let maintenance = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
     let cutOff = decision.flatMap { ClientWords.note($0.assessment, draining: $0.query.machines) }
-    return maintenance
-      + [cutOff, cluster.dumpAssumption.map { "assumed that \($0.text)" }].compactMap(\.self)
+    return maintenance + [cutOff].compactMap(\.self)
   }
 
-  /// The lines that qualify the answer, each with its label.
+  private var dumpAssumption: String? {
+    status == .unknown ? nil : decision?.assessment.cluster.dumpAssumption?.text
+  }
+
+  /// Everything that qualifies the answer, as JSON lists it.
   private var limits: [String] {
     var lines = skipped.map { "skipped: \($0.rawValue) (--skip)" }
     lines += unchecked.map { "not checked: \($0.text)" }
-    return lines + assumed.map { "assumed: \($0)" } + unknown.map { "unknown: \($0)" }
+    lines += assumed.map { "assumed: \($0)" } + unknown.map { "unknown: \($0)" }
+    return lines + notes + (dumpAssumption.map { ["assumed that \($0)"] } ?? [])
   }
 
-  /// The answer on the first line, followed by indented evidence and limits.
-  package var text: [UInt8] {
-    let lines = [message] + (evidence + limits + notes.map { "note: \($0)" }).map { "  \($0)" }
-    return Array(lines.map { Visible.text($0) + "\n" }.joined().utf8)
+  /// Returns the answer, the machines and the limits of the answer. Unless it `wrapsAnswer`, a script finds
+  /// the whole reason on the first line.
+  package func text(on terminal: Terminal, wrapsAnswer: Bool) -> [UInt8] {
+    let words = words
+    var wide = terminal
+    if !wrapsAnswer { wide.width = .max }
+
+    var screen = Screen(on: terminal)
+    screen.add(wide.labeled(words.answer, words.color, words.reason, indent: 2))
+    if let cluster = decision?.assessment.cluster, status != .yes || controlPlane != nil {
+      screen.add(MachineHealthTable(of: cluster).lines(on: terminal))
+    }
+
+    var lines = [Summary.Line]("Now", words.otherFaults)
+    lines += .init("Evidence", evidence)
+    lines += .init("Skipped", skipped.map { "\($0.rawValue) (--skip)" })
+    lines += .init("Assumed", assumed + [dumpAssumption])
+    lines += .init("Unknown", unknown)
+    lines += .init("Not checked", unchecked.map(\.text))
+    lines += .init("Note", notes)
+    screen.add(labeled: lines + .init("Next", [words.nextStep]))
+    return screen.bytes
   }
 
   /// The JSON form, which `schema can-drain-report` describes.
@@ -115,7 +141,7 @@ package struct DrainReport {
       }
       $0.key("assumed", .texts, "The assumptions that the answer depends on.") { $0.assumed }
       $0.key("unknown", .texts, "The missing facts that could change a yes.") { $0.unknown }
-      $0.key("notes", .texts, "All limits of the answer, such as its age.") { $0.limits + $0.notes }
+      $0.key("notes", .texts, "All limits of the answer, such as its age.") { $0.limits }
     }
   }
 }

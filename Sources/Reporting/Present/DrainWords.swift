@@ -2,70 +2,116 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-extension DrainVerdict {
-  /// Returns the answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
-  func sentence(_ machines: [String], _ assessment: Assessment?) -> String {
+/// The wording of an answer from `can-drain`.
+struct DrainWords {
+  let verdict: DrainVerdict
+  let machines: [String]
+  let assessment: Assessment?
+
+  private var cluster: Cluster? { assessment?.cluster }
+
+  /// The whole answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
+  var sentence: String {
+    (["\(answer): \(reason)"] + otherFaults + [nextStep].compactMap(\.self)).joined(separator: "; ")
+  }
+
+  var answer: String {
+    switch verdict.answer {
+    case .yes: "yes"
+    case .no: "no"
+    case .unknown: "cannot tell"
+    }
+  }
+
+  var color: Theme.Role {
+    switch verdict.answer {
+    case .yes: .help
+    case .no: .error
+    case .unknown: .warning
+    }
+  }
+
+  var reason: String {
     let names = Words.listed(machines)
-    let cluster = assessment?.cluster
-    let (missing, first) = cluster?.outageClauses(besides: machines) ?? ("", "")
-    // The counts of a no include the members that are only not known to be down.
-    let isBestCase = cluster?.components(without: machines).contains {
-      $0.failureClass == .etcdMember && $0.isUnconfirmed
-    }
-    func why(_ outcome: Outcome) -> String {
-      guard isBestCase == true, let first = outcome.reasons.first, case .quorum = first else {
-        return outcome.why
-      }
-      return ([first.atBest] + outcome.reasons.dropFirst()).text
-    }
-    switch self {
+    switch verdict {
     case .yes(nil):
-      return "yes: \(names) \(machines.count == 1 ? "runs" : "run") no control-plane components"
+      return "\(names) \(machines.count == 1 ? "runs" : "run") no control-plane components"
     case .yes(let outcome?):
       let kept = [.cause("etcd keeps quorum")] + outcome.reasons.dropFirst()
-      return
-        "yes: without \(names), \(isBestCase == true ? kept.text : outcome.why)"
+      return "without \(names), \(isBestCase ? kept.text : outcome.why)"
         + (cluster?.leaderElectionClause(machines) ?? "")
-    case .no(let outcome): return "no: without \(names), \(why(outcome))\(missing)\(first)"
+    case .no(let outcome):
+      return lostQuorum(in: outcome).map { "draining \(names) would leave \($0)" }
+        ?? "without \(names), \(why(outcome))"
+    case .leavesLess(0): return "without \(names), \(Margin.machines(0).spoken(nil))"
     case .leavesLess(let left):
-      let margin =
-        left == 0
-        ? Margin.machines(0).spoken(nil)
-        : "the cluster survives the loss of only \(Words.counted(left, "more machine"))"
-      return "no: without \(names), \(margin)\(missing)\(first)"
-    case .isDown(let outcome):
-      return "no: \(outcome.service.rawValue) is already down: \(why(outcome))\(missing)"
-    case .refused(_, let reason): return "no: \(reason)"
+      return
+        "without \(names), the cluster survives the loss of only \(Words.counted(left, "more machine"))"
+    case .isDown(let outcome): return "\(outcome.service.rawValue) is already down: \(why(outcome))"
+    case .refused(_, let reason), .unknown(_, let reason): return reason
     case .unconfirmed(let components):
-      return "cannot tell: "
-        + components.doubts.map { "\($0.unknown.text); \($0.step.text)" }.joined(separator: "; ")
-    case .supposing(let verdict):
+      return components.doubts.map { "\($0.unknown.text); \($0.step.text)" }.joined(separator: "; ")
+    case .supposing(let supposed):
       guard let typical = assessment?.assumingTypicalTopology else {
-        return "cannot tell: the input does not show the whole control plane; to confirm, add the "
-          + "output of `kubectl get nodes -o yaml`"
+        return
+          "the input does not show the whole control plane; to confirm, add the output of `kubectl get nodes -o yaml`"
       }
-      return "cannot tell: \(typical.reason); \(typical.words): "
-        + verdict.sentence(machines, typical.assessment)
-    case .unknown(_, let reason): return "cannot tell: \(reason)"
+      let words = DrainWords(verdict: supposed, machines: machines, assessment: typical.assessment)
+      return "\(typical.reason); \(typical.words): \(words.sentence)"
     }
+  }
+
+  /// The things that are missing besides the drained machines, if they are behind a no.
+  var otherFaults: [String] {
+    switch verdict {
+    case .no, .leavesLess, .isDown:
+      cluster.map { $0.nonVoters.map(\.clause) + $0.spoken(otherOutages) } ?? []
+    default: []
+    }
+  }
+
+  var nextStep: String? {
+    guard let cluster, !otherFaults.isEmpty, !otherOutages.isEmpty, cluster.refusal == nil else {
+      return nil
+    }
+    let verb = otherOutages.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
+    return "\(verb) \(Words.few(otherOutages.map(cluster.machine(of:)).uniqued)), then ask again"
+  }
+
+  private var otherOutages: [Outage] {
+    guard let cluster else { return [] }
+    let hosts = cluster.stated.presence.workerOutages.filter {
+      cluster.runsControlPlanePart($0.name)
+    }
+    return (cluster.primaryOutages + hosts).filter { !machines.contains(cluster.machine(of: $0)) }
+  }
+
+  /// Whether the counts include etcd members that are only not known to be down.
+  private var isBestCase: Bool {
+    cluster?.components(without: machines).contains {
+      $0.failureClass == .etcdMember && $0.isUnconfirmed
+    } == true
+  }
+
+  private func why(_ outcome: Outcome) -> String {
+    guard isBestCase, let first = outcome.reasons.first, case .quorum = first else {
+      return outcome.why
+    }
+    return ([first.atBest] + outcome.reasons.dropFirst()).text
+  }
+
+  /// Returns the members that are left, if they are too few and that is the whole cause.
+  private func lostQuorum(in outcome: Outcome) -> String? {
+    guard let etcd = cluster?.etcd, let left = outcome.votersUp, left < etcd.quorum else {
+      return nil
+    }
+    let noun = etcd.voters.count < etcd.members.count ? "voting member" : "etcd member"
+    return
+      "\(isBestCase ? "at best " : "")\(left) of \(Words.counted(etcd.voters.count, noun)), and quorum is \(etcd.quorum)"
   }
 }
 
 extension Cluster {
-  /// Returns the clauses that name what else is missing, and that say to bring it back first.
-  fileprivate func outageClauses(besides machines: [String]) -> (missing: String, first: String) {
-    let hosts = stated.presence.workerOutages.filter { runsControlPlanePart($0.name) }
-    let others = (primaryOutages + hosts).filter { !machines.contains(machine(of: $0)) }
-    let outages = spoken(others)
-    let missing = nonVoters.map { "; \($0.clause)" }.joined()
-    guard !outages.isEmpty else { return (missing, "") }
-    let verb = others.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
-    return (
-      "\(missing); \(Words.listed(outages))",
-      ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
-    )
-  }
-
   /// Returns a clause that warns of an election if the etcd leader is among the drained machines.
   fileprivate func leaderElectionClause(_ machines: [String]) -> String {
     guard let leader = stated.leader?.value else { return "" }

@@ -40,7 +40,7 @@ package struct StatusReport {
   /// Whether there is an earlier report and nothing has changed since.
   package var isUnchanged: Bool { previousReport != nil && clusters.isEmpty && missing.isEmpty }
 
-  /// Returns a summary block for each cluster. Several healthy clusters share one line.
+  /// Returns the headline, the machines and the evidence of each cluster. Several healthy clusters share one line.
   package func text(on terminal: Terminal) -> [UInt8] {
     let summaries = clusters.map { (assessment: $0, summary: $0.statusSummary) }
     func isWell(_ summary: Summary) -> Bool {
@@ -48,20 +48,23 @@ package struct StatusReport {
     }
     let well = summaries.filter { isWell($0.summary) }.map(\.assessment.cluster.name)
     let isMany = well.count > 1 && previousReport == nil
-    var lines: [String] = []
+
+    var screen = Screen(on: terminal)
     for (assessment, summary) in summaries where !(isMany && isWell(summary)) {
-      lines += summary.text(name: assessment.cluster.name, on: terminal)
-      let changed = Terminal.padded("    Changed", 16)
-      if let changes = previousReport?.changes(to: assessment) {
-        lines += terminal.fitted(
-          changes.joined(separator: "; "), first: changed, rest: Terminal.padded("", 16))
-      }
+      let changes = previousReport?.changes(to: assessment).joined(separator: "; ")
+      screen.add(summary.heading(name: assessment.cluster.name, on: terminal))
+      screen.add(MachineHealthTable(of: assessment.cluster).lines(on: terminal))
+      screen.add(labeled: .init("Changed", [changes]) + summary.lines)
     }
-    lines += missing.map { "? \(Visible.text($0)): no longer in the input" }
+
+    screen.add(
+      missing.flatMap { Summary(.open, "no longer in the input").heading(name: $0, on: terminal) })
     if isMany {
-      lines.append("  \(Visible.text(well.joined(separator: ", "))): \(Assessment.everythingIsUp)")
+      screen.add(
+        Summary(.sound, Assessment.everythingIsUp).heading(
+          name: well.joined(separator: ", "), on: terminal))
     }
-    return Array(lines.map { $0 + "\n" }.joined().utf8)
+    return screen.bytes
   }
 
   /// The gauges for a textfile collector.

@@ -137,10 +137,10 @@ struct CanDrain: ClusterCommand {
         System.sleep(milliseconds: pause)
         continue
       }
-      if isCutShort, isTransient, let last { return try deliver(last, to: request.outputFile) }
+      if isCutShort, isTransient, let last { return try deliver(last, for: request) }
       try Output.exitOnProblems(of: reading)
       guard let report else { throw ExitStatus.impossible }
-      return try deliver(report, to: request.outputFile)
+      return try deliver(report, for: request)
     }
   }
 
@@ -151,8 +151,13 @@ struct CanDrain: ClusterCommand {
       && problem.problem.message != LiveOptions.kubectlMissing
   }
 
-  private func deliver(_ report: DrainReport, to file: String?) throws {
-    try Output.deliver(output == .json ? DrainReport.form.render(report) : report.text, to: file)
+  private func deliver(_ report: DrainReport, for request: InputRequest) throws {
+    let isTerminalOutput = request.outputFile == nil && System.isTerminal(1)
+    let bytes =
+      output == .json
+      ? DrainReport.form.render(report)
+      : report.text(on: request.terminal, wrapsAnswer: isTerminalOutput)
+    try Output.deliver(bytes, to: request.outputFile)
     if report.status != .yes { throw report.status == .no ? ExitStatus.found : .impossible }
   }
 }
