@@ -40,7 +40,7 @@ extension MachineItem {
 
   private mutating func read(_ value: DataNode, as column: ServerColumn?, heading: String) -> Bool {
     guard let column, let text = value.oneOrMore.first else { return false }
-    let digits = text.value.prefix { $0.isNumber || $0 == "." }
+    let digits = text.value.prefix { $0.isNumber || $0 == "." || $0 == "," }
     let unit = Words.normalized(heading + text.value.dropFirst(digits.count))
     switch column {
     case .count, .status, .domain, .cluster: return false
@@ -48,10 +48,12 @@ extension MachineItem {
     case .name, .address: return identify(text, as: column)
     case .role: return readRoleCell(value, heading: heading)
     case .cpus:
-      guard let count = Int(text.value) else { return false }
+      guard let count = Self.number(text.value[...]).flatMap(Int.init(exactly:)) else {
+        return false
+      }
       machine.cpus = max(machine.cpus ?? 0, count)
     case .memory:
-      guard let amount = Double(digits), amount < 1e15,
+      guard let amount = Self.number(digits), amount < 1e15,
         digits.count == text.value.count
           || ["g", "gb", "gi", "gib", "m", "mb", "mi", "mib"].contains(where: unit.hasSuffix)
       else { return false }
@@ -63,6 +65,14 @@ extension MachineItem {
     }
     machine.evidence.append(value.span)
     return true
+  }
+
+  /// Reads a number as a spreadsheet writes it. A comma before three digits separates thousands, as in
+  /// `16,384`, and any other is a decimal comma.
+  private static func number(_ text: Substring) -> Double? {
+    let groups = text.split(separator: ",", omittingEmptySubsequences: false)
+    let hasThousands = groups.dropFirst().allSatisfy { $0.prefix(while: \.isNumber).count == 3 }
+    return Double(groups.joined(separator: hasThousands ? "" : "."))
   }
 
   private mutating func identify(_ text: Located<String>, as column: ServerColumn) -> Bool {

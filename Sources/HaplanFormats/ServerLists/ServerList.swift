@@ -19,6 +19,8 @@ package struct ServerList {
   package private(set) var topology: EtcdCluster.Topology?
   /// The size of each server that is below kubeadm's minimum for a control-plane node, by name.
   package private(set) var undersized: [String: String] = [:]
+  /// The CPUs and the megabytes of memory of each server, by name. An unknown one counts as the largest.
+  package private(set) var sizes: [String: [Int]] = [:]
   package private(set) var unreadKeys: [String] = []
   package private(set) var problems: [InputProblem] = []
 
@@ -75,6 +77,7 @@ package struct ServerList {
         server.cpus.flatMap { $0 < Self.minCPUs ? Words.counted($0, "CPU") : nil },
         server.megabytes.flatMap { $0 < Self.minMegabytes ? "\($0) MB" : nil },
       ].compactMap(\.self)
+      sizes[name.value] = [server.cpus ?? .max, server.megabytes ?? .max]
       if !lacks.isEmpty { undersized[name.value] = Words.listed(lacks) }
     }
     addresses = (description.rows.map(\.machine) + description.namedWorkers + assigned).compactMap {

@@ -5,62 +5,135 @@ internal import HaplanFormats
 internal import Reporting
 internal import Syntax
 
-extension Plan {
-  /// Sentences on what the plan does not model or carry over, for every output format.
-  package var notes: [String] {
-    guard let placement = best?.placement else { return readingNotes }
-    let planned = PlannedCluster(placement, request)
-    let notes = [
-      newMachinesNote(planned), rateNote, leaseNote, latencyNote(placement), vipNote(placement),
-      endpointNote,
-      omissionNote, freshInstallNote,
-    ]
-    return readingNotes + notes.compactMap(\.self)
+/// A remark on a plan.
+package struct PlanNote {
+  /// The type of remark, with its label.
+  enum Kind: String, CaseIterable {
+    case change = "Changes"
+    case assumed = "Assumed"
+    case notCovered = "Not covered"
+    case skipped = "Skipped"
+    case notRead = "Not read"
+    case other = "Note"
   }
 
-  private var readingNotes: [String] {
+  let kind: Kind
+  /// The words that follow the label.
+  let text: String
+
+  /// Returns `nil` if there is no text.
+  init?(_ kind: Kind, _ text: String?) {
+    guard let text else { return nil }
+    self.kind = kind
+    self.text = text
+  }
+
+  /// The remark for a format that has no labels.
+  package var sentence: String {
+    [.change, .other].contains(kind) ? "\(text.capitalizedFirst)." : "\(kind.rawValue): \(text)."
+  }
+}
+
+extension Plan {
+  /// Sentences on what the plan does not model or carry over, for every output format.
+  package var notes: [String] { limits.map(\.sentence) }
+
+  var limits: [PlanNote] {
+    guard let placement = best?.placement else { return serverListNotes }
+    let notes = [
+      PlanNote(.change, newMachinesNote(PlannedCluster(placement, request))),
+      PlanNote(.assumed, rateNote),
+      PlanNote(.other, leaseNote), PlanNote(.other, latencyNote(placement)),
+      PlanNote(.assumed, vipNote(placement)),
+      PlanNote(.other, endpointNote), PlanNote(.other, omissionNote),
+      PlanNote(.other, freshInstallNote),
+    ]
+    return serverListNotes + notes.compactMap(\.self)
+  }
+
+  /// The remarks on the requirements that haplan assumed, or could not check.
+  package var requestNotes: [PlanNote] {
+    let rates = "the required availability; pass a failure rate, such as --assume node=0.004"
+    return [
+      PlanNote(.assumed, assumedRequirements),
+      PlanNote(.notCovered, lacksFailureRates ? rates : nil),
+    ].compactMap(\.self)
+  }
+
+  /// The remark for a plan that has no load balancer, VIP or endpoint.
+  package var clientAccessNote: PlanNote? {
+    guard cluster?.balancers.isEmpty == true, request.servers == nil || request.endpoint == nil
+    else { return nil }
+    return PlanNote(.notCovered, "the load balancer; pass --vip IP or --load-balancers 2")
+  }
+
+  private var assumedRequirements: String? {
+    guard !request.assumed.isEmpty else { return nil }
+    let loss = ImprovementWording.loss(
+      of: request.assumed.map { ImprovementWording.spoken($0.failures) })
+    let keepsSize =
+      request.existing != nil && request.servers == nil && request.required.isEmpty
+      && !request.minimizesChanges
+    return
+      "the cluster must survive \(loss)\(keepsSize ? ", and must not shrink" : ""); pass --survive to change that"
+  }
+
+  private var serverListNotes: [PlanNote] {
     guard let servers = request.servers else { return [] }
+    var notes = servers.uncoveredLevels.map {
+      PlanNote(.other, uncoveredLevelNote($0, running: servers.running))
+    }
+
+    for node in cluster?.controlPlaneNodes ?? [] {
+      guard let size = servers.undersized[node.name] else { continue }
+      let minimum = "\(ServerList.minCPUs) CPUs and \(ServerList.minMegabytes) MB"
+      notes.append(
+        PlanNote(.other, "server \(node.name) has only \(size), but kubeadm requires \(minimum)"))
+    }
+
+    let planned = cluster?.machineDomains.map(\.name) ?? servers.running
+    let removed = servers.running.filter { !planned.contains($0) }
+    if !removed.isEmpty {
+      notes.append(
+        PlanNote(.change, "the plan removes \(Words.listed(removed)) from the control plane"))
+    }
+
     let excluded = servers.excluded.map { "\($0.name) (\($0.reason))" }
-    let hasRoles = request.zones.flatMap(\.machines).contains {
-      $0.role != nil && !servers.running.contains($0.name)
-    }
-    let uncovered = servers.uncoveredLevels.map { level in
-      let noun = DomainType(level).noun
-      let machines = request.zones.flatMap(\.machines)
-      let unplaced = machines.filter { $0.names(at: level).isEmpty }.map(\.name)
-      let count = Set(machines.flatMap { $0.names(at: level) }).count
-      let reason =
-        count < 3
-        ? "That takes three \(Words.plural(noun)), and the list has only \(count)."
-        : isProven
-          ? "No choice from the list\(hasRoles ? ", with its roles," : "") survives that."
-          : "The search stopped before it found a choice that does."
-      return "The plan does not survive the loss of any 1 \(noun). \(reason)"
-        + (unplaced.isEmpty
-          ? "" : " The \(noun) of \(Words.few(unplaced)) is unknown, and may be any.")
-    }
-    let hasAddresses = request.zones.flatMap(\.machines).contains { $0.address != nil }
+    if !excluded.isEmpty { notes.append(PlanNote(.skipped, Words.truncated(excluded, after: 12))) }
+    notes += servers.guesses.map { PlanNote(.assumed, $0) }
+    notes.append(PlanNote(.notRead, unreadKeysNote(servers.unreadKeys)))
+    return notes.compactMap(\.self)
+  }
+
+  private func uncoveredLevelNote(_ level: String, running: [String]) -> String {
+    let noun = DomainType(level).noun
+    let machines = request.zones.flatMap(\.machines)
+    let count = Set(machines.flatMap { $0.names(at: level) }).count
+    let hasRoles = machines.contains { $0.role != nil && !running.contains($0.name) }
+    let reason =
+      if count < 3 {
+        "That takes three \(Words.plural(noun)), and the list has only \(count)"
+      } else if isProven {
+        "No choice from the list\(hasRoles ? ", with its roles," : "") survives that"
+      } else {
+        "The search stopped before it found a choice that does"
+      }
+
+    let unplaced = machines.filter { $0.names(at: level).isEmpty }.map(\.name)
+    return "the plan does not survive the loss of any 1 \(noun). \(reason)"
+      + (unplaced.isEmpty
+        ? "" : ". The \(noun) of \(Words.few(unplaced)) is unknown, and may be any")
+  }
+
+  private func unreadKeysNote(_ keys: [String]) -> String? {
+    guard !keys.isEmpty else { return nil }
+
     // An unread column may be the reason to prefer another server.
     let hasChoice = best.map { !PlannedCluster($0.placement, request).spares.isEmpty } == true
-    let unread =
-      "Not read: \(Words.truncated(servers.unreadKeys, after: 12))."
-      + (hasChoice ? " To keep a server out of the plan, give it the role worker." : "")
-      + (hasAddresses ? "" : " To give the servers' addresses, add a column or key named IP.")
-    let removed =
-      cluster.map { planned in
-        servers.running.filter { !planned.machineDomains.map(\.name).contains($0) }
-      } ?? []
-    let undersized = (cluster?.controlPlaneNodes ?? []).compactMap { node in
-      servers.undersized[node.name].map {
-        "\(node.name) has only \($0), but kubeadm requires \(ServerList.minCPUs) CPUs and \(ServerList.minMegabytes) MB."
-      }
-    }
-    return uncovered + undersized
-      + (removed.isEmpty
-        ? [] : ["The plan removes \(Words.listed(removed)) from the control plane."])
-      + (excluded.isEmpty ? [] : ["Skipped: \(Words.truncated(excluded, after: 12))."])
-      + servers.guesses.map { "Assumed that \($0)." }
-      + (servers.unreadKeys.isEmpty ? [] : [unread])
+    let hasAddresses = request.zones.flatMap(\.machines).contains { $0.address != nil }
+    return Words.truncated(keys, after: 12)
+      + (hasChoice ? ". To keep a server out of the plan, give it the role worker" : "")
+      + (hasAddresses ? "" : ". To give the servers' addresses, add a column or key named IP")
   }
 
   /// Without a list of machines, every name is evidently made up.
@@ -70,8 +143,8 @@ extension Plan {
     let places = new.map {
       $0.name + (request.hasDomains ? " in \(DomainType(request.level).noun) \($0.zone)" : "")
     }
-    return "The plan needs \(Words.counted(new.count, "new machine")): \(Words.listed(places))."
-      + (planned.spares.isEmpty ? "" : " It does not use \(Words.few(planned.spares.map(\.name))).")
+    return "the plan needs \(Words.counted(new.count, "new machine")): \(Words.listed(places))"
+      + (planned.spares.isEmpty ? "" : ". It does not use \(Words.few(planned.spares.map(\.name)))")
   }
 
   private var freshInstallNote: String? {
@@ -79,19 +152,19 @@ extension Plan {
       let installer = request.tools.first(where: { $0.kind == .controlPlane })
     else { return nil }
     return
-      "The \(installer.rawValue) files create a new cluster, and may lack your installer settings, such as the pod network. "
-      + "Do not apply them to the running cluster; follow the migration steps, which `-o text` prints."
+      "the \(installer.rawValue) files create a new cluster, and may lack your installer settings, such as the pod network. "
+      + "Do not apply them to the running cluster; follow the migration steps, which `-o text` prints"
   }
 
   private var leaseNote: String? {
     let flags = request.timings(of: .scheduler).dropFirst().map { "--\($0)=\($1)" }
     return request.isRetimed
-      ? "To meet `controllerTakeover`, the plan sets \(Words.listed(flags))." : nil
+      ? "to meet `controllerTakeover`, the plan sets \(Words.listed(flags))" : nil
   }
 
   private var rateNote: String? {
     request.assumesBalancerFailureRate
-      ? "Assumed that load balancer machines have the failure rate of the nodes. To override it, set a rate for `machine`."
+      ? "load balancer machines have the failure rate of the nodes. To override it, set a rate for `machine`"
       : nil
   }
 
@@ -102,10 +175,10 @@ extension Plan {
     else { return nil }
     let timings = request.timings(of: .etcd).map { "--\($0)=\($1)" }.joined(separator: " ")
     let hasOwnTimings = request.tools.contains(.k3s) || request.tools.contains(.rke2)
-    return "Latency is not modeled, and etcd spans \(Words.listed(used.map(\.name))). "
+    return "latency is not modeled, and etcd spans \(Words.listed(used.map(\.name))). "
       + (hasOwnTimings ? "" : "The plan and --emit use \(timings) (milliseconds). ")
       + "Measure the longest round trip between members; "
-      + "the heartbeat should be about as long, and the election timeout at least 10 times as long."
+      + "the heartbeat should be about as long, and the election timeout at least 10 times as long"
   }
 
   private func vipNote(_ placement: Placement) -> String? {
@@ -117,16 +190,14 @@ extension Plan {
     guard request.virtualAddress != nil || !request.kept.hosted.isEmpty else { return nil }
     let planned =
       request.virtualAddress == self.request.virtualAddress ? cluster.map { Assessment($0) } : nil
-    return (planned ?? PlanEvaluation(placement, request).assessment).reviewAssumptions.first.map {
-      "Assumed that \($0.text)."
-    }
+    return (planned ?? PlanEvaluation(placement, request).assessment).reviewAssumptions.first?.text
   }
 
   private var endpointNote: String? {
     request.replacedEndpoint.map { old in
-      "Endpoint \(old) is the address of one machine. "
-        + (request.endpoint.map { "The plan uses \($0) instead." }
-          ?? "Replace it with a VIP or DNS name, and pass that with --endpoint.")
+      "endpoint \(old) is the address of one machine. "
+        + (request.endpoint.map { "The plan uses \($0) instead" }
+          ?? "Replace it with a VIP or DNS name, and pass that with --endpoint")
     }
   }
 
@@ -137,6 +208,6 @@ extension Plan {
       + (cluster.stated.otherDatastore.map {
         ["datastore \($0.value.withoutCredentials.prefix { $0 != "?" })"]
       } ?? [])
-    return omitted.isEmpty ? nil : "The plan does not include \(Words.listed(omitted))."
+    return omitted.isEmpty ? nil : "the plan does not include \(Words.listed(omitted))"
   }
 }

@@ -16,6 +16,8 @@ package enum ServerPlanRequest {
     let unreadKeys: [String]
     /// The size of each server that is too small for kubeadm, by name.
     let undersized: [String: String]
+    /// The CPUs and the memory of each server, by name.
+    let sizes: [String: [Int]]
     var excluded: [(name: String, reason: String)]
     /// The machines of the existing cluster, which stay unless the goal needs them to move.
     var running: [String] = []
@@ -47,7 +49,7 @@ package enum ServerPlanRequest {
       levels: cluster.levelsWidestFirst,
       workers: list.workers,
       guesses: cluster.stated.guesses.map(\.value.text), unreadKeys: list.unreadKeys,
-      undersized: list.undersized,
+      undersized: list.undersized, sizes: list.sizes,
       excluded: list.excluded)
     request.maxNewMachines = 0
     copyLayout(of: list, cluster, roles: machines.compactMap(\.role), to: &request)

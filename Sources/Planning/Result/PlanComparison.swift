@@ -14,14 +14,15 @@ struct PlanComparison {
 
   /// Each search gets at most 1/`searchBudgetDivisor` of the budget, so that it cannot starve the others.
   private static let searchBudgetDivisor = 10
-  private static let undecidedReason = "undecided when the search reached its limit"
+  private static let undecidedReason = "was undecided when the search reached its limit"
 
   private let budget: SearchBudget
 
-  init(_ plan: Plan, progress: ((PlanProgress) -> Void)? = nil) {
-    budget = SearchBudget(max(1, plan.steps / 2), progress: progress)
+  /// Unless it `isThorough`, the comparison has no prices, and gives up on an alternative much sooner.
+  init(_ plan: Plan, isThorough: Bool = true, progress: ((PlanProgress) -> Void)? = nil) {
+    budget = SearchBudget(max(1, plan.steps / (isThorough ? 2 : 20)), progress: progress)
     guard let best = plan.best else { return }
-    prices = prices(plan.request)
+    if isThorough { prices = prices(plan.request) }
     alternatives = alternatives(to: best, plan.request)
   }
 

@@ -86,7 +86,8 @@ struct ServerChoice {
   }
 
   /// The servers for the next slot. Those that are large enough come first, then those that share the
-  /// least with the others, then those whose names suggest the role.
+  /// least with the others, then those whose names suggest the role, and then the smallest, which leaves
+  /// the large ones for workloads.
   private var candidates: [Pick] {
     let (source, kind) = slots[picks.count]
     let isSameZone = !picks.isEmpty && slots[picks.count - 1].source == source
@@ -107,14 +108,15 @@ struct ServerChoice {
         (zone, $0, kind)
       }
     }
-    let ranks = all.map { _, machine, _ in
-      (
-        machine.role == nil ? 1 : 0, request.servers?.undersized[machine.name] == nil ? 0 : 1,
-        peers.count { machine.names(at: $0.level) == $0.names },
-        machine.suggestedRoles.map { $0.contains(kind.role) ? 0 : 2 } ?? 1
-      )
+
+    let ranks = all.map { _, machine, _ -> [Int] in
+      let isUndersized = request.servers?.undersized[machine.name] != nil
+      let sharedDomains = peers.count { machine.names(at: $0.level) == $0.names }
+      let nameRank = machine.suggestedRoles.map { $0.contains(kind.role) ? 0 : 2 } ?? 1
+      let size = isUndersized ? [] : request.servers?.sizes[machine.name] ?? []
+      return [machine.role == nil ? 1 : 0, isUndersized ? 1 : 0, sharedDomains, nameRank] + size
     }
-    return all.indices.sorted { ranks[$0] < ranks[$1] }.map { all[$0] }
+    return all.indices.sorted { ranks[$0].lexicographicallyPrecedes(ranks[$1]) }.map { all[$0] }
   }
 
   /// Returns whether enough machines would be left after the worst of these failures, if no later

@@ -40,7 +40,7 @@ struct PlanCommand: ClusterCommand {
         haplan plan design.yaml --as-written --emit k3s --output-dir prod
 
       The input is a server list, a PlanRequest or a cluster. Without one, the options are the request. \
-      Without a goal, the plan survives the loss of a machine, and of a failure domain if there are three.
+      Without --survive, the plan survives the loss of a machine, and of a failure domain if there are three.
 
       SERVER LIST (also JSON, CSV or an Ansible inventory)
         vip: 10.0.0.5
@@ -70,7 +70,7 @@ struct PlanCommand: ClusterCommand {
   @Option(
     name: .output,
     help: """
-      Output format; yaml is a Cluster spec, and text includes the reasoning. (default: text on a \
+      Output format; yaml is a Cluster spec, and text with -v includes the reasoning. (default: text on a \
       terminal, otherwise yaml)
       """)
   var output: PlanFormat?
@@ -152,9 +152,16 @@ struct PlanCommand: ClusterCommand {
       IgnoredFlags(steps, without: "--from"),
       IgnoredFlags(
         ["control-planes": input.controlPlanes != nil && file == nil],
-        without: "an existing cluster; the goals decide the number of nodes"),
+        without: "an existing cluster; the requirements decide the number of nodes"),
     ].compactMap(\.self)
   }
+
+  private static let examples = """
+      haplan plan --zones a,b,c               # design a cluster for three zones
+      haplan plan servers.csv --vip 10.0.0.5  # choose a role for each server
+      haplan plan cluster.yaml                # redesign an existing cluster
+
+    """
 
   private var file: String? { input.paths.first }
   private var outputFile: String? { input.outputFile }
@@ -184,8 +191,9 @@ struct PlanCommand: ClusterCommand {
 
   func run() throws {
     guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
-      throw Refusal(
-        "pass a server list or a request file, or --zones; see `haplan plan --help`")
+      Output.notice("plan needs a server list, a cluster or --zones. For example:")
+      Output.printToStandardError(Self.examples)
+      throw ExitStatus.impossible
     }
     let shared = input.request(live)
     let isTerminalOutput = outputFile == nil && System.isTerminal(1)
@@ -210,12 +218,16 @@ struct PlanCommand: ClusterCommand {
       if !plan.meetsEveryRequirement { throw ExitStatus.found }
       return
     }
+
+    let next = PlanNextCommand(after: plan, invocation: Self.invocation) {
+      System.kind(of: $0) != nil
+    }
     let bytes =
       switch format {
       case .yaml: PlannedSpec.render(plan)
       case .text:
-        (ServerPlanText.render(plan, command: Self.invocation, on: terminal)
-          ?? PlanText.render(plan, on: terminal, progress: line.show))
+        PlanText(plan, on: terminal).render(
+          next: next, isVerbose: shared.isVerbose, progress: line.show)
           + (way.map { [0x0A] + MigrationText.render($0, on: terminal) } ?? [])
       case .json:
         PlanJSON.form(MigrationJSON.form).render((plan, way))
@@ -237,6 +249,7 @@ struct PlanCommand: ClusterCommand {
     let words = zip(CommandLine.arguments, CommandLine.arguments.dropFirst()).filter {
       previous, word in
       !options.contains(previous) && !options.contains(where: word.hasPrefix)
+        && !["-v", "--verbose"].contains(word)
     }
     return (["haplan"] + words.map { ShellWord.quoted($0.1) }).joined(separator: " ")
   }
@@ -253,16 +266,11 @@ struct PlanCommand: ClusterCommand {
 
   /// Prints to standard error the notes that only the text format includes.
   private func printDiagnostics(_ plan: Plan) {
-    if plan.lacksFailureRates { Output.notice(PlanText.missingFailureRatesNotice) }
-    if let assumption = PlanText.assumption(plan.request) { Output.notice(assumption) }
-    if zones != nil, endpoint == nil, !input.quiet,
-      let notice = PlanText.uncoveredClientAccess(plan)
-    {
-      Output.notice(notice)
+    for note in plan.requestNotes { Output.notice(note.sentence) }
+    if zones != nil, endpoint == nil, !input.quiet, let note = plan.clientAccessNote {
+      Output.notice(note.sentence)
     }
-    if let best = plan.best, !plan.isProven || plan.needsConfigChange {
-      Output.notice(PlanText.proof(plan, best))
-    }
+    if let proof = plan.proof, !plan.isProven || plan.needsConfigChange { Output.notice(proof) }
     for finding in plan.remainingFindings { Output.notice("not fixed by this plan: \(finding)") }
     for note in plan.notes where !input.quiet { Output.notice(note) }
   }

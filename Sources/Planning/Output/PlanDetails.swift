@@ -1,0 +1,141 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Syntax
+
+/// The reasoning behind a plan: its alternative and, with `--verbose`, its costs and the limits of the search.
+struct PlanDetails {
+  private let plan: Plan
+  private let best: PlanCandidate
+  private let isVerbose: Bool
+  /// `nil` if the request does not minimize cost, by which alternatives are compared.
+  private let searches: PlanComparison?
+  private var request: PlanRequest { plan.request }
+
+  init(_ plan: Plan, best: PlanCandidate, isVerbose: Bool, progress: ((PlanProgress) -> Void)?) {
+    self.plan = plan
+    self.best = best
+    self.isVerbose = isVerbose
+
+    let keepsSize = plan.request.changedCluster != nil && !plan.request.assumed.isEmpty
+    let minimizesCost = !plan.request.minimizesChanges && !plan.isAsWritten && !keepsSize
+    searches =
+      plan.isFeasible && minimizesCost
+      ? PlanComparison(plan, isThorough: isVerbose, progress: progress) : nil
+  }
+
+  var lines: [Summary.Line] {
+    var lines = [Summary.Line]("Downtime", [downtime]) + .init("Alternative", alternatives)
+    if isVerbose || hasOwnCosts {
+      lines += .init(
+        "Cost",
+        ["\(best.cost.description) (\(hasOwnCosts ? "in your cost units" : "1 per machine"))"])
+      lines += .init("Cost", (searches?.prices ?? []).map(phrase(for:)))
+    }
+
+    let isInDoubt = !plan.isProven || plan.needsConfigChange || !plan.meetsEveryRequirement
+    if plan.isFeasible, isVerbose || isInDoubt { lines += .init("Search", [plan.proof]) }
+    return lines + .init("Not searched", isVerbose && searches != nil ? unsearchedPlacements : [])
+  }
+
+  /// Returns the best design for each etcd topology side by side, with `--verbose`.
+  func comparison(on terminal: Terminal) -> [String] {
+    let found = (searches?.alternatives ?? []).compactMap { other in
+      other.candidate.map { (kind: other.kind, candidate: $0) }
+    }
+    guard isVerbose, found.count > 1 else { return [] }
+
+    let designs = found.map {
+      (name: $0.kind, assessment: PlanEvaluation($0.candidate.placement, request).assessment)
+    }
+    return DesignComparison(designs, costs: found.map(\.candidate.cost.description)).lines(
+      on: terminal)
+  }
+
+  private var hasOwnCosts: Bool {
+    !request.costs.isEmpty || request.zones.contains { !$0.costs.isEmpty }
+  }
+
+  private var downtime: String? {
+    guard request.assumptions != nil else { return nil }
+    let minutes = SignificantDigits.two(best.unavailability * Requirements.minutesPerYear)
+    return
+      "API writes are down about \(minutes) minutes per year, given your assumptions and independent failures"
+  }
+
+  private var alternatives: [String] {
+    guard let searches else {
+      let isRedesign = request.servers == nil && !request.minimizesChanges && !plan.isAsWritten
+      return plan.isFeasible && isRedesign
+        ? ["`haplan improve` makes the fewest changes, and may remove a machine"] : []
+    }
+
+    return searches.alternatives.compactMap { kind, candidate, shortfall in
+      guard let candidate else { return isVerbose ? "\(kind) etcd \(shortfall)" : nil }
+      if candidate.placement.zones == best.placement.zones { return nil }
+      return "\(kind) etcd \(difference(from: best, to: candidate)) for the same requirements"
+    }
+  }
+
+  /// Returns a predicate such as `needs 2 more machines`.
+  private func difference(from base: PlanCandidate, to other: PlanCandidate) -> String {
+    let extra = other.cost.millionths - base.cost.millionths
+    if extra == 0 { return hasOwnCosts ? "costs the same" : "needs as many machines" }
+    if hasOwnCosts {
+      return "costs \(PlanCost(millionths: abs(extra)).description) \(extra > 0 ? "more" : "less")"
+    }
+
+    let count = Int(abs(extra) / PlanCost.one.millionths)
+    return "needs \(Words.counted(count, extra > 0 ? "more machine" : "fewer machine"))"
+  }
+
+  private func phrase(for price: PlanComparison.Price) -> String {
+    let subject = "the requirement \"\(price.requirement)\""
+    if price.without.cost < best.cost {
+      return "\(subject) \(difference(from: price.without, to: best))"
+    }
+
+    guard let alone = price.alone, alone.millionths > 0 else {
+      return "\(subject) costs nothing extra"
+    }
+    return "\(subject) adds \(alone.description) on its own, but the others need as much"
+  }
+
+  private var unsearchedPlacements: [String] {
+    let even = "even numbers of etcd members, which tolerate no more failures than one member fewer"
+    let isMixSearched = request.layout == .any && request.endpoints == .all
+    if request.layout == .external || isMixSearched { return [even] }
+    return [
+      even,
+      "control-plane nodes without an etcd member next to stacked ones (allow them with "
+        + "--topology any --etcd-endpoints all)",
+    ]
+  }
+}
+
+extension Plan {
+  /// Whether the placement is proven optimal, or how far from optimal it may be; `nil` if there is none.
+  package var proof: String? {
+    guard let best else { return nil }
+    if missesOtherRequirement { return "this plan does not meet every requirement" }
+    if hasUncheckedRequirement {
+      return "not every requirement could be checked for this plan"
+    }
+    if isAsWritten { return "as written, without a search" }
+    guard !isProven else {
+      guard request.minimizesChanges else { return "optimal within the search limits" }
+      if needsConfigChange {
+        return "no machine needs to move, but the config must change; run `haplan improve`"
+      }
+      return best.changes == 0
+        ? "no changes needed"
+        : "fewest possible changes: \(Words.counted(best.changes, "machine")) moved, added or removed"
+    }
+    let found = "best placement found before the search stopped at \(steps) steps"
+    guard let least = costLowerBound, least < best.cost else {
+      return "\(found); none is cheaper, but one of equal cost may be better"
+    }
+    let gap = PlanCost(millionths: best.cost.millionths - least.millionths)
+    return "\(found); another may be cheaper by up to \(gap.description)"
+  }
+}
