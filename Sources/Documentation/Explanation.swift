@@ -83,7 +83,8 @@ package enum Explanation {
         blocks.append("After the fix\n" + indent(removingMarkers(fixed), by: 4))
       }
     }
-    if let good = about.examples.first(where: { $0.verdict == .good }) {
+    let fixed = about.examples.first { $0.verdict == .bad }?.fixed
+    if let good = about.examples.first(where: { $0.verdict == .good }), good.text != fixed {
       blocks.append("Example without a finding\n" + indent(removingMarkers(good.text), by: 4))
     }
     if !about.supersedes.isEmpty {

@@ -104,7 +104,9 @@ struct Haplan: ParsableCommand {
       let meant = meantCommands.map { "'haplan \($0)'" }
       // The parser suggests the flag with the closest spelling, which is not the one that was meant.
       let message = meant.isEmpty ? text : text.replacing(" Did you mean '--diff'?", with: "")
-      Output.printToStandardError(message + "\n")
+      let problem = message.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
+        .replacing("[<options>]", with: "[options]")
+      Output.printToStandardError("haplan: \(problem)\n")
       if !meant.isEmpty {
         Output.printToStandardError("Did you mean \(Words.listed(meant, "or"))?\n")
       }

@@ -65,9 +65,16 @@ extension MigrationReport {
         max(left.weight, right.weight)
       )
     }
-    while rows.count > Self.maxOverviewRows,
-      let index = rows.indices.dropLast().min(by: { cost($0) < cost($1) })
-    {
+
+    var lastCost: (Int, Int, Int)?
+    while let index = rows.indices.dropLast().min(by: { cost($0) < cost($1) }) {
+      // Once the steps of one machine are merged, so are the same steps of the others.
+      let repeatsLastMerge =
+        rows[index].main.target == rows[index + 1].main.target
+        && lastCost.map { $0 == cost(index) } == true
+      guard rows.count > Self.maxOverviewRows || repeatsLastMerge else { break }
+      lastCost = cost(index)
+
       let (left, right) = (rows[index], rows.remove(at: index + 1))
       rows[index] = OverviewRow(
         range: left.range.lowerBound..<right.range.upperBound,

@@ -79,7 +79,7 @@ package enum MigrationText {
 
   private static func table(_ report: MigrationReport, _ terminal: Terminal) -> [String] {
     var grid = TextGrid(on: terminal, indent: 0)
-    grid.add(["", "", "", "quorum", "can lose"], .strong)
+    grid.add(["", "STEP", "ACTION", "QUORUM", "CAN LOSE"], .strong)
     let rows = report.overview
     for row in rows {
       let marks = (row.isRiskiest ? "!" : "") + (row.isIrreversible ? "*" : "")

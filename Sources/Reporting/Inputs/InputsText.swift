@@ -2,6 +2,9 @@ internal import Syntax
 
 /// The report of `inputs` for people: a block for each file, then one for each cluster.
 package enum InputsText {
+  /// A longer value does not widen its column.
+  private static let maxAlignedWidth = 32
+
   /// Returns the report as UTF-8. With `isVerbose`, it names the assembly rules.
   package static func render(_ report: InputsReport, theme: Theme, isVerbose: Bool = false)
     -> [UInt8]
@@ -30,13 +33,17 @@ package enum InputsText {
       lines.append(
         "  " + Visible.text(text(disposition)) + (isVerbose ? " [\(disposition.rule)]" : ""))
     }
-    let width = input.facts.map { $0.name.unicodeScalars.count }.max() ?? 0
-    for fact in input.facts {
-      let gap = String(repeating: " ", count: max(0, width - fact.name.unicodeScalars.count))
-      lines.append(
-        "  \(Visible.text(fact.name))\(gap)  \(Visible.text(truncated(fact.value)))  "
-          + theme.paint(files.place(fact.span), .place))
+
+    let places = input.facts.map { files.place($0.span) }
+    let nameWidth = input.facts.map { DisplayWidth.of($0.name) }.max() ?? 0
+    let valueWidth =
+      input.facts.map { DisplayWidth.of($0.value) }.filter { $0 <= maxAlignedWidth }.max() ?? 0
+    for (fact, place) in zip(input.facts, places) {
+      let name = Terminal.padded(Visible.text(fact.name), nameWidth)
+      let value = Terminal.padded(Visible.text(truncated(fact.value)), valueWidth)
+      lines.append("  \(name)  \(value)  \(theme.paint(place, .place))")
     }
+
     lines += section("not understood", input.notUnderstood, files, theme, .warning)
     lines += section("missing", input.missing, files, theme, .note)
     for problem in input.problems {
@@ -46,10 +53,14 @@ package enum InputsText {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// "member: routes to the cluster's nodes".
+  /// "used: routes to the cluster's nodes".
   private static func text(_ disposition: InputsReport.Disposition) -> String {
     let outcome =
-      disposition.outcome == .fragment ? "checked for mistakes only" : disposition.outcome.rawValue
+      switch disposition.outcome {
+      case .member: "used"
+      case .fragment: "checked for mistakes only"
+      default: disposition.outcome.rawValue
+      }
     return "\(outcome)\(disposition.supersededBy.map { " by \($0)" } ?? ""): \(disposition.reason)"
   }
 

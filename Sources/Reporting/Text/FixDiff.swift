@@ -43,6 +43,11 @@ struct FixDiff {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
       lines += changed
     }
+
+    // The same words may be added to several lines.
+    if lines.count > 1, Set(lines).count == 1 {
+      lines = [lines[0], ["and the same on \(Words.counted(lines.count - 1, "more line"))"]]
+    }
     return lines.count <= maxLines ? lines.joined().map { indent + $0 } : []
   }
 

@@ -9,13 +9,17 @@ struct Man: ParsableCommand {
     discussion: """
       EXAMPLES
         haplan man haplan-check | man -l -
-        haplan man --folder /usr/local/share/man
+        haplan man --output-dir /usr/local/share/man
       """)
 
   @Argument(help: "Page to print: haplan, haplan-check, …, haplan.yaml.")
   var page = "haplan"
 
-  @Option(help: "Write all pages to man1 and man5 in this directory.", completion: .directory)
+  @Option(
+    name: [.customLong("output-dir"), .long],
+    help: ArgumentHelp(
+      "Write all pages to man1 and man5 in this directory.", valueName: "directory"),
+    completion: .directory)
   var folder: String?
 
   func run() throws {
