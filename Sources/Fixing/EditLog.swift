@@ -6,7 +6,11 @@ internal import Syntax
 
 /// The changes of a run, each with its position, which follows the later edits.
 struct EditLog {
-  private typealias Item = (offset: Int, text: String)
+  private struct Item {
+    var offset: Int
+    let text: String
+    let cluster: String?
+  }
 
   private var items: [String: [Item]] = [:]
 
@@ -17,16 +21,23 @@ struct EditLog {
     let positions = Dictionary(
       uniqueKeysWithValues: edits.byPath.keys.map { ($0, edits.positions(in: $0)) })
     for (path, positions) in positions {
-      items[path] = items[path]?.map {
-        (positions.range(after: $0.offset..<$0.offset).lowerBound, $0.text)
+      items[path] = items[path]?.map { item in
+        var moved = item
+        moved.offset = positions.range(after: item.offset..<item.offset).lowerBound
+        return moved
       }
     }
-    for change in proposals.flatMap(Self.changes) {
-      let path = state.path(change.span.file)
-      guard let start = positions[path]?.range(after: change.span.range).lowerBound else {
-        continue
+
+    for proposal in proposals {
+      let cluster = proposal.topology?.change.cluster ?? proposal.findings.first?.cluster
+      for change in Self.changes(of: proposal) {
+        let path = state.path(change.span.file)
+        guard let start = positions[path]?.range(after: change.span.range).lowerBound else {
+          continue
+        }
+        items[path, default: []].append(
+          Item(offset: start + change.inset, text: change.text, cluster: cluster))
       }
-      items[path, default: []].append((start + change.inset, change.text))
     }
   }
 
@@ -40,8 +51,8 @@ struct EditLog {
         let end = min(item.offset, bytes.count)
         line += bytes[counted..<end].count { $0 == UInt8(ascii: "\n") }
         counted = end
-        return FixText.Edit(path: path, line: line, imperative: item.text)
-      }.uniqued
+        return FixText.Edit(path: path, line: line, imperative: item.text, cluster: item.cluster)
+      }.uniqued(by: { "\($0.line) \($0.imperative)" })
     }
   }
 
@@ -116,8 +127,11 @@ struct EditLog {
     }
     for list in cluster.apiServers.compactMap(\.servers.span).uniqued
     where edit.edits.contains(where: { $0.span.touches(list) }) {
-      let shrinks = edit.option.changes.allSatisfy { $0 != .listMembers && $0.action != "add" }
-      result.append(Change(shrinks ? "update --etcd-servers" : wording.listingClause, at: list))
+      result.append(Change(wording.listingClause, at: list))
+    }
+    if let clause = wording.backendsClause(impliedBy: edit.option.changes) {
+      result.append(
+        nearest(to: cluster.balancers.firstResult(\.listedBackends.last)?.text.span, clause))
     }
     return result
   }

@@ -40,8 +40,11 @@ package struct FixAdvice {
     else { return report }
     let count = fixedCount(report, after: run)
     guard count > 0 else { return report }
+
     var report = report
-    plan(&report, after: run)
+    report.findings =
+      FixAttribution(run.result, to: report, of: reading, leaving: run.after)
+      .findingsWithEveryChange
     let unfinished = Set(run.result.unwritten.map(\.change.cluster))
     report.recommend(
       .init(run.command, fixedCount: count),
@@ -76,7 +79,7 @@ package struct FixAdvice {
   private func improvement(of report: CheckReport) -> Run? {
     let faulty = Set(
       report.findings.filter {
-        ($0.concernsTopology || !$0.helpSteps.isEmpty) && $0.severity > .note
+        $0.callsForOtherTopology && $0.severity > .note
       }
       .compactMap(\.cluster))
     let candidates = editableClusters(of: report, among: faulty)
@@ -198,54 +201,6 @@ package struct FixAdvice {
     return counts(before, of: before.clusters.map(\.cluster)).reduce(0) {
       $0 + max(0, $1.value - left[$1.key, default: 0])
     }
-  }
-
-  /// Gives each finding that the run resolves the edit or the changes of topology that do so.
-  private func plan(_ report: inout CheckReport, after run: Run) {
-    var entries = Dictionary(grouping: run.result.applied, by: \.finding)
-    let remaining = Set(run.after.findings.map { $0.identity(in: run.after.files) })
-    let topology = Dictionary(grouping: run.result.topologyEdits, by: \.change.cluster)
-    for (index, finding) in report.findings.enumerated() {
-      let identity = finding.identity(in: report.files)
-      if let own = entries[identity], !own.isEmpty {
-        let position = own.firstIndex { $0.title == finding.fixes.first?.title } ?? 0
-        let entry = own[position]
-        entries[identity]?.remove(at: position)
-        report.findings[index].plannedFix =
-          finding.fixes.first { $0.title == entry.title }
-          ?? .init(title: entry.title, safety: entry.isUnsafe ? .unsafe : .safe, edits: [])
-      } else if !remaining.contains(identity), let edits = finding.cluster.flatMap({ topology[$0] })
-      {
-        let steps = steps(of: edits, resolving: finding, in: report)
-        guard !steps.isEmpty else { continue }
-        let title = ImprovementWording.joined(steps)
-        report.findings[index].plannedFix = .init(title: title, safety: .safe, edits: [])
-      }
-    }
-  }
-
-  /// Returns the changes of topology that resolve a finding; none if another fix does.
-  private func steps(of edits: [TopologyEdit], resolving finding: Finding, in report: CheckReport)
-    -> [String]
-  {
-    let all = edits.flatMap(\.change.steps)
-    // The advice has been attributed already, and the command usually follows it.
-    if !finding.helpSteps.isEmpty,
-      let cluster = report.clusters.first(where: { $0.name == finding.cluster }),
-      all.allSatisfy(cluster.summary.fixSteps.contains), finding.helpSteps.allSatisfy(all.contains)
-    {
-      return finding.helpSteps
-    }
-    guard let edit = edits.last,
-      let profile = report.clusters.first(where: { $0.name == finding.cluster })?.profile
-    else { return [] }
-    let original = edit.improvement.original
-    let view = ClusterView(
-      cluster: original, assessment: Assessment(original), profile: profile, files: reading.files,
-      namedFiles: [], offersAdvice: false)
-    let attribution = ChangeAttribution(edit.improvement, edit.option, like: view)
-    guard finding.concernsTopology || attribution.resolves(finding) else { return [] }
-    return edits.count == 1 ? attribution.steps(resolving: finding) : all
   }
 }
 

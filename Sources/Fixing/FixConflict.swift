@@ -32,6 +32,8 @@ struct FixConflict {
   let reason: String
   /// The proposal that causes the effect, if that is clear without trying them one at a time.
   var culprit: Proposal.Identity?
+  /// The new error, if it is about a value that was already there, as when a misspelled flag gets its name.
+  var uncoveredError: Finding?
 
   /// The message and byte range by which a finding is recognized after an edit.
   private struct Place {
@@ -133,12 +135,18 @@ struct FixConflict {
           other.message == place.message
             || other.matches(place, movedTo: moved(other, in: key.path))
         }
-      if isOld != true {
-        conflicts.append(
-          .init(
-            path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
-            culprit: culprit))
+      if isOld == true { continue }
+
+      let isAboutWrittenText = ([finding.span] + finding.related.map(\.span)).contains { span in
+        let path = after.files.file(span.file)?.path ?? ""
+        return edits.byPath[path, default: []].contains {
+          positions[path]?.range(after: $0.span.range).overlaps(span.range) == true
+        }
       }
+      conflicts.append(
+        .init(
+          path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
+          culprit: culprit, uncoveredError: isAboutWrittenText || culprit != nil ? nil : finding))
     }
     return conflicts
   }

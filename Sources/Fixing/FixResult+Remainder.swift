@@ -25,6 +25,19 @@ extension FixResult {
           "\(Words.listed(item.change.steps)) by hand, because \(item.obstacle.text)\(alternative)",
         lines: item.lines ?? [])
     }
+    return changes + remainingFindings
+  }
+
+  /// Returns the result as plain `improve` shows it. `command` would make the edits.
+  package func preview(command: SuggestedCommand?) -> ImproveText.Preview {
+    ImproveText.Preview(
+      edits: edits, after: ImproveReport(clusters: answers, files: reading.files),
+      tasks: remainingFindings,
+      command: edits.isEmpty ? nil : command)
+  }
+
+  /// The errors and warnings that remain, except those that an unwritten change would resolve.
+  private var remainingFindings: [FixText.Task] {
     let waiting = Set(unwritten.map(\.change.cluster))
     let obstacles = Dictionary(skipped.map { ($0.finding, $0.obstacle) }) { first, _ in first }
     let findings = report.findings.filter { finding in
@@ -33,8 +46,7 @@ extension FixResult {
       return finding.severity > .note
         && !(followsTopology && waiting.contains(finding.cluster ?? ""))
     }
-    return changes
-      + findings.flatMap { tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil) }
+    return findings.flatMap { tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil) }
   }
 
   private func tasks(for finding: Finding, _ obstacle: Obstacle?) -> [FixText.Task] {

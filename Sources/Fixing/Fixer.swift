@@ -38,6 +38,7 @@ package struct Fixer {
   private var applied: [FixResult.Entry] = []
   private var topologyEdits: [TopologyEdit] = []
   private var log = EditLog()
+  private var isLastRound = false
   private var rejected: [Proposal.Identity: String] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
@@ -78,6 +79,7 @@ package struct Fixer {
       let batch = chooseBatch(
         from: changingTopology ? proposals(of: plans) : fixes.proposals(in: state))
       if batch.isEmpty { return }
+      isLastRound = rounds == Self.maxRounds - 1
       guard apply(batch) else { continue }
       rounds += 1
       if changingTopology { plans = topologyPlans(in: state) }
@@ -155,7 +157,31 @@ package struct Fixer {
       conflicts += SideEffects.changedData(before: state, after: after, edits: edits)
       conflicts += FixConflict.changedClusters(before: state, after: after)
     }
+
+    let uncovered = conflicts.compactMap(\.uncoveredError)
+    if !uncovered.isEmpty, canFix(uncovered, in: after) {
+      conflicts.removeAll { $0.uncoveredError != nil }
+    }
     return (after, conflicts)
+  }
+
+  /// Returns whether the next round can fix these errors without harm.
+  private func canFix(_ errors: [Finding], in state: FixState) -> Bool {
+    let batch = fixes.proposals(for: errors, in: state)
+    guard !isLastRound, batch.count == errors.count else { return false }
+
+    var edits = EditSet()
+    for proposal in batch {
+      guard reasonToRefuse(proposal.edits) == nil, edits.add(proposal.edits, path: state.path)
+      else { return false }
+    }
+
+    let after = state.applying(edits)
+    let sideEffects = SideEffects(before: state, after: after, edits: edits).conflicts(in: batch) {
+      _ in []
+    }
+    return sideEffects.isEmpty
+      && FixConflict.all(before: state, after: after, edits: edits, batch: batch).isEmpty
   }
 
   /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups

@@ -26,7 +26,12 @@ struct RuleFixes {
     if case .accept(let reason) = way {
       return IgnoreComments.proposals(for: state.report, reason: reason)
     }
-    let found = state.report.findings.compactMap { finding in
+    return proposals(for: state.report.findings, in: state)
+  }
+
+  /// Returns the fixes for some of the findings, in the same order.
+  func proposals(for findings: [Finding], in state: FixState) -> [Proposal] {
+    let found = findings.compactMap { finding in
       fix(of: finding, state).map { (finding: finding, fix: $0) }
     }
     return Severity.allCases.reversed().flatMap { severity in

@@ -19,6 +19,7 @@ struct OpenDocument {
   private let id: FileID
   private let reading: Reading
   private let report: CheckReport
+  private let fix: DocumentFix?
   private let list: InputList
   private let options: Options
   private var redactor = Redactor()
@@ -39,7 +40,12 @@ struct OpenDocument {
     (list, id) = Workspace.inputs(workspace, with: path, texts: texts)
     self.options = options
     reading = Reading.read(list, options: options, texts: texts)
-    report = Checking.report(of: reading, options: options)
+
+    var report = Checking.report(of: reading, options: options)
+    fix = DocumentFix(
+      of: SourceFile(id: id, path: path, bytes: bytes), in: list, reading: reading, report: report)
+    if let fix { report.findings = fix.findings }
+    self.report = report
     redactor.learn(reading)
   }
 
@@ -138,11 +144,14 @@ struct OpenDocument {
         "message": .text(note.message),
       ]
     }
+    let help =
+      finding.followsDocumentFix
+      ? finding.plannedFix.map { redactor.message($0.title) } : finding.help
     return [
       "range": value(of: finding.span.range, in: file),
       "severity": .integer(finding.severity.lspSeverity), "code": .text(finding.rule),
       "source": "haplan",
-      "message": .text(finding.message + (finding.help.map { "\n\($0)" } ?? "")),
+      "message": .text(finding.message + (help.map { "\n\($0)" } ?? "")),
       // 1 is `DiagnosticTag.Unnecessary`, which editors show faded.
       "tags": finding.category == .suppression ? [1] : nil,
       "relatedInformation": related.isEmpty ? nil : .list(related),
@@ -162,21 +171,37 @@ struct OpenDocument {
     let touched = findings.filter {
       $0.span.range.lowerBound <= end && start <= $0.span.range.upperBound
     }
-    let actions = (wants("quickfix") ? touched : []).flatMap { finding in
-      finding.fixes.filter { !$0.edits.isEmpty }.map { action($0, for: finding) }
-    }
+    let actions = wants("quickfix") ? quickFixes(for: touched) : []
+
     let all = wants("source.fixAll.haplan") ? fixed() : nil
     guard let all, all != bytes else { return actions }
-    let edits = report.files.narrowed(UnifiedDiff.edits(of: file, to: all)).map {
+    return actions + [
+      ["title": "Apply all safe fixes", "kind": "source.fixAll.haplan", "edit": edit(to: all)]
+    ]
+  }
+
+  private func quickFixes(for findings: [Finding]) -> [JSONValue] {
+    let own = findings.filter { !$0.followsDocumentFix }.flatMap { finding in
+      finding.fixes.filter { !$0.edits.isEmpty }.map { action($0, for: finding) }
+    }
+    let following = findings.filter(\.followsDocumentFix)
+    guard let fix, !following.isEmpty else { return own }
+
+    let whole: JSONValue = [
+      "title": .text(redactor.message(fix.title)), "kind": "quickfix",
+      "isPreferred": .boolean(true),
+      "diagnostics": .list(following.map { value(of: $0, in: file) }), "edit": edit(to: fix.bytes),
+    ]
+    return own + [whole]
+  }
+
+  /// Returns the LSP `WorkspaceEdit` that gives the document a new text.
+  private func edit(to text: [UInt8]) -> JSONValue {
+    let edits = report.files.narrowed(UnifiedDiff.edits(of: file, to: text)).map {
       edit -> JSONValue in
       ["range": value(of: edit.span.range, in: file), "newText": .text(edit.replacement)]
     }
-    return actions + [
-      [
-        "title": "Apply all safe fixes", "kind": "source.fixAll.haplan",
-        "edit": ["changes": .object([(uri, .list(edits))])],
-      ]
-    ]
+    return ["changes": .object([(uri, .list(edits))])]
   }
 
   private func fixed() -> [UInt8]? {

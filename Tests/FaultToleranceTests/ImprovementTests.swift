@@ -239,8 +239,8 @@ import Testing
     )
     #expect(improvement.needsWitnessAlone(best))
     #expect(
-      ImprovementWording.limit(of: improvement)
-        == "Two zones are not enough, however many etcd members they have.")
+      ImprovementWording.shortage(in: improvement)
+        == "two zones are not enough, however many etcd members they have")
   }
 
   /// An edited cluster must be assessed like a spec that describes the same layout.

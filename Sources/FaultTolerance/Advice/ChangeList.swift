@@ -34,36 +34,27 @@ struct ChangeList {
     for number in nowhere {
       if let place = targets.first, let target = target(place) {
         targets.removeFirst()
-        changes.append(.place(machine(number), in: target))
+        changes.append(.place(layout.machine(number), in: target))
       } else {
-        changes.append(.remove(machine(number), from: nil))
+        changes.append(.remove(layout.machine(number), from: nil))
       }
     }
     for place in targets {
       if let number = leaving.first, let target = target(place) {
         leaving.removeFirst()
-        changes.append(.move(machine(number), from: name(of: number) ?? "", to: target))
+        changes.append(
+          .move(layout.machine(number), from: layout.domain(of: number) ?? "", to: target))
       } else if let model = layout.model(of: type) {
         changes.append(.add(newMachine(type, like: model, in: target(place)), to: target(place)))
       }
     }
-    changes += leaving.map { .remove(machine($0), from: name(of: $0)) }
-  }
-
-  private func name(of number: Int) -> String? {
-    guard layout.level != nil, let place = layout.machines[number].place else { return nil }
-    return layout.places[place].joined(separator: "+")
+    changes += leaving.map { .remove(layout.machine($0), from: layout.domain(of: $0)) }
   }
 
   private func target(_ place: Int) -> TopologyChange.Target? {
     guard layout.level != nil else { return nil }
     guard place < layout.places.count else { return newDomains[place - layout.places.count] }
     return .init(name: layout.places[place][0], isNew: false)
-  }
-
-  private func machine(_ number: Int) -> TopologyChange.Machine {
-    let machine = layout.machines[number]
-    return .init(kind: machine.type.kind, name: machine.name, span: machine.span, number: number)
   }
 
   private mutating func newMachine(
@@ -81,7 +72,7 @@ struct ChangeList {
     let row = names[type] ?? alike
     var number = row.count + 1
     let placed = layout.machines.indices.filter { layout.machines[$0].type.kind == type.kind }
-      .compactMap { index in self.name(of: index).map { (layout.machines[index].name, $0) } }
+      .compactMap { index in layout.domain(of: index).map { (layout.machines[index].name, $0) } }
     var name =
       target.flatMap { NameGenerator.host(in: $0.name, besides: placed, isTaken: isTaken) }
       ?? NameGenerator.host(after: row, isTaken: isTaken) ?? "\(made)-\(number)"

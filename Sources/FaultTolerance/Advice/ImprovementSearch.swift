@@ -117,7 +117,7 @@ struct ImprovementSearch: Sendable {
           assessed += 1
           guard let option = option(changes), other == nil || isMinimal(option) else { continue }
           isComplete = isComplete && spreads.isComplete
-          return option
+          return removingLeastUsedMachines(in: option)
         }
       }
       if !spreads.isComplete { break }
@@ -192,6 +192,26 @@ struct ImprovementSearch: Sendable {
     guard result == .verified else { return nil }
     return Improvement.Option(
       changes: changes, cluster: cluster, voters: cluster.voterSpread(at: layout.level))
+  }
+
+  /// Returns the option with each removal applied to a machine that fewer API servers use, if that also
+  /// meets the goals.
+  private mutating func removingLeastUsedMachines(in found: Improvement.Option)
+    -> Improvement.Option
+  {
+    var best = found
+    for case (let index, .remove(let machine, _)) in found.changes.enumerated() {
+      for removal in layout.removals(ofMachinesUsedLessThan: machine) {
+        if best.changes.contains(where: { $0.machine == removal.machine }) { continue }
+
+        var changes = best.changes
+        changes[index] = removal
+        guard let other = option(changes) else { continue }
+        best = other
+        break
+      }
+    }
+    return best
   }
 
   /// Returns whether every change in the option is necessary.

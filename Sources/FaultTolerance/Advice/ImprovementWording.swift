@@ -3,8 +3,8 @@ internal import Syntax
 
 /// The wording of an improvement, which tables, findings and `improve` share.
 package struct ImprovementWording {
-  private let improvement: Improvement
-  private let option: Improvement.Option
+  let improvement: Improvement
+  let option: Improvement.Option
 
   package init(_ improvement: Improvement, _ option: Improvement.Option) {
     self.improvement = improvement
@@ -31,15 +31,13 @@ package struct ImprovementWording {
     guard stages.isEmpty else {
       return stages.flatMap { $0.clauses(of: $0.option.changes.filter(changes.contains)) }.uniqued
     }
-    let addsMember = changes.contains { $0.action == "add" && $0.machine?.kind != .balancer }
-    let isImplied = addsMember && extendsLists && !changes.contains(.listMembers)
-    let places = changes.contains { $0.action == "place" }
-    return ownClauses(of: changes) + (isImplied ? [listingClause] : [])
-      + (places ? distributionClauses : [])
+    let updates = [endpointsClause(impliedBy: changes), backendsClause(impliedBy: changes)]
+    return ownClauses(of: changes) + updates.compactMap(\.self)
   }
 
   /// Returns the imperatives for some of the option's changes alone. The option must have one stage.
   package func ownClauses(of changes: [TopologyChange]) -> [String] {
+    let distribution = distributionClauses(of: changes)
     let changes = changes.filter { $0.requiresWork || $0.machine == nil || improvement.domains > 0 }
     // A VIP for a new load balancer follows that load balancer.
     let addsBalancer = changes.contains { $0.action == "add" && $0.machine?.kind == .balancer }
@@ -56,31 +54,7 @@ package struct ImprovementWording {
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    return clauses + later.map(step)
-  }
-
-  /// The imperative for `--etcd-servers`. It names the members if every list gains the same known ones.
-  package var listingClause: String {
-    let (before, after) = (improvement.original, option.cluster)
-    let gains = after.apiServers.compactMap { server -> [Member]? in
-      guard let old = before.apiServers.first(where: { $0.name == server.name }) else { return nil }
-      let listed = old.servers.members.map { before.etcd.members[$0].name }
-      let added = server.servers.members.map { after.etcd.members[$0] }
-      return added.filter { !listed.contains($0.name) }
-    }.filter { !$0.isEmpty }
-    let generic = "list every etcd member in --etcd-servers"
-    guard let added = gains.first, Set(gains.map { $0.map(\.name) }).count == 1 else {
-      return generic
-    }
-    let existing = added.filter { member in before.etcd.members.contains { $0.name == member.name }
-    }
-    if existing.isEmpty {
-      return "list the new \(Words.noun("member", for: added.count)) in --etcd-servers"
-    }
-    let areKnown =
-      existing.count == added.count && added.allSatisfy(\.isNameStated)
-      && !before.etcd.members.contains(where: \.hasGuessedURL)
-    return areKnown ? "add \(Words.listed(added.map(\.name))) to --etcd-servers" : generic
+    return clauses + later.map(step) + distribution
   }
 
   /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
@@ -93,16 +67,6 @@ package struct ImprovementWording {
     let counts = failures.map { Words.counted($0.count, DomainType($0.className).noun) }
     return (failures.count == 1 && failures[0].count == 1 ? "any " : "")
       + counts.joined(separator: " + ")
-  }
-
-  /// The resulting distribution, as in `etcd members per zone: 1-1-1`; `nil` if failure domains do
-  /// not matter.
-  package var spread: String? {
-    let isOfDomains = improvement.goals.unmet.flatMap(\.failures).contains {
-      $0.className == improvement.level
-    }
-    guard isOfDomains, option.voters.count > 1 else { return nil }
-    return "etcd members per \(level): \(option.voters.map { String($0) }.joined(separator: "-"))"
   }
 
   /// Lists phrases, with a comma before the last one if a phrase is itself a list.
@@ -193,8 +157,12 @@ package struct ImprovementWording {
         let count = kinds.count { $0 == kind }
         guard count == 1 else { return Words.counted(count, kind.noun) }
         guard !isPlaced else { return Self.withIndefiniteArticle(kind) }
-        let ordinal =
-          kind == .controlPlaneNode ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
+        let ordinal: String? =
+          switch kind {
+          case .controlPlaneNode: Self.ordinal(option.cluster.controlPlaneNodes.count)
+          case .etcdMember: Self.ordinal(option.cluster.etcd.members.count)
+          case .balancer: nil
+          }
         return "\(ordinal.map { "a \($0)" } ?? "another") \(kind.noun)"
       })
   }
@@ -224,16 +192,15 @@ package struct ImprovementWording {
     return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
   }
 
-  /// The clauses for distributing the existing machines, if the input names no failure domains.
-  private var distributionClauses: [String] {
+  /// Returns the clauses for distributing the existing machines, if the input names no failure domains.
+  private func distributionClauses(of changes: [TopologyChange]) -> [String] {
     guard improvement.domains == 0 else { return [] }
     // Control-plane nodes and etcd machines form one quorum, so they are counted together.
     var (placed, spreads): ([String], [String]) = ([], [])
     for kinds in [[TopologyChange.Kind.controlPlaneNode, .etcdMember], [.balancer]] {
       var counts: [String: Int] = [:]
       var totals: [TopologyChange.Kind: Int] = [:]
-      for case .place(let machine, let target) in option.changes where kinds.contains(machine.kind)
-      {
+      for case .place(let machine, let target) in changes where kinds.contains(machine.kind) {
         counts[target.name, default: 0] += 1
         totals[machine.kind, default: 0] += 1
       }
@@ -280,29 +247,6 @@ package struct ImprovementWording {
       kinds(on: machine, improvement.original).map { ", with its load balancer (\($0))" } ?? ""
     default: ""
     }
-  }
-
-  private var extendsLists: Bool {
-    option.cluster.apiServers.contains { $0.listsNewMember && $0.servers.endpoints.count > 1 }
-  }
-
-  /// The updates to existing lists that the changes imply, as imperatives.
-  package var impliedSteps: [String] {
-    let (before, after) = (improvement.original, option.cluster)
-    let shortensLists = after.apiServers.contains { server in
-      before.apiServers.contains {
-        $0.name == server.name && $0.servers.isStated
-          && $0.servers.members.count > server.servers.members.count
-      }
-    }
-    let changesServers = before.apiServers.map(\.name) != after.apiServers.map(\.name)
-    let listing = after.balancers.filter { !$0.listedBackends.isEmpty && changesServers }.map(
-      \.name)
-    return
-      ((extendsLists || shortensLists) && !option.changes.contains(.listMembers)
-      ? ["update --etcd-servers on every API server"] : [])
-      + (listing.isEmpty || option.changes.contains(.completeBackends)
-        ? [] : ["update the backends of \(Words.few(listing))"])
   }
 
   private func step(_ change: TopologyChange) -> String {
@@ -367,8 +311,8 @@ package struct ImprovementWording {
         + "also \(goal)."
   }
 
-  /// Returns a sentence that says there are too few failure domains, if that is so.
-  package static func limit(of improvement: Improvement) -> String? {
+  /// Returns a clause that says there are too few failure domains, if that is so.
+  package static func shortage(in improvement: Improvement) -> String? {
     let level = DomainType(improvement.level ?? "").noun
     guard improvement.hasTooFewDomains else { return nil }
     let fallen =
@@ -377,13 +321,13 @@ package struct ImprovementWording {
     let count = improvement.domains
     let domains =
       count == 1
-      ? "One \(level)"
+      ? "one \(level)"
       : count == 2
-        ? "Two \(Words.plural(level))"
+        ? "two \(Words.plural(level))"
         : Words.counted(count, level)
     let claim =
       fallen == 1
       ? "\(count == 1 ? "is" : "are") not enough" : "cannot survive the loss of \(fallen)"
-    return "\(domains) \(claim), however many etcd members \(count == 1 ? "it has" : "they have")."
+    return "\(domains) \(claim), however many etcd members \(count == 1 ? "it has" : "they have")"
   }
 }

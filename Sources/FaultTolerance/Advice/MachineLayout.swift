@@ -104,6 +104,33 @@ struct MachineLayout {
     }
   }
 
+  /// Returns a removal for each machine of the same kind whose etcd member fewer API servers list,
+  /// starting with the least used and, among those, the last.
+  func removals(ofMachinesUsedLessThan machine: TopologyChange.Machine) -> [TopologyChange] {
+    let users = machines.map { machine in
+      cluster.apiServers.count { $0.servers.members.contains(where: machine.members.contains) }
+    }
+    let peers = machines.indices.reversed().filter {
+      machines[$0].type.kind == machine.kind && !machines[$0].members.isEmpty
+        && users[$0] < users[machine.number]
+    }
+    return peers.sorted { users[$0] < users[$1] }.map {
+      .remove(self.machine($0), from: domain(of: $0))
+    }
+  }
+
+  /// Returns an existing machine as a change refers to it.
+  func machine(_ number: Int) -> TopologyChange.Machine {
+    let machine = machines[number]
+    return .init(kind: machine.type.kind, name: machine.name, span: machine.span, number: number)
+  }
+
+  /// Returns the name of a machine's failure domain, if it has one at this level.
+  func domain(of number: Int) -> String? {
+    guard level != nil, let place = machines[number].place else { return nil }
+    return places[place].joined(separator: "+")
+  }
+
   /// Returns an existing machine to use as the template for a new one of this type.
   func model(of type: MachineType) -> Int? {
     let exact = machines.firstIndex { $0.type == type }

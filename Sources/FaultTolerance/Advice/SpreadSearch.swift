@@ -191,9 +191,10 @@ struct SpreadSearch {
   }
 
   /// The cost, in order of priority: new domains, machines in them, total machines, effort, the
-  /// most voting members in one domain, and a preference for earlier domains.
+  /// most voting members in one domain, crowding among the machines that had no domain, and a
+  /// preference for earlier domains.
   private var rank: [Int] {
-    var rank = [Int](repeating: 0, count: 5 + loads.count * groups.count)
+    var rank = [Int](repeating: 0, count: 6 + loads.count * groups.count)
     for place in groups.indices {
       var (machines, voters) = (0, 0)
       for (index, type) in shape.types.enumerated() {
@@ -202,7 +203,8 @@ struct SpreadSearch {
         machines += load
         if type.runsVotingMember { voters += load }
         rank[3] += abs(load - before) * type.weight
-        rank[5 + index * groups.count + place] = -load
+        if shape.unplacedCounts[index] > 0 { rank[5] += load * load }
+        rank[6 + index * groups.count + place] = -load
       }
       if place >= oldDomainCount, machines > 0 {
         rank[0] += 1

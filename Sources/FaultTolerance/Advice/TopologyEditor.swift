@@ -44,7 +44,17 @@ struct TopologyEditor {
     // Change machines first, so that endpoint and backend lists include the new ones.
     for change in changes where change.machine != nil && !editor.applyChange(change) { return nil }
     for change in changes where change.machine == nil && !editor.applyChange(change) { return nil }
-    return editor.result
+    return editor.strandsAPIServer ? nil : editor.result
+  }
+
+  /// Whether a remaining API server lists only etcd members that are removed.
+  private var strandsAPIServer: Bool {
+    apiServers.contains { server in
+      let isRemoved = server.node.map(removedNodes.contains) == true
+      let endpoints = server.servers.endpoints
+      return !isRemoved && server.servers.isStated && !endpoints.isEmpty
+        && endpoints.allSatisfy { $0.member.map(removedMembers.contains) == true }
+    }
   }
 
   private mutating func applyChange(_ change: TopologyChange) -> Bool {
@@ -221,23 +231,9 @@ struct TopologyEditor {
     }
     let servers = apiServers.indices.filter { !goneServers.contains($0) }.map { index in
       let server = apiServers[index]
-      var endpoints = server.servers.endpoints.filter { endpoint in
+      let endpoints = server.servers.endpoints.filter { endpoint in
         endpoint.member.map { !removedMembers.contains($0) } ?? true
       }.map { EtcdEndpoint(text: $0.text, member: memberNumbers[$0.member]) }
-      // A server that loses its only endpoint gets the remaining members.
-      if endpoints.isEmpty, let span = server.servers.endpoints.first?.text.span,
-        server.servers.isStated
-      {
-        endpoints = members.indices.filter {
-          !removedMembers.contains($0) && !members[$0].isLearner
-        }.map { index in
-          let known =
-            index < cluster.etcd.members.count
-            ? MemberEndpoint(of: cluster.etcd.members[index], in: cluster, like: server.servers)
-            : nil
-          return EtcdEndpoint(text: Located(known?.url ?? "", span), member: memberNumbers[index])
-        }
-      }
       return APIServer(
         name: server.name, node: nodeNumbers[server.node], invocation: server.invocation,
         servers: server.servers.with(endpoints))

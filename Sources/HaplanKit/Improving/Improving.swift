@@ -223,7 +223,8 @@ package enum Improving {
     let blocked =
       improvement.map(ImprovementWording.blockedGoals)
       ?? "none of the changes that haplan tried meets the requirements."
-    let limit = improvement.flatMap(ImprovementWording.limit).map { " \($0)" } ?? ""
+    let limit =
+      improvement.flatMap(ImprovementWording.shortage).map { " \($0.capitalizedFirst)." } ?? ""
     return .impossible(
       "\(blocked)\(limit) Run `haplan plan` to design a new topology.")
   }

@@ -66,6 +66,7 @@ package struct CheckReport {
       let isWhole = !open.contains(name) || clusters[index].fixedCluster == nil
       if changed.contains(name) || planned.contains(name) && isWhole {
         clusters[index].fixedCluster = byName[name] ?? clusters[index].fixedCluster
+        clusters[index].isFixedByCommand = byName[name] != nil
       }
     }
   }
@@ -73,6 +74,7 @@ package struct CheckReport {
   /// Returns each cluster's summary for a format that shows the findings with their fixes.
   func summariesBesideFindings(isWhole: Bool = false) -> [SummaryList.Entry] {
     let faulty = Set(findings.filter { $0.severity > .note }.map(\.cluster))
+    let advised = Set(findings.filter { !$0.helpSteps.isEmpty }.map(\.cluster))
     let accepted = Dictionary(grouping: suppressed, by: \.finding.cluster)
     return clusters.map { cluster in
       var summary = cluster.summary
@@ -90,7 +92,10 @@ package struct CheckReport {
         accepted[cluster.name, default: []]
         .filter { $0.finding.severity > .note && ($0.isInSource || isFatal) }
         .map { "\($0.finding.rule), \($0.terms)" }.uniqued
-      summary.fixSteps = []
+      // The outlook may rest on advice that no finding prints.
+      let isPrinted =
+        cluster.isFixedByCommand || advised.contains(cluster.name) || !cluster.adviceChangesMachines
+      if summary.afterFix == nil || isPrinted { summary.fixSteps = [] }
       summary.listsEveryKey = isWhole
       if isWhole { summary.next += summary.furtherSteps }
       return (cluster.name, summary)
@@ -198,6 +203,9 @@ package struct ClusterReport: Sendable {
   package private(set) var isSearchExhausted = false
   /// The cluster once its findings are fixed, if that is known.
   fileprivate var fixedCluster: Cluster?
+  /// Whether `fixedCluster` is the result of the recommended command, rather than of the advice.
+  fileprivate var isFixedByCommand = false
+  fileprivate var adviceChangesMachines = false
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 
@@ -216,7 +224,12 @@ package struct ClusterReport: Sendable {
   /// Searches for the smallest fix, and adds it to the summary.
   package mutating func addFix(from assessment: Assessment) {
     summary.fixSteps = assessment.smallestFix
-    if !summary.fixSteps.isEmpty { fixedCluster = assessment.fixAdvice?.cluster }
+    if !summary.fixSteps.isEmpty {
+      let advice = assessment.fixAdvice
+      fixedCluster = advice?.cluster
+      adviceChangesMachines =
+        advice?.topology?.option.changes.contains { $0.machine != nil } == true
+    }
     isSearchExhausted =
       summary.fixSteps.isEmpty && cluster.nodes.count <= Assessment.maxMachinesForFix
       && cluster.stated.outages == nil && assessment.improvement.map { $0.best == nil } == true

@@ -90,7 +90,7 @@ package enum CheckText {
     if report.fileCount > 0, report.skipped.count == report.fileCount, !report.hasRequirements {
       return line("nothing checked", .warning, "only templates were recognized")
     }
-    let isClose = ending.failOn == .error && report.count(.warning) > 0 && report.fixCommand == nil
+    let isClose = ending.failOn == .error && report.count(.warning) > 0
     return line(
       "passed", .help, counts + accepted + (isClose ? " (--fail-on warning would fail)" : ""))
   }

@@ -11,8 +11,11 @@ package enum FixText {
     /// The line in the edited file. For a removal, it is where the text was.
     package let line: Int
     package let imperative: String
+    /// The cluster that the change is for; `nil` if it is only about the file.
+    package let cluster: String?
 
-    package init(path: String, line: Int, imperative: String) {
+    package init(path: String, line: Int, imperative: String, cluster: String?) {
+      self.cluster = cluster
       self.path = path
       self.line = line
       self.imperative = imperative
@@ -36,7 +39,9 @@ package enum FixText {
   static let remainderHeading = "Left for you:"
 
   /// Returns a block for each changed file. The edits must be in file order.
-  package static func changes(_ edits: [Edit], on terminal: Terminal) -> [String] {
+  package static func changes(_ edits: [Edit], isPreview: Bool = false, on terminal: Terminal)
+    -> [String]
+  {
     let byPath = Dictionary(grouping: edits, by: \.path)
     return edits.map(\.path).uniqued.map { path in
       let own = byPath[path, default: []]
@@ -44,10 +49,12 @@ package enum FixText {
       let lines = own.flatMap { edit in
         let number = Terminal.padded("", width - String(edit.line).count) + String(edit.line)
         return terminal.fitted(
-          pastTense(edit.imperative), first: "  \(terminal.theme.paint(number, .place))  ",
+          isPreview ? edit.imperative : pastTense(edit.imperative),
+          first: "  \(terminal.theme.paint(number, .place))  ",
           rest: Terminal.padded("", width + 4))
       }
-      return block([terminal.theme.paint("Changed \(terminal.shown(path)):", .strong)] + lines)
+      let heading = "\(isPreview ? "Would change" : "Changed") \(terminal.shown(path)):"
+      return block([terminal.theme.paint(heading, .strong)] + lines)
     }
   }
 

@@ -42,6 +42,11 @@ package struct ImproveReport {
       losses.map { "\($0.subject ?? $0.title) from \($0.before.text) to \($0.after.text)" }.uniqued
     }
 
+    /// The recommended change, if there is one.
+    var change: (improvement: Improvement, option: Improvement.Option)? {
+      if case .change(let improvement, let best, _) = answer { (improvement, best) } else { nil }
+    }
+
     /// The cluster's name.
     package var name: String { assessment.cluster.name }
 

@@ -18,7 +18,7 @@ struct Improve: ClusterCommand {
     commandName: "improve",
     abstract: "Find the fewest changes that meet a cluster's requirements.",
     discussion: """
-      Use improve --write to change the machines and fix the flags of an existing cluster's file.
+      Without --write, improve only lists its changes to the machines and the flags.
 
       EXAMPLES
         haplan improve cluster.yaml --survive '1 zone'
@@ -28,13 +28,13 @@ struct Improve: ClusterCommand {
         haplan improve inventory/ -o yaml > better.yaml
         haplan migrate cluster.yaml --survive '1 zone'    list the migration steps
 
-      Without --survive, the goal is each cluster's own requirements. If a cluster has none or \
-      already meets them, the goal is to survive the loss of any 1 machine or any 1 failure \
-      domain, such as a zone or a rack, with an odd number of etcd members.
+      Without --survive, each cluster must meet its own requirements. If it has none or already \
+      meets them, it must survive the loss of any 1 machine or any 1 failure domain, such as a zone \
+      or a rack, with an odd number of etcd members.
 
       EXIT STATUS
-        0  changes were printed or none are needed; with --write, the goal is met
-        1  the goal cannot be met, or a topology change is left to you; with --diff, changes are needed
+        0  changes were listed or written, or none are needed
+        1  no change is enough, one is left to you, or --diff printed a patch
         2  information is missing, or an input is invalid or cannot be edited
       """)
 
@@ -86,7 +86,8 @@ struct Improve: ClusterCommand {
       switch output {
       case .text:
         ImproveText.render(
-          report, goals: survive.map(\.failures.described), on: request.terminal)
+          report, preview: preview(list, reading, request.options),
+          goals: survive.map(\.failures.described), on: request.terminal)
       case .json: ImproveJSON.form(report.files).render(report)
       case .yaml: spec.bytes
       }
@@ -94,6 +95,23 @@ struct Improve: ClusterCommand {
     if output == .yaml { for notice in spec.notices { Output.notice(notice) } }
     try Output.exitOnProblems(of: reading)
     try end(report.clusters)
+  }
+
+  /// Runs `--write` in memory.
+  private func preview(_ list: InputList, _ reading: Reading, _ options: Options)
+    -> ImproveText.Preview
+  {
+    let result = Fixer.fix(
+      list, reading: reading, options: options, way: .improve(surviving: survive, unsafe: false),
+      refusal: { FixedFiles.collectionRefusal(of: list.sources[$0]) })
+
+    let refusal = FixedFiles.refusal(for: list, standardInput: nil)
+    let isWritable =
+      reading.problems.isEmpty && result.changes.allSatisfy { refusal($0.path) == nil }
+    var own = options.withoutCheckOptions
+    own.survive = survive
+    let command = own.command(["improve", isWritable ? "--write" : "--diff"])
+    return result.preview(command: options.isRepeatable ? command : nil)
   }
 
   private func end(_ entries: [ImproveReport.Entry]) throws(ExitStatus) {
@@ -127,14 +145,20 @@ struct Improve: ClusterCommand {
       if isLeft || !result.changes.isEmpty { throw .found }
       return
     }
-    try end(result.answers)
-    let unresolved = result.answers.filter { entry in
+
+    // The flags of one node's file can be fixed in full, although it shows no topology.
+    let isFullyFixed = survive.isEmpty && !result.changes.isEmpty && result.tasks.isEmpty
+    let answers = result.answers.filter { entry in
+      if case .unknown = entry.answer { !isFullyFixed } else { true }
+    }
+    try end(answers)
+    let unresolved = answers.filter { entry in
       !entry.isResolved && !result.unwritten.contains { $0.change.cluster == entry.name }
     }
     let hasTasks = !result.tasks.isEmpty
     for entry in unresolved where !hasTasks {
       Output.notice(
-        "\(entry.name) does not meet the goal yet; run \(entry.command("check")) for the cause")
+        "\(entry.name) still has a fault; run \(entry.command("check")) for the cause")
     }
     if isLeft || !unresolved.isEmpty { throw .found }
     if result.changes.isEmpty, !hasTasks, !request.isQuiet {

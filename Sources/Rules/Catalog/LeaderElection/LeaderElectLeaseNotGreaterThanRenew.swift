@@ -32,6 +32,11 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
         ExampleText.scheduler("leader-elect-lease-duration: ⟦8s⟧  # renew deadline: 10s"),
         becomes: "15s"),
       .bad(kubeadm("⟦10s⟧"), file: "kubeadm.yaml", becomes: "15s"),
+      .bad(
+        ExampleText.scheduler(
+          "leader-elect-lease-duration: ⟦10s⟧", "leader-elect-renew-deadline: 15s"),
+        fixed: ExampleText.scheduler(
+          "leader-elect-lease-duration: 15s", "leader-elect-renew-deadline: 10s")),
       .good(
         ExampleText.controllerManager(
           "leader-elect-lease-duration: 15s", "leader-elect-renew-deadline: 10s")),
@@ -62,22 +67,39 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
           + "will not start")
     else { return nil }
     violation.failingInvocations = [elector.invocation]
-    // A renew deadline of more than twice a normal lease is the likelier typo.
-    let shorter = LeaseRepair.renewDeadline(lease: lease)
-    if elector.election.lease.isStated, lease >= LeaderElection.Timing.lease.standard,
-      renewDeadline > lease.saturatingMultiply(2),
-      shorter / 5 >= elector.election.retryPeriod.value ?? .max
-    {
-      elector.setFix(&violation, .renewDeadline, to: shorter, safety: .safe)
-      violation.setFix(by: elector.fixCopyingReplicas)
-      return violation
-    }
-    let longer = LeaseRepair.lease(
-      renewDeadline: renewDeadline, retryPeriod: elector.election.retryPeriod.value ?? 0)
-    elector.setFix(&violation, .lease, to: longer, safety: .safe)
+
+    let values = Self.correction(lease: lease, renewDeadline: renewDeadline, of: elector.election)
+    if !values.isEmpty { elector.setFix(&violation, to: values, safety: .safe) }
     violation.help =
       violation.help ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
+  }
+
+  /// Returns the values that the author most likely meant.
+  private static func correction(lease: Int64, renewDeadline: Int64, of election: LeaderElection)
+    -> [LeaderElection.Timing: Int64]
+  {
+    let standardLease = LeaderElection.Timing.lease.standard
+    let retryPeriod = election.retryPeriod.value
+
+    let areDefaultsTransposed =
+      lease == LeaderElection.Timing.renewDeadline.standard && renewDeadline == standardLease
+    if areDefaultsTransposed, let retryPeriod, retryPeriod < renewDeadline - lease {
+      return [.lease: renewDeadline, .renewDeadline: lease]
+    }
+
+    // A renew deadline of more than twice a normal lease is the likelier typo.
+    let shorter = LeaseRepair.renewDeadline(lease: lease)
+    let isDeadlineTypo =
+      election.lease.isStated && lease >= standardLease
+      && renewDeadline > lease.saturatingMultiply(2)
+    if isDeadlineTypo, let retryPeriod, retryPeriod <= shorter / 5 {
+      return [.renewDeadline: shorter]
+    }
+
+    return LeaseRepair.lease(renewDeadline: renewDeadline, retryPeriod: retryPeriod ?? 0).map {
+      [.lease: $0]
+    } ?? [:]
   }
 }

@@ -1,0 +1,95 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The updates that keep `--etcd-servers` and the load balancers' backends in step with the machines.
+extension ImprovementWording {
+  /// The updates that all of the option's changes imply, as imperatives.
+  package var impliedSteps: [String] {
+    let balancers = option.cluster.balancers.filter { !$0.listedBackends.isEmpty }.map(\.name)
+    let steps = [
+      endpointsClause(impliedBy: option.changes).map { _ in
+        "update --etcd-servers on every API server"
+      },
+      backendsClause(impliedBy: option.changes).map { _ in
+        "update the backends of \(Words.few(balancers))"
+      },
+    ]
+    return steps.compactMap(\.self)
+  }
+
+  /// The imperative for everything that the option changes in `--etcd-servers`.
+  package var listingClause: String {
+    let removal = "update --etcd-servers"
+    guard extendsLists || option.changes.contains(.listMembers) else { return removal }
+    return shortensLists
+      ? "list exactly the remaining etcd members in --etcd-servers" : extensionClause
+  }
+
+  /// Returns `listingClause`, if some changes need it and do not say so themselves.
+  func endpointsClause(impliedBy changes: [TopologyChange]) -> String? {
+    if changes.contains(.listMembers) { return nil }
+
+    let isNeeded = changes.contains { change in
+      switch change {
+      case .add(let machine, _): machine.kind != .balancer && extendsLists
+      case .remove(let machine, _): machine.kind != .balancer && shortensLists
+      case .forget: shortensLists
+      default: false
+      }
+    }
+    return isNeeded ? listingClause : nil
+  }
+
+  /// Returns the imperative for the backends, if some changes add or remove an API server that they list.
+  package func backendsClause(impliedBy changes: [TopologyChange]) -> String? {
+    let changesServers = changes.contains {
+      $0.machine?.kind == .controlPlaneNode && ["add", "remove"].contains($0.action)
+    }
+    guard changesServers, !changes.contains(.completeBackends) else { return nil }
+
+    let listing = improvement.original.balancers.filter { !$0.listedBackends.isEmpty }
+    return listing.isEmpty ? nil : "update the load balancer backends"
+  }
+
+  private var extendsLists: Bool {
+    option.cluster.apiServers.contains { $0.listsNewMember && $0.servers.endpoints.count > 1 }
+  }
+
+  /// Whether a remaining API server has a written list with a member that is removed.
+  private var shortensLists: Bool {
+    let before = improvement.original
+    let members = Set(option.cluster.etcd.members.map(\.name))
+    let servers = Set(option.cluster.apiServers.map(\.name))
+    return before.apiServers.contains { server in
+      servers.contains(server.name) && server.servers.isStated
+        && server.servers.members.contains { !members.contains(before.etcd.members[$0].name) }
+    }
+  }
+
+  /// Names the members if every list gains the same known ones.
+  private var extensionClause: String {
+    let (before, after) = (improvement.original, option.cluster)
+    let gains = after.apiServers.compactMap { server -> [Member]? in
+      guard let old = before.apiServers.first(where: { $0.name == server.name }) else { return nil }
+      let listed = old.servers.members.map { before.etcd.members[$0].name }
+      let added = server.servers.members.map { after.etcd.members[$0] }
+      return added.filter { !listed.contains($0.name) }
+    }.filter { !$0.isEmpty }
+
+    let generic = "list every etcd member in --etcd-servers"
+    guard let added = gains.first, Set(gains.map { $0.map(\.name) }).count == 1 else {
+      return generic
+    }
+
+    let existing = added.filter { member in before.etcd.members.contains { $0.name == member.name }
+    }
+    if existing.isEmpty {
+      return "list the new \(Words.noun("member", for: added.count)) in --etcd-servers"
+    }
+
+    let areKnown =
+      existing.count == added.count && added.allSatisfy(\.isNameStated)
+      && !before.etcd.members.contains(where: \.hasGuessedURL)
+    return areKnown ? "add \(Words.listed(added.map(\.name))) to --etcd-servers" : generic
+  }
+}

@@ -1,0 +1,44 @@
+internal import ClusterModel
+internal import Discovery
+internal import FaultTolerance
+internal import Fixing
+internal import HaplanKit
+internal import Reporting
+internal import Rules
+internal import Syntax
+
+/// The changes that `improve --write` makes to an open document whose cluster needs another topology.
+struct DocumentFix {
+  /// The findings of the workspace, each with its part of the changes.
+  let findings: [Finding]
+  /// All changes, as one imperative.
+  let title: String
+  /// The document after the changes.
+  let bytes: [UInt8]
+
+  /// Returns `nil` if the findings' own fixes are all that the document needs, or can get.
+  init?(of file: SourceFile, in list: InputList, reading: Reading, report: CheckReport) {
+    let needsOtherTopology = report.findings.contains {
+      $0.span.file == file.id && $0.callsForOtherTopology && $0.severity > .note
+    }
+    // This runs on every keystroke, and each cluster needs a search.
+    guard needsOtherTopology, report.clusters.count(where: \.needsFix) <= CheckReport.maxFixes
+    else { return nil }
+
+    let result = Fixer.fix(
+      list, reading: reading, options: reading.options, way: .improve(surviving: [], unsafe: false),
+      refusal: { $0 == file.path ? nil : "another file" })
+    guard !result.topologyChanges.isEmpty, let bytes = result.texts[file.path] else { return nil }
+
+    findings =
+      FixAttribution(result, to: report, of: reading, leaving: result.report)
+      .findingsWithEveryChange
+    title = ImprovementWording.joined(result.edits.map(\.imperative).uniqued)
+    self.bytes = bytes
+  }
+}
+
+extension Finding {
+  /// Whether the finding's remedy is a part of the `DocumentFix`, instead of its own fix.
+  var followsDocumentFix: Bool { plannedFix != nil && plannedFix != fixes.first }
+}

@@ -1,0 +1,161 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Rules
+internal import Syntax
+
+/// The words of plain `improve` about one cluster, apart from the changes themselves.
+struct ImproveOutlook {
+  private let before: ImproveReport.Entry
+  /// The answer once the edits are made.
+  let after: ImproveReport.Entry
+  let summary: Summary
+  private let isChanged: Bool
+  /// The cluster once the edits and the manual changes are made.
+  private let result: Assessment
+
+  init(before: ImproveReport.Entry, after: ImproveReport.Entry, isEdited: Bool) {
+    self.before = before
+    self.after = after
+    summary = before.assessment.summaryWithoutFix
+    isChanged = isEdited || after.change != nil
+    result =
+      after.change.map { Assessment($0.option.cluster, rules: after.assessment.rules) }
+      ?? after.assessment
+  }
+
+  /// The reason why haplan suggests no change, or no further one.
+  var sentence: String? {
+    switch after.answer {
+    case .change: return nil
+    case .kept where before.assessment.damage != nil:
+      return "Repair the cluster first, then run \(before.command("improve"))."
+    case .kept: return isChanged ? nil : unchangedSentence
+    case .impossible(let reason): return "No \(isChanged ? "other " : "")change found: \(reason)"
+    case .unknown where before.assessment.cluster.mayHaveOneNode:
+      let command = SuggestedCommand(
+        ["improve", "--control-planes", "1"], input: before.assessment.cluster.commandInput)
+      return
+        "The number of control-plane nodes is unknown. If there is only the one that haplan found, "
+        + "run `\(command.text)`."
+    case .unknown(let reason):
+      return "Cannot suggest \(isChanged ? "other " : "")changes: \(reason)"
+    }
+  }
+
+  /// The result, its price and the alternative, followed by the limits of the evidence.
+  var lines: [Summary.Line] {
+    var lines: [Summary.Line] = []
+    if isChanged, result.cluster.isControlPlaneComplete {
+      lines += .init("After the fix", [result.verdict, unshownRequirements])
+    }
+    lines += .init("Not met", requirements(.notMet))
+    lines += .init("Not proven", requirements(.notProven))
+    lines += .init("Trade-off", tradeOffs)
+    lines += .init("Alternative", [alternative])
+    lines += .init(
+      "Note", [before.change.flatMap { ImprovementWording.shortage(in: $0.improvement) }, witness])
+
+    lines += summary.caveatLines.filter { $0.text != summary.headline }
+    let next = isChanged && before.assessment.damage == nil ? [] : summary.next.map(\.text)
+    return lines + .init("Next", [placement] + next)
+  }
+
+  /// Says that no machine has to change, and claims no more than `check` shows.
+  private var unchangedSentence: String {
+    let assessment = before.assessment.onceStarted ?? before.assessment
+    if before.isSkipped {
+      return "Skipped, because the topology has no error or warning. To change it, pass --survive."
+    }
+    guard before.asked.isEmpty else {
+      let loss = ImprovementWording.loss(of: before.asked)
+      if assessment.standing == .fatal {
+        return "The topology already survives \(loss). A single point of failure remains; "
+          + "to remove it, run \(before.command("improve")) without --survive."
+      }
+      return before.findings.isEmpty
+        ? "No changes needed to survive \(loss)." : "The topology already survives \(loss)."
+    }
+    guard before.findings.isEmpty else { return "The machines can stay as they are." }
+    let results = assessment.requirements.map(\.status)
+    return !results.isEmpty && results.allSatisfy { $0 == .met }
+      ? "No changes needed: all requirements are met." : "No changes needed to the topology."
+  }
+
+  /// The requirements that the changes meet, unless the new headline shows that.
+  private var unshownRequirements: String? {
+    guard let goals = before.change?.improvement.goals, after.isFeasible else { return nil }
+
+    let shown = [FailureClass.machine.name, result.cluster.mainLevel]
+    let hidden = goals.unmet.filter { goal in
+      goal.service != .controlPlane || goal.failures.count > 1
+        || !shown.contains(goal.failures.first?.className)
+    }
+    let names = hidden.map { "the requirement \"\($0.failures.described)\"" }.uniqued
+    let all = names + (goals.unavailability == nil ? [] : ["the required availability"])
+    return all.isEmpty ? nil : "meets \(Words.listed(all))"
+  }
+
+  /// Returns the requirements that still have a status after the changes to make by hand.
+  private func requirements(_ status: RequirementOutcome.Status) -> [String] {
+    // Otherwise their findings are listed.
+    guard after.change != nil else { return [] }
+    return result.requirements.filter { $0.status == status }.map { outcome in
+      RequirementResult(outcome, of: result).line
+        + (result.remedy(for: outcome).map { "; \($0.text)" } ?? "")
+    }
+  }
+
+  /// The figures that get worse. The components of a node share one phrase.
+  private var tradeOffs: [String] {
+    let hasFewerServers = before.losses.contains { $0.failureClass == .apiServer }
+    return before.losses.compactMap { loss -> String? in
+      guard loss.metric == .tolerance, let failureClass = loss.failureClass,
+        let count = Int(loss.after.text)
+      else {
+        return
+          "\(loss.subject ?? loss.title): \(loss.after.spoken) instead of \(loss.before.spoken)"
+      }
+      if hasFewerServers, [.scheduler, .controllerManager].contains(failureClass) { return nil }
+      return
+        "the cluster can lose \(Words.counted(count, Words.noun(of: failureClass))) instead of \(loss.before.spoken)"
+    }.uniqued
+  }
+
+  /// The changes by which the other option differs.
+  private var alternative: String? {
+    guard case .change(let improvement, let best, let other?) = before.answer,
+      // If the file cannot express the best option, the edits are already this one.
+      result.cluster.etcd.voters.count == best.cluster.etcd.voters.count
+    else { return nil }
+
+    let own = other.changes.filter { !best.changes.contains($0) }
+    let steps = ImprovementWording.joined(
+      ImprovementWording(improvement, other).ownClauses(of: own))
+    if steps.isEmpty { return nil }
+
+    if best.addsDomains, !other.addsDomains {
+      return "\(steps), which needs no new \(DomainType(improvement.level ?? "zone").noun)"
+    }
+    let tolerance = other.cluster.etcd.tolerance
+    return tolerance > best.cluster.etcd.tolerance
+      ? "\(steps), so that etcd can lose \(tolerance)" : steps
+  }
+
+  private var witness: String? {
+    guard let (improvement, option) = before.change, improvement.needsWitnessAlone(option) else {
+      return nil
+    }
+    return
+      "the new \(DomainType(improvement.level ?? "zone").noun) needs only an etcd member, on a small machine, "
+      + "as a tiebreaker"
+  }
+
+  /// The advice for a cluster in which some machines have no failure domain.
+  private var placement: String? {
+    guard case .kept(let improvement?) = before.answer, let best = improvement.best,
+      let level = improvement.level
+    else { return nil }
+    return
+      "to survive the loss of any 1 \(DomainType(level).noun), \(ImprovementWording(improvement, best).advice)"
+  }
+}
