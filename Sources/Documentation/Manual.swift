@@ -136,7 +136,8 @@ package enum Manual {
       wrapped(
         """
         Add a comment on the finding's line or the line above, in any format that supports \
-        comments. `until=` sets an optional expiry date. A comment that no longer suppresses \
+        comments. Above a string of several lines, it covers the whole string. \
+        `until=` sets an optional expiry date. A comment that no longer suppresses \
         anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
         every current finding. For a CSV file or a Markdown table, use a baseline.
         """), "",

@@ -129,6 +129,9 @@ struct EditLog {
     where edit.edits.contains(where: { $0.span.touches(list) }) {
       result.append(Change(wording.listingClause, at: list))
     }
+    if let clause = wording.memberClause(impliedBy: edit.option.changes) {
+      result.append(nearest(to: cluster.lastMachine(of: .etcdMember), clause))
+    }
     if let clause = wording.backendsClause(impliedBy: edit.option.changes) {
       result.append(
         nearest(to: cluster.balancers.firstResult(\.listedBackends.last)?.text.span, clause))

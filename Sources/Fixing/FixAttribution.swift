@@ -103,17 +103,16 @@ package struct FixAttribution {
     }
   }
 
-  /// Adds a fix to the one that uncovered it, which is about the same component or else the same file.
+  /// Adds a fix to the one that most likely uncovered it: the gravest about the same component or file.
   private mutating func assign(uncovered entry: FixResult.Entry) {
-    let planned = indicesByCluster[entry.finding.cluster, default: []].filter {
-      findings[$0].plannedFix != nil
-    }
-    let cause =
-      planned.first { identities[$0].component == entry.finding.component }
-      ?? planned.first { identities[$0].path == entry.finding.path }
-      ?? findings.indices.first {
-        identities[$0].path == entry.finding.path && findings[$0].plannedFix != nil
+    let own = entry.finding
+    let planned = [own.cluster, nil].uniqued.flatMap { indicesByCluster[$0] ?? [] }
+      .filter { findings[$0].plannedFix != nil }.sorted {
+        findings[$0].severity > findings[$1].severity
       }
+    let cause =
+      planned.first { own.component != nil && identities[$0].component == own.component }
+      ?? planned.first { identities[$0].path == own.path }
     guard let cause else {
       return otherChanges[entry.finding.cluster, default: []].append(entry.title)
     }

@@ -1,12 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The updates that keep `--etcd-servers` and the load balancers' backends in step with the machines.
+/// The updates that keep etcd, `--etcd-servers` and the load balancers' backends in step with the machines.
 extension ImprovementWording {
   /// The updates that all of the option's changes imply, as imperatives.
   package var impliedSteps: [String] {
     let balancers = option.cluster.balancers.filter { !$0.listedBackends.isEmpty }.map(\.name)
     let steps = [
+      memberClause(impliedBy: option.changes),
       endpointsClause(impliedBy: option.changes).map { _ in
         "update --etcd-servers on every API server"
       },
@@ -23,6 +24,21 @@ extension ImprovementWording {
     guard extendsLists || option.changes.contains(.listMembers) else { return removal }
     return shortensLists
       ? "list exactly the remaining etcd members in --etcd-servers" : extensionClause
+  }
+
+  /// Returns the imperative for the etcd members of new control-plane nodes. It goes without saying
+  /// unless other members have machines of their own.
+  package func memberClause(impliedBy changes: [TopologyChange]) -> String? {
+    let (before, after) = (improvement.original, option.cluster)
+    guard before.etcd.members.contains(where: { $0.node.map(before.isControlPlaneNode) != true })
+    else { return nil }
+
+    let hosts = after.etcd.members.compactMap(\.node).map { after.nodes[$0].name }
+    let count = changes.count { change in
+      guard case .add(let machine, _) = change else { return false }
+      return machine.kind == .controlPlaneNode && hosts.contains(machine.name)
+    }
+    return count == 0 ? nil : "run etcd on the new \(Words.noun("node", for: count))"
   }
 
   /// Returns `listingClause`, if some changes need it and do not say so themselves.

@@ -31,7 +31,10 @@ package struct ImprovementWording {
     guard stages.isEmpty else {
       return stages.flatMap { $0.clauses(of: $0.option.changes.filter(changes.contains)) }.uniqued
     }
-    let updates = [endpointsClause(impliedBy: changes), backendsClause(impliedBy: changes)]
+    let updates = [
+      memberClause(impliedBy: changes), endpointsClause(impliedBy: changes),
+      backendsClause(impliedBy: changes),
+    ]
     return ownClauses(of: changes) + updates.compactMap(\.self)
   }
 

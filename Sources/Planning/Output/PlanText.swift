@@ -77,7 +77,11 @@ package struct PlanText {
     lines += .init("Changes", PlanChanges(plan, planned)?.steps ?? [])
 
     let managed = request.kept.all(in: planned).filter { $0.node == nil }
-    lines += .init("Kept", managed.map { "the load balancer \($0.name) (\($0.kind.rawValue))" })
+    lines += .init(
+      "Kept",
+      managed.map {
+        "the \($0.kind.rawValue) load balancer" + ($0.kind == .nodeLocal ? "" : " \($0.name)")
+      })
     if !request.keptDependencies.isEmpty {
       lines += .init("Kept", [PlanEvaluation.names(request.keptDependencies)])
     }

@@ -45,7 +45,7 @@ struct ImproveOutlook {
   /// The result, its price and the alternative, followed by the limits of the evidence.
   var lines: [Summary.Line] {
     var lines: [Summary.Line] = []
-    if isChanged, result.cluster.isControlPlaneComplete {
+    if isChanged, result.cluster.isControlPlaneComplete, result.typicalTopology == nil {
       lines += .init("After the fix", [result.verdict, unshownRequirements])
     }
     lines += .init("Not met", requirements(.notMet))
@@ -117,7 +117,7 @@ struct ImproveOutlook {
       }
       if hasFewerServers, [.scheduler, .controllerManager].contains(failureClass) { return nil }
       return
-        "the cluster can lose \(Words.counted(count, Words.noun(of: failureClass))) instead of \(loss.before.spoken)"
+        "\(Words.counted(count, "spare " + Words.noun(of: failureClass))) instead of \(loss.before.spoken)"
     }.uniqued
   }
 
@@ -138,7 +138,7 @@ struct ImproveOutlook {
     }
     let tolerance = other.cluster.etcd.tolerance
     return tolerance > best.cluster.etcd.tolerance
-      ? "\(steps), so that etcd can lose \(tolerance)" : steps
+      ? "\(steps), so that etcd can lose \(Words.counted(tolerance, "member"))" : steps
   }
 
   private var witness: String? {

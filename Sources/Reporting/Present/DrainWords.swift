@@ -37,9 +37,14 @@ struct DrainWords {
     case .yes(nil):
       return "\(names) \(machines.count == 1 ? "runs" : "run") no control-plane components"
     case .yes(let outcome?):
-      let kept = [.cause("etcd keeps quorum")] + outcome.reasons.dropFirst()
-      return "without \(names), \(isBestCase ? kept.text : outcome.why)"
-        + (cluster?.leaderElectionClause(machines) ?? "")
+      // The second reason is only an example of a path to an API server, and the table shows them all.
+      let store = membersLeft(in: outcome).map { "draining \(names) leaves \($0)" }
+      let first = isBestCase ? "without \(names), etcd keeps quorum" : store
+      let clauses =
+        first.map { [$0] + outcome.reasons.dropFirst(2).map(\.text) } ?? [
+          "without \(names), \(outcome.why)"
+        ]
+      return clauses.joined(separator: "; ") + (cluster?.leaderElectionClause(machines) ?? "")
     case .no(let outcome):
       return lostQuorum(in: outcome).map { "draining \(names) would leave \($0)" }
         ?? "without \(names), \(why(outcome))"
@@ -100,11 +105,16 @@ struct DrainWords {
     return ([first.atBest] + outcome.reasons.dropFirst()).text
   }
 
-  /// Returns the members that are left, if they are too few and that is the whole cause.
+  /// Returns the members that are left, if they are too few.
   private func lostQuorum(in outcome: Outcome) -> String? {
     guard let etcd = cluster?.etcd, let left = outcome.votersUp, left < etcd.quorum else {
       return nil
     }
+    return membersLeft(in: outcome)
+  }
+
+  private func membersLeft(in outcome: Outcome) -> String? {
+    guard let etcd = cluster?.etcd, let left = outcome.votersUp else { return nil }
     let noun = etcd.voters.count < etcd.members.count ? "voting member" : "etcd member"
     return
       "\(isBestCase ? "at best " : "")\(left) of \(Words.counted(etcd.voters.count, noun)), and quorum is \(etcd.quorum)"

@@ -222,6 +222,24 @@ hover = client.request("textDocument/hover", {
 assert hover["contents"]["value"].startswith("**count**: "), hover
 client.process.kill()
 
+# The hints follow `improve --write`, and its changes are one quick fix.
+even = """etcd: stacked
+controlPlane:
+  apiServer: {flags: {etcd-servers: "https://10.0.0.1:2379"}}
+  nodes:
+""" + "".join(f"    - {{name: n{n}, address: 10.0.0.{n}}}\n" for n in range(1, 5))
+client = Client()
+client.request("initialize", {"capabilities": {}})
+client.notify("textDocument/didOpen", {"textDocument": {"uri": uri, "version": 1, "text": even}})
+told = {d["code"]: d for d in client.diagnostics(uri)["diagnostics"]}
+assert told["etcd-even-member-count"]["message"].endswith("\nremove n4"), told
+assert "n4" not in told["etcd-servers-incomplete"]["message"], told
+[action] = client.request("textDocument/codeAction", {
+    "textDocument": {"uri": uri}, "range": told["etcd-even-member-count"]["range"], "context": {"only": ["quickfix"]}})["result"]
+odd = applied(even, action["edit"]["changes"][uri])
+assert "10.0.0.4" not in odd and "https://10.0.0.3:2379" in odd, odd
+client.process.kill()
+
 # Exiting without a shutdown is an error, and so is a malformed message.
 client = Client()
 client.request("initialize", {"capabilities": {}})
