@@ -194,8 +194,8 @@ package enum Manual {
       "| `check --diff`, `improve --diff` | The patch is not empty, or `improve` leaves an edit to you. |",
       "| `diff` | There is a [regression](ci.md#catch-regressions). |",
       "| `table --check` | The table is out of date. |",
-      "| `plan`, `improve`, `migrate` | The goal cannot be met. |",
-      "| `improve --write` | The edited files do not meet the goal, or an edit is left to you. |",
+      "| `plan`, `improve`, `migrate` | The requirements cannot be met. |",
+      "| `improve --write` | The edited files do not meet the requirements, or an edit is left to you. |",
       "| `status` | A service is down, something is down and no other failure is tolerated, a "
         + "certificate has expired, or etcd has used 95% of its quota. |",
       "| `can-drain` | The answer is no. If haplan cannot tell, it exits 2. |", "",

@@ -33,8 +33,10 @@ struct PlanDetails {
       lines += .init("Cost", (searches?.prices ?? []).map(phrase(for:)))
     }
 
-    let isInDoubt = !plan.isProven || plan.needsConfigChange || !plan.meetsEveryRequirement
-    if plan.isFeasible, isVerbose || isInDoubt { lines += .init("Search", [plan.proof]) }
+    let isInDoubt = !plan.isProven || !plan.meetsEveryRequirement
+    if plan.isFeasible, isVerbose || isInDoubt || request.minimizesChanges {
+      lines += .init("Search", [plan.proof])
+    }
     return lines + .init("Not searched", isVerbose && searches != nil ? unsearchedPlacements : [])
   }
 

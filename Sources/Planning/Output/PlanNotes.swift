@@ -53,10 +53,11 @@ extension Plan {
 
   /// The remarks on the requirements that haplan assumed, or could not check.
   package var requestNotes: [PlanNote] {
-    let rates = "the required availability; pass a failure rate, such as --assume node=0.004"
+    let rates =
+      "the required availability was not checked; pass a failure rate, such as --assume node=0.004"
     return [
       PlanNote(.assumed, assumedRequirements),
-      PlanNote(.notCovered, lacksFailureRates ? rates : nil),
+      PlanNote(.other, lacksFailureRates ? rates : nil),
     ].compactMap(\.self)
   }
 

@@ -45,7 +45,7 @@ import Testing
       markdown.stdout.contains("### prod (worse)") && markdown.stdout.contains("but not of zone a"))
     let same = try Haplan.run(["diff", "old.yaml", "old.yaml"], cwd: directory.url)
     #expect(same.status == 0)
-    #expect(same.stdout == "1 cluster unchanged\n")
+    #expect(same.stdout == "passed: 1 cluster unchanged\n")
   }
 
   @Test func `removing a control-plane node is worse when etcd is not described`() throws {
@@ -136,7 +136,7 @@ import Testing
       try directory.write("\(side)/twin/y.yaml", Self.before)
     }
     let same = try Haplan.run(["diff", "old", "new"], cwd: directory.url)
-    #expect(same.stdout == "3 clusters unchanged\n")
+    #expect(same.stdout == "passed: 3 clusters unchanged\n")
     try directory.write("new/twin/y.yaml", Self.after)
     try directory.write("new/b.yaml", Specs.twoMembers)
     try FileManager.default.removeItem(at: directory.file("new/a.yaml"))

@@ -72,7 +72,7 @@ import Testing
         .replacing(/\s+/, with: " ")
     }
     let both = try improve("1 power")
-    #expect(both.contains("2 changes are enough") && both.contains("from power feed a"), "\(both)")
+    #expect(both.contains("to a third rack") && both.contains("to a third power feed"), "\(both)")
     let blocked = try improve("20 nodes")
     #expect(
       blocked.contains("No change found: the cluster can survive the loss of any 1 rack, but")

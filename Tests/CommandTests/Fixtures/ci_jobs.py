@@ -170,7 +170,7 @@ expect(run(job), 0)
 commit("a: 2, b: 2, c: 1", requirements="[1 rack]")
 git("update-ref", "refs/remotes/origin/main", "HEAD")
 expect(run(job), 0)
-(work / ".haplan.yaml").write_text("fail-on: warning\n")
+(work / ".haplan.yaml").write_text("requirements: {survive: [1 rack]}\nfail-on: warning\n")
 expect(run(job), 1)
 with next(dist.glob("*.tar.gz")).open("ab") as archive:
     archive.write(b"x")

@@ -32,8 +32,11 @@ import Testing
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["etcd"]
     let result = try run(["can-drain", "m1"], cluster)
-    #expect(result.stdout.hasPrefix("no: without m1, 1 of 3 "))
-    #expect(result.stdout.contains("etcd member m3 is not responding, so restore it first\n"))
+    #expect(result.stdout.hasPrefix("no: draining m1 would leave 1 of 3 "))
+    #expect(result.stdout.contains("etcd member m3 is not responding\n"))
+    #expect(
+      result.stdout.contains(/\nx m3 +down +up\n/)
+        && result.stdout.hasSuffix("restore m3, then ask again\n"))
   }
 
   @Test func `an unready API server makes the state of its only etcd member unknown`() throws {
@@ -45,7 +48,7 @@ import Testing
     cluster.listsAllMembers = true
     let listed = try cluster.run("can-drain", "m1")
     #expect(listed.stdout.contains("etcd members m2 and m3: pod is Ready"), "\(listed)")
-    #expect(listed.stdout.contains("not checked: the health of etcd members m2 and m3"))
+    #expect(listed.stdout.contains(/(?s)Not checked.*the health of etcd members m2 and m3/))
     #expect(listed.status == 0)
   }
 

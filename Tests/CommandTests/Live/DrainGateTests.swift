@@ -25,7 +25,7 @@ import Testing
     #expect(unchecked(skipped) == ["load-balancer", "leases", "host-config"])
     cluster.machines[2].isReady = false
     let outage = try cluster.run("can-drain", "m1", "--quick", "--skip", "cordons")
-    #expect(outage.status == 1 && outage.stdout.contains("skipped: cordons"), "\(outage)")
+    #expect(outage.status == 1 && outage.stdout.contains("Skipped  cordons"), "\(outage)")
     #expect(try cluster.run("can-drain", "m1", "--skip", "outage").stderr.contains("webhooks"))
   }
 
@@ -33,7 +33,7 @@ import Testing
     var cluster = RecordedCluster(3)
     cluster.refused = ["validatingwebhookconfigurations"]
     let text = try cluster.run("can-drain", "w1", "--quick").stdout
-    #expect(text.contains("not checked: the admission webhooks (grant `list`"), "\(text)")
+    #expect(text.contains("Not checked  the admission webhooks (grant `list`"), "\(text)")
     let json = try report(cluster.run("can-drain", "w1", "--quick", "-o", "json"))
     #expect(unchecked(json).contains("webhooks"))
     let gauges = try cluster.run("status", "-o", "prometheus").stdout
@@ -68,6 +68,7 @@ import Testing
     cluster.machines[4].stopped = ["kube-apiserver"]
     let result = try cluster.run("can-drain", "m1", "--quick")
     #expect(result.status == 0 && !result.stdout.contains("4 of 5"), "\(result)")
-    #expect(result.stdout.contains("not checked: the health of etcd member m5"), "\(result)")
+    #expect(result.stdout.contains(/(?s)Not checked.*the health of etcd member m5/), "\(result)")
+    #expect(result.stdout.contains(/\nx m5 +unknown +down\n/), "\(result)")
   }
 }

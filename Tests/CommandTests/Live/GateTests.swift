@@ -60,7 +60,7 @@ import Testing
     cluster.machines[2].isReady = false
     let (directory, environment) = try place(cluster)
     let result = try Haplan.shell(script, [], env: environment, cwd: directory.url)
-    #expect(result.status == 1 && result.stdout.hasPrefix("no: without m1"))
+    #expect(result.status == 1 && result.stdout.hasPrefix("no: draining m1"))
     #expect(try directory.read("done") == "cordon m1\nuncordon m1\n")
   }
 

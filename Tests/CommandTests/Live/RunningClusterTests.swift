@@ -44,7 +44,7 @@ import Testing
     cluster.machines[2].isCordoned = true
     let later = try Haplan.run(
       ["status", "--since", "last.json"], env: cluster.install(in: directory), cwd: directory.url)
-    #expect(later.stdout.hasSuffix("    Changed     m3 is cordoned; m2 is back\n"), "\(later)")
+    #expect(later.stdout.contains(/Changed +m3 is cordoned; m2 is back\n/), "\(later)")
     let other = try Haplan.run(
       ["status", "--since", directory.write("x.json", "{}").path],
       env: cluster.install(in: directory),
@@ -130,7 +130,7 @@ import Testing
       result.stdout.hasPrefix(
         "no: without m1 and m2, one more machine failure can cause an outage\n"))
     #expect(
-      result.stdout.hasSuffix("assumed: there are no etcd members besides the 5 that were found\n"))
+      result.stdout.hasSuffix("Assumed  there are no etcd members besides the 5 that were found\n"))
     #expect(result.status == 1)
   }
 
@@ -208,7 +208,7 @@ import Testing
     #expect(plain.stdout.contains("everything is up"))
     let flagsFirst = try Haplan.shell(
       "exec \"$0\" \"$@\"", [plugin.path, "--context", "x", "can-drain", "m1"], env: environment)
-    #expect(flagsFirst.stdout.hasPrefix("yes: without m1"), "\(flagsFirst)")
+    #expect(flagsFirst.stdout.hasPrefix("yes: draining m1"), "\(flagsFirst)")
     let help = try Haplan.shell("exec \"$0\" \"$@\"", [plugin.path, "--help"], env: environment)
     #expect(help.stdout.contains("USAGE\n  kubectl haplan"))
   }

@@ -177,17 +177,17 @@ import Testing
       "status", "-", of: table(cordoned, cordoned, "Ready"),
       "until they are back, one more machine failure can cause an outage", 1),
     Question(
-      "can-drain", "elk3", "-", of: table(cordoned, cordoned, "Ready"), "no: without elk3", 1),
+      "can-drain", "elk3", "-", of: table(cordoned, cordoned, "Ready"), "no: draining elk3", 1),
     Question("can-drain", "elk1", "-", of: table(cordoned, cordoned, cordoned), "yes: ", 0),
     Question("can-drain", "10.90.1.2", "-", of: table("Ready", "Ready", "Ready"), "yes: ", 0),
     Question("can-drain", "node/elk2", "-", of: table("Ready", "Ready", "Ready"), "yes: ", 0),
     Question(
-      "can-drain", "elk2.lan", "-", of: table("Ready", "Ready", "Ready"), "without elk2,", 0),
+      "can-drain", "elk2.lan", "-", of: table("Ready", "Ready", "Ready"), "draining elk2 ", 0),
     Question(
       "can-drain", "k3d-a-0", "-",
       of: "NAME     ROLE    CLUSTER  STATUS\n"
         + ["running", "running", "exited"].enumerated()
-        .map { "k3d-a-\($0)  server  a        \($1)\n" }.joined(), "no: without k3d-a-0", 1),
+        .map { "k3d-a-\($0)  server  a        \($1)\n" }.joined(), "no: draining k3d-a-0", 1),
     // Without etcd data, both the design and the current state assume stacked etcd.
     Question(
       "status", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
@@ -197,10 +197,10 @@ import Testing
       "etcd has no quorum", 1),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "Ready", "Ready", roles: "control-plane"),
-      "with an etcd member on each control-plane node: yes: without elk1", 2),
+      "with an etcd member on each control-plane node: yes: draining elk1", 2),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
-      "with an etcd member on each control-plane node: no: without elk1", 2),
+      "with an etcd member on each control-plane node: no: draining elk1", 2),
     Question(
       "what-if", "--all-single", "-", of: table("Ready", "Ready", roles: "control-plane"),
       "losing elk1 takes down every service", 0),
@@ -215,7 +215,8 @@ import Testing
     Question(
       "can-drain", "elk1", "-",
       of: table("Ready", "Ready", "Ready", roles: "control-plane")
-        .replacing("10.90.1.", with: "elk") + etcd(errors: ""), "yes: without elk1, 2 of 3", 0),
+        .replacing("10.90.1.", with: "elk") + etcd(errors: ""), "yes: draining elk1 leaves 2 of 3",
+      0),
     // One member is down, and any member could be on the drained machine.
     Question(
       "can-drain", "elk3", "-", of: nameless + list + health(without: 3), "may also affect infra-a",
@@ -232,7 +233,8 @@ import Testing
       "etcd quorum unknown at best 2 of 3 etcd members up", 0),
     // etcd members count as machines, and two members tolerate no failure in any state.
     Question(
-      "can-drain", "b", "-", of: members("a", "b"), "no: without b, 1 of 2 etcd members up", 1),
+      "can-drain", "b", "-", of: members("a", "b"),
+      "no: draining b would leave 1 of 2 etcd members", 1),
     Question(
       "can-drain", "b", "-", of: members("a", "b", "c"), "does not show what is running now", 2),
     Question("improve", "-", of: members("a", "b"), "With 3 voting members, etcd would survive", 2),
@@ -244,7 +246,7 @@ import Testing
     Question(
       "can-drain", "elk3", "-",
       of: table("Ready", "Ready", "Ready") + "\n" + table("Ready", "NotReady", "Ready"),
-      "no: without elk3", 1),
+      "no: draining elk3", 1),
     Question(
       "status", "-",
       of: table("NotReady", "Ready", "Ready") + "10:05\n" + table("Ready", "Ready", "Ready"),
@@ -258,7 +260,7 @@ import Testing
     // Pods provide their machines' addresses, and Job pods are not etcd members.
     Question(
       "can-drain", "elk3", "-",
-      of: pods("1/1  Running", "1/1  Running", "1/1  Running") + paste(), "no: without elk3", 1),
+      of: pods("1/1  Running", "1/1  Running", "1/1  Running") + paste(), "no: draining elk3", 1),
     Question(
       "status", "-", of: pods("1/1  Running", "0/1  CrashLoopBackOff", "1/1  Running"),
       "etcd member elk2 is not responding: until it is back, one more machine failure can cause an outage",

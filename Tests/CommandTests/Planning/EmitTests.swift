@@ -23,7 +23,7 @@ import Testing
     for plan in try EmittedPlan.all.get() {
       let expected = [
         "Latency is not modeled", "share one layer 2 network", "new machine",
-        "Client access to the API is not covered", "Assumed that the cluster must survive",
+        "Not covered: the load balancer", "Assumed: the cluster must survive",
       ]
       let notices = plan.result.stderr.split(separator: "\n").filter {
         !expected.contains(where: $0.contains)

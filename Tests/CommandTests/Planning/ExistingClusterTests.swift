@@ -60,7 +60,8 @@ import Testing
 
   @Test func `plan keeps a witness, and migrates nothing`() throws {
     let text = try run(Self.stretched, "plan", "-o", "text", "--fewest-changes", "--from").text
-    #expect(text.hasPrefix("stretch: 4 control-plane nodes, 5 etcd members"), "\(text)")
+    #expect(
+      text.ranges(of: "control plane, etcd").count == 4 && text.contains("Changes none"), "\(text)")
     #expect(text.contains("no changes needed") && text.contains("Nothing to do"), "\(text)")
   }
 
@@ -74,7 +75,7 @@ import Testing
 
   @Test func `improve confirms a combined requirement`() throws {
     let text = try run(Self.stretched, "improve", "--survive", "1 site + 1 node").text
-    #expect(text.contains("can then survive the loss of 1 site plus 1 node"), "\(text)")
+    #expect(text.contains("meets the requirement \"1 site + 1 node\""), "\(text)")
   }
 
   @Test func `plan accepts any failure-domain type for its zones`() throws {

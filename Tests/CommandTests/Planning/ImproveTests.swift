@@ -17,11 +17,11 @@ import Testing
     let words = ["improve", "shop.yaml", "--survive", "1 zone"]
     let text = try Haplan.run(words, cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
-    #expect(text.stdout.contains("2 changes are needed to survive"), "\(text.stdout)")
-    #expect(text.stdout.contains("move m2 from zone a to a third zone (shop.yaml:8:"))
+    #expect(text.stdout.contains("Would change shop.yaml:\n"), "\(text.stdout)")
+    #expect(text.stdout.contains(" 8  move m2 to a third zone\n"))
     #expect(
       text.stdout.replacing("\n", with: " ").contains(
-        "Two zones are not enough, however many etcd members they have."))
+        "two zones are not enough, however many etcd members they have"))
     let report = try Haplan.run(words + ["-o", "json"], cwd: directory.url).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)
     #expect(cluster["feasible"] as? Bool == true && cluster["optimal"] as? Bool == true)
@@ -88,7 +88,7 @@ import Testing
       ["improve", "-"], text: "masters: 3\netcd: stacked\nscheduler: {leader_elect: no}\n"
     ).stdout
     #expect(
-      !text.contains("No changes needed") && text.contains("- kube-scheduler: leader election"),
+      !text.contains("No changes needed") && text.contains("--leader-elect"),
       "\(text)")
   }
 
@@ -101,8 +101,8 @@ import Testing
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
     #expect(table.contains("M\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
-    #expect(text.contains("move lb-2 from zone a to zone b"), "\(text)")
-    #expect(text.contains("move master-2 from zone a to a third zone"))
+    #expect(text.contains("move lb-2 to zone b"), "\(text)")
+    #expect(text.contains("move master-2 to a third zone"))
   }
 
   /// No machine is added if flags prevent the existing standbys from starting.
@@ -149,8 +149,8 @@ import Testing
       text: Specs.spec(
         named: "n", "failureDomains: [zone]", "controlPlane: {count: 3}", "etcd: stacked"))
     #expect(
-      open.stdout.replacing("\n", with: " ").contains(
-        "spread the 3 control-plane nodes across 3 zones (1-1-1)."),
+      open.stdout.replacing(/\s+/, with: " ").contains(
+        "spread the 3 control-plane nodes across 3 zones (1-1-1)"),
       "\(open.stdout)")
     let kept = try Haplan.run(["improve", "-"], text: spec)
     #expect(kept.status == 0 && kept.stdout.contains("No changes needed"), "\(kept.stdout)")
@@ -267,6 +267,6 @@ import Testing
         + (["controlPlane: {nodes: [\(nodes)]}"] + lines).map { "  \($0)\n" }.joined())
     let result = try Haplan.run(["improve", "n.yaml"], cwd: directory.url)
     #expect(result.stdout.contains(step), "\(result)")
-    #expect(!result.stdout.contains(/\. add (?!an etcd member on )/), "\(result)")
+    #expect(!result.stdout.contains(/\d\.? +add (?!an etcd member on )/), "\(result)")
   }
 }

@@ -75,6 +75,6 @@ import Testing
     }
     let distant = try notes("site")
     #expect(distant.contains("--election-timeout=1000") && distant.contains("layer 2"))
-    #expect(try notes("rack").hasPrefix("Assumed that racks p and q share one layer 2 network"))
+    #expect(try notes("rack").hasPrefix("Assumed: racks p and q share one layer 2 network"))
   }
 }

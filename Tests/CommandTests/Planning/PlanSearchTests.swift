@@ -40,8 +40,9 @@ import Testing
     let words = ["plan", "-", "--search-steps", "4000", "-o"]
     let text = try Haplan.run(words + ["text"], text: Self.long)
     #expect(text.status == 0)
-    #expect(text.stdout.contains("the search stopped at 4000 steps"))
-    #expect(text.stdout.replacing("\n", with: " ").contains("another may be cheaper by up to "))
+    #expect(
+      text.stdout.replacing(/\s+/, with: " ").contains(
+        "the search stopped at 4000 steps; another may be cheaper by up to "))
     let json = try Haplan.run(words + ["json"], text: Self.long)
     let report = try json.json()
     #expect(report["optimal"] as? Bool == false)
@@ -61,7 +62,7 @@ import Testing
 
         """)
     let text = try Haplan.run(words + ["-o", "text"], text: Self.long)
-    #expect(text.status == 2 && text.stdout.hasPrefix("long: no placement found\n"))
+    #expect(text.status == 2 && text.stdout.hasPrefix("? long: no placement found\n"))
     #expect(try Haplan.run(["plan", "--zones", "a", "--search-steps", "0"]).status == 2)
   }
 
@@ -123,12 +124,14 @@ import Testing
 
   @Test(.slow) func `the best stacked and external designs are compared`() throws {
     let result = try Haplan.run(
-      ["plan", "-", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
+      ["plan", "-", "-v", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
       text: PlanTests.request)
     // External etcd needs two more machines, at 10 each.
     #expect(result.stdout.contains(/\* +cost +36 +56\n/), "\(result.stdout)")
-    let limited = try Haplan.run(["plan", "--survive", "1 zone", "--nodes", "3", "-o", "text"])
-    #expect(limited.stdout.contains("  external: cannot meet the requirement \"1 zone\"\n"))
+    let limited = try Haplan.run([
+      "plan", "--survive", "1 zone", "--nodes", "3", "-v", "-o", "text",
+    ])
+    #expect(limited.stdout.contains("  external etcd cannot meet the requirement \"1 zone\"\n"))
   }
 
   @Test(.slow) func `an availability target without failure rates is not silently met`() throws {
@@ -137,8 +140,8 @@ import Testing
       let result = try Haplan.run(words + ["-o", output])
       #expect(result.status == 1 && result.stderr.contains("availability was not checked"))
     }
-    let text = try Haplan.run(words + ["-o", "text"])
+    let text = try Haplan.run(words + ["-v", "-o", "text"])
     #expect(text.stdout.contains("availability was not checked") && text.stderr.isEmpty)
-    #expect(!text.stdout.contains("availability: no extra cost"))
+    #expect(!text.stdout.contains("\"availability\" costs nothing"))
   }
 }

@@ -90,7 +90,9 @@ import Testing
       """
     let result = try Haplan.run(["plan", "-", "-o", "text"], text: spec)
     #expect(result.status == 1)
-    #expect(result.stdout.hasPrefix("two: not possible\na cluster in 2 zones cannot survive"))
+    #expect(
+      result.stdout.hasPrefix(
+        "x two: not possible\n\n    Reason  a cluster in 2 zones cannot survive"))
   }
 
   /// Machines that are already in the right zones stay and keep their names.
@@ -118,8 +120,12 @@ import Testing
         "remove-member etcd-2",
       ])
     let text = try Haplan.run(words + ["-o", "text"], cwd: directory.url)
-    #expect(text.stdout.hasPrefix("ring: 3 control-plane nodes"))
-    #expect(text.stdout.contains("Go or no-go") && text.stdout.contains("master-1 + etcd"))
+    #expect(
+      text.stdout.hasPrefix("? ring: ")
+        && text.stdout.ranges(of: "  control plane, etcd\n").count == 3)
+    #expect(
+      text.stdout.contains("Go or no-go")
+        && text.stdout.contains(/master-1 +a +control plane, etcd/))
     #expect(try Haplan.run(words, cwd: directory.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 
@@ -137,10 +143,10 @@ import Testing
     let words = ["plan", "--from", "prod.yaml", "--survive", "1 zone"]
     let text = try Haplan.run(words + ["--fewest-changes", "-o", "text"], cwd: directory.url)
     #expect(text.status == 0, "\(text.stderr)")
-    #expect(text.stdout.contains("5 etcd members (external)"))
+    #expect(text.stdout.ranges(of: "  etcd\n").count == 5)
     #expect(text.stdout.contains("fewest possible changes: 1 machine moved"), "\(text.stdout)")
     let cheapest = try Haplan.run(words + ["-o", "text"], cwd: directory.url).stdout
-    #expect(cheapest.contains("3 etcd members"))
+    #expect(cheapest.ranges(of: "  etcd\n").count == 3)
     #expect(try Haplan.run(["plan", "--zones", "a", "--fewest-changes"]).status == 2)
   }
 
@@ -161,14 +167,14 @@ import Testing
     #expect(check.status == 0)
     #expect(try check.problems().isEmpty)
     let text = try Haplan.run(["plan", "-", "-o", "text"], text: spec)
-    #expect(text.stdout.contains("prod: 5 control-plane nodes, 5 etcd members (stacked)"))
+    #expect(text.stdout.ranges(of: "  control plane, etcd\n").count == 5)
   }
 
   @Test func `a request without requirements gets a notice`() throws {
     let text = try Haplan.run(["plan", "--zones", "a", "-o", "text"])
-    #expect(text.stdout.contains("Assumed that the cluster must survive"))
+    #expect(text.stdout.contains(/Assumed +the cluster must survive/))
     let kept = try Haplan.run(["plan", "--zones", "a", "-o", "text", "--survive", "1 node"])
-    #expect(!kept.stdout.contains("Assumed that the cluster must survive"))
+    #expect(!kept.stdout.contains(/Assumed +the cluster must survive/))
   }
 
   /// Two load balancers in one zone are a common setup.
@@ -230,7 +236,7 @@ import Testing
     let result = try Haplan.run(["plan", "--survive", "1 zone", "-o", "text"])
     #expect(result.status == 0)
     #expect(
-      result.stdout.replacing("\n", with: " ").contains(
+      result.stdout.replacing(/\s+/, with: " ").contains(
         "survive the loss of any 1 machine or any 1 zone"))
     #expect(result.stderr == "haplan: assumed zones a, b, c; pass --zones to use your own\n")
   }

@@ -20,7 +20,7 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write("s.md", "| Host | Colo |\n|---|---|\n" + rows.joined())
     let text = try Haplan.run(["plan", "s.md", "-o", "text"], cwd: directory.url).stdout
-    #expect(text.contains("any 1 site") && text.contains("Skipped: b (struck through)"), "\(text)")
+    #expect(text.contains("any 1 site") && text.contains("Skipped b (struck through)"), "\(text)")
   }
 
   @Test func `the files have the planned tolerance, with or without the spec`() throws {
@@ -126,7 +126,7 @@ import Testing
       ["plan", "hosts.ini", "-o", "text"], ["hosts.ini": hosts + "[maintenance]\ns1\n"]
     ).words
     #expect(
-      text.contains("Skipped: s1 (maintenance)") && text.contains("s4 control plane"), "\(text)")
+      text.contains("Skipped s1 (maintenance)") && text.contains("s4 control plane"), "\(text)")
   }
 
   @Test func `check and plan read the same hosts from a spreadsheet`() throws {

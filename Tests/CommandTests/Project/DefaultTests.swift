@@ -12,7 +12,7 @@ import Testing
     let plan = try Haplan.run(["plan", "--zones", zones, "-o", "text"])
     #expect(plan.status == 0 && plan.stdout.hasPrefix("cluster: 3 control-plane nodes"))
     #expect(
-      words(plan.stdout).contains("Assumed that the cluster must survive the loss of \(goal)"))
+      words(plan.stdout).contains("Assumed the cluster must survive the loss of \(goal)"))
   }
 
   @Test func `plan --from uses servers without a zone if none has one`() throws {

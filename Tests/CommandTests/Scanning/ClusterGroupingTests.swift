@@ -160,7 +160,7 @@ import Testing
       let result = try Haplan.run(["can-drain", "m2"] + words, cwd: directory.url)
       #expect(
         result.stdout.hasPrefix(
-          "yes: without m2, 2 of 3 etcd members up, quorum 2; m1 is serving; "
+          "yes: draining m2 leaves 2 of 3 etcd members, and quorum is 2; "
             + "m2 is the etcd leader, so expect a leader election\n"))
       #expect(result.stderr.isEmpty)
     }

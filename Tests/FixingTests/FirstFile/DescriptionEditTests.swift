@@ -4,7 +4,7 @@ import Testing
 /// `--fix` and `improve --diff` keep the notation of a description.
 @Suite struct DescriptionEditTests {
   @Test(arguments: [
-    ("lease_duration: 10\nrenew_deadline: 15", "lease_duration: 25\nrenew_deadline: 15"),
+    ("lease_duration: 10\nrenew_deadline: 15", "lease_duration: 15\nrenew_deadline: 10"),
     ("leaseDurationMs: 9000", "leaseDurationMs: 15000"),
     ("lease: 8 seconds", "lease: 15 seconds"),
     ("lease: 9000ms", "lease: 15000ms"),
