@@ -4,6 +4,9 @@ import Syntax
 
 /// A command that reads clusters. All of them accept the same input options.
 protocol ClusterCommand: ParsableCommand {
+  associatedtype Format: OutputFormat
+
+  var output: Format { get }
   var input: InputOptions { get }
   var live: LiveFlags { get }
   /// Every path that the command reads, including its default.

@@ -86,6 +86,9 @@ struct Haplan: ParsableCommand {
       for flags in (command as? any ClusterCommand)?.ignoredFlags ?? [] {
         Output.notice(flags.warning)
       }
+      if let warning = (command as? any ClusterCommand)?.formatWarning(arguments: arguments) {
+        Output.notice(warning)
+      }
       try command.run()
     } catch let status as ExitStatus {
       Output.exit(status)
