@@ -82,6 +82,33 @@ extension Assessment {
       mayKeepVIP || rows.contains(where: \.isUpperBound) ? .atMost(spare) : .exact(spare),
       canFailOver: spare > 0 || up > 1 && figures.allSatisfy { $0.bestCase > 0 })
   }
+
+  /// Returns the state of each etcd cluster that has voting members, the main one first.
+  package func etcdStates(in working: Assessment) -> [(etcd: EtcdCluster, state: ComponentState)] {
+    let whole = state(of: .etcdMember, in: working)
+    let stores = cluster.etcdClusters.enumerated().filter { !$1.voters.isEmpty }
+    guard stores.count > 1 else { return [(cluster.etcd, whole)] }
+
+    let scenario = ScenarioState(working.model, failed: [])
+    let spares = stores.map { scenario.votersUp(of: $0).count - $1.quorum }
+    return zip(stores, spares).map { store, spare in
+      let (position, etcd) = store
+      let tolerance: ComponentState.Tolerance =
+        switch whole.tolerance {
+        case _ where !etcd.isComplete: .unknown
+        case .down where spare < 0: whole.tolerance
+        case _ where spare < 0: .down(.noQuorum)
+        // A limit that no quorum explains comes from the members that the API servers list.
+        case .exact(let count) where position == 0 && spares.allSatisfy { $0 > count }:
+          .exact(count)
+        default: .exact(spare)
+        }
+      let state = ComponentState(
+        total: etcd.voters.count, up: spare + etcd.quorum, tolerance: tolerance,
+        canFailOver: spare > 0, minimum: etcd.quorum)
+      return (etcd, state)
+    }
+  }
 }
 
 extension FailureClass {

@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import Syntax
 
-/// A table of the failures that a design review covers, with the status of each service after each.
+/// The rows of a `FailureList` with the status of each service, and the failures that can still follow.
 package struct FailureMatrix {
   /// A group of services.
   package enum Column: Sendable {
@@ -25,22 +25,10 @@ package struct FailureMatrix {
     package var electsLeader: Bool { [.controllers, .scheduling, .reconciliation].contains(self) }
   }
 
-  /// The failure that a row describes.
-  package enum Failure: Sendable {
-    /// Any combination of this many elements of a group.
-    case any(Int, of: ReviewGroup)
-    /// Any one of these elements, which all have the same outcome and the same contents.
-    case each([Element], contents: [ReviewGroup.Count])
-    /// One machine of a kind is drained, and any other one fails.
-    case maintenance(ReviewGroup.Kind)
-    /// All of these failures at the same time.
-    case together([Requirements.Failures])
-  }
-
   /// One failure and its effect on the services.
   package struct Row: Sendable {
-    /// The failure that the row describes.
-    package internal(set) var failure: Failure
+    package let listed: FailureList.Row
+    package var failure: ReviewedFailure { listed.failure }
     /// The outcome for each of the matrix's columns.
     package let outcomes: [Column: MatrixOutcome]
     /// Whether controllers and schedulers stay up, but may have to elect a new leader.
@@ -54,172 +42,88 @@ package struct FailureMatrix {
   /// The most failure domains that get individual rows. A larger level gets rows by count.
   package static let maxDomainRows = 12
 
-  let assessment: Assessment
-  let groups: [ReviewGroup]
-  /// The load balancers that can fail; `nil` if there are none or the list may be incomplete.
-  let balancers: ReviewGroup?
+  package let list: FailureList
   /// The columns of the services that are not down already.
   package let columns: [Column]
-  /// The rows; empty unless the control plane is known to be up.
-  package internal(set) var rows: [Row] = []
-  private let isTakeoverKnown: Bool
 
-  var cluster: Cluster { assessment.cluster }
-  /// All machines, or the only group of nodes if there is just one.
-  private var all: ReviewGroup {
-    groups.count == 1
-      ? groups[0] : ReviewGroup(kind: .machine, elements: assessment.elements(of: .machine))
+  private var assessment: Assessment { list.assessment }
+  private var groups: [ReviewGroup] {
+    ReviewGroup.machines(of: assessment.cluster, without: assessment.gone)
   }
 
   package init(_ assessment: Assessment) {
-    self.assessment = assessment
+    list = FailureList(working: assessment)
     let writes: [Column] = assessment.cluster.datastoreName == nil ? [.writes, .quorum] : [.writes]
     columns = [writes, [.controllers, .scheduling, .reconciliation], [.heartbeats]].compactMap {
       $0.first { !$0.services.contains(where: assessment.excludedServices.contains) }
     }
-    groups = ReviewGroup.machines(of: assessment.cluster, without: assessment.gone)
-    let balancers = assessment.elements(of: .loadBalancer)
-    self.balancers =
-      !assessment.entryPoint.isComplete || balancers.isEmpty
-      ? nil : ReviewGroup(kind: .balancer, elements: balancers)
-    isTakeoverKnown = [Component.controllerManager, .scheduler].contains {
-      assessment.takeover(of: $0).latestSeconds != nil
-    }
-    guard !columns.isEmpty, assessment.status(of: .controlPlane) == .works else { return }
-    addMachines()
-    if let balancers = self.balancers, columns != [.quorum] {
-      addCounts(of: balancers, movesLeader: false)
-    }
-    for level in cluster.levels { addDomains(of: level) }
-    addDependencies()
-    addMaintenance()
-    addRequirements()
   }
 
-  /// Returns a row. Set `movesLeader` if the failure may include the active controller manager or
-  /// scheduler.
-  func row(
-    _ failure: Failure, movesLeader: Bool = true, movesVIP: Bool = false,
-    left: [ReviewGroup.Count], _ outcome: (Service) -> MatrixOutcome
-  ) -> Row {
+  /// The rows; empty unless the control plane is known to be up.
+  package var rows: [Row] {
+    guard !columns.isEmpty, assessment.status(of: .controlPlane) == .works else { return [] }
+    let domains = assessment.cluster.levelsWidestFirst.flatMap(domainRows)
+    return (domains + list.singles(of: .machine) + list.harmfulComponents + list.multiples).map(row)
+  }
+
+  /// Returns the single failures of a level, and the fewest that cause an outage.
+  private func domainRows(of level: String) -> [FailureList.Row] {
+    let isShort = assessment.elements(of: .domain(level)).count <= Self.maxDomainRows
+    let fatal = list.figures(of: .domain(level))?.weakestCut?.count ?? 0
+    return (isShort ? list.singles(of: .domain(level)) : list.summary(of: .domain(level)))
+      + list.rows(fatal > 1 ? [.any(fatal, .domain(level))] : [])
+  }
+
+  private func row(_ listed: FailureList.Row) -> Row {
     var outcomes: [Column: MatrixOutcome] = [:]
     for column in columns {
-      outcomes[column] = column.services.map(outcome).max { $0.rawValue < $1.rawValue } ?? .unknown
+      outcomes[column] = column.services.compactMap { listed.effect.outcomes[$0] }
+        .max { $0.rawValue < $1.rawValue }
+    }
+
+    let kinds = lostKinds(in: listed.failure)
+    let isTakeoverKnown = Component.electing.contains {
+      assessment.takeover(of: $0).latestSeconds != nil
     }
     return Row(
-      failure: failure, outcomes: outcomes,
-      movesLeader: movesLeader && isTakeoverKnown
+      listed: listed, outcomes: outcomes,
+      movesLeader: kinds.contains(.controlPlaneNode) && isTakeoverKnown
         && outcomes.contains { $0.electsLeader && $1 == .works },
-      movesVIP: movesVIP && outcomes[.writes] == .works, left: left)
+      movesVIP: kinds == [.balancer] && assessment.entryPoint.kind == .sharedAddress
+        && outcomes[.writes] == .works,
+      left: left(after: listed.failure))
   }
 
-  /// A number of elements that fail together, and the elements to choose them from.
-  package typealias Choice = (count: Int, among: [Element])
-
-  /// Returns the choices that together make up the scenarios of a row.
-  package func choices(for failure: Failure) -> [Choice] {
-    switch failure {
-    case .any(let count, let group): [(count, group.elements)]
-    case .each(let elements, _): [(1, elements)]
-    case .maintenance: [(2, all.elements)]
-    case .together(let failures):
-      failures.map { ($0.count, assessment.elements(of: $0.failureClass)) }
+  /// Returns the kinds of machine that a failure can take down.
+  private func lostKinds(in failure: ReviewedFailure) -> Set<ReviewGroup.Kind> {
+    if case .any(_, let kind) = failure, [.controlPlaneNode, .balancer].contains(kind) {
+      return [kind]
     }
+    let lost = assessment.choices(for: failure).flatMap(\.among).flatMap {
+      list.machines.contents[$0] ?? [$0.failureClass == .node ? Element(.machine, $0.name) : $0]
+    }
+    return Set(lost.compactMap { list.machines.kinds[$0] })
   }
 
-  // MARK: Machines
+  /// Returns the further failures that are survived after a failure domain or a combined requirement.
+  private func left(after failure: ReviewedFailure) -> [ReviewGroup.Count] {
+    if case .together(let failures) = failure { return left(after: failures) }
+    guard failure.isOfDomains else { return [] }
 
-  private mutating func addMachines() {
-    guard groups.count > 1 else {
-      if let group = groups.first { addCounts(of: group, movesLeader: true) }
-      return
-    }
-    // Add a row for any machine first, then rows for each kind that tolerates more.
-    let survived = min(
-      assessment.figures(of: .controlPlane, among: all.elements)?.guaranteed ?? 0,
-      assessment.knownBalancersTolerance(against: .machine) ?? 0)
-    if survived > 0 { addCount(survived, of: all, movesLeader: true) }
-    for group in groups {
-      addCounts(of: group, movesLeader: group.kind == .controlPlaneNode, beyond: survived)
-    }
-  }
-
-  /// Adds rows for the most failures that a group tolerates, and for one more. If the group has a
-  /// single point of failure, its elements are listed by name.
-  private mutating func addCounts(
-    of group: ReviewGroup, movesLeader: Bool, beyond known: Int = 0
-  ) {
-    let total = group.elements.count
-    let guaranteed = Set(
-      columns.flatMap(\.services).compactMap { service -> Int? in
-        let figures = assessment.figures(of: service, among: group.elements)
-        return figures?.weakestCut == nil ? nil : figures?.guaranteed
-      })
-    var counts = Set(guaranteed.flatMap { [$0, $0 + 1] })
-    if guaranteed.isEmpty { counts = [total] }
-    counts.formIntersection((known + 1)...max(known + 1, total))
-    for count in counts.sorted().prefix(4) where count <= total {
-      if count == 1, guaranteed.contains(0), total > 1 {
-        addElementRows(of: group.elements.map { ($0, contents: [], movesLeader) })
-      } else {
-        addCount(count, of: group, movesLeader: movesLeader)
+    let balancers = assessment.entryPoint.isComplete ? assessment.elements(of: .loadBalancer) : []
+    return (groups + [ReviewGroup(kind: .balancer, elements: balancers)]).compactMap { group in
+      failure.namedElements.compactMap {
+        assessment.left(of: .controlPlane, among: group.elements, afterFailing: [$0])
       }
-    }
-  }
-
-  private mutating func addCount(_ count: Int, of group: ReviewGroup, movesLeader: Bool) {
-    rows.append(
-      row(
-        .any(count, of: group), movesLeader: movesLeader,
-        movesVIP: group.kind == .balancer && assessment.entryPoint.kind == .sharedAddress,
-        left: left(after: count, of: group)
-      ) { MatrixOutcome(assessment.figures(of: $0, among: group.elements), after: count) })
-  }
-
-  private func left(after count: Int, of group: ReviewGroup) -> [ReviewGroup.Count] {
-    guard let figures = assessment.figures(of: .controlPlane, among: group.elements),
-      figures.weakestCut != nil, count <= figures.guaranteed
-    else { return [] }
-    return [.init(kind: group.kind, count: figures.guaranteed - count)]
-  }
-
-  /// Adds a row for each worker and dependency whose loss takes a service down. A dependency that expires
-  /// fails on its date, and has no row here.
-  private mutating func addDependencies() {
-    let lasting = cluster.dependencies.filter { $0.expires == nil }.map(\.element)
-    for element in assessment.workers + lasting
-    where assessment.afterFailing([element])[.controlPlane] == .down {
-      addElementRows(of: [(element, contents: [], movesLeader: false)])
-    }
-  }
-
-  // MARK: Maintenance and requirements
-
-  /// Adds the row for one failure while another machine is in maintenance.
-  private mutating func addMaintenance() {
-    let all = all
-    guard let figures = assessment.figures(of: .controlPlane, among: all.elements),
-      figures.guaranteed > 0, figures.weakestCut != nil
-    else { return }
-    rows.append(
-      row(.maintenance(all.kind), left: left(after: 2, of: all)) {
-        MatrixOutcome(assessment.figures(of: $0, among: all.elements), after: 2)
-      })
-  }
-
-  /// Adds a row for each requirement that combines several classes.
-  private mutating func addRequirements() {
-    for failures in cluster.combinedFailures {
-      rows.append(
-        row(.together(failures), left: left(after: failures)) {
-          MatrixOutcome(assessment.survives(failures, service: $0))
-        })
+      .min().map { .init(kind: group.kind, count: $0) }
     }
   }
 
   /// Returns the number of additional machines that can fail after these failures.
   private func left(after failures: [Requirements.Failures]) -> [ReviewGroup.Count] {
-    let all = all
+    let all =
+      groups.count == 1
+      ? groups[0] : ReviewGroup(kind: .machine, elements: assessment.elements(of: .machine))
     guard let className = all.elements.first?.failureClass.name else { return [] }
     func survives(_ count: Int) -> Bool {
       let more = Requirements.Failures(className: className, count: count)

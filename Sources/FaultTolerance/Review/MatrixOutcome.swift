@@ -22,8 +22,8 @@ package enum MatrixOutcome: Int, Sendable {
 
   /// Creates the outcome of a failure. `worst` is the status if all unplaced machines fail too.
   init(_ status: ServiceStatus?, worst: ServiceStatus?) {
-    let (outcome, least) = (MatrixOutcome(status), MatrixOutcome(worst))
-    self = outcome == .works && least == .down ? .worksIfElsewhere : outcome
+    let isInDoubt = status == .works && worst != nil && worst != .works
+    self = isInDoubt ? .worksIfElsewhere : MatrixOutcome(status)
   }
 
   /// Creates the outcome of any `count` failures in the class that `figures` describes.

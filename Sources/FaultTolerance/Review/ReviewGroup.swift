@@ -4,7 +4,7 @@ package import ClusterModel
 package struct ReviewGroup: Sendable {
   /// The kind of element.
   package enum Kind: Hashable, Sendable {
-    case controlPlaneNode, etcdMachine, etcdMember, learner, balancer
+    case controlPlaneNode, etcdMachine, balancer
     /// Control-plane nodes, etcd machines and dedicated load balancer machines together.
     case machine
     /// The failure domains of a level.

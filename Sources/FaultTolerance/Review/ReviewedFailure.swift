@@ -1,8 +1,7 @@
 package import ClusterModel
-internal import Syntax
 
-/// A failure in the review table. It names kinds of machine where it can, so that it applies to the
-/// cluster both before and after a fix.
+/// The loss that a row of a `FailureList` stands for. It names kinds of machine where it can, so that it
+/// applies to the cluster both before and after a fix.
 package enum ReviewedFailure: Hashable, Sendable {
   case nothing
   /// Any combination of this many machines, load balancers or failure domains.
@@ -11,6 +10,8 @@ package enum ReviewedFailure: Hashable, Sendable {
   case each([Element])
   /// Any one element of a class, except those that have rows of their own.
   case other(FailureClass, than: [Element])
+  /// One element from each list, unless the first contains the second.
+  case pair([Element], [Element])
   case together([Requirements.Failures])
   /// A cut link between two failure domains, which both still reach any third one.
   case link(Element, Element)
@@ -22,31 +23,48 @@ package enum ReviewedFailure: Hashable, Sendable {
     switch self {
     case .any(let count, _): count == 1
     case .each, .other, .link: true
-    case .nothing, .together, .restart: false
+    case .nothing, .pair, .together, .restart: false
     }
+  }
+
+  /// The elements of an `each`, and none for any other case.
+  package var namedElements: [Element] {
+    if case .each(let elements) = self { elements } else { [] }
+  }
+
+  /// Whether whole failure domains of one type are lost.
+  package var isOfDomains: Bool {
+    switch self {
+    case .any(_, .domain), .other(.domain, _): true
+    default: namedElements.first?.isDomain == true
+    }
+  }
+
+  /// Whether a service that the control plane needs fails as a whole, however redundant it is.
+  package var isOfExternalService: Bool {
+    [.dependency(.external), .dependency(.webhook)].contains(namedElements.first?.failureClass)
   }
 }
 
+extension Element {
+  package var isDomain: Bool { if case .domain = failureClass { true } else { false } }
+}
+
 extension Assessment {
-  /// The failures that a reviewer asks about: those of one machine, failure domain, link or dependency,
-  /// and then the fewest of each kind that cause an outage.
-  package var reviewedFailures: [ReviewedFailure] {
-    let working = ofWorkingServices
-    guard working.status(of: .controlPlane) == .works,
-      working.workingServices.contains(where: FailureEffect.services.contains)
-    else { return [] }
-    let lasting = cluster.dependencies.filter { $0.expires == nil }
-    let needed = (working.workers + lasting.map(\.element)).filter {
-      working.afterFailing([$0])[.controlPlane] == .down
+  /// A number of elements that fail together, and the elements to choose them from.
+  package typealias Choice = (count: Int, among: [Element])
+
+  /// Returns the choices that together make up the scenarios of a failure.
+  package func choices(for failure: ReviewedFailure) -> [Choice] {
+    switch failure {
+    case .nothing, .link: []
+    case .any(let count, let kind): [(count, elements(ofKind: kind))]
+    case .each(let elements): [(1, elements.filter { event(of: $0) != nil })]
+    case .other(let type, let named): [(1, elements(of: type).filter { !named.contains($0) })]
+    case .pair(let firsts, let seconds): [(1, firsts), (1, seconds)]
+    case .together(let failures): failures.map { ($0.count, elements(of: $0.failureClass)) }
+    case .restart(let dependency): choices(for: .each([dependency]))
     }
-    let restarts = lasting.filter { $0.restartFailure != nil && needed.contains($0.element) }
-    return working.singleFailures(of: .machine, kind: .machine)
-      + cluster.levelsWidestFirst.flatMap {
-        working.singleFailures(of: .domain($0), kind: .domain($0))
-      }
-      + working.reviewedLinks.map { .link($0, $1) } + needed.map { .each([$0]) }
-      + working.multipleFailures + cluster.combinedFailures.map { .together($0) }
-      + restarts.map { .restart($0.element) }
   }
 
   /// The pairs of failure domains whose link matters: the only two, or else two of three that are far
@@ -60,41 +78,6 @@ extension Assessment {
     }
     guard all.count <= 3, sites.count == 2 || cluster.spansSites else { return [] }
     return sites.indices.flatMap { first in sites[(first + 1)...].map { (sites[first], $0) } }
-  }
-
-  /// Returns one failure for all the losses of a class that are survived, and one for each other outcome.
-  private func singleFailures(of failureClass: FailureClass, kind: ReviewGroup.Kind)
-    -> [ReviewedFailure]
-  {
-    let row = tolerance(of: .controlPlane, against: failureClass)
-    // The tolerance counts on load balancers that may not exist.
-    let count = min(
-      row?.figures?.guaranteed ?? 0, knownBalancersTolerance(against: failureClass) ?? 0)
-    if count > 0, row?.isUpperBound == false { return [.any(count, kind)] }
-    let elements = elements(of: failureClass).filter { !enclosingDomains.contains($0) }
-    let effects = elements.map { effect(of: .each([$0]))?.outcomes }
-    let groups = effects.uniqued.map { effect in
-      (effect: effect, elements: zip(elements, effects).filter { $1 == effect }.map(\.0))
-    }
-    if groups.count == 1, elements.count > 1 { return [.other(failureClass, than: [])] }
-    let survived = groups.first { $0.effect == effect(of: .nothing)?.outcomes }
-    guard let survived, survived.elements.count > 1 else {
-      return groups.map { .each($0.elements) }
-    }
-    let others = groups.filter { $0.effect != survived.effect }.map(\.elements)
-    return others.map { .each($0) } + [.other(failureClass, than: others.flatMap(\.self))]
-  }
-
-  private var multipleFailures: [ReviewedFailure] {
-    // Load balancers on the control-plane nodes fail with those.
-    let hasDedicated = entryPoint.isComplete && entryPoint.balancers.contains { $0.node == nil }
-    let kinds: [ReviewGroup.Kind] = [.controlPlaneNode, .etcdMachine]
-    return (kinds + (hasDedicated ? [.balancer] : [])).compactMap { kind in
-      guard let figures = figures(of: .controlPlane, among: elements(ofKind: kind)),
-        figures.guaranteed > 0, figures.weakestCut != nil
-      else { return nil }
-      return .any(figures.guaranteed + 1, kind)
-    }
   }
 
   /// Returns the elements of a kind that have not failed.
@@ -111,7 +94,7 @@ extension ReviewGroup.Kind {
     case .machine: .machine
     case .balancer: .loadBalancer
     case .domain(let level): .domain(level)
-    case .controlPlaneNode, .etcdMachine, .etcdMember, .learner: nil
+    case .controlPlaneNode, .etcdMachine: nil
     }
   }
 }

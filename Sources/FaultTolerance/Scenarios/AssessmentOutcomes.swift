@@ -39,6 +39,18 @@ extension Assessment {
     return state.noBalancerExplanation(balancers)
   }
 
+  /// Returns the API servers that keep running but stop serving, because they lose every etcd member that
+  /// they list. It is empty after an outage, whose cause says more.
+  package func apiServersWithoutEtcd(afterFailing elements: [Element]) -> [String] {
+    let state = ScenarioState(model, failed: events(of: elements))
+    guard state.status(of: .apiWrite) != .down else { return [] }
+    return ScenarioState(model, failed: []).serving.filter { index in
+      let members = cluster.apiServers[index].servers.members.map { cluster.etcd.members[$0].name }
+      return !state.serving.contains(index) && state.isListening(server: index) && !members.isEmpty
+        && !members.contains(where: state.votersUp(of: 0).contains)
+    }.map { cluster.apiServers[$0].name }
+  }
+
   /// Returns the outcomes on each side of a network partition. Each side is evaluated as if the
   /// other sides and `elements` had failed. An element on no side is reachable from all.
   package func sides(of partition: [[Element]], afterFailing elements: [Element]) -> [[Outcome]] {

@@ -72,15 +72,7 @@ extension Assessment {
   }
 
   /// Returns the misrouted backends that a row of the failure matrix can cause.
-  package func misrouting(of service: Service, after failure: FailureMatrix.Failure) -> [Misrouting]
-  {
-    let failing: [Element] =
-      switch failure {
-      case .any(_, let group): group.elements
-      case .each(let elements, _): elements
-      case .maintenance: elements(of: .machine)
-      case .together(let failures): failures.flatMap { elements(of: $0.failureClass) }
-      }
-    return misrouting(of: service, afterFailingAnyOf: failing)
+  package func misrouting(of service: Service, after failure: ReviewedFailure) -> [Misrouting] {
+    misrouting(of: service, afterFailingAnyOf: choices(for: failure).flatMap(\.among))
   }
 }

@@ -19,6 +19,8 @@ package struct WhatIfQuestion: Sendable {
   package var partition: String?
   /// The sweep that the user asked for.
   package var requestedSweep: Sweep?
+  /// Whether the answer is for a reader, who gets a sweep as rows rather than scenario by scenario.
+  package var groupsFailures = false
 
   /// A question without any scenario is about every single failure.
   private var sweep: Sweep? {
@@ -27,14 +29,16 @@ package struct WhatIfQuestion: Sendable {
 
   package init() {}
 
-  /// The maximum number of scenarios per cluster, which is enough for all pairs of 200 elements.
-  package static let maxScenarios = 20_000
+  /// The most single failures per cluster, which is enough for 200 nodes with stacked etcd.
+  package static let maxSingles = 1_000
+  /// The most pairs per cluster, which is enough for 200 elements.
+  package static let maxPairs = 20_000
 
   /// Returns the shell completions for `--fail`, from the inputs on a partial command line.
   package static func failures(in words: [String]) -> [String] {
     var options = Options()
     options.paths = words.dropFirst(2).filter { !$0.hasPrefix("-") && System.kind(of: $0) != nil }
-    return Reading.read(options).clusters.map { Assessment($0) }
+    return Reading.read(options).clusters.map { Assessment($0.withFallibleManagedBalancers) }
       .flatMap { assessment in assessment.classes.flatMap(assessment.elements) }
       .map { "\($0.failureClass.name)=\($0.name)" }.uniqued
   }
@@ -43,7 +47,7 @@ package struct WhatIfQuestion: Sendable {
   package func report(of reading: Reading) throws(Refusal) -> WhatIfReport {
     let described = reading.clusters.map { Assessment($0) }
     let supposed = described.map(\.assumingTypicalTopology)
-    let assessments = zip(described, supposed).map { $1?.assessment ?? $0 }
+    let assessments = simulated(zip(described, supposed).map { $1?.assessment ?? $0 })
     let names = ElementNames(assessments: assessments)
     let maintained = try names.elements(maintained, flag: "--maintain", of: .node)
     let failed = try names.elements(failures, flag: "--fail")
@@ -53,62 +57,78 @@ package struct WhatIfQuestion: Sendable {
     guard partition == nil || sweep == nil else {
       throw Refusal("--partition cannot be combined with --all-single or --all-pairs")
     }
-    var entries: [WhatIfReport.Entry] = []
-    for (assessment, supposed) in zip(assessments, supposed) {
-      let asked = (maintained + failed.filter { !maintained.contains($0) }).filter {
-        ElementNames.has(assessment, $0)
-      }
-      // Elements that are already down count as failed. A sweep ignores them if the cluster is
-      // down, because no additional failure could then make a difference.
-      let isDown = if case .down? = assessment.now?.margin { true } else { false }
-      let present = sweep == nil || !isDown ? assessment.now : nil
-      let gone = (present?.gone ?? []).subtracting(asked)
-      let all = asked + gone.sorted { $0.label < $1.label }
-      let answer = try answer(for: assessment, all, partition)
-      let isOfServices = if case .services = answer { true } else { false }
+    for assessment in assessments { try checkSize(of: assessment, without: maintained + failed) }
+
+    lazy var checked = reading.evaluate(reading.clusters)
+    let entries = assessments.enumerated().map { index, assessment in
+      let asked = (maintained + failed).uniqued.filter { ElementNames.has(assessment, $0) }
+      let unavailable = unavailableElements(of: assessment).filter { !asked.contains($0) }
+      let all = asked + unavailable
+      let answer: WhatIfReport.Answer =
+        listsFailures(of: assessment)
+        ? .failures(
+          FailureSweep(
+            FailureList(assessment, after: all), of: checked[index], withPairs: sweep == .pairs))
+        : answer(for: assessment, all, partition)
       var entry = WhatIfReport.Entry(
-        name: assessment.cluster.name, failed: all,
-        maintained: maintained.filter { ElementNames.has(assessment, $0) },
-        answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
-        ground: supposed.map { "\($0.reason), so this is the result \($0.words)" },
-        gap: Self.gap(of: assessment),
+        name: assessment.cluster.name, failed: all, maintained: maintained.filter(asked.contains),
+        answer: answer, doubt: isOneScenario ? assessment.doubt(afterFailing: all) : nil,
+        ground: supposed[index].map { "\($0.reason), so this is the result \($0.words)" },
         memberAliases: assessment.cluster.memberAliases)
-      for element in assessment.elements(of: .loadBalancer) + assessment.elements(of: .machine) {
-        entry.titles[element] = assessment.cluster.title(of: element).map {
-          element.failureClass == .machine ? "the machine of \($0)" : $0
-        }
-      }
-      (entry.assumed, entry.unknown) = assessment.caveats(
-        besides: supposed == nil ? [] : assessment.cluster.conditions)
-      if isOfServices {
-        entry.cutOff = ClientWords.cutOff(assessment, afterFailing: all)
-        entry.down = assessment.elementsDown(afterFailing: all)
-        // A drain is orderly, so it has no failover.
-        if !failed.isEmpty { entry.timeline = assessment.timeline(afterFailing: all) }
-      }
-      entry.lostBalancers = assessment.lostBalancersClause(afterFailing: all)
-      entries.append(entry)
+      entry.unavailable = unavailable
+      addDetails(to: &entry, from: assessment)
+      return entry
     }
     return WhatIfReport(clusters: entries)
   }
 
-  /// Returns the reason why the control plane's status is unknown, with a hint, or `nil` if it is
-  /// known.
-  private static func gap(of assessment: Assessment) -> String? {
-    guard
-      let reason = assessment.status(of: .controlPlane).reason ?? assessment.unknownMachinesReason
-    else {
-      return nil
+  private var isOneScenario: Bool { sweep == nil && partition == nil }
+
+  /// Returns the clusters to simulate. A managed load balancer can fail only if `--fail` needs it to.
+  private func simulated(_ assessments: [Assessment]) -> [Assessment] {
+    let known = try? ElementNames(assessments: assessments).elements(failures, flag: "--fail")
+    return known == nil
+      ? assessments.map { Assessment($0.cluster.withFallibleManagedBalancers) } : assessments
+  }
+
+  /// Returns whether the answer is a list of failures. For maintenance, it shows which ones are still survived.
+  private func listsFailures(of assessment: Assessment) -> Bool {
+    guard groupsFailures, partition == nil else { return false }
+    return sweep != nil || failures.isEmpty && assessment.allElements.count <= Self.maxSingles
+  }
+
+  /// Returns the elements that are already down, which count as failed. A sweep ignores them if the cluster
+  /// is down, because no additional failure could then make a difference.
+  private func unavailableElements(of assessment: Assessment) -> [Element] {
+    if sweep != nil, case .down? = assessment.now?.margin { return [] }
+    return (assessment.now?.gone ?? []).sorted { $0.label < $1.label }
+  }
+
+  private func addDetails(to entry: inout WhatIfReport.Entry, from assessment: Assessment) {
+    let (cluster, failed) = (assessment.cluster, entry.failed)
+    for element in failed {
+      let host = element.failureClass == .etcdMember ? entry.memberAliases[element.name] : nil
+      entry.titles[element] =
+        host.flatMap { $0 == element.name ? nil : "the etcd member on \($0)" }
+        ?? cluster.title(of: element).map {
+          element.failureClass == .machine ? "the machine of \($0)" : $0
+        }
     }
-    let isCounted =
-      assessment.cluster.isControlPlaneComplete
-      || assessment.cluster.stated.managedProvider != nil
-    return reason + (isCounted ? "" : "; pass --control-planes N to set the number of nodes")
+    (entry.assumed, entry.unknown) = assessment.caveats(
+      besides: entry.ground == nil ? [] : cluster.conditions)
+    entry.lostBalancers = assessment.lostBalancersClause(afterFailing: failed)
+    guard isOneScenario else { return }
+
+    entry.cutOff = ClientWords.cutOff(assessment, afterFailing: failed)
+    entry.serversWithoutEtcd = assessment.apiServersWithoutEtcd(afterFailing: failed)
+    entry.down = assessment.elementsDown(afterFailing: failed)
+    // A drain is orderly, so it has no failover.
+    if !failures.isEmpty { entry.timeline = assessment.timeline(afterFailing: failed) }
   }
 
   private func answer(
     for assessment: Assessment, _ failed: [Element], _ partition: [Side]?
-  ) throws(Refusal) -> WhatIfReport.Answer {
+  ) -> WhatIfReport.Answer {
     if let partition {
       let elements = partition.map(\.elements)
       let outcomes = assessment.sides(of: elements, afterFailing: failed)
@@ -116,7 +136,7 @@ package struct WhatIfQuestion: Sendable {
         zip(partition, outcomes).map { ($0.names, $1) },
         onSeveralSides: assessment.votersOnSeveralSides(of: elements, afterFailing: failed))
     }
-    if let sweep { return .scenarios(try scenarios(of: sweep, assessment, failed)) }
+    if let sweep { return .scenarios(scenarios(of: sweep, assessment, failed)) }
     return .services(
       assessment.certainOutcomes(afterFailing: failed),
       left: Self.left(assessment, failed))
@@ -169,16 +189,24 @@ package struct WhatIfQuestion: Sendable {
 
   // MARK: Sweeps
 
+  /// Refuses a sweep that has too many scenarios, before any is evaluated.
+  private func checkSize(of assessment: Assessment, without failed: [Element]) throws(Refusal) {
+    guard let sweep else { return }
+    let singles = assessment.allElements.count { !failed.contains($0) }
+    let (count, noun, limit) =
+      sweep == .singles
+      ? (singles, "single failures", Self.maxSingles)
+      : (singles * max(0, singles - 1) / 2, "pairs", Self.maxPairs)
+    guard count > limit else { return }
+    throw Refusal(
+      "\(assessment.cluster.name): \(count) \(noun) exceed the limit of \(limit); "
+        + "choose specific failures with --fail")
+  }
+
   private func scenarios(
     of sweep: Sweep, _ assessment: Assessment, _ failed: [Element]
-  ) throws(Refusal) -> [WhatIfReport.Scenario] {
+  ) -> [WhatIfReport.Scenario] {
     let things = assessment.allElements.filter { !failed.contains($0) }
-    let count = sweep == .singles ? things.count : things.count * max(0, things.count - 1) / 2
-    guard count <= Self.maxScenarios else {
-      throw Refusal(
-        "\(assessment.cluster.name): \(count) pairs exceed the limit of \(Self.maxScenarios); "
-          + "choose specific failures with --fail")
-    }
     let now = Set(Self.down(assessment.outcomes(afterFailing: failed)))
     var singles: [Element: Set<Service>] = [:]
     var found: [WhatIfReport.Scenario] = []

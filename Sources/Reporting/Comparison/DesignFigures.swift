@@ -53,7 +53,7 @@ struct DesignFigures {
       guard let failover = row.failover else { continue }
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        DesignFigure(failover.time))
+        DesignFigure(failover))
     }
     etcdFailoverNote = table?.reconnection.map {
       "An API server that lists several etcd members can take \($0) to leave a dead one"

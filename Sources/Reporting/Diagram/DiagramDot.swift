@@ -1,7 +1,7 @@
 internal import Syntax
 
 /// Renders the diagram for Graphviz. Each failure domain is one table node, not a cluster subgraph,
-/// so that domains keep their order and arrows end at their borders.
+/// so that domains keep their order.
 package enum DiagramDot {
   /// All clusters in one digraph, as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
@@ -13,7 +13,8 @@ package enum DiagramDot {
       "  edge [color=\"\(light.connection)\"];",
     ]
     for (index, assessment) in report.clusters.enumerated() {
-      let outline = DiagramOutline(PictureModel(assessment), prefix: "c\(index + 1)_")
+      let outline = DiagramOutline(
+        PictureModel(assessment), prefix: "c\(index + 1)_", boxesBalancers: false)
       lines += self.lines(outline, "c\(index + 1)_title")
     }
     lines.append("}")
@@ -21,7 +22,8 @@ package enum DiagramDot {
   }
 
   private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
-    let title = quoted([outline.name] + outline.summary)
+    let title = quoted(
+      [outline.name] + Terminal.wrapped(outline.caption, DiagramOutline.maxLineWidth))
     var lines = ["  \(name) [label=\(title), shape=plaintext, fontsize=14];"]
     lines += outline.unboxedNodes.map { "  " + node($0) }
     lines += outline.boxes.map { "  \($0.name) [shape=plain, style=solid, label=<\(table($0))>];" }
@@ -31,11 +33,23 @@ package enum DiagramDot {
     where column.count > 1 {
       lines.append("  { rank=same; \(column.joined(separator: " -> ")) [style=invis]; }")
     }
-    return lines
-      + outline.arrows.map { arrow in
-        let box = outline.boxes.first { $0.nodes.contains { $0.name == arrow.target } }
-        return "  \(arrow.source) -> \(box.map { "\($0.name):" } ?? "")\(arrow.target);"
-      }
+    return lines + edges(outline.arrows, of: outline).map { "  \($0);" }
+      + edges(outline.spacers, of: outline).map { "  \($0) [style=invis];" }
+  }
+
+  /// Returns the edges, which start at a box and end at a machine. Those within the column of API servers are
+  /// left out, because Graphviz draws them across the labels.
+  private static func edges(_ arrows: [DiagramOutline.Arrow], of outline: DiagramOutline)
+    -> [String]
+  {
+    func box(of node: String) -> DiagramOutline.Box? {
+      outline.boxes.first { $0.nodes.contains { $0.name == node } }
+    }
+    return arrows.compactMap { source, target -> String? in
+      let (from, to) = (box(of: source), box(of: target))
+      if from != nil, to?.hasAPIServer == true { return nil }
+      return "\(from?.name ?? source) -> \(to.map { "\($0.name):" } ?? "")\(target)"
+    }.uniqued
   }
 
   private static func table(_ box: DiagramOutline.Box) -> String {

@@ -1,16 +1,18 @@
 internal import Syntax
 
 /// Renders the diagram as a Mermaid flowchart, using only syntax that GitHub and GitLab have long
-/// supported: subgraphs, quoted labels and classes. It runs left to right, so more machines make it
+/// supported: a title, subgraphs, quoted labels and classes. It runs left to right, so more machines make it
 /// taller, not wider.
 package enum DiagramMermaid {
   /// All clusters in one flowchart, as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
+    let models = report.clusters.map { PictureModel($0) }
     var lines = ["flowchart LR"]
-    for (index, assessment) in report.clusters.enumerated() {
-      let prefix = report.clusters.count == 1 ? "" : "c\(index + 1)"
-      let outline = DiagramOutline(PictureModel(assessment), prefix: prefix)
-      lines += self.lines(outline, "\(prefix)all")
+    if models.count == 1 {
+      let outline = DiagramOutline(models[0], prefix: "")
+      lines = frontMatter(title: "\(outline.name): \(outline.caption)") + lines + body(outline)
+    } else {
+      lines += models.enumerated().flatMap { subgraph($1, prefix: "c\($0 + 1)") }
     }
     lines += [
       "  classDef fatal stroke:#b92d12,stroke-width:4px",
@@ -19,32 +21,50 @@ package enum DiagramMermaid {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
-    // Mermaid wraps a long subgraph title over the content, so the verdict goes in the notes.
-    var lines = ["  subgraph \(name)[\(quoted([outline.name]))]", "    direction LR"]
-    let notes = DiagramOutline.Node(name: "\(name)notes", text: [], shape: .note)
-    let hasNotes = outline.unboxedNodes.contains(where: \.isNotes)
-    let unboxedNodes = (outline.unboxedNodes + (hasNotes ? [] : [notes])).map {
-      $0.isNotes ? $0.prepending(outline.summary[...]) : $0
+  /// Returns the YAML that gives a chart its title, which is the only text that Mermaid never wraps.
+  private static func frontMatter(title: String) -> [String] {
+    let escaped = Visible.text(title).escaped {
+      "\"\\<>&`%#".unicodeScalars.contains($0) ? "\\x\(String($0.value, radix: 16))" : nil
     }
-    lines += unboxedNodes.map { "    " + node($0) }
+    // With the default spacing, arrows between failure domains pass behind other machines.
+    return ["---", "title: \"\(escaped)\"", "config: {flowchart: {rankSpacing: 160}}", "---"]
+  }
+
+  /// Returns one of several clusters. Mermaid draws a long subgraph title over the content, so the caption
+  /// is a node.
+  private static func subgraph(_ model: PictureModel, prefix: String) -> [String] {
+    let outline = DiagramOutline(model, prefix: prefix)
+    let caption = DiagramOutline.Node(
+      name: "\(prefix)caption", text: [outline.caption], shape: .note)
+    return ["  subgraph \(prefix)all[\(quoted([outline.name]))]", "    direction LR"]
+      + body(outline, adding: [caption]).map { "  " + $0 } + [
+        "    \(caption.name) ~~~ \(prefix)clients", "  end",
+      ]
+  }
+
+  private static func body(_ outline: DiagramOutline, adding extra: [DiagramOutline.Node] = [])
+    -> [String]
+  {
+    let unboxedNodes = extra + outline.unboxedNodes
+    var lines = unboxedNodes.map { "  " + node($0) }
     var fatalBoxes = outline.boxes.filter(\.isFatal).map(\.name)
     // Mermaid 11.16 draws subgraphs in reverse order of declaration.
     for box in outline.boxes.reversed() {
-      lines += ["    subgraph \(box.name)[\(quoted([box.place]))]", "      direction LR"]
+      lines.append("  subgraph \(box.name)[\(quoted([box.place]))]")
       for (index, (domain, nodes)) in box.groups.enumerated() {
         guard let domain else {
-          lines += nodes.map { "      " + node($0) }
+          lines += nodes.map { "    " + node($0) }
           continue
         }
         let name = "\(box.name)inner\(index + 1)"
-        lines.append("      subgraph \(name)[\(quoted([domain.title]))]")
-        lines += nodes.map { "        " + node($0) } + ["      end"]
+        lines.append("    subgraph \(name)[\(quoted([domain.title]))]")
+        lines += nodes.map { "      " + node($0) } + ["    end"]
         if domain.isFatal { fatalBoxes.append(name) }
       }
-      lines.append("    end")
+      lines.append("  end")
     }
-    lines += outline.arrows.map { "    \($0.source) --> \($0.target)" } + ["  end"]
+    lines += outline.arrows.map { "  \($0.source) --> \($0.target)" }
+    lines += outline.spacers.map { "  \($0.source) ~~~ \($0.target)" }
     let nodes = unboxedNodes + outline.boxes.flatMap(\.nodes)
     let classes = [
       ("fatal", nodes.filter(\.isFatal).map(\.name) + fatalBoxes),

@@ -3,7 +3,7 @@ internal import FaultTolerance
 internal import Syntax
 
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure
-/// domain with its machines. Arrows end at boxes, which keeps them few and clear of labels.
+/// domain with its machines. A machine without a failure domain is in no box.
 struct DiagramOutline {
   enum Shape { case clients, balancer, controlPlaneNode, member, learner, dependency, note }
 
@@ -16,14 +16,6 @@ struct DiagramOutline {
     var isFatal = false
     /// The narrower failure domain within its box, such as a rack.
     var innerDomain: InnerDomain?
-
-    /// Whether this node holds the diagram's notes.
-    var isNotes: Bool { name.hasSuffix("notes") }
-
-    /// Returns a copy with `lines` prepended to the label.
-    func prepending(_ lines: ArraySlice<String>) -> Node {
-      Node(name: name, text: lines + text, shape: shape, isFatal: isFatal)
-    }
   }
 
   struct InnerDomain: Hashable {
@@ -57,37 +49,30 @@ struct DiagramOutline {
   /// The most arrows drawn between two groups. Beyond this, they go through a hub node.
   private static let maxArrows = 9
   /// The maximum line length, in columns.
-  private static let maxLineWidth = 48
+  static let maxLineWidth = 48
 
   let name: String
-  /// The headline and the labeled lines of the summary block, wrapped.
-  let summary: [String]
+  /// The headline of the summary.
+  let caption: String
   private(set) var unboxedNodes: [Node] = []
   private(set) var boxes: [Box] = []
   private(set) var arrows: [Arrow] = []
+  /// Invisible links that keep the etcd members that no API server lists beside the others.
+  private(set) var spacers: [Arrow] = []
 
-  /// Creates an outline. `prefix` makes node names unique when clusters share a diagram.
-  init(_ model: PictureModel, prefix: String) {
+  /// Creates an outline. `prefix` makes node names unique when clusters share a diagram. Without
+  /// `boxesBalancers`, dedicated load balancers form a column of their own, and name their failure domain.
+  init(_ model: PictureModel, prefix: String, boxesBalancers: Bool = true) {
     name = model.name
-    summary = ([model.summary.title] + model.summary.lines.map { "\($0.label): \($0.text)" })
-      .flatMap { Terminal.wrapped($0, Self.maxLineWidth) }
+    caption = model.summary.title
     let clients = "\(prefix)clients"
     let address = model.address.map { ["via \($0)"] } ?? []
     unboxedNodes.append(
       Node(name: clients, text: ["clients and kubelets"] + address, shape: .clients))
-    let loadBalancers = model.machines.indices.filter { model.machines[$0].tiers == [.balancer] }
-    unboxedNodes += loadBalancers.map { index in
-      let machine = model.machines[index]
-      let place = machine.places.first { $0.level == model.level }?.names.joined(separator: " + ")
-      let words = [
-        machine.name, model.kinds(of: machine),
-        place.map { "\(DomainType(model.level).noun) \($0)" },
-      ]
-      return Node(
-        name: "\(prefix)balancer\(index + 1)",
-        text: [words.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")],
-        shape: .balancer, isFatal: model.singlePointMachines.contains(index))
+    let loadBalancers = model.machines.indices.filter {
+      !boxesBalancers && model.machines[$0].tiers == [.balancer]
     }
+    unboxedNodes += loadBalancers.map { Self.balancerNode($0, model, prefix, namingDomain: true) }
     unboxedNodes += model.managedBalancers.enumerated().map { index, balancer in
       Node(
         name: "\(prefix)managed\(index + 1)",
@@ -103,25 +88,33 @@ struct DiagramOutline {
       return (node: node, domain: guest.domain)
     }
     unboxedNodes += guests.filter { $0.domain == nil }.map(\.node)
-    boxes = model.bands.enumerated().compactMap { number, band in
-      let machines = band.machines.filter { !loadBalancers.contains($0) }
-      let own = guests.filter { $0.domain != nil && $0.domain == band.name }.map(\.node)
-      guard !machines.isEmpty || !own.isEmpty else { return nil }
-      return Box(
-        name: "\(prefix)domain\(number + 1)",
-        place: band.title(model.level) ?? "\(DomainType(model.level).noun) unknown",
-        isFatal: band.isFatal,
-        nodes: machines.map { Self.node($0, model, prefix) } + own)
+    for (number, band) in model.bands.enumerated() {
+      let nodes =
+        band.machines.filter { !loadBalancers.contains($0) }.map { Self.node($0, model, prefix) }
+        + guests.filter { $0.domain != nil && $0.domain == band.name }.map(\.node)
+      guard let place = band.title(model.level), !nodes.isEmpty else {
+        unboxedNodes += nodes
+        continue
+      }
+      boxes.append(
+        Box(name: "\(prefix)domain\(number + 1)", place: place, isFatal: band.isFatal, nodes: nodes)
+      )
     }
     connect(model, clients, prefix)
-    unboxedNodes += Self.notes(model).map {
-      Node(name: "\(prefix)notes", text: $0, shape: .note)
+
+    let notes = model.notes.flatMap { Terminal.wrapped($0, Self.maxLineWidth) }
+    if !notes.isEmpty {
+      unboxedNodes.append(Node(name: "\(prefix)notes", text: notes, shape: .note))
     }
   }
 
   /// Returns the node for a machine, labeled with its name and components.
   private static func node(_ index: Int, _ model: PictureModel, _ prefix: String) -> Node {
     let machine = model.machines[index]
+    if machine.tiers == [.balancer] {
+      return balancerNode(index, model, prefix, namingDomain: false)
+    }
+
     let members = machine.members.map { model.members[$0] }
     var parts = machine.balancers.isEmpty ? [] : [model.kinds(of: machine)]
     if machine.tiers.contains(.server) { parts.append("API server") }
@@ -134,48 +127,86 @@ struct DiagramOutline {
       name: "\(prefix)machine\(index + 1)", text: [machine.name, parts.joined(separator: ", ")],
       shape: machine.tiers.contains(.server) ? .controlPlaneNode : isLearner ? .learner : .member,
       isFatal: model.singlePointMachines.contains(index),
-      innerDomain: model.rack(of: index).map { name in
-        InnerDomain(
-          title: Words.nameWithType(Element(.domain(model.innerLevel ?? ""), name)),
-          isFatal: model.fatalRacks.contains(name))
-      })
+      innerDomain: innerDomain(of: index, model))
+  }
+
+  private static func balancerNode(
+    _ index: Int, _ model: PictureModel, _ prefix: String, namingDomain: Bool
+  ) -> Node {
+    let machine = model.machines[index]
+    let place = machine.places.first { namingDomain && $0.level == model.level }
+    let domain = place.map {
+      "\(DomainType(model.level).noun) \($0.names.joined(separator: " + "))"
+    }
+    let words = [machine.name, model.kinds(of: machine), domain ?? ""].filter { !$0.isEmpty }
+    return Node(
+      name: "\(prefix)balancer\(index + 1)", text: [words.joined(separator: ", ")],
+      shape: .balancer,
+      isFatal: model.singlePointMachines.contains(index), innerDomain: innerDomain(of: index, model)
+    )
+  }
+
+  private static func innerDomain(of index: Int, _ model: PictureModel) -> InnerDomain? {
+    model.rack(of: index).map { name in
+      InnerDomain(
+        title: Words.nameWithType(Element(.domain(model.innerLevel ?? ""), name)),
+        isFatal: model.fatalRacks.contains(name))
+    }
   }
 
   // MARK: Arrows
 
   private mutating func connect(_ model: PictureModel, _ clients: String, _ prefix: String) {
-    let loadBalancers = unboxedNodes.filter { $0.shape == .balancer }.map(\.name)
-    let serving = boxes.filter(\.hasAPIServer).map(\.name)
-    if let node = model.endpointMachine {
-      arrows.append((clients, "\(prefix)machine\(node + 1)"))
-    } else {
-      arrows += (loadBalancers.isEmpty ? serving : loadBalancers).map { (clients, $0) }
-      addArrows(loadBalancers, serving, "\(prefix)servers", "any API server")
+    func name(_ index: Int) -> String {
+      "\(prefix)\(model.machines[index].tiers == [.balancer] ? "balancer" : "machine")\(index + 1)"
     }
-    // Connect the domains that contain etcd members but no API server.
-    let stores = boxes.filter { !$0.hasAPIServer && $0.nodes.contains { $0.shape != .dependency } }
-    addArrows(serving, stores.map(\.name), "\(prefix)etcd", "etcd")
+    let machines = model.machines.indices
+    let servers = machines.filter { model.machines[$0].tiers.contains(.server) }
+
+    let dedicated = machines.filter { model.machines[$0].tiers == [.balancer] }.map { index in
+      (name(index), (model.connections[.server]?.targets[index] ?? []).sorted().map(name))
+    }
+    let managed = model.managedBalancers.indices.map {
+      ("\(prefix)managed\($0 + 1)", servers.map(name))
+    }
+    let routes = dedicated + managed
+    let entries = routes.isEmpty ? servers.map(name) : routes.map(\.0)
+    arrows += (model.endpointMachine.map { [name($0)] } ?? entries).map { (clients, $0) }
+    addArrows(routes, hub: "\(prefix)servers", title: "API servers")
+
+    // A stacked member is in its node's label, so only external ones get arrows.
+    let external = machines.filter { !model.machines[$0].tiers.contains(.server) }
+    let stores = servers.map { server in
+      let listed = model.connections[.member]?.targets[server] ?? []
+      let used = external.filter { listed.contains($0) || model.machines[$0].runsOnlyOtherEtcd }
+      return (name(server), used.map(name))
+    }
+    addArrows(stores, hub: "\(prefix)etcd", title: "etcd")
+
+    let unused = external.filter { model.machines[$0].tiers.contains(.member) }.map(name)
+      .filter { member in !stores.contains { $0.1.contains(member) } }
+    if let server = servers.last { spacers = unused.map { (name(server), $0) } }
   }
 
+  /// Adds an arrow for each route. Sources that have the same targets may share a hub.
   private mutating func addArrows(
-    _ sources: [String], _ targets: [String], _ hub: String, _ title: String
+    _ routes: [(source: String, targets: [String])], hub: String, title: String
   ) {
-    guard sources.count * targets.count > Self.maxArrows else {
-      arrows += sources.flatMap { source in targets.map { (source, $0) } }
-      return
+    for (index, targets) in routes.map(\.targets).uniqued.enumerated() {
+      let sources = routes.filter { $0.targets == targets }.map(\.source)
+      guard min(sources.count, targets.count) > 1, sources.count * targets.count > Self.maxArrows
+      else {
+        arrows += sources.flatMap { source in targets.map { (source, $0) } }
+        continue
+      }
+      let name = "\(hub)\(index + 1)"
+      unboxedNodes.append(Node(name: name, text: [title], shape: .note))
+      arrows += sources.map { ($0, name) } + targets.map { (name, $0) }
     }
-    unboxedNodes.append(Node(name: hub, text: [title], shape: .note))
-    arrows += sources.map { ($0, hub) }
-    arrows += targets.map { (hub, $0) }
   }
+}
 
-  /// Returns the text that describes the connections between tiers.
-  private static func notes(_ model: PictureModel) -> [[String]] {
-    let columnHeadings = model.tiers.compactMap { tier -> String? in
-      guard let head = model.columnHeadings[tier], let title = head.title.first else { return nil }
-      return [title, head.rule.first ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
-    }
-    let lines = (columnHeadings + model.notes).flatMap { Terminal.wrapped($0, maxLineWidth) }
-    return lines.isEmpty ? [] : [lines]
-  }
+extension PictureMachines.Machine {
+  /// Whether its only etcd members belong to another cluster than the main one, such as that for events.
+  fileprivate var runsOnlyOtherEtcd: Bool { members.isEmpty && !others.isEmpty }
 }

@@ -95,7 +95,7 @@ extension PictureModel.Band {
     defer { canvas.close() }
     if name != nil {
       canvas.box(
-        left, y, right - left, height, (isFatal ? "hp-bad" : "hp-tab") + " hp-sheer", radius: 6)
+        left, y, right - left, height, isFatal ? "hp-bad" : "hp-tab", radius: 6)
       if let answer {
         canvas.openDesignResult()
         defer { canvas.close() }
@@ -104,17 +104,14 @@ extension PictureModel.Band {
       }
       y += canvas.lines(left + 12, y + 20, heading(frame, level), .answer, ink)
     } else {
-      canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper hp-sheer")
+      canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper")
       canvas.mark(left + 18, y + 15, .question, "hp-mark", size: 6)
       y += canvas.lines(left + 32, y + 20, heading(frame, level), .answer, "hp-ink")
       if let answer {
         canvas.openDesignResult()
         defer { canvas.close() }
         canvas.mark(left + 18, y + 35, mark.sign, mark.style)
-        let words =
-          answer.works == nil || answer.isDown
-          ? answer.title : "Any 1 machine lost: \(answer.title.lowercased())"
-        canvas.text(left + 32, y + 40, words, .bold, "hp-ink")
+        canvas.text(left + 32, y + 40, answer.title, .bold, "hp-ink")
         y += 20
       }
     }

@@ -153,17 +153,11 @@ struct PictureDrawing {
       bands.text(x, y + 10, TextMeasure.bold.first(of: head.title, room), .bold, "hp-ink")
       bands.text(x, y + 26, TextMeasure.small.first(of: head.rule, room), .small, "hp-soft")
     }
-    if model.bands.contains(where: { $0.answer != nil }) {
-      let isKnown = model.bands.contains { $0.name != nil }
-      let isDown = model.bands.contains { $0.answer?.isDown == true }
-      let title =
-        isDown
-        ? "As configured"
-        : isKnown ? "If the \(DomainType(model.level).noun) is lost" : "If any 1 machine is lost"
+    if let headings = model.bands.compactMap(\.answer).first?.headings {
       // A narrow picture has the answers in banners, so their heading takes a line of its own.
       if !frame.isWide { y += 40 }
       let width = frame.isWide ? frame.answer - 6 : frame.right - frame.left
-      let shown = TextMeasure.bold.first(of: [title, "If lost"], width)
+      let shown = TextMeasure.bold.first(of: headings, width)
       bands.openDesignResult()
       bands.text(
         frame.isWide ? frame.answerX : frame.columns.first ?? frame.left, y + 10, shown, .bold,

@@ -93,6 +93,8 @@ struct PictureMachines {
 
 /// The connections between two tiers, and their description.
 struct TierConnections {
+  /// The machines that each machine connects to.
+  let targets: [Int: Set<Int>]
   /// The machines that connections start from.
   let sources: Set<Int>
   /// The machines that connections lead to.
@@ -116,6 +118,7 @@ struct TierConnections {
     named: @escaping (Int) -> String
   ) {
     self.named = named
+    targets = ways
     sources = Set(ways.keys)
     reached = ways.values.reduce([]) { $0.union($1) }
     missed = wanted.subtracting(reached)

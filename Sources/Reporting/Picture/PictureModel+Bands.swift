@@ -6,9 +6,10 @@ internal import Syntax
 extension PictureModel {
   /// Returns the bands sorted by name, followed by one for machines without a domain.
   static func bands(
-    _ assessment: Assessment, _ machines: [PictureMachines.Machine], _ guests: [PictureGuest],
-    _ level: String?
+    _ assessment: Assessment, _ failures: FailureList, _ machines: [PictureMachines.Machine],
+    _ guests: [PictureGuest]
   ) -> [Band] {
+    let level = assessment.cluster.mainLevel
     func place(_ machine: PictureMachines.Machine) -> FailureDomain? {
       machine.places.first { $0.level == level }
     }
@@ -16,7 +17,7 @@ extension PictureModel {
       machines.compactMap(place).map { ($0.names.joined(separator: " + "), $0.names) }
         + guests.compactMap(\.domain).map { ($0, $0.split(separator: " + ").map(String.init)) },
       uniquingKeysWith: { first, _ in first })
-    let works = assessment.status(of: .controlPlane) == .works
+    let works = failures.isDrawn
     var bands = places.keys.sorted { $0.precedes($1) }.map { name in
       let own = machines.indices.filter {
         place(machines[$0])?.names.joined(separator: " + ") == name
@@ -26,13 +27,7 @@ extension PictureModel {
         return Band(name: name, machines: own, gap: gap, isSpread: true)
       }
       let domain = Element(.domain(level ?? ""), name)
-      let aftermath = assessment.aftermath(of: [domain])
-      let worst = assessment.afterFailing([domain], suspectingUnplaced: true)[.controlPlane]
-      let doubtful = Answer(
-        works: nil, title: "Unknown", count: nil, why: "it may hold machines with no known location"
-      )
-      let result = aftermath.status == .works && worst != .works ? doubtful : answer(aftermath)
-      return Band(name: name, machines: own, answer: works ? result : nil)
+      return Band(name: name, machines: own, answer: works ? failures.answer(for: domain) : nil)
     }
     // Multi-domain components, such as a cloud load balancer, come first.
     bands = bands.filter(\.isSpread) + bands.filter { !$0.isSpread }
@@ -44,18 +39,7 @@ extension PictureModel {
       if !bands.isEmpty {
         band.gap = "These machines may share a \(level ?? "zone") with any other."
       } else if works {
-        let all = machines.map { assessment.aftermath(of: [$0.element]) }
-        // A known outage comes before a loss whose outcome is unknown.
-        let hasTolerance =
-          assessment.tolerance(of: .controlPlane, against: .machine)?.figures != nil
-        let known = all.filter { $0.status.reason == nil }
-        let worst = (hasTolerance ? known : all).min { Self.rank($0) < Self.rank($1) }
-        band.answer = worst.map(answer)
-        if worst?.status == .works, known.count < all.count,
-          let doubt = uncertainLoss(in: assessment)
-        {
-          band.answer = Answer(works: nil, title: "Unknown", count: nil, why: doubt)
-        }
+        band.answer = failures.worstMachineAnswer
         if machines.count > 1 {
           band.gap = "Machines may share a zone, rack or hypervisor."
         }
@@ -63,38 +47,62 @@ extension PictureModel {
       bands.append(band)
     }
     if !works, !bands.isEmpty {
-      let aftermath = assessment.aftermath(of: [])
+      let present = assessment.cluster.failures.isEmpty ? nil : assessment.now
+      let aftermath = (present ?? assessment).aftermath(of: [])
       let isDown = aftermath.status == .down
       bands[0].answer = Answer(
         works: isDown ? false : nil, title: isDown ? "Down" : "Unknown", count: nil,
-        why: aftermath.why, isDown: isDown)
+        why: aftermath.why, headings: [present == nil ? "As configured" : "Now"], isDown: isDown)
       bands[0].gap = ""
     }
     return bands
   }
+}
 
-  /// Returns a phrase on the machines for whose loss the table of failures has no result.
-  private static func uncertainLoss(in assessment: Assessment) -> String? {
-    let names = assessment.elements(of: .machine).filter {
-      assessment.effect(of: .each([$0]))?.outcomes.values.contains(.unknown) == true
-    }.map { assessment.cluster.title(of: $0) ?? $0.name }
-    return names.isEmpty ? nil : "losing \(Words.few(names)) may cause an outage"
+extension FailureList {
+  /// Whether a picture shows these results. If a service is down or unknown, it shows that instead.
+  var isDrawn: Bool {
+    !awaitsStart && assessment.excludedServices.isEmpty
+      && assessment.status(of: .controlPlane) == .works
   }
 
-  /// Returns a sort key that orders the worst outcome first.
-  private static func rank(_ aftermath: Aftermath) -> (Int, Int) {
-    (aftermath.status == .works ? 1 : 0, aftermath.count?.left ?? 0)
-  }
-
-  private static func answer(_ aftermath: Aftermath) -> Answer {
-    let why = Words.left(aftermath)
-    switch aftermath.status {
-    case .works:
-      return Answer(works: true, title: "Stays up", count: aftermath.count, why: why)
-    case .down:
-      return Answer(works: false, title: "Control plane down", count: aftermath.count, why: why)
-    case .unknown:
-      return Answer(works: nil, title: "Unknown", count: nil, why: why)
+  fileprivate func answer(for domain: Element) -> PictureModel.Answer? {
+    let noun = Words.noun(of: domain.failureClass)
+    return singles.first { $0.failure.namedElements.contains(domain) }.map {
+      answer($0, headings: ["If the \(noun) is lost", "If lost"])
     }
+  }
+
+  /// The worst result of losing one machine, under a heading that names the machines that have it.
+  fileprivate var worstMachineAnswer: PictureModel.Answer? {
+    guard let worst = summary(of: .machine).first else { return nil }
+    let rows = singles(of: .machine)
+    let headings = ["If \(phrase(for: worst.failure)) is lost", "Worst machine failure"]
+    guard worst.effect.result == .up, rows.count > 1 else {
+      return answer(rows[0], headings: headings)
+    }
+
+    // The gauge counts etcd members.
+    let row = rows.first { $0.effect.left.contains(where: \.isOfEtcd) } ?? rows[0]
+    return answer(row, headings: headings, prefix: "at worst, ")
+  }
+
+  private func answer(_ row: Row, headings: [String], prefix: String = "") -> PictureModel.Answer {
+    let (works, title): (Bool?, String) =
+      switch row.effect.result {
+      case .up, .degraded: (true, "Stays up")
+      case .unknown: (nil, "Unknown")
+      case .down: (false, row.effect.apiLoss?.sentenceCased ?? "Control plane down")
+      }
+    let count = works == nil ? nil : assessment.aftermath(of: [row.failure.namedElements[0]]).count
+    return .init(
+      works: works, title: title, count: count, why: prefix + reason(for: row), headings: headings)
+  }
+}
+
+extension FailureEffect {
+  /// The loss, if only the path to the API is affected.
+  fileprivate var apiLoss: String? {
+    lostServices.allSatisfy { $0 == .apiWrite || $0 == .nodeHeartbeats } ? partialLoss : nil
   }
 }

@@ -13,6 +13,8 @@ struct PictureModel {
     let title: String
     let count: Aftermath.Count?
     let why: String
+    /// The heading that names the failure, and a shorter alternative.
+    let headings: [String]
     /// Whether the control plane is down even without a failure.
     var isDown = false
   }
@@ -41,7 +43,7 @@ struct PictureModel {
 
   /// A member of the main etcd.
   struct Member {
-    /// The member name, or `etcd` if that equals the machine name.
+    /// The member name, or `etcd` if that is generated or equals the machine name.
     let title: String
     /// The reason the member cannot vote, such as `learner` or `down`.
     let remark: String?
@@ -50,7 +52,7 @@ struct PictureModel {
 
     init(_ member: ClusterModel.Member, of cluster: Cluster) {
       let machine = member.node.map { cluster.nodes[$0].name } ?? member.name
-      title = member.name == machine ? "etcd" : member.name
+      title = member.name == machine || !member.isNameStated ? "etcd" : member.name
       remark =
         member.isLearner
         ? "learner" : member.isMachineGone ? "down" : member.isStarted ? nil : "never started"
@@ -113,9 +115,14 @@ struct PictureModel {
         $0 != main && $0 != "region" && Self.isNested($0, in: main, machines.all)
       }
     }
-    let points = Set(assessment.singlePointsOfFailure(of: .controlPlane) ?? [])
+    let failures = FailureList(assessment)
+    let outages = failures.isDrawn ? failures.singles.filter { $0.effect.result == .down } : []
+    let points = outages.flatMap(\.failure.namedElements)
+    let events = Set(points.compactMap(assessment.event))
     singlePointMachines = Set(
-      machines.all.indices.filter { points.contains(machines.all[$0].element) })
+      machines.all.indices.filter {
+        assessment.event(of: machines.all[$0].element).map(events.contains) == true
+      })
     innerLevel = inner
     fatalRacks = Set(points.filter { $0.failureClass.name == inner }.map(\.name))
     address = cluster.endpoint?.value
@@ -127,7 +134,7 @@ struct PictureModel {
       (typicalTopology.map { ["Drawn \($0.words)."] } ?? [])
       + Self.notes(cluster, machines, connections)
       + (hidden > 0 ? ["\(hidden) more dependencies and clients are not drawn."] : [])
-    bands = Self.bands(assessment, machines.all, self.guests, cluster.mainLevel)
+    bands = Self.bands(assessment, failures, machines.all, self.guests)
   }
 
   /// Returns the guests in a band, or those that are in none.

@@ -10,7 +10,7 @@ enum PictureStyle {
     .hp-mark,.hp-upmark,.hp-badmark,.hp-onmark,.hp-papermark{stroke-width:2.6;\
     stroke-linecap:round;stroke-linejoin:round}.hp-fatal,.hp-dead{stroke-width:3}
     .hp-open{stroke-dasharray:6 5}.hp-learn{stroke-width:1.6;stroke-dasharray:2.5 2.5}\
-    .hp-need,.hp-onneed{stroke-width:2}.hp-sheer{fill-opacity:.78}
+    .hp-need,.hp-onneed{stroke-width:2}
     \(colorRules(.light))
     @media screen and (prefers-color-scheme:dark){\(colorRules(.dark))}
     """

@@ -295,7 +295,10 @@
       const { causes, clients, gone, quorum, voters } = this.model;
       const applying = (all) => all.filter((one) => holds[one.when] && !holds[one.unless]).map((one) => one.text);
       const lead = this.selected.length ? `Without ${names(this.selected, "and")}` : gone.length ? "Now" : "With no failure";
-      const verdict = whole.status === "unknown" ? "the status of the control plane is unknown" : `the control plane is ${whole.status}`;
+      const lost = services.slice(0, -1).filter((service) => service.status === "down").map((service) => service.id);
+      const verdict = whole.status === "unknown" ? "the status of the control plane is unknown"
+        : lost.join() === "api-write,node-heartbeats" ? "the API is unreachable"
+        : `the control plane is ${whole.status}`;
       const items = services.slice(0, -1).map((service) => {
         const item = create("li", "", `${service.name} `, create("b", service.status, `${SIGNS[service.status]} ${service.status}`));
         item.dataset.service = service.id;

@@ -8,11 +8,12 @@ extension Assessment {
     guard status(of: .apiWrite) == .works, let share = unavailability(of: .apiWrite) else {
       return nil
     }
+    let (amount, unit) = RequirementResult.yearlyDowntime(share)
     // A requirement shows the figure with two decimals, and a page must not have two figures.
     let minutes =
       cluster.stated.requirements?.unavailability == nil
-      ? "about \(SignificantDigits.two(share * Requirements.minutesPerYear)) minutes a year"
-      : RequirementResult.minutes(share)
+      ? "about \(SignificantDigits.two(amount)) \(unit) a year"
+      : RequirementResult.downtime(share)
     return (Self.percentage(1 - share, leaving: share), minutes)
   }
 

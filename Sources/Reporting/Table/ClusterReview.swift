@@ -15,22 +15,51 @@ package struct ClusterReview {
 
   package init() {}
 
+  /// Returns the table of findings and the rest of the fix, if there are any.
+  func blocks(namingRules: Bool) -> [ReviewTable.Block] {
+    let grid = grid(namingRules: namingRules)
+    return (grid.rows.isEmpty ? [] : [.grid(grid)])
+      + (otherChanges.map { [.paragraph("Fix: \($0).")] } ?? [])
+  }
+
+  /// The findings that no other part of the page covers. An unread key is under "Not covered", and an unmet
+  /// requirement has its own row, so it is a finding only for the sake of its fix.
+  private var listedFindings: [Finding] {
+    let all = findings.filter { $0.rule != "description-key-unread" }.map(\.withOneRemedy)
+    let faults = all.filter { $0.rule != Catalog.unmetRequirement.name }
+    return all.filter { $0.rule != Catalog.unmetRequirement.name || !$0.isFixed(with: faults) }
+  }
+
   /// Returns the table of findings, errors first, and then the accepted risks.
-  func grid(namingRules: Bool) -> ReviewGrid {
+  private func grid(namingRules: Bool) -> ReviewGrid {
     func row(_ severity: ReviewGrid.Cell, _ finding: Finding, _ answer: String) -> ReviewGrid.Row {
       let rule = namingRules ? " (`\(finding.rule)`)" : ""
       return .init(cells: [severity, .init(finding.message + rule), .init(answer)])
     }
-    let sorted =
-      findings.filter { $0.severity == .error } + findings.filter { $0.severity != .error }
-    let open = sorted.map(\.withOneRemedy).map { finding in
+    let open = listedFindings.sorted { $0.severity > $1.severity }.map { finding in
       row(
         finding.severity == .error ? .init("Error", .alarm) : .init("Warning"), finding,
-        (finding.fixes.first?.title ?? finding.help ?? "–").sentenceCased)
+        (finding.remedy ?? "–").sentenceCased)
     }
     let risks = accepted.map { row(.init("Accepted risk"), $0.finding, "Accepted \($0.terms)") }
     let answer = risks.isEmpty ? "Fix" : open.isEmpty ? "Reason" : "Fix or reason"
     return ReviewGrid(
       kind: .findings, headings: ["Severity", "Finding", answer], rows: open + risks)
+  }
+}
+
+extension Finding {
+  fileprivate var remedy: String? { fixes.first?.title ?? help }
+
+  /// Returns whether the fixes of other findings, alone or together, are the whole fix of this one.
+  fileprivate func isFixed(with others: [Finding]) -> Bool {
+    guard let remedy else { return true }
+    let remedies = others.compactMap(\.remedy).uniqued
+    if remedies.contains(remedy) { return true }
+    if remedy == ImprovementWording.joined(remedies.filter { remedy.hasSubstring($0) }) {
+      return true
+    }
+    return fixes.isEmpty && !helpSteps.isEmpty
+      && Set(helpSteps).isSubset(of: others.flatMap(\.helpSteps))
   }
 }

@@ -10,14 +10,9 @@ struct ComponentTable {
     let failureClass: FailureClass
     let state: ComponentState
     let title: String
-    /// `nil` if no failover can happen.
-    let failover: Failover?
-  }
-
-  /// The time that a component's failover takes.
-  struct Failover {
-    let time: String
-    let isKnown: Bool
+    /// The time that a failover takes; `nil` if none can happen, or if no event times it.
+    let failover: String?
+    var learners = 0
   }
 
   let rows: [Row]
@@ -35,45 +30,52 @@ struct ComponentTable {
     self.errors = errors
     self.cluster = assessment.cluster
     entryPoint = assessment.entryPoint
-    let cluster = assessment.cluster
-    let events = assessment.timelineEvents
-    /// The events are sorted, so the last one that a power loss causes is the bound.
-    func failover(_ kinds: TimelineEvent.Kind...) -> Failover? {
-      guard
-        let event = events.last(where: {
-          kinds.contains($0.kind) && $0.triggers.contains(where: \.unless.isEmpty)
-        })
-      else { return nil }
-      return Failover(time: event.time.spoken ?? "unknown", isKnown: event.time != .unknown)
-    }
-    reconnection = failover(.memberDropped).flatMap { $0.isKnown ? $0.time : nil }
     keepsVIP = !assessment.holdersKeepingVIP.isEmpty
-    let topology =
-      ["unknown": "", "mixed": " (partly stacked)"][EtcdFacts(cluster).topology]
-      ?? " (\(EtcdFacts(cluster).topology))"
-    let hasProxy = events.contains { [.backendDropped, .backendKept].contains($0.kind) }
-    let components: [(String, FailureClass, Failover?)] = [
-      ("etcd\(topology)", .etcdMember, failover(.etcdElection)),
-      (
-        "API servers", .apiServer,
-        hasProxy
-          ? failover(.backendDropped, .backendKept, .connectionsTimeOut)
-          : failover(.vipMoves)
-      ),
-      ("controller manager", .controllerManager, failover(.controllerManagerTakeover)),
-      ("scheduler", .scheduler, failover(.schedulerTakeover)),
-      (Self.title(ofBalancersIn: cluster), .loadBalancer, failover(.vipMoves)),
-    ]
+
+    let times = FailoverTimes(events: assessment.timelineEvents)
     let working = assessment.ofWorkingServices
-    let hasManaged = cluster.balancers.contains { $0.kind != .nodeLocal }
-    rows = components.compactMap { title, failureClass, failover in
+    let stores = Self.etcdRows(assessment, in: working, times: times)
+    rows = stores + Self.otherRows(assessment, in: working, times: times)
+    reconnection = times.reconnection
+    notes = [
+      stores.first?.failover == nil ? nil : times.etcdNote,
+      working.gone.isEmpty ? nil : "The figures are for the machines that are still up.",
+    ].compactMap(\.self)
+  }
+
+  private static func etcdRows(
+    _ assessment: Assessment, in working: Assessment, times: FailoverTimes
+  ) -> [Row] {
+    let stores = assessment.etcdStates(in: working).filter { $0.state.total > 0 }
+    return stores.map { etcd, state in
+      let isMain = etcd.name == nil
+      let canLoseAny = if case .exact(0) = state.tolerance { false } else { state.canFailOver }
+      let topology =
+        isMain ? EtcdFacts(assessment.cluster).topology : etcd.topology?.value.rawValue ?? "unknown"
+      let suffix = ["unknown": "", "mixed": " (partly stacked)"][topology] ?? " (\(topology))"
+      return Row(
+        failureClass: .etcdMember, state: state,
+        title: (stores.count > 1 ? "etcd \(etcd.name ?? "main")" : "etcd") + suffix,
+        failover: isMain && canLoseAny ? times.time(of: .etcdMember) : nil,
+        learners: etcd.members.count(where: \.isLearner))
+    }
+  }
+
+  private static func otherRows(
+    _ assessment: Assessment, in working: Assessment, times: FailoverTimes
+  ) -> [Row] {
+    let components: [(String, FailureClass)] = [
+      ("API servers", .apiServer), ("controller manager", .controllerManager),
+      ("scheduler", .scheduler), (title(ofBalancersIn: assessment.cluster), .loadBalancer),
+    ]
+    let hasManaged = assessment.cluster.balancers.contains { $0.kind != .nodeLocal }
+    return components.compactMap { title, failureClass in
       let state = assessment.state(of: failureClass, in: working)
       guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
       return Row(
         failureClass: failureClass, state: state, title: title,
-        failover: state.canFailOver ? failover : nil)
+        failover: state.canFailOver ? times.time(of: failureClass) : nil)
     }
-    notes = working.gone.isEmpty ? [] : ["The figures are for the machines that are still up."]
   }
 
   /// The grid, in which the controller manager and the scheduler share a row if their figures agree.
@@ -99,13 +101,11 @@ struct ComponentTable {
       let count = cluster.balancers.count { $0.kind != .nodeLocal }
       return [.init(row.title), .init("\(count)"), none, .init("assumed up"), none]
     }
-    let members = row.failureClass == .etcdMember ? cluster.etcdClusters.flatMap(\.members) : []
-    let learners = members.count(where: \.isLearner)
     var instances = "\(state.total)"
     if case .amongFound = state.tolerance { instances += " found" }
     if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
     if row.failureClass == .loadBalancer, entryPoint.isUncounted { instances = "unknown" }
-    if learners > 0 { instances += " + \(Words.counted(learners, "learner"))" }
+    if row.learners > 0 { instances += " + \(Words.counted(row.learners, "learner"))" }
     let figures = [.init("\(state.minimum)"), toleranceCell(of: row), failoverCell(of: row)]
     return [
       titleCell(of: row, looksHealthy: !figures.contains { $0.tone == .alarm }), .init(instances),
@@ -115,8 +115,7 @@ struct ComponentTable {
 
   /// Whether the API servers need particular etcd members, which is not etcd's fault.
   private var isEtcdUnderused: Bool {
-    cluster.etcdClusters.count == 1
-      && rows.contains { $0.failureClass == .etcdMember && $0.state.needsParticularInstances }
+    rows.contains { $0.failureClass == .etcdMember && $0.state.needsParticularInstances }
   }
 
   private func titleCell(of row: Row, looksHealthy: Bool) -> ReviewGrid.Cell {
@@ -132,8 +131,7 @@ struct ComponentTable {
     {
       return .init(row.title, detail: "see the error above", .alarm)
     }
-    let delay = row.failureClass == .apiServer && row.state.up > 0 ? reconnection : nil
-    return .init(row.title + (delay.map { " (switch etcd members in \($0))" } ?? ""))
+    return .init(row.title)
   }
 
   private func toleranceCell(of row: Row) -> ReviewGrid.Cell {
@@ -177,9 +175,10 @@ struct ComponentTable {
     if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
       return .init("no election", detail: "replicas conflict", .alarm)
     }
+    if row.failureClass == .etcdMember, case .exact(0) = row.state.tolerance { return .init("–") }
     if isBypassed(row.failureClass) { return .init("–") }
     return .init(
-      row.failover?.time ?? (row.state.canFailOver && row.state.up > 1 ? "unknown" : "–"))
+      row.failover ?? (row.state.canFailOver && row.state.up > 1 ? "unknown" : "–"))
   }
 
   private static func title(ofBalancersIn cluster: Cluster) -> String {

@@ -17,10 +17,12 @@ package struct RequirementResult {
   package let text: String
   package let status: Status
   /// The failure that breaks the requirement, the missing fact, or the computed value.
-  let detail: String?
+  private(set) var detail: String?
 
   /// The requirement as a predicate that follows "must".
   let demand: String
+  /// The failures that break the requirement; empty if there are none.
+  let witness: [Element]
 
   /// The requirement and the reason for its status, on one line.
   var line: String { text + (detail.map { " (\($0))" } ?? "") }
@@ -30,12 +32,19 @@ package struct RequirementResult {
     assessment.requirements.map { RequirementResult($0, of: assessment) }
   }
 
-  static func grid(of results: [RequirementResult]) -> ReviewGrid {
+  /// Returns the reason for the status, with the cause of an outage.
+  func reason(in failures: FailureList) -> String? {
+    (witness.isEmpty ? nil : failures.explanation(ofLosing: witness)) ?? detail
+  }
+
+  static func grid(of results: [RequirementResult], failures: FailureList) -> ReviewGrid {
     let rows = results.map { result in
       let tone: ReviewGrid.Tone =
         result.status == .met ? .good : result.status == .notMet ? .alarm : .doubtful
-      return ReviewGrid.Row(
-        cells: [.init(result.text), .init(result.status.word, detail: result.detail, tone)])
+      return ReviewGrid.Row(cells: [
+        .init(result.text.sentenceCased),
+        .init(result.status.word, detail: result.reason(in: failures), tone),
+      ])
     }
     return ReviewGrid(kind: .requirements, headings: ["Requirement", "Result"], rows: rows)
   }
@@ -43,6 +52,7 @@ package struct RequirementResult {
   init(_ outcome: RequirementOutcome, of assessment: Assessment) {
     let cluster = assessment.cluster
     status = outcome.status
+    witness = outcome.status == .notMet ? outcome.witness : []
     switch outcome.kind {
     case .survive(let entry, let survival):
       let scope = entry.service == .controlPlane ? "" : " (\(entry.service.spoken))"
@@ -59,11 +69,11 @@ package struct RequirementResult {
     case .availability(let limit, let expected):
       (id, text) = (
         "unavailability/\(limit)",
-        "\(Self.percent(1 - limit)) availability of API writes (down at most \(Self.minutes(limit)))"
+        "\(Self.percent(1 - limit)) availability of API writes (down at most \(Self.downtime(limit)))"
       )
       demand = "be \(Self.percent(1 - limit)) available"
       detail =
-        expected.map { "down \(Self.minutes($0))" }
+        expected.map { "down \(Self.downtime($0))" }
         ?? (status == .notMet
           ? Self.detail(.fails(witness: []), in: cluster) : assessment.status(of: .apiWrite).reason)
         ?? "no failure rate under assumptions applies"
@@ -75,7 +85,7 @@ package struct RequirementResult {
       detail =
         status == .notProven
         ? "no standby with known leader election settings"
-        : "worst case: \(tenths.decimals(per: 10)) s"
+        : "up to \(tenths.decimals(per: 10)) s"
     case .certificateOrBackup(let result):
       let subject = result.key == "dataLoss" ? "data loss of at most" : "certificates valid for"
       (id, text) = ("\(result.key)/\(result.limit.value)", "\(subject) \(result.limit.value)")
@@ -83,6 +93,7 @@ package struct RequirementResult {
         result.key == "dataLoss" ? "lose at most \(result.limit.value) of data" : "have \(text)"
       detail = result.detail
     }
+    if let doubt = outcome.doubt { detail = doubt.reason }
   }
 
   private static func id(of failures: [Requirements.Failures]) -> String {
@@ -109,9 +120,15 @@ package struct RequirementResult {
   }
 
   /// Returns the downtime for a fraction of the time, as every report writes it.
-  static func minutes(_ share: Double) -> String {
-    let hundredths = Int((share * Requirements.minutesPerYear * 100).rounded())
-    return "\(hundredths.decimals(per: 100)) minutes a year"
+  static func downtime(_ share: Double) -> String {
+    let (amount, unit) = yearlyDowntime(share)
+    return "\(Int((amount * 100).rounded()).decimals(per: 100)) \(unit) a year"
+  }
+
+  /// Returns the downtime for a fraction of the time, in seconds if it is less than two minutes.
+  static func yearlyDowntime(_ share: Double) -> (amount: Double, unit: String) {
+    let minutes = share * Requirements.minutesPerYear
+    return minutes < 2 ? (minutes * 60, "seconds") : (minutes, "minutes")
   }
 }
 

@@ -12,7 +12,9 @@ struct ReviewCaveats {
   private(set) var hints: [String] = []
 
   /// `components` is `nil` if the input covers only a part of the cluster.
-  init(_ assessment: Assessment, summary: Summary, components: ComponentTable?) {
+  init(
+    _ assessment: Assessment, summary: Summary, components: ComponentTable?, failures: FailureList
+  ) {
     let cluster = assessment.cluster
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
     let gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
@@ -47,27 +49,51 @@ struct ReviewCaveats {
     }
     let uncovered = (summary.unknown + noBalancer.map { _ in .clientAccess(balancersFound: 0) })
       .compactMap(\.uncoveredPart).uniqued
-    let doubts = Self.labeled([
-      ("Unknown", summary.unknown.filter { $0.uncoveredPart == nil }.map(\.text)),
-      ("Not read", doubtful.isEmpty ? [] : [Words.truncated(doubtful, after: 6)]),
-      ("Source", [summary.source].compactMap(\.self)),
-    ])
-    let isUncertain = summary.standing == .open && !doubts.isEmpty
-    if isUncertain {
-      let isClaim = assessment.machineTolerance != nil || assessment.isEtcdOnly
-      opening = (isClaim ? ["This verdict is uncertain."] : []) + doubts.map { "\($0): \($1)" }
+    let condition = summary.isSurvival ? Self.domainCondition(failures) : nil
+    let unknown = summary.unknown.filter {
+      $0.uncoveredPart == nil && (condition == nil || !$0.isAboutDomains)
     }
-    // The placement shows the machines that lack a failure domain.
+    let doubts = Self.labeled([
+      ("Unknown", unknown.map(\.text)), ("Source", [summary.source].compactMap(\.self)),
+    ])
+    let isUncertain = summary.standing == .open
+    opening = [condition].compactMap(\.self) + (isUncertain ? doubts.map { "\($0): \($1)" } : [])
+    // The placement shows the machines that lack a failure domain, and the failures a VIP that may stay.
+    let hasVIPRow = failures.singles.contains { $0.effect.causes == [.vipMayStay] }
+    let shown = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
     let others = gaps.filter {
-      !localEtcd.contains($0) && !noBalancer.contains($0) && !cluster.levels.contains($0.fact)
+      !localEtcd.contains($0) && !noBalancer.contains($0) && !shown.contains($0.fact)
     }.map(\.message).uniqued
     closing =
       Self.labeled([("Assumed", assumed)]) + (isUncertain ? [] : doubts)
       + Self.labeled([
-        ("Not covered", uncovered + (cluster.spansSites ? ["latency between sites"] : [])),
+        (
+          "Not covered",
+          uncovered + Self.phrase(forUnread: doubtful)
+            + (cluster.spansSites ? ["latency between sites"] : [])
+        ),
         ("Not checked", summary.notChecked.map(\.text)),
         ("Caveats", others + (components == nil ? [] : ReviewFacts.timeCaveats(evaluated))),
       ])
+  }
+
+  /// Returns the sentence on failure domains, if only the location of the load balancers leaves them open.
+  private static func domainCondition(_ failures: FailureList) -> String? {
+    guard let level = failures.cluster.mainLevel else { return nil }
+    let causes = failures.singles(of: .domain(level)).flatMap(\.effect.causes).uniqued
+    guard causes.count == 1, case .unplaced(let machines, .all) = causes[0],
+      machines.allSatisfy({ failures.machines.kinds[$0] == .balancer })
+    else { return nil }
+
+    let noun = DomainType(level).noun
+    return
+      "It survives the loss of any 1 \(noun) if the load balancers are in different \(Words.plural(noun))."
+  }
+
+  private static func phrase(forUnread keys: [String]) -> [String] {
+    guard !keys.isEmpty else { return [] }
+    let names = Words.few(keys.map { "`\($0)`" }, limit: 7)
+    return ["the \(Words.noun("key", for: keys.count)) \(names), which haplan did not read"]
   }
 
   private static func labeled(_ lists: [(String, [String])]) -> [ReviewFacts.Fact] {

@@ -15,6 +15,9 @@ struct ReviewGrid {
     case plain, good, doubtful, bad
     /// Bad enough to stand out on the page.
     case alarm
+
+    /// The mark in front of a failure with this result.
+    var mark: String? { [.alarm: "x", .doubtful: "?"][self] }
   }
 
   struct Cell {
@@ -28,6 +31,8 @@ struct ReviewGrid {
       self.detail = detail ?? ""
       self.tone = tone
     }
+
+    var plainText: String { joined(text) }
 
     /// Returns the text as the format has styled it, followed by the detail.
     func joined(_ styled: String, detail render: (String) -> String = { $0 }) -> String {

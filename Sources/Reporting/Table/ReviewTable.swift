@@ -4,7 +4,7 @@ internal import Rules
 internal import Syntax
 
 /// The content of a design review page, independent of the output format. It answers a reviewer's
-/// questions in order: is it highly available, what is wrong, where does it run, and what does a failure do.
+/// questions in order: is it highly available, what does a failure do, what is wrong, and where does it run.
 struct ReviewTable {
   enum Block {
     case grid(ReviewGrid)
@@ -38,7 +38,9 @@ struct ReviewTable {
     summary.assumed += assessment.reviewAssumptions
     let errors = review?.findings.filter { $0.severity == .error } ?? []
     let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
-    let caveats = ReviewCaveats(assessment, summary: summary, components: components)
+    let failures = FailureList(evaluated)
+    let caveats = ReviewCaveats(
+      assessment, summary: summary, components: components, failures: failures)
     let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
     self.name = name ?? assessment.cluster.name
     self.summary = summary
@@ -47,26 +49,31 @@ struct ReviewTable {
     qualification = (caveats.opening + Self.outlook(assessment, summary, review)).joined(
       separator: " ")
 
-    // An unmet requirement has its row among the findings, with its fix.
-    let reported = ((review?.findings ?? []) + (review?.accepted ?? []).map(\.finding))
-      .count { $0.rule == Catalog.unmetRequirement.name }
-    let isReported = reported == requirements.count { $0.status == .notMet }
-    add(RequirementResult.grid(of: requirements.filter { $0.status != .notMet || !isReported }))
-    add(review?.grid(namingRules: report.isDetailed && !report.hasExcerpts))
-    if let changes = review?.otherChanges { blocks.append(.paragraph("Fix: \(changes).")) }
+    add(RequirementResult.grid(of: requirements, failures: failures))
+    // A startup error comes first, because the failures matter only once it is fixed.
+    let results = Self.blocks(for: failures, fixed: review?.fixed)
+    let findings = review?.blocks(namingRules: report.isDetailed && !report.hasExcerpts) ?? []
+    blocks += failures.awaitsStart || failures.isDown ? findings + results : results + findings
+
     let facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
     if components == nil { add(facts, title: "Topology") }
     add(components?.grid)
     blocks += (components?.notes ?? []).map { .paragraph($0) }
     add(PlacementTable(assessment).grid)
-    let fixed = review?.fixed.map { $0.typicalTopology?.assessment ?? $0 }
-    add(FailureTable(evaluated, fixed: fixed).grid)
     add(assessment.availabilityFacts, title: "Availability")
     add(caveats.closing, title: nil)
     guard let scenarios else { return }
     details = Self.details(
       scenarios, times: components == nil ? nil : ReviewFacts.timeGrid(evaluated),
       topology: components == nil ? [] : facts, hints: caveats.hints)
+  }
+
+  private static func blocks(for failures: FailureList, fixed: Assessment?) -> [Block] {
+    let afterFix = fixed.map { FailureList($0.typicalTopology?.assessment ?? $0) }
+    let grid = FailureTable(now: failures, fixed: afterFix).grid
+    guard !grid.rows.isEmpty else { return [] }
+    return [.grid(grid)]
+      + (failures.isDown ? [] : [.paragraph("A machine in maintenance counts as lost.")])
   }
 
   private static func details(

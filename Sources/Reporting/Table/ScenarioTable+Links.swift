@@ -31,13 +31,14 @@ extension ScenarioTable {
   private static func rowsBetweenSites(of assessment: Assessment, services: [Service]) -> [Row] {
     assessment.reviewedLinks.compactMap { one, other in
       guard let effect = assessment.effect(of: .link(one, other)) else { return nil }
-      let quorum: MatrixOutcome = effect.sides.isEmpty ? .down : .works
       return Row(
         title: "link between \(one.name) and \(other.name)", contents: "",
         remark: effect.sides.count == 1
           ? "only the side of \(effect.sides[0].name) is certain to reach the etcd leader"
           : "only clients on a side that reaches the etcd leader can write",
-        answers: services.map { Answer(outcome: effect.outcomes[$0] ?? quorum, footnoteMarker: "") }
+        answers: services.map {
+          Answer(outcome: effect.outcomes[$0] ?? .unknown, footnoteMarker: "")
+        }
       )
     }
   }

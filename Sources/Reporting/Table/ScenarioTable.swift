@@ -32,8 +32,8 @@ struct ScenarioTable {
 
     var word: String {
       switch outcome {
-      case .works, .worksIfElsewhere: isDegraded ? "degraded" : "up"
-      case .unknown: "unknown"
+      case .works: isDegraded ? "degraded" : "up"
+      case .unknown, .worksIfElsewhere: "unknown"
       case .mayFail: "down in some cases"
       case .down: isStuck ? "stuck" : "down"
       }
@@ -49,7 +49,7 @@ struct ScenarioTable {
     let remark: String
     let answers: [Answer]
     /// The failures in this row; empty for other events.
-    var choices: [FailureMatrix.Choice] = []
+    var choices: [Assessment.Choice] = []
 
     /// Whether a missing fact could change a result.
     var isUncertain: Bool {
@@ -72,10 +72,8 @@ struct ScenarioTable {
     let whole = FailureMatrix(assessment)
     let matrix = whole.rows
     let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
-      let own = matrix.filter { Self.group(of: $0) == group }
-      // Failure domains come first, because design reviews focus on them.
-      let rows = own.filter(\.failure.isDomainLoss) + own.filter { !$0.failure.isDomainLoss }
-      return own.isEmpty ? nil : (group, rows)
+      let rows = matrix.filter { Self.group(of: $0) == group }
+      return rows.isEmpty ? nil : (group, rows)
     }
     let columns = whole.columns
     let notices = sorted.flatMap(\.rows).flatMap { row in
@@ -85,16 +83,16 @@ struct ScenarioTable {
     columnHeadings = columns.map(\.heading)
     func row(_ row: FailureMatrix.Row) -> Row {
       Row(
-        title: Self.title(row.failure, in: assessment.cluster),
-        contents: Self.contents(row.failure),
-        remark: Self.remark(row, assessment),
+        title: whole.list.phrase(for: row.failure),
+        contents: Self.contents(row.failure, in: whole.list),
+        remark: Self.remark(row, in: whole.list),
         answers: columns.map { column in
           let remark = Self.remark(column, row, assessment)
           return Answer(
             outcome: row.outcome(in: column),
             footnoteMarker: remark.flatMap { footnoteMarkers[$0] } ?? "",
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
-        }, choices: whole.choices(for: row.failure))
+        }, choices: assessment.choices(for: row.failure))
     }
     let rows: [(group: Group, rows: [Row])] = sorted.map {
       (
@@ -134,11 +132,11 @@ struct ScenarioTable {
   }
 
   private static func group(of row: FailureMatrix.Row) -> Group {
-    if row.failure.dependencies != nil { return .dependencies }
+    if row.failure.isOfExternalService { return .dependencies }
     if row.outcomes.values.contains(where: \.needsHighlight) {
-      return row.failure.isSingleFailure ? .fatal : .multipleFailures
+      return row.failure.isSingle ? .fatal : .multipleFailures
     }
-    return row.outcomes.values.contains(.unknown) ? .unknown : .survived
+    return row.listed.effect.result == .unknown ? .unknown : .survived
   }
 
   /// Returns a row for each dependency that keeps a service down after all machines restart.
@@ -157,7 +155,7 @@ struct ScenarioTable {
   }
 
   private static func isStuck(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
-    guard case .each(let elements, _) = row.failure else { return false }
+    guard case .each(let elements) = row.failure else { return false }
     return elements.allSatisfy {
       assessment.dependencies(stopping: .controlPlane, afterFailing: [$0]).recovery != nil
     }
@@ -216,7 +214,7 @@ struct ScenarioTable {
     case .notReady:
       "Kubelets cannot reach the API, but the controller manager can. It marks the nodes NotReady "
         + "and Services lose their endpoints, although the pods keep running."
-    case .unplaced: "Unless a machine whose location is unknown is in the same failure domain."
+    case .unplaced: "Up, unless a machine whose location is unknown is in the same failure domain."
     }
   }
 
@@ -228,72 +226,23 @@ struct ScenarioTable {
 
   // MARK: Rows
 
-  private static func contents(_ failure: FailureMatrix.Failure) -> String {
-    guard case .each(_, let contents) = failure, !contents.isEmpty else { return "" }
-    return "loses \(Words.listed(contents.map { Words.counted([$0]) }))"
+  /// Returns the machines that a failure domain takes down, if each domain of the row has the same number.
+  private static func contents(_ failure: ReviewedFailure, in list: FailureList) -> String {
+    let counts = failure.namedElements.map { list.counts(of: list.machines.contents[$0] ?? []) }
+    return counts.uniqued.count == 1 && !counts[0].isEmpty ? "loses \(Words.listed(counts[0]))" : ""
   }
 
   /// Returns the cause of the outage, or the further failures that can be tolerated.
-  private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
-    if let elements = row.failure.dependencies {
-      let own = assessment.cluster.dependencies.filter { elements.contains($0.element) }
-      return own.map { (own.count > 1 ? "\($0.name) " : "") + $0.failureCondition }.joined(
-        separator: "; ")
+  private static func remark(_ row: FailureMatrix.Row, in list: FailureList) -> String {
+    if row.listed.effect.result == .down {
+      return row.failure.isSingle ? list.reason(for: row.listed) : ""
     }
-    if row.outcomes.values.contains(where: \.needsHighlight) {
-      guard case .each(let elements, _) = row.failure else { return "" }
-      let reasons = Set(elements.map { Words.left(assessment.aftermath(of: [$0])) })
-      return reasons.count == 1
-        ? reasons.first { $0 != "\(title(row.failure, in: assessment.cluster)) is down" } ?? "" : ""
-    }
-    let spare = row.left.filter { $0.count > 0 }
-    let isSaid =
-      switch row.failure {
-      case .any: false
-      case .each: row.failure.isDomainLoss && !row.left.isEmpty
-      case .maintenance: !spare.isEmpty
-      case .together(let failures): failures.count > 1 && !row.left.isEmpty
-      }
-    guard isSaid else { return "" }
-    let more = spare.map { Words.counted($0.count, "more \(Words.noun(of: $0.kind))") }
-    return spare.isEmpty
-      ? "no redundancy left" : "can still lose \(Words.listed(more, "or"))"
-  }
+    guard !row.left.isEmpty, row.listed.effect.result != .unknown else { return "" }
 
-  private static func title(_ failure: FailureMatrix.Failure, in cluster: Cluster) -> String {
-    switch failure {
-    case .any(_, let group)
-    where group.elements.count == 1 && cluster.title(of: group.elements[0]) != nil:
-      return "the only load balancer"
-    case .any(let count, let group): return title(count, group)
-    case .each(let elements, _):
-      let names = Words.listed(elements.map { cluster.title(of: $0) ?? $0.name }, "or")
-      if case .domain(let level)? = elements.first?.failureClass {
-        return Words.named(DomainType(level).noun, [names])
-      }
-      if case .dependency(let kind)? = elements.first?.failureClass {
-        return "\(kind.noun) \(names)"
-      }
-      return names
-    case .maintenance(let kind):
-      return "1 \(Words.noun(of: kind)) while another is in maintenance"
-    case .together(let failures):
-      let counts = failures.map { Words.counted($0.count, Words.noun(of: $0.failureClass)) }
-      return "any \(counts.joined(separator: " plus "))"
+    let more = row.left.filter { $0.count > 0 }.map {
+      Words.counted($0.count, "more \(Words.noun(of: $0.kind))")
     }
-  }
-
-  /// Returns a title such as `any 2 control-plane nodes` or `both load balancers`. A sole machine
-  /// is named.
-  private static func title(_ count: Int, _ group: ReviewGroup) -> String {
-    let total = group.elements.count
-    let noun = Words.noun(of: group.kind)
-    if total == 1, let name = group.elements.first?.name {
-      // Do not say "the only": other members may run on control-plane nodes.
-      return group.kind == .etcdMachine ? name : "\(name), the only \(noun)"
-    }
-    guard count == total else { return "any \(Words.counted(count, noun))" }
-    return "\(count == 2 ? "both" : "all \(count)") \(Words.plural(noun))"
+    return more.isEmpty ? "no redundancy left" : "can still lose \(Words.listed(more, "or"))"
   }
 }
 
@@ -317,38 +266,4 @@ extension FailureMatrix.Column {
     case .reconciliation: "Controllers"
     }
   }
-}
-
-extension FailureMatrix.Failure {
-  /// The dependencies that fail; `nil` for any other failure.
-  fileprivate var dependencies: [Element]? {
-    guard case .each(let elements, _) = self,
-      case .dependency(let kind)? = elements.first?.failureClass,
-      [.external, .webhook].contains(kind)
-    else { return nil }
-    return elements
-  }
-
-  /// Whether exactly one element fails.
-  fileprivate var isSingleFailure: Bool {
-    switch self {
-    case .any(let count, _): count == 1
-    case .each: true
-    case .maintenance: false
-    case .together(let failures): failures.reduce(0) { $0 + min($1.count, 2) } == 1
-    }
-  }
-
-  /// Whether whole domains of one level are lost.
-  fileprivate var isDomainLoss: Bool {
-    switch self {
-    case .any, .maintenance: false
-    case .each(let elements, _): elements.first?.failureClass.isDomain == true
-    case .together(let failures): failures.count == 1 && failures[0].failureClass.isDomain
-    }
-  }
-}
-
-extension FailureClass {
-  fileprivate var isDomain: Bool { if case .domain = self { true } else { false } }
 }

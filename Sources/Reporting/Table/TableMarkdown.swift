@@ -54,7 +54,7 @@ package enum TableMarkdown {
     return parts.joined(separator: "\n\n") + "\n"
   }
 
-  private static func paragraphs(of block: ReviewTable.Block) -> [String] {
+  static func paragraphs(of block: ReviewTable.Block) -> [String] {
     func section(_ title: String, _ items: [String]) -> [String] {
       [Markdown.strong("\(title):"), items.map { "- \($0)" }.joined(separator: "\n")]
     }

@@ -12,22 +12,21 @@ package enum TableText {
         summary: Summary(standing: $0.summary.standing, headline: $0.summary.title)
       )
     }
-    var pages = zip(tables, headlines).map { table, headline in
-      let opening =
-        headline.summary.text(name: table.name, on: terminal)
-        + (table.qualification.isEmpty ? [] : terminal.paragraph(table.qualification, rest: "  "))
-      return Array(
-        ([opening] + (table.blocks + table.details).map { lines(of: $0, terminal) }).joined(
-          separator: [""]))
-    }
+    var screen = Screen(on: terminal)
     if tables.count > 1 {
-      pages.insert(
-        SummaryList(headlines).lines(on: terminal, isWhole: true).filter { !$0.isEmpty }, at: 0)
+      screen.add(SummaryList(headlines).lines(on: terminal, isWhole: true).filter { !$0.isEmpty })
     }
-    return Array(pages.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n").utf8)
+    for table in tables {
+      screen.add(
+        table.summary.heading(name: table.name, on: terminal)
+          + (table.qualification.isEmpty ? [] : terminal.paragraph(table.qualification, rest: "  "))
+      )
+      for block in table.blocks + table.details { screen.add(lines(of: block, terminal)) }
+    }
+    return screen.bytes
   }
 
-  private static func lines(of block: ReviewTable.Block, _ terminal: Terminal) -> [String] {
+  static func lines(of block: ReviewTable.Block, _ terminal: Terminal) -> [String] {
     func heading(_ title: String?) -> [String] {
       title.map { ["  " + terminal.theme.paint($0.uppercased(), .strong)] } ?? []
     }
@@ -37,9 +36,8 @@ package enum TableText {
     case .list(let items, let title):
       return heading(title) + items.flatMap { terminal.paragraph($0, first: "  - ", rest: "    ") }
     case .facts(let facts, let title):
-      var grid = TextGrid(on: terminal, hasLabels: true)
-      for fact in facts { grid.add([fact.label, fact.text]) }
-      return heading(title) + grid.lines
+      let lines = facts.map { Summary.Line(label: $0.label, text: $0.text) }
+      return heading(title) + lines.text(indent: 4, on: terminal)
     }
   }
 
@@ -49,13 +47,13 @@ package enum TableText {
     for row in grid.rows {
       let cells = row.cells.map { cell in
         TextGrid.Cell(
-          cell.joined(cell.text), row.isHeading ? .faint : cell.tone == .alarm ? .error : nil)
+          cell.plainText, row.isHeading ? .faint : cell.tone == .alarm ? .error : nil)
       }
       text.add(cells + grid.headings.dropFirst(cells.count).map { _ in .init("") }, mark: row.mark)
     }
     if text.fits { return text.lines }
     return grid.rows.flatMap { row in
-      let cells = row.cells.map { $0.joined($0.text) }
+      let cells = row.cells.map(\.plainText)
       return terminal.paragraph(cells[0], first: "\(row.mark ?? " ") ", rest: "  ")
         + zip(grid.headings, cells).dropFirst().flatMap {
           terminal.paragraph("\($0): \($1)", first: "    ", rest: "      ")

@@ -16,20 +16,22 @@ package struct WhatIfReport {
     package let doubt: PossibleOutage?
     /// The assumption that the result depends on, if the input is incomplete.
     package let ground: String?
-    /// The reason why the status is unknown even before any failure.
-    package let gap: String?
     /// The clause that reports the loss of every load balancer, if they are all down.
     package var lostBalancers: String?
     /// The names to show in text for etcd members whose own names were generated.
     package let memberAliases: [String: String]
-    /// The plain names of the load balancers whose own names were generated.
+    /// The plain names of the load balancers and etcd members whose own names were generated.
     package var titles: [Element: String] = [:]
     /// The assumptions that the result depends on, besides `ground`.
     package var assumed: [Assumption] = []
     /// The missing facts that could change the result.
     package var unknown: [Unknown] = []
+    /// The elements among `failed` that are unavailable in the input already.
+    package var unavailable: [Element] = []
     /// The clients with their own address that lose the API, although an API server is up.
     package var cutOff: [String] = []
+    /// The API servers that keep running, but have no etcd member left.
+    package var serversWithoutEtcd: [String] = []
     /// Every element that is down; `nil` for a partition or a sweep.
     package var down: [Element]?
     /// The events that follow the failure.
@@ -38,7 +40,7 @@ package struct WhatIfReport {
     package init(
       name: String, failed: [Element], maintained: [Element], answer: Answer,
       doubt: PossibleOutage? = nil,
-      ground: String? = nil, gap: String? = nil, memberAliases: [String: String] = [:]
+      ground: String? = nil, memberAliases: [String: String] = [:]
     ) {
       self.name = name
       self.failed = failed
@@ -46,7 +48,6 @@ package struct WhatIfReport {
       self.answer = answer
       self.doubt = doubt
       self.ground = ground
-      self.gap = gap
       self.memberAliases = memberAliases
     }
   }
@@ -59,6 +60,8 @@ package struct WhatIfReport {
     case sides([Side], onSeveralSides: [String])
     /// The results of a sweep over additional failures.
     case scenarios([Scenario])
+    /// The same sweep for a reader, with one row for all failures that have the same effect.
+    case failures(FailureSweep)
   }
 
   /// The number of further failures of one type that are always survived.

@@ -4,33 +4,41 @@ internal import Syntax
 
 /// Renders the result of `what-if` for a terminal, where `grep ^x` finds the outages, or as Markdown.
 package enum WhatIfText {
-  /// The most scenarios to list. JSON output has them all.
-  private static let maxScenarios = 40
-
   /// One part of the answer for a cluster, in either layout.
   private enum Block {
     case heading(String)
     case sentence(String)
-    /// An assumption or a doubt.
+    /// An outage that an unknown location could add.
     case caveat(String)
-    /// A failure that causes an outage. As in `table`, `x` marks a single point of failure.
-    case outage(String, isSingle: Bool)
-    /// The cause of the preceding outage.
-    case cause(String)
-    /// The number of outages that are not listed.
-    case omitted(String)
+    /// The headline of `check`.
+    case verdict(Summary, name: String)
+    case grid(ReviewGrid)
     /// The start of one side of a partition.
     case side(String)
     case services([Outcome], side: [String]?, adding: String?)
     case timeline([TimelineEvent])
   }
 
+  /// The answer for one cluster, and everything that follows it.
+  private struct Page {
+    let blocks: [Block]
+    let labeled: [Summary.Line]
+    let notes: [String]
+    /// Markdown omits the command, because the reader of a document does not have the author's files.
+    let next: (invitation: String, command: SuggestedCommand)?
+  }
+
   /// The report as UTF-8.
   package static func render(_ report: WhatIfReport, on terminal: Terminal) -> [UInt8] {
-    let clusters = report.clusters.map { entry in
-      blocks(of: entry).flatMap { lines(of: $0, terminal) }.joined(separator: "\n") + "\n"
+    var screen = Screen(on: terminal)
+    for entry in report.clusters {
+      let page = page(of: entry)
+      screen.add(page.blocks.flatMap { lines(of: $0, terminal) })
+      screen.add(labeled: page.labeled)
+      for note in page.notes { screen.add(terminal.paragraph(note)) }
+      if let next = page.next { screen.add(commands: [next.command.text], after: next.invitation) }
     }
-    return Array(clusters.joined(separator: "\n").utf8)
+    return screen.bytes
   }
 
   private static func lines(of block: Block, _ terminal: Terminal) -> [String] {
@@ -38,10 +46,8 @@ package enum WhatIfText {
     case .heading(let text): terminal.paragraph(text, .strong)
     case .sentence(let text): terminal.paragraph(text)
     case .caveat(let text): terminal.paragraph(text, first: "? ", rest: "  ")
-    case .outage(let text, let isSingle):
-      terminal.paragraph(text, first: isSingle ? "x " : "  ", rest: "  ", isSingle ? .error : nil)
-    case .cause(let text): terminal.paragraph(text, rest: "    ")
-    case .omitted(let text): ["  \(text)"]
+    case .verdict(let summary, let name): summary.heading(name: name, on: terminal)
+    case .grid(let grid): [""] + TableText.lines(of: .grid(grid), terminal)
     case .side(let text): [""] + terminal.paragraph(text)
     case .services(let outcomes, _, let cause): rows(outcomes, terminal, adding: cause)
     case .timeline(let events): timeline(events, terminal)
@@ -65,13 +71,15 @@ package enum WhatIfText {
     func escaped(_ text: String) -> String { Markdown.escaped(Visible.text(text)) }
     let paragraphs = report.clusters.flatMap { entry -> [[String]] in
       var (title, items, tables) = ([String](), [String](), [[String]]())
-      for block in blocks(of: entry) {
+      let page = page(of: entry)
+      for block in page.blocks {
         switch block {
         case .heading(let text): title.append("## \(escaped(text))")
-        case .sentence(let text), .caveat(let text), .outage(let text, _), .omitted(let text),
-          .side(let text):
+        case .sentence(let text), .caveat(let text), .side(let text):
           items.append("- \(escaped(text))")
-        case .cause(let text): items.append("  - \(escaped(text))")
+        case .verdict(let summary, let name):
+          title.append("## \(escaped("\(name): \(summary.title)"))")
+        case .grid(let grid): tables.append(TableMarkdown.paragraphs(of: .grid(grid)))
         case .services(let outcomes, let side, let cause):
           if let side {
             tables.append(["### Side \(Markdown.escaped(side.joined(separator: ", ")))"])
@@ -83,7 +91,8 @@ package enum WhatIfText {
           tables.append([events.clientErrors?.clientErrorSentence].compactMap(\.self))
         }
       }
-      return [title, items] + tables
+      let closing = page.labeled.map { "\($0.label): \($0.text)." } + page.notes
+      return [title, items] + tables + closing.map { [Markdown.prose($0)] }
     }
     let lines = paragraphs.filter { !$0.isEmpty }.joined(separator: [""])
     return Array((lines.joined(separator: "\n") + "\n").utf8)
@@ -105,10 +114,11 @@ package enum WhatIfText {
         .services(outcomes, side: nil, adding: entry.lostBalancers),
         entry.doubt.map { .caveat("\($0.sentence).") },
         ClientWords.sentence(cutOff: entry.cutOff).map { .sentence($0) },
+        sentence(onServersWithoutEtcd: entry.serversWithoutEtcd).map { .sentence($0) },
         remainingTolerance(left).map { .sentence($0) },
         entry.timeline.isEmpty ? nil : .timeline(entry.timeline),
       ]
-      return [.heading(heading(entry))] + caveats(of: entry) + consequences.compactMap(\.self)
+      return [.heading(heading(entry))] + consequences.compactMap(\.self)
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")
       let note = quorumNote(sides, shared.map { entry.memberAliases[$0] ?? $0 })
@@ -118,16 +128,28 @@ package enum WhatIfText {
           .services(side.services, side: side.names, adding: nil),
         ]
       }
-      return [.heading(heading(entry) + ", partitioned into \(split)")] + caveats(of: entry)
+      return [.heading(heading(entry) + ", partitioned into \(split)")]
         + [.sentence(note)] + each
-    case .scenarios(let scenarios): return sweep(entry, scenarios)
+    case .failures(let sweep): return blocks(of: sweep, entry)
+    // Only JSON lists the scenarios one by one.
+    case .scenarios: return [.heading(heading(entry))]
     }
   }
 
-  private static func caveats(of entry: WhatIfReport.Entry) -> [Block] {
-    let caveats =
-      entry.assumed.map { "assumed: \($0.text)" } + entry.unknown.map { "unknown: \($0.text)" }
-    return ([entry.ground.map { "\($0)." }].compactMap(\.self) + caveats).map { .caveat($0) }
+  private static func page(of entry: WhatIfReport.Entry) -> Page {
+    let assumed = [entry.ground.map { "a typical topology: \($0)" }] + entry.assumed.map(\.text)
+    let unknown = [Summary.Line]("Unknown", entry.unknown.map(\.text))
+    guard case .failures(let sweep) = entry.answer else {
+      return Page(
+        blocks: blocks(of: entry), labeled: [Summary.Line]("Assumed", assumed) + unknown, notes: [],
+        next: nil)
+    }
+
+    let assumptions = [Summary.Line]("Assumed", assumed + sweep.assumptions)
+    return Page(
+      blocks: blocks(of: entry), labeled: sweep.labeledLines + assumptions + unknown,
+      notes: [ClientWords.sentence(cutOff: entry.cutOff)].compactMap(\.self) + sweep.notes,
+      next: sweep.nextCommand)
   }
 
   private static func heading(_ entry: WhatIfReport.Entry) -> String {
@@ -158,6 +180,13 @@ package enum WhatIfText {
         + terminal.theme.paint(status, isDown ? .error : nil)
       return reason.isEmpty ? [lead] : terminal.paragraph(reason, first: lead + "  ", rest: rest)
     }
+  }
+
+  private static func sentence(onServersWithoutEtcd names: [String]) -> String? {
+    guard !names.isEmpty else { return nil }
+    return names.count == 1
+      ? "The API server on \(names[0]) stops serving, because it lists no other etcd member."
+      : "The API servers on \(Words.few(names)) stop serving, because they list no other etcd member."
   }
 
   private static func remainingTolerance(_ left: [WhatIfReport.Left]) -> String? {
@@ -200,58 +229,14 @@ package enum WhatIfText {
 
   // MARK: Sweeps
 
-  private static func sweep(
-    _ entry: WhatIfReport.Entry, _ scenarios: [WhatIfReport.Scenario]
-  ) -> [Block] {
-    let bad = scenarios.filter { !$0.stopped.isEmpty }
-    let isPairs = scenarios.first.map { $0.failed.count > 1 } ?? false
-    let kind = isPairs ? "pair" : "single failure"
-    let isKnown = scenarios.contains { $0.services.contains { $0.status.reason == nil } }
-    guard entry.gap == nil || isKnown else {
-      return [
-        .heading(
-          "\(heading(entry)): the effect of \(isPairs ? "double" : "single") failures is unknown "
-            + "(\(entry.gap ?? ""))")
-      ]
+  private static func blocks(of sweep: FailureSweep, _ entry: WhatIfReport.Entry) -> [Block] {
+    let base = entry.failed.map { element in
+      if entry.maintained.contains(element) { return "\(entry.name(of: element)) in maintenance" }
+      return entry.name(of: element)
+        + (entry.unavailable.contains(element) ? " (unavailable now)" : "")
     }
-    let cause = bad.count == 1 ? "causes" : "cause"
-    let alone = isPairs ? " that neither failure causes alone" : ""
-    let counted =
-      "\(bad.count) of \(Words.counted(scenarios.count, kind)) \(cause) an outage\(alone)"
-    let open = entry.gap.map { "; there may be more (\($0))" } ?? ""
-    var blocks = [.heading("\(heading(entry)): \(counted)\(open)")] + caveats(of: entry)
-    for scenario in bad.prefix(maxScenarios) {
-      let names = scenario.failed.map(entry.name(of:)).joined(separator: " plus ")
-      blocks.append(
-        .outage("losing \(names) takes down \(listed(scenario.stopped))", isSingle: !isPairs))
-      if let first = scenario.services.first(where: { $0.service == scenario.stopped.first }) {
-        blocks.append(.cause(first.why))
-      }
-    }
-    if bad.count > maxScenarios {
-      blocks.append(.omitted("and \(bad.count - maxScenarios) more (use -o json to list them all)"))
-    }
-    return blocks + (isPairs ? [] : survived(scenarios, of: entry))
-  }
-
-  /// Lists the single failures after which every service is known to be up, by type.
-  private static func survived(_ scenarios: [WhatIfReport.Scenario], of entry: WhatIfReport.Entry)
-    -> [Block]
-  {
-    let elements = scenarios.filter { $0.services.allSatisfy { $0.status == .works } }.flatMap(
-      \.failed)
-    return elements.map(\.failureClass).uniqued.map { failureClass in
-      let names = elements.filter { $0.failureClass == failureClass }.map {
-        entry.titles[$0] ?? $0.name
-      }
-      let lost = Words.named(Words.noun(of: failureClass), names)
-      return .outage("survives the loss of \(lost)", isSingle: false)
-    }
-  }
-
-  private static func listed(_ services: [Service]) -> String {
-    services.count == Service.allCases.count
-      ? "every service" : Words.listed(services.map(\.spoken))
+    let grid = sweep.grid(base: Words.listed(base))
+    return [.verdict(sweep.summary, name: entry.name)] + (grid.rows.isEmpty ? [] : [.grid(grid)])
   }
 }
 

@@ -10,7 +10,7 @@ struct WhatIf: ClusterCommand {
       EXAMPLES
         haplan what-if cluster.yaml                       every single failure
         haplan what-if cluster.yaml --fail a,m3           zone a plus node m3
-        haplan what-if cluster.yaml --maintain m1 --all-single
+        haplan what-if cluster.yaml --maintain m1         one failure during a drain
         haplan what-if cluster.yaml --partition 'a|b,c'
         haplan what-if -o json cluster.yaml --all-pairs
 
@@ -60,6 +60,7 @@ struct WhatIf: ClusterCommand {
     question.maintained = maintain
     question.partition = partition
     question.requestedSweep = allSingle ? .singles : allPairs ? .pairs : nil
+    question.groupsFailures = output != .json
     let report: WhatIfReport
     do {
       report = try question.report(of: reading)

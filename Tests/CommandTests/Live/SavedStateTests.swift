@@ -203,14 +203,14 @@ import Testing
       "with an etcd member on each control-plane node: no: draining elk1", 2),
     Question(
       "what-if", "--all-single", "-", of: table("Ready", "Ready", roles: "control-plane"),
-      "losing elk1 takes down every service", 0),
+      "x elk1 or elk2 down 1 of 2 etcd members left", 0),
     Question(
       "improve", "-", of: table("Ready", "Ready", roles: "control-plane"),
       "1. add a control-plane node", 0),
     Question(
       "what-if", "--all-single", "-",
       of: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n",
-      "0 of 15 single failures cause an outage ? no file gives the number", 0),
+      "Assumed a typical topology: no file gives the number", 0),
     // If members are known only by address, draining a machine removes at most one.
     Question(
       "can-drain", "elk1", "-",
@@ -229,7 +229,7 @@ import Testing
       "can-drain", "elk3", "-", of: nameless + health(without: nil, of: 2), "may also affect", 2
     ),
     Question(
-      "what-if", "--maintain", "node=elk3", "-", of: nameless + list + health(without: 3),
+      "what-if", "--fail", "node=elk3", "-", of: nameless + list + health(without: 3),
       "etcd quorum unknown at best 2 of 3 etcd members up", 0),
     // etcd members count as machines, and two members tolerate no failure in any state.
     Question(
@@ -295,7 +295,7 @@ import Testing
       "etcd member a is not responding: until it is back", 1),
     // A machine can be identified by its address or by its etcd member name.
     Question(
-      "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 etcd members up", 0),
+      "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 etcd members left", 0),
     Question(
       "what-if", "--fail", "node=10.90.1.1", "-", of: table("Ready", "Ready", "Ready"),
       "2 of 3 etcd members up", 0),

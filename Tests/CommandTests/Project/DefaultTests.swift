@@ -34,8 +34,8 @@ import Testing
       result.stdout
         == (try Haplan.run(["what-if", "--all-single", "examples/bad/two-zones"])).stdout)
     #expect(
-      result.stdout.contains("x losing zone a")
-        && result.stdout.contains("survives the loss of zone b\n"))
+      result.stdout.contains("\nx Zone a (")
+        && result.stdout.contains("\n  Zone b (master-3) "))
   }
 
   @Test(arguments: [

@@ -56,10 +56,11 @@ import Testing
   }
 
   @Test func `load balancers that were found but not listed have their figures`() throws {
+    // The VIP moves within 6.75 s, and after a crash the track script takes up to 1 s more.
     let table = try Self.run(["table", ".", "--merge", "-o", "markdown"], Self.pair(advert: 2))
       .stdout
     #expect(
-      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | 4–7 s |"),
+      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | up to 8 s |"),
       "\(table)")
   }
 

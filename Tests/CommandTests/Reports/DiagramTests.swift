@@ -43,19 +43,56 @@ import Testing
     let lines = try diagram("mermaid").split(separator: "\n").map {
       $0.trimmingCharacters(in: .whitespaces)
     }
-    #expect(lines.first == "flowchart LR")
+    #expect(
+      lines[1].hasPrefix(#"title: "mixed \x3c\x26\x3e \x22one\x22: "#) && lines[4] == "flowchart LR"
+    )
+    #expect(!lines.contains { $0.contains("zone unknown") })
     for line in [
       #"clients(["clients and kubelets<br>via k8s.mixed.internal:6443"])"#,
-      #"subgraph domain1["zone a"]"#, #"subgraph domain4["zone unknown"]"#,
+      #"subgraph domain1["zone a"]"#,
       #"machine1["m1<br>API server<br>etcd member e1"]"#,
       #"machine2["m2<br>keepalived<br>API server<br>etcd member e2"]"#,
-      #"machine4["m4<br>API server<br>learner"]"#, #"balancer5{{"l1, haproxy, zone a"}}"#,
+      #"machine4["m4<br>API server<br>learner"]"#, #"balancer5{{"l1, haproxy"}}"#,
       "clients --> balancer5", "class notes note",
     ] { #expect(lines.contains(line), "\(line)") }
     let notes = lines.first { $0.hasPrefix("notes[") }
-    #expect(notes?.contains("<br>l1 does not connect to m2, m3 and m4.<br>") == true)
+    #expect(notes?.contains("l1 does not connect to m2, m3 and m4.<br>") == true)
     let arrows = lines.filter { $0.hasPrefix("balancer5 -->") }
-    #expect(arrows == (1...4).map { "balancer5 --> domain\($0)" })
+    #expect(arrows == ["balancer5 --> machine1"])
+  }
+
+  @Test func `API servers point to the external members that they list`() throws {
+    let members = (1...3).map { "{name: db\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
+    let spec = Specs.spec(
+      named: "c",
+      "controlPlane: {count: 2, apiServer: {flags: {etcd-servers: 'https://10.0.0.2:2379'}}}",
+      "etcd: {topology: external, members: [\(members)]}")
+    let text = try diagram("mermaid", of: spec)
+    #expect(text.contains("machine4[(\"db2<br>") && !text.contains("subgraph"))
+    #expect(
+      text.matches(of: /machine\d --> \w+/).map(\.output) == [
+        "machine1 --> machine4", "machine2 --> machine4",
+      ])
+    #expect(try diagram("svg", of: spec).contains(">If db2 is lost<"))
+  }
+
+  @Test(arguments: [
+    ("diagram --output-file d.svg", "pass -o svg"),
+    ("diagram --output-file d.png", "-o accepts only"),
+    ("table --output-file t.HTML", "pass -o html"),
+    ("check --output-file c.xml", "-o junit or -o checkstyle"),
+    ("diagram -odot --output-file d.svg", nil), ("table --output-file t.md", nil),
+    ("check --output-file json", nil),
+  ])
+  func `a file extension that names another format gets a warning`(command: String, advice: String?)
+    throws
+  {
+    let directory = try TemporaryDirectory()
+    let words = command.split(separator: " ").map(String.init) + ["-"]
+    let notices = try Haplan.run(words, text: Specs.twoMembers, cwd: directory.url).stderr
+    #expect(
+      advice.map { notices.contains($0) } ?? !notices.contains("default format"), "\(notices)")
+    #expect(try !directory.read(words[words.count - 2]).isEmpty)
   }
 
   /// A single point of failure is marked by text as well as by color.
@@ -65,8 +102,7 @@ import Testing
     // Mermaid wraps the title of a box and draws over its second line.
     #expect(text.contains("subgraph domain1[\"zone a\"]"))
     #expect(text.contains("class domain1 fatal\n"))
-    let notes = text.replacing("<br>", with: " ")
-    #expect(notes.contains("the loss of any 1 machine, but not of zone a "))
+    #expect(text.contains("the loss of any 1 machine, but not of zone a\"\n"))
     #expect(try diagram("dot", of: spec).contains("<TABLE COLOR=\"#b92d12\""))
   }
 
@@ -76,9 +112,11 @@ import Testing
     let text = try Haplan.run(["diagram", example.path]).stdout
     let label = #""([^"`<>\\]|<br>)*""#
     let patterns = [
-      "flowchart LR", "direction LR", #"subgraph [a-z0-9]+\[\#(label)\]"#, "end",
+      "---", #"config: \{flowchart: \{rankSpacing: \d+\}\}"#, #"title: "[^"`<>]*""#, "flowchart LR",
+      "direction LR",
+      #"subgraph [a-z0-9]+\[\#(label)\]"#, "end",
       #"[a-z0-9]+(\[\#(label)\]|\(\[\#(label)\]\)|\[\(\#(label)\)\]|\{\{\#(label)\}\})"#,
-      #"[a-z0-9]+\[\[\#(label)\]\]"#, #"[a-z0-9]+ --> [a-z0-9]+"#,
+      #"[a-z0-9]+\[\[\#(label)\]\]"#, #"[a-z0-9]+ (-->|~~~) [a-z0-9]+"#,
       #"class [a-z0-9,]+ (fatal|learner|note)"#,
       #"classDef [a-z]+ [a-z0-9:#, -]+"#,
     ]

@@ -23,7 +23,7 @@ import Testing
   @Test(.slow, arguments: ["text", "markdown", "html"])
   func `requirements come before the assumptions and the scenarios`(_ format: String) throws {
     let page = try table(format, Self.demanding)
-    let places = try ["survive 1 zone", "not proven", "Assumed", "takes over after"].map {
+    let places = try ["Survive 1 zone", "not proven", "Assumed", "takes over after"].map {
       try #require(page.firstRange(of: $0)).lowerBound
     }
     #expect(places == places.sorted())

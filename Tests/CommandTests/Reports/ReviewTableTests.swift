@@ -24,7 +24,7 @@ import Testing
       [
         "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | unknown |",
         "| controller manager, scheduler | 3 | 1 | 2 | 13–24 s |",
-        "| Any 2 control-plane nodes, or 1 during maintenance | down: no quorum |",
+        "| Any 2 control-plane nodes | down: no quorum |",
       ], ["lb-1", "After the fix", "API writes", "provide"]
     ),
     (
@@ -60,10 +60,44 @@ import Testing
         "up on site oslo's side",
       ], []
     ),
+    (
+      "controlPlane: {count: 3}\netcd: {topology: stacked, overrides: [{name: events, resources: [/events], topology: stacked}]}\n",
+      "table", ["| etcd main (stacked) | 3 | 2 | 1 |", "| etcd events (stacked) | 3 | 2 | 1 |"],
+      ["| 6 |"]
+    ),
+    (
+      "masters: 5\netcd: stacked\nloadBalancers: {count: 2, vip: 10.0.0.9}\n", "table",
+      ["| Any 2 control-plane nodes | up |", "| Any 3 control-plane nodes | down"], []
+    ),
+    (
+      "masters: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancer: {type: cloud}\nsurvive: [1 machine, 1 zone]\n",
+      "table",
+      [
+        "| Survive 1 machine | met |",
+        "| Survive 1 zone | **not met**: zone a has 2 of 3 etcd members |",
+      ], ["is not met"]
+    ),
+    (
+      "masters: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\nloadBalancers: {count: 2, vip: 10.0.0.9}\n",
+      "table",
+      ["any 1 zone if the load balancers are in different zones"], ["uncertain"]
+    ),
+    (
+      "masters: [m1, m2, {name: m3, status: flaky}]\netcd: stacked\n", "table",
+      ["which haplan did not read"], ["was not understood"]
+    ),
+    // 3 × 0.0005² of a year is 24 seconds.
+    (kubeVIP, "table --assume machine=0.0005", ["about 24 seconds a year"], []),
+    (
+      kubeVIP + "survive: [2 machines]\n", "what-if",
+      ["Not met  survive 2 machines: losing cp1 plus cp2"], []
+    ),
+    (sites, "report", ["<span class=\"n\">site oslo</span>"], []),
     (sites, "diagram", ["[\"site oslo\"]", "inner2[\"rack r2\"]"], []),
     (
       large, "table",
-      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines or any 2 zones | up |"], ["m25"]
+      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines | up |", "| Any 2 zones | up |"],
+      ["m25"]
     ),
     (
       "masters: {zones: {a: 2, b: 1}}\netcd: stacked\n", "table", ["| a | 2 machines |"],
@@ -83,7 +117,7 @@ import Testing
     (stacked + "vip: 10.0.0.9\n", "report", [">Unknown<"], ["Stays up"]),
     (
       "masters: 3\netcd: {topology: external, count: 3}\n", "table",
-      ["| etcd (external) | 3 | 2 | 1 | up to 2 s |", "(switch etcd members in up to 40 s) | 3 |"],
+      ["| etcd (external) | 3 | 2 | 1 | up to 40 s |", "| API servers | 3 |"],
       ["worst case"]
     ),
     (
@@ -126,6 +160,45 @@ import Testing
       .replacing(/(?s)<!--.*?-->/, with: "")
     for phrase in present { #expect(output.contains(phrase), "\(phrase)\n\(output)") }
     for phrase in absent { #expect(!output.contains(phrase), "\(phrase)\n\(output)") }
+  }
+
+  /// keepalived notices a crash after 4 checks that are 5 s apart, and moves the VIP within 4 s.
+  @Test func `a failover time covers a crash, as in what-if`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write(
+      "hosts.ini", "[masters]\n" + (1...3).map { "cp\($0) ansible_host=10.0.0.\($0)\n" }.joined())
+    try directory.write(
+      "kubeadm.yaml",
+      "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: 10.0.0.9:6443\n"
+    )
+    for number in 1...3 {
+      try directory.write(
+        "cp\(number)/keepalived.conf",
+        """
+        vrrp_script api {
+          script "/usr/bin/curl -sfk https://localhost:6443/readyz"
+          interval 5
+          fall 4
+        }
+        vrrp_instance api {
+          interface eth0
+          virtual_router_id 7
+          priority \(100 + number)
+          virtual_ipaddress {
+            10.0.0.9
+          }
+          track_script {
+            api
+          }
+        }
+
+        """)
+    }
+    let table = try Haplan.run(["table", "."], cwd: directory.url).stdout
+    let crash = try Haplan.run(["what-if", ".", "--fail", "api-server=cp3"], cwd: directory.url)
+      .stdout
+    #expect(table.contains("| API servers | 3 | 1 | 2 | up to 24 s |"), "\(table)")
+    #expect(crash.contains("errors for up to 24 s"), "\(crash)")
   }
 
   @Test func `an update keeps the details of a table`() throws {

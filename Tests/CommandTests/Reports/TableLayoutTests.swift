@@ -6,7 +6,9 @@ import Testing
 /// Tables from earlier releases keep passing `table --check`, and edited figures never do.
 @Suite struct TableLayoutTests {
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
-  static let releases = ["78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce"]
+  static let releases = [
+    "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea",
+  ]
   static let formats = ["md", "html", "json"]
 
   /// A directory with one table file and the specs that it was written from.
@@ -90,7 +92,7 @@ import Testing
     arguments: [
       ("78f6d2c", "**down**", "works"), ("18fc2673", "**stops**", "works"),
       ("4e77c547", "**down**", "up"),
-      ("current", "**down**", "up"), ("current", "is not met", "is met"),
+      ("current", "**down**", "up"), ("current", "**not met**", "met"),
       ("9e45c4d3", "Zones: none", "Zones: any"), ("current", "API unreachable", "API slow"),
     ])
   func `an edited outcome fails`(_ release: String, _ old: String, _ new: String) throws {
@@ -138,7 +140,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v11 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v12 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -69,10 +69,10 @@ import Testing
     #expect(try clusters(drained)[0]["failed"] as? [String] == ["node:master-1", "node:master-2"])
     #expect(try clusters(drained)[0]["maintained"] as? [String] == ["node:master-1"])
     #expect(try services(clusters(drained)[0])["etcd-quorum"] == "down")
-    let text = try ask("--maintain", "master-1").stdout
-    #expect(text.hasPrefix("prod with master-1 in maintenance\n"))
+    let text = try ask("--maintain", "master-1", "--fail", "scheduler=master-1").stdout
+    #expect(text.hasPrefix("prod without scheduler master-1 with master-1 in maintenance\n"))
     #expect(
-      text.replacing("\n", with: " ").hasSuffix(
+      text.replacing("\n", with: " ").contains(
         " Can still lose 1 more load balancer. One more node or zone failure can cause an outage. ")
     )
   }
@@ -105,7 +105,43 @@ import Testing
     let worst = both.filter { ($0["stopped"] as? [String])?.contains("etcd-quorum") == true }
     // Any two of the three locations, each lost through its zone, its node or its etcd member.
     #expect(worst.count == 3 * 9)
-    #expect(try ask("--all-pairs").stdout.contains(" of 231 pairs cause an outage"))
+    #expect(try ask("--all-pairs").stdout.contains(/Both load balancers +down +API unreachable/))
+  }
+
+  @Test func `a sweep opens with the headline of check`() throws {
+    let check = try Haplan.run(["check", "-"], text: Self.prod).stdout
+    let headline = try #require(check.split(separator: "\n").first { $0.contains("prod: ") })
+    for result in try [ask(), ask("--all-pairs"), ask("--maintain", "master-1")] {
+      #expect(result.stdout.hasPrefix(headline + "\n\n  FAILURE"), "\(result.stdout)")
+    }
+  }
+
+  @Test func `a sweep with too many scenarios is refused`() throws {
+    let result = try ask(
+      of: Specs.spec(named: "big", "controlPlane: {count: 201}", "etcd: stacked"))
+    #expect(result.status == 2)
+    #expect(result.stderr.contains("1005 single failures exceed the limit of 1000"))
+  }
+
+  @Test(arguments: ["", ", domains: {zone: [a, b]}"], ["front", "load-balancer=front"])
+  func `a managed load balancer can be failed by name`(keys: String, name: String) throws {
+    let spec = Specs.spec(
+      named: "c", "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked",
+      "loadBalancers: [{name: front, kind: cloud\(keys)}]")
+    let states = try services(clusters(ask("--fail", name, "-o", "json", of: spec))[0])
+    #expect(states["api-write"] == "down" && states["scheduling"] == "works")
+  }
+
+  @Test func `a machine that is down already is not among those that are left`() throws {
+    let text = try Haplan.run(["what-if", "-o", "markdown", "examples/good/live-dump"]).stdout
+    #expect(text.contains("| cp-2 (unavailable now) | up | 2 of 3 etcd members left |"), "\(text)")
+    #expect(text.contains("| plus cp-1 or cp-3 | **down** | 1 of 3 etcd members left"), "\(text)")
+  }
+
+  @Test func `a stacked member has the name of its machine`() throws {
+    let text = try ask("--fail", "etcd-member=etcd-2").stdout
+    #expect(text.hasPrefix("prod without the etcd member on master-2\n"))
+    #expect(text.contains("The API server on master-2 stops serving"))
   }
 
   @Test(arguments: [

@@ -93,9 +93,9 @@ import Testing
       #expect(rows.map(\.elements.count) == [design.nodes.count], "\(design.spec)")
       let diagram = String(
         decoding: DiagramMermaid.render(TableReporter.report(of: reading)), as: UTF8.self)
-      #expect(diagram.contains("<br>\(design.nodes.count) API server"), "\(design.spec)")
+      #expect(diagram.contains(assessment.verdict), "\(design.spec)")
       let drawn = diagram.split(separator: "\n").count {
-        $0.contains("      machine") && $0.contains("API server")
+        $0.contains("  machine") && $0.contains("API server")
       }
       #expect(drawn == design.nodes.count, "\(design.spec)")
     }

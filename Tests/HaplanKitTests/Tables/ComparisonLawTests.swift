@@ -89,7 +89,7 @@ import Testing
         && sizes[String(kind)] == sizes.values.min()
     case "availability", "downtime": return own.contains(value)
     case "requirement":
-      return own.contains("| \(row.title) | \(value)")
+      return own.contains("| \(row.title.capitalizedFirst) | \(value)")
     case "errors": return "\(assessment.summaryWithoutFix.errors.count)" == value
     case "tolerance" where type == "control-plane-node":
       // The table has no such cell, so try every set of nodes.

@@ -46,6 +46,8 @@ import Testing
     /// Returns every set of failures that a row's title stands for. "Any other" stands for none.
     func scenarios(of title: String) -> [[Element]] {
       let title = title.lowercased()
+      // The crash of a process is not the loss of the machine that the title names.
+      if title.hasPrefix("a crash of") { return [] }
       let cluster = assessment.cluster
       let nodes = Dictionary(grouping: cluster.nodes.indices, by: cluster.isControlPlaneNode)
         .mapValues { $0.map { Element(.node, cluster.nodes[$0].name) } }
@@ -80,11 +82,11 @@ import Testing
         let states = (assessment.onceStarted ?? assessment).afterFailing(failed)
         return FailureEffect.services.count { states[$0] == .down }
       }
-      if cell.hasPrefix("up") {
+      if cell.hasPrefix("up") || cell.hasPrefix("unknown: up") {
         #expect(lost.allSatisfy { $0 == 0 }, "\(title): \(comment)")
       } else if cell == "down" || cell.hasPrefix("down:") {
         #expect(lost.allSatisfy { $0 == FailureEffect.services.count }, "\(title): \(comment)")
-      } else if cell != "unknown", !lost.isEmpty, !title.contains("other") {
+      } else if !cell.hasPrefix("unknown"), !lost.isEmpty, !title.contains("other") {
         #expect(lost.contains { $0 > 0 }, "\(title): \(comment)")
       }
       return lost.count
@@ -99,7 +101,11 @@ import Testing
       let page = try Page(repository)
       let comment: Comment = "seed \(seed)\n\(file.text)\(page.markdown)"
       let named = page.rows(under: "Severity").map { $0[1].filter { $0 != "\\" } }
-      #expect(named.sorted() == page.messages.sorted(), comment)
+      // An unmet requirement has a row of its own, and is a finding only if no other one has its fix.
+      let unmet = page.messages.filter { $0.hasPrefix("requirement ") && $0.contains("is not met") }
+      let expected = page.messages.filter { !unmet.contains($0) || named.contains($0) }
+      #expect(named.sorted() == expected.sorted(), comment)
+      #expect(page.rows(under: "Requirement").count == page.assessment.requirements.count, comment)
       let rows = page.rows(under: "Failure")
       for row in rows { scenarios += page.verify(row[1], for: row[0], comment) }
       verifyJSON(of: page, rows, comment)
@@ -131,7 +137,7 @@ import Testing
     }
     let singles = rows.map { (row: $0, failed: page.scenarios(of: $0[0]).filter { $0.count == 1 }) }
     for (row, failed) in singles {
-      let isFatal = !row[1].hasPrefix("up") && row[1] != "unknown"
+      let isFatal = !row[1].hasPrefix("up") && !row[1].hasPrefix("unknown")
       #expect(failed.allSatisfy { points.contains($0[0].label) == isFatal }, "\(row): \(comment)")
     }
     #expect(points.isEmpty != page.markdown.contains(/\| \*\*(down|API|kubelets)/), comment)

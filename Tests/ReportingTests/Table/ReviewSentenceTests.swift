@@ -29,16 +29,16 @@ import Testing
     }
     let lines = lines(cluster)
     #expect(
-      lines.contains("  Load balancers  front (haproxy), nlb (cloud, assumed to be up), plain"))
-    #expect(lines.contains("  Worker proxies  near (node-local)"))
+      lines.contains("    Load balancers  front (haproxy), nlb (cloud, assumed to be up), plain"))
+    #expect(lines.contains("    Worker proxies  near (node-local)"))
   }
 
   /// master-3 could be in either zone, and losing that zone would then lose quorum.
   @Test func `zone survival is qualified when a machine has no zone`() {
     let lines = lines(SampleCluster.stacked(zones: ["a", "b", nil]))
     let row = lines.first { $0.hasPrefix("? zone a or b: loses 1 control-plane node") }
-    #expect(row?.hasSubstring("up¹") == true)
-    #expect(lines.contains { $0.hasPrefix("  ¹ Unless a machine whose location is unknown") })
+    #expect(row?.hasSubstring("unknown²") == true)
+    #expect(lines.contains { $0.hasPrefix("  ² Up, unless a machine whose location is unknown") })
     #expect(
       lines.joined().hasSubstring("zone tolerance (master-3 has no zone)"))
   }
@@ -47,7 +47,7 @@ import Testing
   @Test func `footnotes are numbered in order of use`() {
     let lines = lines(SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]))
     #expect(lines.contains { $0.hasPrefix("  ¹ Kubelets cannot reach the API") })
-    #expect(lines.contains { $0.hasPrefix("x lb-1, the only load") && $0.hasSubstring("down¹") })
+    #expect(lines.contains { $0.hasPrefix("x lb-1: no load balancer") && $0.hasSubstring("down¹") })
   }
 
   /// With nine nodes spread 3-3-3, losing a zone plus a node leaves 5 of 9, exactly the quorum.

@@ -25,14 +25,14 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v11 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v12 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     let stops = ["down", "down", "down"]
     let expected = [
       ["*Single points of failure*"],
       [
-        "**zone a**: loses 2 control-plane nodes and 2 load balancers; 1 of 3 voting members left, 2 needed"
+        "**zone a**: loses 2 control-plane nodes and 2 load balancers; 1 of 3 etcd members left, and quorum is 2; both load balancers are there"
       ]
         + stops.map { "**\($0)**" },
       ["*Survived*"],
@@ -40,15 +40,14 @@ import Testing
         "zone b: loses 1 control-plane node; can still lose 1 more load balancer",
         "up", "up¹", "up",
       ],
-      ["any 1 control-plane node", "up", "up¹", "up"],
-      ["any 1 load balancer", "up²", "up", "up"],
+      ["master-1, master-2 or master-3", "up", "up¹", "up"],
+      ["lb-1 or lb-2", "up²", "up", "up"],
       ["*Multiple failures not survived*"],
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
-      ["1 control-plane node while another is in maintenance"] + stops,
       ["etcd (stacked)", "3", "2", "1", "up to 2 s"],
       ["API servers", "3", "1", "2", "unknown"],
-      ["Zone a", "**down**: no quorum"],
-      ["Any 1 machine, or zone b", "up"],
+      ["Zone a", "**down**: no quorum, and both load balancers are there"],
+      ["Zone b", "up"], ["Any 1 machine", "up"],
       ["Both load balancers", "API unreachable"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
@@ -70,16 +69,16 @@ import Testing
       ["any 2 machines"] + works, ["any 3 etcd hosts"] + stops,
       ["all 3 control-plane nodes"] + stops,
       [
-        "zone a or b: loses 1 control-plane node and 2 etcd members; can still lose 1 more control-plane node"
+        "zone a or b: loses 1 control-plane node and 2 etcd hosts; can still lose 1 more control-plane node"
       ] + works,
       [
-        "zone c: loses 1 control-plane node and 1 etcd member; can still lose 1 more etcd host or "
+        "zone c: loses 1 control-plane node and 1 etcd host; can still lose 1 more etcd host or "
           + "1 more control-plane node"
       ] + works,
-      ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
-      ["etcd (external)", "5", "3", "2", "up to 2 s"],
-      ["API servers (switch etcd members in up to 40 s)", "3", "1", "2", "unknown"],
-      ["Any 2 machines or any 1 zone", "up"],
+      ["any 2 zones"] + stops,
+      ["etcd (external)", "5", "3", "2", "up to 40 s"],
+      ["API servers", "3", "1", "2", "unknown"],
+      ["Any 2 machines", "up"], ["Any 1 zone", "up"],
       ["Any 3 etcd hosts", "down: no quorum"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
@@ -91,12 +90,12 @@ import Testing
     let text = rendered(
       SampleCluster.external(members: [nil, nil, nil], masters: [nil], balancers: [nil]))
     #expect(
-      row("**master-1, the only control-plane node**", text)?[1...]
+      row("**master-1**: no API server is left", text)?[1...]
         == ["**down**", "**down**", "**down**"])
-    #expect(row("any 1 etcd host", text)?[1] == "up")
+    #expect(row("any etcd host", text)?[1] == "up")
     #expect(row("any 2 etcd hosts", text)?[1] == "down")
     #expect(
-      row("**lb-1, the only load balancer**", text)?[1...] == ["**down**", "up", "**down¹**"])
+      row("**lb-1**: no load balancer is left", text)?[1...] == ["**down**", "up", "**down¹**"])
   }
 
   @Test func `each member count shows its quorum and tolerance`() {
@@ -112,9 +111,9 @@ import Testing
 
   @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
-    #expect(text.hasSubstring("| up, unless master-3 is there too |"))
+    #expect(text.hasSubstring("| unknown: up unless master-3 is there too |"))
     #expect(
-      text.hasSubstring("This verdict is uncertain. Unknown: zone tolerance (master-3 has no zone)")
+      text.hasSubstring("any 1 machine.** Unknown: zone tolerance (master-3 has no zone)")
     )
   }
 
@@ -161,7 +160,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v11 --><!-- Generated down to the facts comment. Do not edit. -->\n"
+        "<!-- haplan table v12 --><!-- Generated down to the facts comment. Do not edit. -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(

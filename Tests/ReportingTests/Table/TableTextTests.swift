@@ -45,7 +45,8 @@ import Testing
     let marked = rendered(Self.two).split(separator: "\n").filter { $0.hasPrefix("x") }
     #expect(
       marked.map { $0.split(separator: " ").joined(separator: " ") } == [
-        "x two: survives the loss of any 1 machine, but not of zone a", "x Zone a down: no quorum",
+        "x two: survives the loss of any 1 machine, but not of zone a",
+        "x Zone a down: no quorum, and both load balancers are there",
       ])
   }
 
@@ -79,7 +80,8 @@ import Testing
   @Test func `color is used only when requested`() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))
-    #expect(text.hasSubstring("\u{1B}[1;31mdown: no quorum\u{1B}[0m"))
+    #expect(
+      text.hasSubstring("\u{1B}[1;31mdown: no quorum, and both load balancers are there\u{1B}[0m"))
     #expect(text.hasSubstring("\nx Zone a"))
   }
 
@@ -106,7 +108,7 @@ import Testing
   @Test func `control characters in names are escaped`() {
     let text = rendered(SampleCluster.stacked(name: "x\u{1B}[2J\n", zones: ["\u{9B}\u{202E}"]))
     #expect(text.hasPrefix("x x\\u{1b}[2J\\u{a}: not highly"))
-    #expect(text.hasSubstring("zone \\u{9b}\\u{202e}"))
+    #expect(text.hasSubstring("Zone \\u{9b}\\u{202e}"))
   }
 
   // MARK: CSV

@@ -1,0 +1,50 @@
+internal import ClusterModel
+internal import FaultTolerance
+
+/// The failover time of each component, from the events that `what-if` shows. It is that of the slowest
+/// event after a crash or a power loss.
+struct FailoverTimes {
+  /// Every event that a failure can cause, earliest first.
+  let events: [TimelineEvent]
+
+  /// Returns the time as a table cell, or `nil` if no event ends a failover of the component.
+  func time(of component: FailureClass) -> String? {
+    let own = events(ending: component)
+    guard let slowest = own.last else { return nil }
+    if let time = slowest.time.spoken { return time }
+
+    let afterPowerLoss = own.last { $0.triggers.contains(where: \.unless.isEmpty) }?.time.spoken
+    return afterPowerLoss.map { "\($0) after a power loss, unknown after a crash" } ?? "unknown"
+  }
+
+  /// The time that an API server may need to leave a dead etcd member, if it lists several.
+  var reconnection: String? { events(.memberDropped).last?.time.spoken }
+
+  /// The sentence that explains an etcd failover that takes longer than the election.
+  var etcdNote: String? {
+    guard let reconnection, let election = events(.etcdElection).last?.time.spoken else {
+      return nil
+    }
+    return
+      "An etcd election takes \(election), and an API server takes \(reconnection) to stop using a dead member."
+  }
+
+  private func events(ending component: FailureClass) -> [TimelineEvent] {
+    switch component {
+    case .etcdMember: return events(.etcdElection, .memberDropped)
+    case .controllerManager: return events(.controllerManagerTakeover)
+    case .scheduler: return events(.schedulerTakeover)
+    case .apiServer:
+      // A backend that is kept after its etcd member crashes has a row among the failures.
+      let proxied = events(.backendDropped, .backendKept, .connectionsTimeOut).filter {
+        $0.triggers.contains { $0.element.failureClass != .etcdMember }
+      }
+      return proxied.isEmpty ? events(.vipMoves) : proxied
+    default: return events(.vipMoves)
+    }
+  }
+
+  private func events(_ kinds: TimelineEvent.Kind...) -> [TimelineEvent] {
+    events.filter { kinds.contains($0.kind) }
+  }
+}
