@@ -55,7 +55,8 @@ package enum TableCheck {
       }
       let old = left.remove(at: index)
       let changes = FactChanges(
-        from: old.facts.lines, to: facts.lines(in: old.layout), showsAllTimings: isJSON)
+        from: old.facts.lines, to: facts.lines(in: old.layout, isJSON: isJSON),
+        showsAllTimings: isJSON)
       let texts = changes.texts.map { "\(name): \($0)" }
       if changes.isStale { notices += texts } else { news += texts }
       if old.isEdited { notices.append("\(name): figures in the table were edited by hand") }

@@ -10,6 +10,9 @@ package struct TableFacts: Equatable {
   /// The start of a line that records the result of a requirement.
   static let requirement = "requirement "
 
+  /// The start of a line that records the longest time in which the VIP moves after a crash.
+  private static let crashFailover = "vipFailoverAfterCrash "
+
   /// The cluster name, then one line per fact.
   let lines: [String]
 
@@ -41,6 +44,12 @@ package struct TableFacts: Equatable {
       guard let from = found.earliestSeconds, let to = found.latestSeconds else { continue }
       lines.append("\(timing.rawValue) \(from) to \(to)")
     }
+    let moves = assessment.timelineEvents.filter { $0.kind == .vipMoves }
+    if let seconds = moves.last?.time.latestSeconds,
+      seconds != assessment.timing(.vipFailover).latestSeconds
+    {
+      lines.append("\(Self.crashFailover)\(seconds)")
+    }
     lines += assessment.unknowns.map { "unknown \(Self.plain("\($0.about) \($0.fact)"))" }
     lines += RequirementResult.all(of: assessment).map {
       Self.line(requirement: $0.id, status: $0.status.rawValue)
@@ -59,8 +68,9 @@ package struct TableFacts: Equatable {
   }
 
   /// Returns the facts that a table in the given layout can state.
-  func lines(in layout: TableLayout) -> [String] {
+  func lines(in layout: TableLayout, isJSON: Bool) -> [String] {
     lines.filter { layout.showsRequirements || !$0.hasPrefix(Self.requirement) }
+      .filter { layout.showsCrashFailover && !isJSON || !$0.hasPrefix(Self.crashFailover) }
   }
 
   /// Returns the fact for a row, or `nil` if that component type cannot cause an outage.

@@ -20,6 +20,9 @@ struct TableLayout: Equatable {
   /// Whether tables in this layout list the cluster's requirements.
   var showsRequirements: Bool { number >= 2 }
 
+  /// Whether the failover times in this layout cover a crash as well as a power loss.
+  var showsCrashFailover: Bool { number >= 12 }
+
   /// The words in table rows that the checksum covers along with the numbers. The list of a released
   /// layout must never change.
   var outcomeWords: Set<String> {

@@ -199,6 +199,12 @@ import Testing
       .stdout
     #expect(table.contains("| API servers | 3 | 1 | 2 | up to 24 s |"), "\(table)")
     #expect(crash.contains("errors for up to 24 s"), "\(crash)")
+
+    try directory.write("ha.md", table)
+    #expect(try Haplan.run(["table", "--check", "ha.md", "."], cwd: directory.url).status == 0)
+    let slower = try directory.read("cp1/keepalived.conf").replacing("fall 4", with: "fall 9")
+    try directory.write("cp1/keepalived.conf", slower)
+    #expect(try Haplan.run(["table", "--check", "ha.md", "."], cwd: directory.url).status == 1)
   }
 
   @Test func `an update keeps the details of a table`() throws {
