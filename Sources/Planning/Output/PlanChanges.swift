@@ -26,10 +26,8 @@ struct PlanChanges {
 
   /// The differences, as imperatives.
   var steps: [String] {
-    let steps =
-      machineSteps + placementSteps + memberSteps
+    machineSteps + placementSteps + memberSteps
       + [endpointsStep, backendsStep, addressStep].compactMap(\.self)
-    return steps.isEmpty ? ["none to the topology"] : steps
   }
 
   private var machineSteps: [String] {

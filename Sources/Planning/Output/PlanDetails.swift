@@ -68,7 +68,9 @@ struct PlanDetails {
   private var alternatives: [String] {
     guard let searches else {
       let isRedesign = request.servers == nil && !request.minimizesChanges && !plan.isAsWritten
-      return plan.isFeasible && isRedesign
+      let hasChanges =
+        PlanChanges(plan, PlannedCluster(best.placement, request))?.steps.isEmpty == false
+      return plan.isFeasible && isRedesign && hasChanges
         ? ["`haplan improve` makes the fewest changes, and may remove a machine"] : []
     }
 

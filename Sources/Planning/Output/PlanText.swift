@@ -74,7 +74,9 @@ package struct PlanText {
       lines += .init("Reason", [reason])
       lines += .init("Shown", ["the best design for the other requirements"])
     }
-    lines += .init("Changes", PlanChanges(plan, planned)?.steps ?? [])
+    if let steps = PlanChanges(plan, planned)?.steps {
+      lines += .init("Changes", steps.isEmpty ? ["none to the topology"] : steps)
+    }
 
     let managed = request.kept.all(in: planned).filter { $0.node == nil }
     lines += .init(
