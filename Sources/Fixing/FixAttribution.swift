@@ -12,6 +12,8 @@ package struct FixAttribution {
   private(set) var findings: [Finding]
   /// The changes that no finding calls for, by cluster.
   private(set) var otherChanges: [String?: [String]] = [:]
+  /// The imperatives that each planned fix joins, by the index of its finding.
+  private var steps: [Int: [String]] = [:]
   private let identities: [Finding.Identity]
   private let indicesByCluster: [String?: [Int]]
 
@@ -42,13 +44,13 @@ package struct FixAttribution {
 
   /// The findings for a layout that has no other place for a change than a finding's fix.
   package var findingsWithEveryChange: [Finding] {
-    var result = findings
+    var result = self
     for (cluster, steps) in otherChanges {
       guard let index = indicesByCluster[cluster]?.last(where: { findings[$0].plannedFix != nil })
       else { continue }
-      result[index].plan(steps)
+      result.plan(steps, for: index)
     }
-    return result
+    return result.findings
   }
 
   /// Gives each finding the fix of its own rule. Returns the fixes for findings that appeared during the run.
@@ -75,7 +77,7 @@ package struct FixAttribution {
 
     let errors = indicesByCluster[cluster.name, default: []].map { findings[$0] }.filter(
       \.stopsComponent)
-    for index in unmet { findings[index].plan(errors.compactMap(\.plannedFix?.title).uniqued) }
+    for index in unmet { plan(errors.compactMap(\.plannedFix?.title), for: index) }
   }
 
   private mutating func assign(
@@ -98,7 +100,7 @@ package struct FixAttribution {
     let removed = edit.option.changes.filter { $0.action == "remove" }.compactMap(\.machine?.name)
     for (index, changes) in zip(owners, attribution.changes(resolving: owners.map { findings[$0] }))
     {
-      findings[index].plan(attribution.steps(for: changes))
+      plan(attribution.steps(for: changes), for: index)
       findings[index].mentionRemoval(of: removed)
     }
   }
@@ -110,28 +112,39 @@ package struct FixAttribution {
       .filter { findings[$0].plannedFix != nil }.sorted {
         findings[$0].severity > findings[$1].severity
       }
+    // A new machine may copy a fault that already has this fix.
+    if planned.contains(where: {
+      identities[$0].rule == own.rule && findings[$0].plannedFix?.title == entry.title
+    }) {
+      return
+    }
+
     let cause =
       planned.first { own.component != nil && identities[$0].component == own.component }
       ?? planned.first { identities[$0].path == own.path }
     guard let cause else {
       return otherChanges[entry.finding.cluster, default: []].append(entry.title)
     }
-    findings[cause].plan([entry.title], isUnsafe: entry.isUnsafe)
+    plan([entry.title], for: cause, isUnsafe: entry.isUnsafe)
+  }
+
+  /// Adds steps to the planned fix of a finding.
+  private mutating func plan(_ added: [String], for index: Int, isUnsafe: Bool = false) {
+    let fix = findings[index].plannedFix
+    let earlier = steps[index] ?? fix.map { [$0.title] } ?? []
+    let all = (earlier + added).uniqued
+    guard all != earlier else { return }
+
+    steps[index] = all
+    findings[index].plannedFix = .init(
+      title: ImprovementWording.joined(all), safety: isUnsafe ? .unsafe : fix?.safety ?? .safe,
+      edits: [])
   }
 }
 
 extension Finding {
   /// Whether the remedy is a change of topology.
   package var callsForOtherTopology: Bool { concernsTopology || !helpSteps.isEmpty }
-
-  /// Adds steps to the planned fix.
-  fileprivate mutating func plan(_ steps: [String], isUnsafe: Bool = false) {
-    guard !steps.isEmpty else { return }
-    let earlier = plannedFix.map { [$0.title] } ?? []
-    plannedFix = .init(
-      title: ImprovementWording.joined((earlier + steps).uniqued),
-      safety: isUnsafe ? .unsafe : plannedFix?.safety ?? .safe, edits: [])
-  }
 
   /// Explains why the fix for a short list omits a machine that the label calls missing.
   fileprivate mutating func mentionRemoval(of machines: [String]) {
