@@ -28,6 +28,8 @@ public struct HealthCheck: Sendable {
   /// Whether the check can never pass, because it expects a response without sending a request, or
   /// starts a TLS handshake inside TLS.
   public var canNeverPass = false
+  /// Whether the check verifies the API server's certificate without the cluster's CA.
+  public var lacksClusterCA = false
   /// Whether all backends get traffic when all fail their checks, as with AWS target groups and
   /// Envoy.
   public var failsOpen = false

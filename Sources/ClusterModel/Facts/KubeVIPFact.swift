@@ -20,7 +20,7 @@ public struct KubeVIPFact: Sendable {
     public var address: String? { if case .address(let text, _) = self { text } else { nil } }
 
     /// Whether the lease can be renewed only while the node's own API server works.
-    var isLocal: Bool {
+    public var isLocal: Bool {
       guard let host = address.map(HostName.addressKey) else { return self == .ownNode }
       return host == "localhost" || IPAddress.isLoopback(host)
     }
@@ -41,8 +41,9 @@ public struct KubeVIPFact: Sendable {
   public var usesBGP: Fact<Bool> = .defaulted(false)
   /// `vip_routingtable`, with which another daemon announces the VIP.
   public var usesRoutingTable: Fact<Bool> = .defaulted(false)
-  /// Whether `control_plane_health_check_address` withdraws the BGP route while the API server is down.
-  public var checksAPIServer: Fact<Bool> = .defaulted(false)
+  /// The check at `control_plane_health_check_address`. A node announces its BGP route only while the
+  /// check passes, with or without an election (`bgpHealthCheckLoop` in pkg/cluster/service.go).
+  @Boxed public var routeCheck: HealthCheck?
   public var interface: Located<String>?
   /// The kubeconfig that the pod mounts from the host.
   public var kubeconfig: Located<String>?

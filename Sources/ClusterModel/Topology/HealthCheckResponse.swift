@@ -61,7 +61,9 @@ extension Cluster {
   /// `nil` backend means any API server.
   public func answer(to check: HealthCheck, from backend: Backend? = nil) -> HealthCheckResponse {
     guard let kind = check.kind.value else { return .unknown }
-    if check.canNeverPass { return HealthCheckResponse(statuses: [], passes: false) }
+    if check.canNeverPass || check.lacksClusterCA {
+      return HealthCheckResponse(statuses: [], passes: false)
+    }
     guard kind == .http || kind == .https else { return .connection }
     guard check.asksAPIServer(at: backend) else { return .unknown }
     let statuses: [Int]?
@@ -92,7 +94,7 @@ extension Cluster {
   /// This excludes disabled backends and those that are certain to fail their check. The result is
   /// empty if no client can connect through the load balancer.
   public func apiServers(behind balancer: LoadBalancer) -> [Int] {
-    if balancer.mismatch != nil || alwaysFailingScriptCheck(of: balancer) != nil { return [] }
+    if balancer.mismatch != nil || alwaysFailingVIPCheck(of: balancer) != nil { return [] }
     if balancer.bypassedListener != nil {
       return apiServers.indices.filter { apiServers[$0].node == balancer.node }
     }
@@ -121,11 +123,13 @@ extension Cluster {
     return passing.isEmpty && failsOpen ? backends : passing
   }
 
-  /// Returns the check of a keepalived script that always fails and keeps every machine from
-  /// holding the VIP.
-  public func alwaysFailingScriptCheck(of balancer: LoadBalancer) -> HealthCheck? {
-    balancer.vrrp.flatMap(\.scripts).filter { $0.weight.value == 0 }.compactMap(\.check)
-      .first { answer(to: $0).passes == false }
+  /// Returns the check of kube-vip or of a keepalived script that always fails and keeps every machine
+  /// from holding the VIP.
+  public func alwaysFailingVIPCheck(of balancer: LoadBalancer) -> HealthCheck? {
+    var checks = balancer.vrrp.flatMap(\.scripts).filter { $0.weight.value == 0 }.compactMap(
+      \.check)
+    if balancer.usesBGP, let check = balancer.kubeVIP?.routeCheck { checks.append(check) }
+    return checks.first { answer(to: $0).passes == false }
   }
 
   /// Returns whether an unmatched backend may still be an API server. A host name can resolve to

@@ -201,6 +201,7 @@ public struct LoadBalancer: Sendable {
     var other = self
     other.mismatch = nil
     other.check = nil
+    other.kubeVIP?.routeCheck?.kind = .unknown("the health check may have to be fixed")
     other.bypassedListener = nil
     guard case .stated(let backends, let list) = backends else { return other }
     other.backends = .stated(

@@ -30,11 +30,10 @@ extension KubeVIPFact {
       usesRoutingTable.value == false
     else { return .unknown }
     if forwards { return .released }
+    if isBGP, let routeCheck { return routeCheck.kind.value == nil ? .unknown : .released }
     if isBGP, electsLeader.value != true {
-      guard electsLeader.value == false, let isChecked = checksAPIServer.value else {
-        return .unknown
-      }
-      return isChecked ? .released : .kept(Located(.uncheckedRoute, usesBGP.span ?? span))
+      return electsLeader.value == nil
+        ? .unknown : .kept(Located(.uncheckedRoute, usesBGP.span ?? span))
     }
     guard let server = leaseServer else { return .unknown }
     if server.value == .service { return .kept(Located(.leaseThroughService, server.span)) }
@@ -46,6 +45,10 @@ extension Cluster {
   /// Returns what a load balancer does with its VIP when the API server on its node stops. That matters
   /// only if no proxy is behind the VIP.
   public func vipRelease(of balancer: LoadBalancer) -> VIPRelease {
+    if balancer.usesBGP, let check = balancer.kubeVIP?.routeCheck, answer(to: check).passes != true
+    {
+      return .unknown
+    }
     if let known = balancer.installedVIPRelease ?? balancer.kubeVIP?.vipRelease { return known }
     if let vip = balancer.vip, isTalosVIP(balancer) || balancer.format == .talos {
       return .kept(Located(.talosLease, vip.span))

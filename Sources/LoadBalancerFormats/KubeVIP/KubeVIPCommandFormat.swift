@@ -39,8 +39,12 @@ package enum KubeVIPCommandFormat: Format {
       has("--enableLoadBalancer") && KubeVIPFact.forwardingMethods.contains(method))
     settings.usesBGP = .defaulted(has("--bgp"))
     settings.usesRoutingTable = .defaulted(has("--table"))
-    settings.checksAPIServer = .defaulted(
-      words.value(of: "--controlPlaneHealthCheckAddress") != nil)
+    // The printed manifest does not mount the CA, so its path alone proves nothing.
+    let hasCA: Bool? = words.value(of: "--controlPlaneHealthCheckCAPath") == nil ? false : nil
+    let port = words.value(of: "--port").flatMap { Int($0.value) }
+    settings.routeCheck = words.value(of: "--controlPlaneHealthCheckAddress").map {
+      KubeVIPRouteCheck.check(of: $0, apiPort: port, hasCA: hasCA)
+    }
     // Without --inCluster, the manifest mounts admin.conf and maps `kubernetes` to 127.0.0.1.
     settings.leaseServer = Located(has("--inCluster") ? .service : .ownNode, place)
     fact.kubeVIP = settings

@@ -80,7 +80,8 @@ package struct KubeVIPReader {
     }
     vip.usesBGP = flag(values["bgp_enable"])
     vip.usesRoutingTable = flag(values["vip_routingtable"])
-    vip.checksAPIServer = .defaulted(Self.hasHealthCheck(container))
+    vip.routeCheck = KubeVIPRouteCheck.read(
+      container, pod: spec, version: Self.version(of: container))
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)
     // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
@@ -174,15 +175,6 @@ package struct KubeVIPReader {
     let isSet = arguments.contains { $0.text.hasSubstring("-lease") }
     guard !isSet, let version = version(of: container) else { return nil }
     return version < KubernetesVersion(major: 1, minor: 1, patch: nil) ? (5, 3, 1) : (15, 10, 2)
-  }
-
-  /// Returns whether kube-vip probes the API server, which it can do since v1.2.0.
-  private static func hasHealthCheck(_ container: DataNode) -> Bool {
-    let first = KubernetesVersion(major: 1, minor: 2, patch: nil)
-    if let version = version(of: container), version < first { return false }
-    return (container["env"]?.children ?? []).contains {
-      $0["name"]?.text == "control_plane_health_check_address" && $0["value"]?.text != ""
-    }
   }
 
   /// Returns the version in the image's tag.

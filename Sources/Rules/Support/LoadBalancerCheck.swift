@@ -43,7 +43,8 @@ extension ClusterView {
   /// Returns the health checks of all load balancers. Backends with the same check share one entry.
   func gatherLoadBalancerChecks() -> [LoadBalancerCheck] {
     cluster.balancers.enumerated().flatMap { index, balancer -> [LoadBalancerCheck] in
-      let script = cluster.alwaysFailingScriptCheck(of: balancer)
+      // `lb-health-check-refused` reports kube-vip's check separately, because its settings differ.
+      let script = balancer.kubeVIP != nil ? nil : cluster.alwaysFailingVIPCheck(of: balancer)
       if script != nil || balancer.listedBackends.isEmpty {
         return [script ?? balancer.check].compactMap(\.self).map {
           LoadBalancerCheck(

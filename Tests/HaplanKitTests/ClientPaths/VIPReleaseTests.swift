@@ -91,6 +91,8 @@ import Testing
   private static let bgp = "bgp_enable, value: \"true\""
   private static let probe =
     "control_plane_health_check_address, value: \"https://localhost:6443/readyz\""
+  private static let projectedCA =
+    "control_plane_health_check_ca_path, value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt"
   private static let hostIP =
     "KUBERNETES_SERVICE_HOST, valueFrom: {fieldRef: {fieldPath: status.hostIP}}"
 
@@ -106,7 +108,13 @@ import Testing
     Case(
       "BGP with an election", "works", daemonSet(bgp, hostIP, "vip_leaderelection, value: \"true\"")
     ),
-    Case("BGP with a health check", "works", daemonSet(bgp, probe)),
+    Case("BGP with a health check", "works", daemonSet(bgp, probe, projectedCA)),
+    Case(
+      "a CA that is not mounted", "unknown",
+      daemonSet(bgp, probe, "control_plane_health_check_ca_path, value: /pki/ca.crt")),
+    Case(
+      "a health check of another node", "unknown",
+      daemonSet(bgp, probe.replacing("localhost", with: "10.0.0.2"), projectedCA)),
     Case("a release without health checks", "down", daemonSet(version: "v1.1.2", bgp, probe)),
     Case("kubespray with ARP", "works", kubespray("arp")),
     Case("kubespray with BGP", "down", kubespray("bgp")),
@@ -129,6 +137,30 @@ import Testing
     #expect(findings.map(\.severity) == (item.writes == "down" ? [.note] : []))
     // The VIP always leaves a node that is down.
     #expect(assessment.afterFailing([server, Element(.node, "cp1")])[.apiWrite] == .works)
+  }
+
+  @Test(arguments: [
+    Case("cannot verify", "down", daemonSet(bgp, probe)),
+    Case(
+      "cannot verify", "down", daemonSet(bgp, probe, hostIP, "vip_leaderelection, value: \"true\"")),
+    Case("uses HTTP", "down", daemonSet(bgp, probe.replacing("https", with: "http"))),
+    Case(
+      "probes /status", "down",
+      daemonSet(bgp, probe.replacing("readyz", with: "status"), projectedCA)),
+    Case(
+      "anonymous auth is disabled", "down",
+      daemonSet(bgp, probe, projectedCA) + [
+        ("config.yaml", "cluster-init: true\ntls-san: [10.0.0.9]\n")
+      ]),
+  ])
+  func `a health check that cannot pass leaves the VIP without a route`(item: Case) throws {
+    let input = try LawCase(item.testDescription, item.files)
+    let assessment = Assessment(try #require(input.cluster, input.comment))
+    #expect(assessment.afterFailing([])[.apiWrite]?.name == item.writes)
+
+    let errors = input.check.findings.filter { $0.severity == .error }
+    #expect(errors.map(\.rule) == ["lb-health-check-refused"])
+    #expect(errors.first?.message.contains(item.testDescription) == true)
   }
 
   @Test func `Talos releases the VIP when the local etcd member stops`() throws {

@@ -91,10 +91,9 @@ extension KubesprayReader {
     if host != address { part.stated.endpointAddress = address }
   }
 
-  /// Returns kube-vip's lease timings, if the inventory sets any (roles/kubernetes/node/defaults).
-  private mutating func kubeVIPElection(at place: Span, usesBGP: Bool) -> KubeVIPFact? {
+  /// Returns kube-vip's lease timings, with the role's defaults (roles/kubernetes/node/defaults).
+  private mutating func kubeVIPElection(at place: Span, usesBGP: Bool) -> KubeVIPFact {
     let names = ["kube_vip_leaseduration", "kube_vip_renewdeadline", "kube_vip_retryperiod"]
-    guard names.contains(where: { clusterVariable($0) != nil }) else { return nil }
     let timings = zip(names, [Int64(5), 3, 1]).map { name, standard -> Fact<Int64> in
       guard clusterVariable(name) != nil else { return .defaulted(standard) }
       guard let text = fact(name), let seconds = Int32(text.value) else {
@@ -122,8 +121,10 @@ extension KubesprayReader {
     settings.usesBGP = .defaulted(usesBGP)
     settings.electsLeader = .defaulted(kubeVIPElectsLeader())
     settings.leaseServer = Located(.ownNode, place)
-    settings.checksAPIServer = .defaulted(
-      clusterVariable("kube_vip_control_plane_health_check_address") != nil)
+    // kubespray 2.31 ignores this variable, and a release that uses it may get a check that cannot pass.
+    if usesBGP, clusterVariable("kube_vip_control_plane_health_check_address") != nil {
+      return .unknown
+    }
     if flag("kube_vip_lb_enable", default: false), let method = fact("kube_vip_lb_fwdmethod") {
       settings.forwardsToOtherNodes = .defaulted(
         KubeVIPFact.forwardingMethods.contains(method.value.inLowercase))

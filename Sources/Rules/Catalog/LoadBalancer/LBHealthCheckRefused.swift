@@ -13,7 +13,8 @@ struct LBHealthCheckRefused: Rule {
       Anonymous clients can only GET /readyz, /livez, /healthz and /version. Other paths return 403, \
       as do HEAD and OPTIONS (HAProxy's default method). k3s, RKE2, Talos, k0s, kOps and RKE disable \
       anonymous auth and return 401. The load balancer then marks every backend down and routes to \
-      none of them.
+      none of them. kube-vip's BGP health check also verifies TLS, so it needs the cluster's CA and a \
+      host name that is in the API server's certificate.
       """,
     remedy: "Probe with GET /readyz. If anonymous auth is disabled, use a TCP health check.",
     sources: [
@@ -107,7 +108,32 @@ struct LBHealthCheckRefused: Rule {
         }
       }
       return violation
-    } + insecurePortViolations(in: view)
+    } + insecurePortViolations(in: view) + routeCheckViolations(in: view.cluster)
+  }
+
+  /// Finds the kube-vip instances that never announce their BGP route.
+  private func routeCheckViolations(in cluster: Cluster) -> [Violation] {
+    let failing = cluster.balancers.filter { $0.kubeVIP != nil }.compactMap { holder in
+      cluster.alwaysFailingVIPCheck(of: holder).map { (holder: holder, check: $0) }
+    }.uniqued(by: \.check.span)
+    guard let (holder, check) = failing.first else { return [] }
+
+    let status = cluster.answer(to: check).statuses?.last
+    let fault =
+      switch status {
+      case nil: "cannot verify the API server's certificate"
+      case 400: "uses HTTP but kube-apiserver serves HTTPS"
+      case 401: "sends no credentials but anonymous auth is disabled"
+      default: "probes \(check.path?.value ?? "/"), which kube-apiserver rejects"
+      }
+    var violation = Violation(
+      "kube-vip's health check \(fault), so the route to the VIP is never announced", at: check.span
+    )
+    violation.label =
+      status.map { "returns \($0)" } ?? "control_plane_health_check_ca_path is not set"
+    violation.related = failing.dropFirst().map { .init("also here", at: $0.check.span) }
+    violation.help = "remove control_plane_health_check_address, and \(holder.electionAdvice)"
+    return [violation]
   }
 
   /// Finds checks on the insecure port that kube-apiserver stopped serving in 1.20

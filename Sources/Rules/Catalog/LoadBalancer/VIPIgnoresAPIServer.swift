@@ -15,8 +15,8 @@ struct VIPIgnoresAPIServer: Rule {
       """,
     remedy: """
       In a kube-vip DaemonSet, set KUBERNETES_SERVICE_HOST to the node's own address and \
-      KUBERNETES_SERVICE_PORT to the API server's port. With BGP, set \
-      control_plane_health_check_address (v1.2 or later). Talos has no such setting, so use a load \
+      KUBERNETES_SERVICE_PORT to the API server's port. With BGP, also set \
+      vip_leaderelection to "true", so that only the leader announces the route. Talos has no such setting, so use a load \
       balancer with health checks.
       """,
     sources: [
@@ -81,11 +81,8 @@ struct VIPIgnoresAPIServer: Rule {
         "set KUBERNETES_SERVICE_HOST to the node's own address (fieldRef status.hostIP), and "
         + "KUBERNETES_SERVICE_PORT to \(holder.directPort ?? StandardPort.apiServer)"
     case .uncheckedRoute:
-      let prefix = holder.format == .ansibleInventory ? "kube_vip_" : ""
-      violation.label = "announces the route without a health check"
-      violation.help =
-        "set \(prefix)control_plane_health_check_address to the local API server's /readyz URL "
-        + "(kube-vip v1.2 or later)"
+      violation.label = "announces the route without an election"
+      violation.help = holder.electionAdvice
     case .talosLease:
       violation.label = "stays while the API server's pod exists, even if it has crashed"
       violation.help = "point the endpoint at a load balancer with health checks instead of the VIP"
