@@ -217,7 +217,7 @@ package struct Assembly {
     notices += resolver.ties.map {
       Notices.line(forTie: $0.path, among: $0.clusterCount, rule: $0.rule)
     }
-    let resolved = resolver.resolved
+    let resolved = NamedDirectory(related, currentDirectory: directory).uniting(resolver.resolved)
     let groups = resolved.filter {
       $0.kind == .explicit && $0.documents.allSatisfy { $0.part.nodesStatedAt == nil }
     }
@@ -227,7 +227,7 @@ package struct Assembly {
     if separate.count > 1 {
       notices.append(
         Notice(
-          "checking \(fileCount) per-node files \(manner); pass their directory or --merge to "
+          "checking \(fileCount) per-node files \(manner); pass --merge to "
             + "check them as one cluster"))
     } else if let path = separate.first, resolved.contains(where: { $0.path != path }) {
       notices.append(

@@ -90,6 +90,13 @@ package struct Document: Sendable {
     return other
   }
 
+  /// Returns a copy that a scan of `root` has found, or that was passed by name for `nil`.
+  func found(in root: String?) -> Document {
+    var other = self
+    other.content = Content(part, path, root, file)
+    return other
+  }
+
   /// The facts in the document.
   package var part: ClusterFragment { content.part }
   /// Whether the fragment says where etcd runs.

@@ -103,6 +103,18 @@ extension [Document] {
     }
   }
 
+  /// Whether the config file that a command refers to was read for the same machine, or for all machines.
+  func haveFile(requestedBy gap: MissingFact, of command: Document) -> Bool {
+    guard let path = gap.file else { return false }
+    return contains { other in
+      let isSettings =
+        other.part.format == .componentConfig || PathName.base(other.path) == PathName.base(path)
+      return other.file != command.file && isSettings
+        && [nil, command.machine].contains(other.machine)
+        && other.part.flagSets.contains { command.configures($0.component) }
+    }
+  }
+
   /// Whether all of `others` are in or below the directory of the first document.
   func areAbove(_ others: [Document]) -> Bool {
     guard let directory = first?.directory else { return false }

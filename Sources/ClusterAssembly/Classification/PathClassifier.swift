@@ -152,6 +152,21 @@ package enum PathClassifier {
       .map { PathName.directory(of: $0) ?? "." }
   }
 
+  /// Whether a file has the variables of Ansible, Helm or Terraform, where haplan's keys do not belong.
+  package static func holdsAnotherToolsVariables(_ path: String) -> Bool {
+    let directories = path.fields(at: "/").dropLast().suffix(2)
+    return directories.contains { $0 == "group_vars" || $0 == "host_vars" }
+      || ["vars", "defaults"].contains(directories.last)
+      || words(in: PathName.base(path)).contains { ["vars", "values", "tfvars"].contains($0) }
+  }
+
+  /// Whether a name has a machine's number, as `master-2` does. `08-install-k3s` has only a step's.
+  static func hasMachineNumber(_ name: String) -> Bool {
+    let rest = String(name.inLowercase.drop(while: \.isNumber))
+    return ["k0s", "k3s", "k8s", "rke2"].reduce(rest) { $0.replacing($1, with: "") }.contains(
+      where: \.isNumber)
+  }
+
   /// Whether a directory, given relative to the scanned one, is part of an Ansible role.
   static func isInRole(_ directory: String) -> Bool { directory.fields(at: "/").contains("roles") }
 

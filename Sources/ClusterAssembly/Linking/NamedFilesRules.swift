@@ -70,13 +70,15 @@ extension [Document] {
 
   /// Returns whether both sides configure one component on one machine, or both are lists of nodes.
   fileprivate func areAnotherVersion(of others: [Document]) -> Bool {
-    func subjects(_ documents: [Document]) -> Set<[String]> {
-      Set(
-        documents.map(\.part).flatMap { part -> [[String]] in
-          if part.isLive, part.nodesStatedAt != nil { return [["nodes"]] }
-          return part.machineHint.map { machine in part.roles.map { [machine.value, $0] } } ?? []
-        })
-    }
-    return !subjects(self).isDisjoint(with: subjects(others))
+    !subjects.isDisjoint(with: others.subjects)
+  }
+
+  /// The things that a cluster has only once: its node list, and each component on each machine.
+  var subjects: Set<[String]> {
+    Set(
+      map(\.part).flatMap { part -> [[String]] in
+        if part.isLive, part.nodesStatedAt != nil { return [["nodes"]] }
+        return part.machineHint.map { machine in part.roles.map { [machine.value, $0] } } ?? []
+      })
   }
 }

@@ -92,17 +92,19 @@ enum SameHostsRule: LinkRule {
 
 extension [Document] {
   /// Returns whether these load balancers use only private networks in which another candidate has
-  /// no known address. Addresses are compared by their first two bytes.
+  /// no known address.
   func areInAnotherNetwork(than cluster: [Document]) -> Bool {
-    func networks(_ documents: [Document]) -> Set<[UInt8]> {
-      let hosts = documents.flatMap(\.statedHosts).filter { MemberLists.Network(of: $0) == .inner }
-      return Set(
-        hosts.compactMap(IPAddress.parse).filter { $0.bytes.count == 4 }.map {
-          [UInt8]($0.bytes.prefix(2))
-        })
-    }
     guard areLoadBalancers else { return false }
-    let (own, others) = (networks(self), networks(cluster))
+    let (own, others) = (privateNetworks, cluster.privateNetworks)
     return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
+  }
+
+  /// The first two bytes of each private IPv4 address.
+  var privateNetworks: Set<[UInt8]> {
+    let hosts = flatMap(\.statedHosts).filter { MemberLists.Network(of: $0) == .inner }
+    return Set(
+      hosts.compactMap(IPAddress.parse).filter { $0.bytes.count == 4 }.map {
+        [UInt8]($0.bytes.prefix(2))
+      })
   }
 }

@@ -15,6 +15,9 @@ enum CandidateFilter {
   ) -> AssemblyRule? {
     if documents.allSatisfy({ $0.part.stated.kubeletServer != nil }) { return .kubelet }
     if isUnrelatedVIP(documents, isOnlyCandidate, otherFiles, file) { return .unrelatedVIP }
+    if areScanned(documents), UnrelatedEtcd.isOnUnrelatedPages(documents, file: file) {
+      return .unrelatedEtcd
+    }
     return (!isOnlyCandidate || areScanned(documents))
       && UnrelatedEtcd.isUsedOnly(by: otherFiles, documents)
       ? .unrelatedEtcd : nil

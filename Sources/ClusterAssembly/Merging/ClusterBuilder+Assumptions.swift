@@ -50,6 +50,11 @@ extension ClusterBuilder {
       guard case .flag(let set) = server.servers.source else { return false }
       return flagSets[set].machines != .all && flagSets[set].style != .derived
     }
+    func isStated(_ server: APIServer) -> Bool {
+      guard case .flag(let set) = server.servers.source else { return false }
+      let isInSpec = flagSets[set].format == .haplan && flagSets[set].style != .derived
+      return isInSpec || isOwn(server)
+    }
     func isLocal(_ server: APIServer) -> Bool {
       server.servers.members.map { etcd.members[$0].node } == [server.node]
     }
@@ -57,7 +62,7 @@ extension ClusterBuilder {
       isOwn($0) && (1..<max(1, etcd.voters.count)).contains($0.servers.members.count)
     }
     if partial.isEmpty { return }
-    let others = servers.filter { !isOwn($0) && !$0.servers.members.isEmpty }
+    let others = servers.filter { !isStated($0) && !$0.servers.members.isEmpty }
     guard let span = partial.first?.servers.span, !others.isEmpty,
       !(partial + others).allSatisfy(isLocal)
     else { return }

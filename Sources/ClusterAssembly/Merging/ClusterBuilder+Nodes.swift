@@ -58,14 +58,18 @@ extension ClusterBuilder {
   }
 
   /// The nodes that whole-cluster documents give only by address, if another document lists all
-  /// nodes by name. They are matched to those names later.
+  /// nodes by name, or the other way around. They are matched to that list later.
   private var unnamedNodes: [DiscoveredMachine] {
     let lists = documents.filter { !$0.part.isWhole && $0.part.nodesStatedAt != nil }
     if lists.isEmpty { return [] }
     let own = documents.filter(\.part.isWhole).flatMap(\.part.nodes)
-    guard own.allSatisfy({ $0.name == $0.address?.value }),
-      lists.allSatisfy({ $0.part.nodes.allSatisfy(\.addresses.isEmpty) })
-    else { return [] }
+    let listed = lists.flatMap(\.part.nodes)
+    let lackNames =
+      own.allSatisfy { $0.name == $0.address?.value } && listed.allSatisfy(\.addresses.isEmpty)
+    let lackAddresses =
+      own.allSatisfy(\.addresses.isEmpty) && listed.allSatisfy { IPAddress.parse($0.name) != nil }
+      && !documents.contains { $0.part.isWhole && $0.part.nodesStatedAt != nil }
+    guard lackNames || lackAddresses else { return [] }
     return own.map { node in
       var machine = DiscoveredMachine(name: node.name)
       machine.controlPlane = node.span

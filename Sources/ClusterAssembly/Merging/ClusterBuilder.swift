@@ -22,6 +22,8 @@ struct ClusterBuilder {
   var nodesWithoutFiles: Set<String> = []
   /// The only node whose config was found, and the nodes that a count added and that share its config.
   var assumedCopies: (found: Int, added: [Int])?
+  /// The machines that only stand for config that is written for any node.
+  let standIns: Set<String>
   var conflicts: [Conflict]
   var missingFacts: [MissingFact]
   /// The guesses that merging adds to those of the documents.
@@ -42,7 +44,10 @@ struct ClusterBuilder {
     self.isInferred = isInferred
     self.file = file
     conflicts = documents.flatMap { $0.part.conflicts }
-    missingFacts = documents.flatMap { $0.missingFacts }
+    missingFacts = documents.flatMap { document in
+      document.missingFacts.filter { !documents.haveFile(requestedBy: $0, of: document) }
+    }
+    standIns = documents.standInMachines
   }
 
   /// Determines the nodes and their flags, which all later steps depend on.
@@ -226,6 +231,7 @@ struct ClusterBuilder {
       let name = node(of: document) ?? (areApart ? owner.map { machineNames[$0] ?? $0 } : nil)
       flagSets += name.map { name in own.map { $0.on(machine: name) } } ?? own
     }
+    shareStandInFlags()
     // Nodes that a running cluster lists are assumed to be configured alike.
     let areTold = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
     guard number.basis == .seen && !areTold || number.basis == .assumed,

@@ -5,7 +5,7 @@ internal import Syntax
 /// unit or script, manifests that are identical everywhere, and directories such as `common`.
 enum CommonFiles {
   static func applyingSharedFiles(_ documents: [Document]) -> [Document] {
-    applyingToListedNodes(applyingToMachines(documents))
+    applyingToListedNodes(applyingToMachines(documents)).discountingStandIns.namingLoneBalancer
   }
 
   /// Applies configs that name no machine to all listed control-plane nodes. Examples are a unit
@@ -32,14 +32,19 @@ enum CommonFiles {
         told.insert(machine)
       }
     }
+    let standIns = documents.standInMachines
     return documents.map { document in
       let part = document.part
       // If other directories are named after nodes, this one is a machine too.
       guard let machine = document.machine, !told.contains(machine), !part.isWhole,
         document.isMachineGuessed || !areDirectories, !part.flagSets.isEmpty,
-        part.balancers.allSatisfy({ $0.node == nil }), part.members.isEmpty
+        part.balancers.allSatisfy({ $0.node == nil }),
+        part.members.isEmpty || standIns.contains(machine) && document.runsAnywhere
       else { return document }
-      var document = document
+      // A member list is about the cluster, but the member of a shared unit is not one more.
+      var document =
+        document.isEtcdOnly && part.members.count == 1
+        ? settings(of: document, isShared: true) : document
       document.machine = nil
       return document
     }

@@ -55,10 +55,19 @@ extension ClusterBuilder {
     {
       assume(machines)
       number = (.assumed, seen.first?.span ?? anchor)
-    } else if seen.count >= 2, !documents.contains(where: \.part.stated.isPartialView),
+    } else if seen.count >= 2, !isViewPartial(of: seen),
       !isFirstMissing
     {
       number = (.seen, seen[0].span)
+    }
+  }
+
+  /// Returns whether the files may show only some nodes. Scripts and roles do, unless a list of addresses
+  /// accounts for all of them.
+  private func isViewPartial(of seen: [Node]) -> Bool {
+    let areListed = seen.allSatisfy(\.hasAddress) && !standIns.isEmpty
+    return documents.contains {
+      $0.part.stated.isPartialView && !(areListed && $0.part.stated.hasScriptAsNode)
     }
   }
 
@@ -177,12 +186,17 @@ extension ClusterBuilder {
       let directory = machineNames.filter { $0.value == old && Self.isName($0.key) }.keys.min()
       let label = machines.first { $0.host.value == old }?.label
       guard let name = directory ?? label, Self.isName(name), hosts()[name] == nil else { continue }
-      nodes[index].name = name
+      rename(index, to: name)
       nodes[index].addAddresses(at: [Located(old, nodes[index].span)])
-      nodeFacts[name] = nodeFacts.removeValue(forKey: old)
-      machineNames = machineNames.mapValues { $0 == old ? name : $0 }
-      machineNames[old] = name
     }
+  }
+
+  private mutating func rename(_ index: Int, to name: String) {
+    let old = nodes[index].name
+    nodes[index].name = name
+    nodeFacts[name] = nodeFacts.removeValue(forKey: old)
+    machineNames = machineNames.mapValues { $0 == old ? name : $0 }
+    machineNames[old] = name
   }
 
   private static func isName(_ text: String) -> Bool { IPAddress.parse(text) == nil }
@@ -208,15 +222,22 @@ extension ClusterBuilder {
     }
     var open = machines.isEmpty ? [] : unaddressedNodes[...]
     for machine in machines where hosts[machine.host.value] == nil {
+      let name = machine.label.flatMap { hosts[$0] == nil ? $0 : nil } ?? machine.host.value
       if let open = open.popFirst() {
         nodes[open].addAddresses(at: [machine.host])
         hosts.add(machine.host.value, open)
+        guard standIns.contains(nodes[open].name) else { continue }
+        rename(open, to: name)
+        hosts.add(name, open)
       } else {
-        let name = machine.label.flatMap { hosts[$0] == nil ? $0 : nil } ?? machine.host.value
         add(named: name, address: machine.host, at: machine.host.span)
         hosts.add(machine.host.value, nodes.count - 1)
         hosts.add(name, nodes.count - 1)
       }
+    }
+    // A stand-in is one of the referenced machines, even if all of them have files of their own.
+    for index in open.reversed() where standIns.contains(nodes[index].name) && machines.count > 1 {
+      nodes.remove(at: index)
     }
     // kubectl prints three endpoints and only counts the rest.
     let counted = documents.map(\.part.stated.serving).first { $0.contains { $0.value.isEmpty } }

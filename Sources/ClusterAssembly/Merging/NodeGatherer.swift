@@ -14,6 +14,8 @@ struct NodeGatherer {
   private var hosts = HostTable()
   /// The indices of the placeholder nodes that no machine has been matched to.
   private var unmatchedPlaceholders: [Int] = []
+  /// The indices of the nodes that are listed by address, and were assumed to be a named machine.
+  private var namedByGuess: Set<Int> = []
   /// The roles of the machines matched to each node.
   private var roles: [Int: Set<String>] = [:]
   /// The precedence of the first document that lists each node.
@@ -176,7 +178,8 @@ struct NodeGatherer {
     _ name: String, _ addresses: [Located<String>], _ span: Span
   ) -> Int {
     guard let place = unmatchedPlaceholders.first else {
-      return mergeAdditionalDomains(name, addresses, span)
+      return assignToListedAddress(name, addresses, span)
+        ?? mergeAdditionalDomains(name, addresses, span)
     }
     unmatchedPlaceholders.removeFirst()
     let node = nodes[place]
@@ -195,6 +198,33 @@ struct NodeGatherer {
           span: node.span))
     }
     return place
+  }
+
+  /// Assigns a machine without an address to a node that a complete list gives only by its address. The
+  /// number in a name such as `master2` selects the position in that list.
+  private mutating func assignToListedAddress(
+    _ name: String, _ aliases: [Located<String>], _ span: Span
+  ) -> Int? {
+    func isAddress(_ host: String) -> Bool { IPAddress.parse(host) != nil }
+    guard completeListSpan != nil, !([name] + aliases.map(\.value)).contains(where: isAddress)
+    else { return nil }
+
+    let free = nodes.indices.filter { isAddress(nodes[$0].name) && !namedByGuess.contains($0) }
+    let number = name.split { !$0.isNumber }.last.flatMap { Int($0) }
+    guard
+      let index = free.first(where: { $0 + 1 == number }) ?? free.first(where: { roles[$0] == nil })
+        ?? free.first
+    else { return nil }
+
+    namedByGuess.insert(index)
+    let address = nodes[index].name
+    nodes[index].otherAddresses += aliases + [Located(name, span)]
+    machineNames[name] = address
+    missingFacts.append(
+      MissingFact(
+        about: "node:\(address)", fact: "address",
+        message: "the address of \(name), which is assumed to be \(address)", span: span))
+    return index
   }
 
   private mutating func mergeAdditionalDomains(

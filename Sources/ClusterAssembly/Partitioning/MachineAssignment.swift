@@ -53,25 +53,11 @@ enum MachineAssignment {
       let namesOthers = open.contains {
         !others.contains($0) && documents[$0].file == documents[index].file
       }
-      if free == nil, !namesOthers, runsAnywhere(documents[index]) {
-        result[index] = result[index].changed { part in
-          part.stated.isPartialView = true
-          part.stated.hasScriptAsNode = true
-        }
+      if free == nil, !namesOthers, documents[index].runsAnywhere {
+        result[index] = result[index].withOpenCount
       }
     }
     return result
-  }
-
-  /// Returns whether a document is a script or a role that any number of machines may run. A number in
-  /// its name, as in `master-2.sh`, shows that it is for one.
-  private static func runsAnywhere(_ document: Document) -> Bool {
-    guard !document.part.members.isEmpty || !document.part.flagSets.isEmpty else { return false }
-    let isScript = [".sh", ".bash"].contains(where: document.path.hasSuffix)
-    let name = PathName.stem(document.path).replacing("k3s", with: "").replacing("rke2", with: "")
-      .replacing("k8s", with: "")
-    return (isScript || document.path.fields(at: "/").contains("roles"))
-      && !name.contains(where: \.isNumber)
   }
 
   /// Returns the address of a proxy that shares a file with the components, but not their machine: it binds

@@ -154,13 +154,19 @@ struct MachineDirectories {
   /// Removes the configs that a machine does not use:
   /// - An etcd unit or environment file with only package defaults, if a static pod runs etcd. Both
   ///   would need the same port.
-  /// - The generic Talos `controlplane.yaml`, if `controlplane-1.yaml` configures the same machine.
+  /// - The generic Talos `controlplane.yaml`, if `controlplane-1.yaml` configures the same machine, or if
+  ///   it names no machine and the configs of several nodes were derived from it.
   private static func removingInactiveConfigs(_ documents: [Document]) -> [Document] {
     let documents = documents.filter { document in
-      guard document.part.format == .talos, let machine = document.part.machineHint?.value else {
-        return true
-      }
+      guard document.part.format == .talos else { return true }
       let name = PathName.stem(document.path)
+      guard let machine = document.part.machineHint?.value else {
+        let derived = documents.lazy.filter {
+          $0.part.machineHint != nil && $0.part.format == .talos
+            && $0.part.endpoint?.value == document.part.endpoint?.value
+        }
+        return name != "controlplane" || derived.count < 2
+      }
       return !documents.contains { other in
         other.part.machineHint?.value == machine && other.path != document.path
           && (name == "controlplane" || PathName.stem(other.path).hasPrefix(name))

@@ -58,6 +58,29 @@ enum UnrelatedEtcd {
     }
   }
 
+  /// Returns whether the documents come from pages about another system that uses etcd, which never mention Kubernetes.
+  static func isOnUnrelatedPages(_ documents: [Document], file: (FileID) -> SourceFile?) -> Bool {
+    guard documents.allSatisfy(\.isPage) else { return false }
+
+    let texts = documents.map(\.file).uniqued.compactMap(file).map {
+      String(decoding: $0.bytes, as: UTF8.self).inLowercase
+    }
+    func isMentioned(_ word: String) -> Bool { texts.contains { $0.hasSubstring(word) } }
+    return otherSystems.contains(where: isMentioned)
+      && !kubernetesWords.contains(where: isMentioned)
+  }
+
+  private static let otherSystems = [
+    "patroni", "postgres", "stolon", "mysql", "mariadb", "vitess", "tidb", "redis", "apisix",
+    "milvus", "vault",
+    "minio", "m3db", "seaweedfs", "juicefs", "tarantool", "coredns", "skydns", "openstack",
+  ]
+  private static let kubernetesWords = [
+    "kube", "k8s", "k3s", "k0s", "rke2", "rancher", "talos", "openshift", "apiserver", "6443",
+    "control-plane",
+    "control plane", "controlplane",
+  ]
+
   /// Returns whether the member advertises only loopback client URLs.
   private static func isForItself(_ part: ClusterFragment) -> Bool {
     let urls = part.members.flatMap(\.clientURLs).compactMap { EndpointURL.parse($0.value) }

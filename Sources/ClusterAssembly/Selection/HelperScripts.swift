@@ -66,6 +66,11 @@ enum HelperScripts {
   ) -> Bool {
     if script.contains(where: restoresSnapshot) { return true }
     if configs.contains(where: { repeats($0.part, script) }) { return true }
+    // An install script may be the only file that names the external etcd of a list of hosts.
+    let namesDatastore = script.contains {
+      $0.part.format == .k3s && !MemberLists($0).voters.isEmpty
+    }
+    if namesDatastore, !configs.contains(where: \.locatesEtcd) { return false }
     // A script that only starts components that the cluster already has, on no known machine.
     let own = Set(script.flatMap(components))
     guard own.isSubset(of: configs.flatMap(components)),

@@ -34,6 +34,7 @@ extension Assumption {
       "the etcd endpoints, which match no member, belong to the first ones listed"
     case .sharedDomain(let level, let names):
       "every control-plane node is in \(level) \(Words.listed(names, "or"))"
+    case .sharedConfig(let files): "the nodes without config of their own use \(Words.few(files))"
     case .sameDomain(let level, let first, let second):
       "\(first) and \(second) are one \(DomainType(level).noun)"
     case .endpointIsNode(let host, let node):

@@ -39,6 +39,8 @@ public enum Assumption: Hashable, Sendable {
   case endpointsInOrder
   /// The nodes without files are in the failure domain of the one that has them.
   case sharedDomain(level: String, names: [String])
+  /// Files that name no machine apply to every control-plane node.
+  case sharedConfig(files: [String])
   /// Two spellings name one failure domain.
   case sameDomain(level: String, first: String, second: String)
   /// The endpoint is the address of a node whose address is unknown.

@@ -118,10 +118,12 @@ import Testing
         "contains 2 clusters: list these files under spec.sources of the one they belong to"))
   }
 
-  @Test func `machine files passed by name are separate unless an address ties them`() throws {
+  @Test func `machine files of different directories are separate unless an address ties them`()
+    throws
+  {
     let directory = try TemporaryDirectory()
-    try machines(directory)
-    let words = ["m1/kube-apiserver.service", "m2/kube-apiserver.service"]
+    for prefix in ["a/", "b/"] { try machines(directory, below: prefix) }
+    let words = ["a/m1/kube-apiserver.service", "b/m2/kube-apiserver.service"]
     #expect(try clusters(words, in: directory).count == 1)
     for (index, path) in words.enumerated() {
       try directory.write(
@@ -130,7 +132,7 @@ import Testing
     #expect(try clusters(words, in: directory).count == 2)
     let said = try Haplan.run(["check"] + words, cwd: directory.url).stderr
     #expect(
-      said == "haplan: checking 2 per-node files separately; pass their directory or "
+      said == "haplan: checking 2 per-node files separately; pass "
         + "--merge to check them as one cluster\n")
     let merged = try clusters(["--merge"] + words, in: directory)
     #expect(merged.count == 1)

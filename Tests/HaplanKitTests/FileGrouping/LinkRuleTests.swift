@@ -108,8 +108,9 @@ import Testing
       rule: .namedFiles, context: ["hosts.ini": inventory(1)], linked: ("haproxy.cfg", haproxy(1)),
       unlinked: ("haproxy.cfg", haproxy(2)), isExplicit: true),
     Case(
-      rule: .namedPeers, context: ["a.service": etcd(1, 1)], linked: ("b.service", apiServer(1)),
-      unlinked: ("b.service", apiServer(2)), isExplicit: true),
+      rule: .namedPeers, context: ["a/m1/a.service": etcd(1, 1)],
+      linked: ("b/m1/b.service", apiServer(1)),
+      unlinked: ("b/m1/b.service", apiServer(2)), isExplicit: true),
     Case(
       rule: .sameFile, context: [:],
       linked: ("setup.md", "```yaml\n\(kubeadm(endpoint))```\n\n```\n\(haproxy(1))```\n"),

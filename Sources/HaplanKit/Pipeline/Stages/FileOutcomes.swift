@@ -45,7 +45,7 @@ struct FileOutcomes: Sendable {
     let companions = settled.companions
     for reading in settled {
       let id = reading.file.id
-      if unrelated.contains(id) {
+      if unrelated.contains(id), !companions.contains(id) {
         ignored.append(reading.file)
         dispositions[id] = Disposition(.ignored, .unrecognized)
       } else if !(reading.isUnsupported && companions.contains(id)) {

@@ -31,6 +31,7 @@ struct SelectedFiles {
     FileReading.readSources(&readings, cache: read.cache)
     files = read.cache.files
     removeCompanionDescriptions()
+    removeRenderedTemplates()
     // A spec's `sources` can bring back a file that the scan ignored, under a new ID.
     let current = Dictionary(readings.map { ($0.file.path, $0.file.id) }) { first, _ in first }
     exclusions.removeAll { (current[$0.path] ?? $0.file) != $0.file }
@@ -42,6 +43,17 @@ struct SelectedFiles {
     readings.removeAll { reading in
       companions.contains(reading.file.id) && reading.isOwnFormat
         && reading.documents.allSatisfy(\.part.stated.isDescription)
+    }
+  }
+
+  /// A template that was passed by name needs no rendering if an inventory's playbook applies it.
+  private mutating func removeRenderedTemplates() {
+    let inventories = readings.lazy.flatMap(\.documents).filter {
+      $0.part.format == .ansibleInventory
+    }
+    let applied = Set(inventories.flatMap(\.part.includedFiles))
+    readings.removeAll {
+      applied.contains($0.file.id) && $0.origin == .named && TemplateScan.isName($0.file.name)
     }
   }
 

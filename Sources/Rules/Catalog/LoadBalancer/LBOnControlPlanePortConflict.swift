@@ -63,8 +63,9 @@ struct LBOnControlPlanePortConflict: Rule {
     guard let wanted = port.value, let own = host.value,
       let listen = balancer.listenAddresses.first(where: { Self.collides($0.value, wanted, own) })
     else { return nil }
+    let name = balancer.name == server.name ? "the load balancer" : balancer.name
     var violation = Violation(
-      "\(balancer.name) and kube-apiserver on \(server.name) both listen on port \(wanted), so "
+      "\(name) and kube-apiserver on \(server.name) both listen on port \(wanted), so "
         + "whichever starts second fails", at: listen.span)
     violation.label = "also used by kube-apiserver"
     violation.related = [
