@@ -38,9 +38,10 @@ package enum UnsupportedConfig {
     let mayBePatch =
       ["machine", "cluster"].contains(where: input.outline.has(key:)) && !input.hasObjects
       || input.contains(oneOf: "path: /machine/", "path: /cluster/")
+      || input.outline.contains { LooseTalosPatch.kinds.contains($0.kind) }
     guard mayBePatch, input.documents.documents.map(\.root).contains(where: LooseTalosPatch.matters)
     else { return nil }
     return
-      "is a Talos patch that no cluster refers to; check the output of `talosctl machineconfig patch`"
+      "is a Talos patch that haplan does not apply; check the output of `talosctl machineconfig patch`"
   }
 }

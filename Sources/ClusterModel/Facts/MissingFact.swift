@@ -30,6 +30,14 @@ public struct MissingFact: Sendable, Hashable {
     case webhook
   }
 
+  /// The way to let another tool evaluate its own input.
+  public enum Evaluation: Sendable, Hashable {
+    /// A shell command that runs the tool and checks its output.
+    case command(String)
+    /// The output that haplan needs, as a noun phrase, if no command is known to produce it.
+    case output(String)
+  }
+
   /// The subject, as `class:name` or `cluster`.
   public let about: String
   /// The name of the fact: that of a `Topic`, a failure-domain type, or a key of the input.
@@ -41,8 +49,8 @@ public struct MissingFact: Sendable, Hashable {
   public let file: String?
   /// The noun phrase for the thing that was not checked, if the fact is about one.
   public var subject: String?
-  /// If the input has the fact in a form that haplan does not evaluate, the command that lets its own tool do so.
-  public var command: String?
+  /// The remedy, if the input has the fact in a form that haplan does not evaluate.
+  public var evaluation: Evaluation?
 
   public init(about: String, fact: String, message: String, span: Span, file: String? = nil) {
     self.about = about
@@ -57,10 +65,10 @@ public struct MissingFact: Sendable, Hashable {
     self.init(about: about, fact: topic.rawValue, message: message, span: span, file: file)
   }
 
-  /// Creates the fact that the input at `span` is not evaluated. `command` checks the real tool's output.
-  public init(unevaluated fact: String, _ message: String, at span: Span, command: String) {
+  /// Creates the fact that the input at `span` is not evaluated.
+  public init(unevaluated fact: String, _ message: String, at span: Span, evaluation: Evaluation) {
     self.init(about: "cluster", fact: fact, message: message, span: span)
-    self.command = command
+    self.evaluation = evaluation
   }
 
   /// Whether the fact is a key that sets failure domains.
@@ -78,7 +86,7 @@ extension Cluster {
   /// The parts of the input that haplan did not evaluate, and that nothing else has made up for.
   public var unevaluated: [MissingFact] {
     missingFacts.filter { fact in
-      fact.command != nil && !(fact.topic == .nodeCount && isControlPlaneComplete)
+      fact.evaluation != nil && !(fact.topic == .nodeCount && isControlPlaneComplete)
         && !(fact.isAboutDomains && controlPlaneNodes.allSatisfy { !$0.domains.isEmpty })
     }
   }

@@ -10,7 +10,7 @@ extension Assessment {
     // Several machines may report the same missing fact.
     var messages: Set<String> = []
     var missingFacts = cluster.missingFacts.filter {
-      ($0.command == nil || cluster.unevaluated.contains($0))
+      ($0.evaluation == nil || cluster.unevaluated.contains($0))
         && messages.insert("\($0.about) \($0.message)").inserted
     }
     if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return missingFacts }

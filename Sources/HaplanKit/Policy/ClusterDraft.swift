@@ -186,8 +186,17 @@ package struct ClusterDraft {
       lines.append("control-planes: N  # unknown: no file gives the number of nodes")
     }
     let summary = Assessment(cluster).summaryWithoutFix
-    lines += (summary.next + summary.furtherSteps).flatMap(\.settings).uniqued.flatMap(
-      Self.examples)
+    let settings = (summary.next + summary.furtherSteps).flatMap(\.settings).uniqued
+    lines += settings.flatMap(Self.examples)
+
+    // Without a load balancer, the endpoint would be the next question.
+    let asksEndpoint = settings.contains { if case .endpoint = $0 { true } else { false } }
+    let mayLackBalancer = settings.contains {
+      if case .balancers(_, _, _, _, _, isSeen: false) = $0 { true } else { false }
+    }
+    if mayLackBalancer, !asksEndpoint, cluster.endpoint == nil {
+      lines += Self.examples(of: .endpoint("", isSeen: false))
+    }
     return lines.map { "    # " + $0.filter { !$0.isNewline } }
   }
 

@@ -88,7 +88,7 @@ struct Overlay {
         unevaluated: MissingFact.Topic.overlay.rawValue,
         "a Kustomize entry is not evaluated (\(name):\(line))",
         at: span,
-        command: "kustomize build \(target) | haplan check -")
+        evaluation: .command("kustomize build \(target) | haplan check -"))
     ]
     return part
   }

@@ -2,15 +2,62 @@ internal import ClusterModel
 internal import FormatSupport
 package import Syntax
 
-/// Talos patches that no file lists. haplan does not merge them, and names those that could change its answer.
-package enum LooseTalosPatch {
+/// A Talos patch that haplan does not merge. It is named if it could change the answer.
+package struct LooseTalosPatch {
+  let file: SourceFile
+  let documents: [DataNode]
+
   /// The keys that lead to a setting that haplan reads.
   private static let keys: Set = [
     "vip", "controlPlane", "nodeLabels", "kubePrism", "etcd", "apiServer", "controllerManager",
     "scheduler",
   ]
-  /// The most files of one directory that are searched for patches.
-  private static let maxFiles = 64
+  /// The kinds of the documents that have such a setting.
+  package static let kinds = Set(
+    TalosDocument.componentKinds + [
+      "Layer2VIPConfig", "HCloudVIPConfig", "KubeClusterConfig", "KubePrismConfig",
+      "KubeNodeConfig",
+      "KubeAuthenticationConfig",
+    ])
+
+  init(_ file: SourceFile) {
+    self.file = file
+    documents = YAMLParser.parse(file).documents.map(\.root)
+  }
+
+  /// Whether the patch could change the answer. A template or an encrypted file is searched as text.
+  var matters: Bool {
+    guard file.name.hasSuffix(".tpl") || documents.contains(where: { $0["sops"] != nil }) else {
+      return documents.contains(where: Self.matters)
+    }
+    return mentions(Self.keys.map { "\($0):" } + Self.kinds)
+  }
+
+  /// Returns whether the text has one of the words outside its comments.
+  func mentions(_ words: [String]) -> Bool {
+    let text = String(decoding: file.withoutComments.bytes, as: UTF8.self)
+    return words.contains { text.hasSubstring($0) }
+  }
+
+  /// The host name that the patch sets.
+  var hostname: String? {
+    documents.firstResult { root in
+      (root["kind"]?.text == "HostnameConfig" ? root : root["machine"]?["network"])?.located(
+        "hostname")?.value
+    }
+  }
+
+  /// The host name or static address that limits the patch to one node.
+  var node: String? {
+    hostname
+      ?? documents.firstResult { root in
+        let interfaces = root["machine"]?["network"]?["interfaces"]?.children ?? []
+        let address =
+          interfaces.firstResult { $0["addresses"]?.item(0) }
+          ?? root["addresses"]?.item(0)?["address"]
+        return address?.text
+      }
+  }
 
   /// Returns whether a document is a patch with such a key, either a partial config or a list of JSON Patch operations.
   package static func matters(_ root: DataNode) -> Bool {
@@ -26,55 +73,25 @@ package enum LooseTalosPatch {
           && (!keys.isDisjoint(with: steps) || operation["value"].map(hasKey) == true)
       }
     }
-    if let kind = root["kind"] { return kind.text.hasSuffix("VIPConfig") }
+    if let kind = root["kind"] { return kinds.contains(kind.text) }
     return root.kind == .mapping
       && root.entries.allSatisfy { ["machine", "cluster"].contains($0.key.text) }
       && root["machine"]?["type"] == nil && hasKey(root)
   }
 
-  /// Returns a missing fact for each patch beside a machine config, or in a `patches` directory near it, whose
-  /// values the config does not have.
-  static func missingFacts(beside input: FormatInput) -> [MissingFact] {
-    let config = input.documents.documents.map(\.root)
-    let paths = ["", "patches/", "patch/", "../patches/"].flatMap { place in
-      let directory = PathName.normalized(input.directory + place)
-      let names = input.companionNames(inDirectory: directory).files.filter {
-        PathName.isYAML($0) || $0.hasSuffix(".patch")
-      }
-      return names.prefix(maxFiles).map { PathName.normalized("\(directory)/\($0)") }
-    }
-    let patches = paths.compactMap(input.peek).filter { file in
-      guard file.id != input.file.id, file.bytes.count < 1 << 16 else { return false }
-      let roots = YAMLParser.parse(file).documents.map(\.root)
-      return !roots.contains { $0["version"] != nil || $0["machine"]?["type"] != nil }
-        && roots.contains { patch in matters(patch) && !config.contains { isApplied(patch, to: $0) }
-        }
-    }
-    let command = Self.command(applying: patches, to: input.file)
-    input.note(companions: Set(patches.map(\.id)))
-    return patches.map { patch in
-      let name = patch.path.fields(at: "/").suffix(2).joined(separator: "/")
-      return MissingFact(
-        unevaluated: "flags", "the effect of the patch \(name), which is not applied",
-        at: Span(patch.id, 0, 0), command: command)
+  /// Returns whether the patch has a relevant value that the documents of a config lack.
+  func changes(_ config: [DataNode]) -> Bool {
+    documents.contains { patch in
+      Self.matters(patch) && !config.contains { Self.isApplied(patch, to: $0) }
     }
   }
 
-  /// Returns the command that checks the patched config. A patch with a host name is for that node alone.
-  private static func command(applying patches: [SourceFile], to config: SourceFile) -> String {
-    let own = patches.filter { file in
-      YAMLParser.parse(file).documents.contains { document in
-        document.root["machine"]?["network"]?["hostname"] != nil
-          || document.root["kind"]?.text == "HostnameConfig"
-      }
-    }.map(\.path)
-    let shared = patches.map(\.path).filter { own.count < 2 || !own.contains($0) }
-    let patch =
-      "talosctl machineconfig patch \(ShellWord.quoted(config.path))"
-      + shared.map { " --patch " + ShellWord.quoted("@" + $0) }.joined()
-    guard own.count > 1 else { return "\(patch) | haplan check -" }
-    let nodes = own.map(ShellWord.quoted).joined(separator: " ")
-    return "for p in \(nodes); do \(patch) --patch \"@$p\"; echo ---; done | haplan check -"
+  func missingFact(evaluation: MissingFact.Evaluation) -> MissingFact {
+    let name = file.path.fields(at: "/").suffix(2).joined(separator: "/")
+    return MissingFact(
+      unevaluated: "flags", "the effect of the patch \(name), which is not applied",
+      at: Span(file.id, 0, 0),
+      evaluation: evaluation)
   }
 
   /// Returns whether a config already has every value of a patch.

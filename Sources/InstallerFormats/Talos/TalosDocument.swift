@@ -31,6 +31,34 @@ struct TalosDocument {
     root.kind == .mapping && root["apiVersion"]?.text == version && root["kind"]?.isNull == false
   }
 
+  /// Whether `root` is the main document of a machine's config, rather than a patch for it.
+  static func startsMachineConfig(_ root: DataNode) -> Bool {
+    root["kind"] == nil && (root["version"] != nil || root["machine"]?["type"] != nil)
+  }
+
+  /// The kinds of the documents that set a component's flags.
+  static let componentKinds = components.map(\.kind).filter { !$0.isEmpty }
+
+  /// Returns the additional documents of each machine in a stream, by the location of its main document.
+  /// They follow that document, unless the stream starts with one of them and ends with a main document.
+  static func additionalDocumentsByMachine(in stream: [DataNode]) -> [Span: [DataNode]] {
+    let documents = stream.filter { startsMachineConfig($0) || isAdditionalDocument($0) }
+    let isMainLast =
+      documents.first.map(isAdditionalDocument) == true
+      && documents.last.map(startsMachineConfig) == true
+    guard var main = documents.first(where: startsMachineConfig) else { return [:] }
+
+    var result: [Span: [DataNode]] = [:]
+    for document in isMainLast ? documents.reversed() : documents {
+      if startsMachineConfig(document) {
+        main = document
+      } else {
+        result[main.span, default: []].append(document)
+      }
+    }
+    return isMainLast ? result.mapValues { $0.reversed() } : result
+  }
+
   /// Adds the document's cluster and node settings. Earlier documents take precedence, since Talos
   /// rejects duplicate settings anyway.
   func read(into part: inout ClusterFragment) {
@@ -167,16 +195,18 @@ enum TalosMachineReader {
   /// The control-plane machine types. Early versions used `init` for the first node.
   private static let controlPlaneTypes: Set<String> = ["controlplane", "init"]
 
-  /// Reads the `extraArgs` in a standalone patch for control-plane machine configs.
-  static func read(patch root: DataNode, facts: FactReader) -> ClusterFragment? {
-    guard root["version"] == nil, root["machine"]?["type"] == nil,
-      let cluster = root.entry("cluster")
-    else { return nil }
-    var part = ClusterFragment(format: .talos, anchor: cluster.key.span, isWhole: false)
-    TalosDocument(root: root, facts: facts).addFlags(to: &part)
+  /// Reads the `extraArgs` in the documents of a standalone patch for control-plane machine configs.
+  static func read(patch documents: [DataNode], facts: FactReader) -> ClusterFragment? {
+    guard let entry = documents.firstResult({ $0.entry("cluster") ?? $0.entry("kind") }) else {
+      return nil
+    }
+
+    var part = ClusterFragment(format: .talos, anchor: entry.key.span, isWhole: false)
+    for root in documents { TalosDocument(root: root, facts: facts).addFlags(to: &part) }
     let arguments = part.flagSets
     guard !arguments.isEmpty else { return nil }
-    facts.check(root, by: .talos)
+
+    for root in documents where root["kind"] == nil { facts.check(root, by: .talos) }
     TalosCluster.setStacked(at: part.anchor, &part)
     part.flagSets += arguments
     return part

@@ -2,12 +2,12 @@ internal import ClusterModel
 package import FormatSupport
 internal import Syntax
 
-/// The Talos machine config format, and talhelper's cluster definition.
+/// The Talos machine config format, and the cluster definitions of talhelper and topf.
 package enum TalosFormat: Format {
   package static let signature: Signature = .any(
     .all(.key("machine"), .any(.key("cluster", "version"), "controlplane")),
     .all(.key("clusterName"), .key("endpoint"), .key("nodes")), .all(.key("cluster"), "extraArgs"),
-    "HostnameConfig")
+    "HostnameConfig", .key("clusterEndpoint"), .words(TalosDocument.componentKinds))
 
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
@@ -17,7 +17,10 @@ package enum TalosFormat: Format {
           || (document.has("clusterName") && document.has("endpoint") && document.has("nodes"))
           || input.isNamed && document.has("cluster") && input.contains("extraArgs"))
     }
-    return isOurs || isControlPlaneTemplate(input) ? .certain : .none
+    let isNamedPatch =
+      input.isNamed && TalosDocument.componentKinds.contains { input.outline.has(kind: $0) }
+    return isOurs || isNamedPatch || TopfReader.isConfig(input) || isControlPlaneTemplate(input)
+      ? .certain : .none
   }
 
   /// Whether the file is a partial template that sets a hostname, in a control-plane directory.
@@ -32,9 +35,9 @@ package enum TalosFormat: Format {
     var result = readDocuments(of: input)
     // A config that is passed by name is the one that the user means to check.
     if let first = result.parts.indices.first, !input.isNamed,
-      !input.outline.has(key: "clusterName")
+      !result.parts[first].isWhole
     {
-      result.parts[first].missingFacts += LooseTalosPatch.missingFacts(beside: input)
+      result.parts[first].missingFacts += NearbyTalosPatches(beside: input).missingFacts
     }
     // The setting may be in a patch, so its value is left unknown.
     for index in result.parts.indices where input.contains("localAPIServerPort") {
@@ -46,14 +49,23 @@ package enum TalosFormat: Format {
   }
 
   private static func readDocuments(of input: FormatInput) -> ReadResult {
-    let others = input.documents.documents.map(\.root).filter(TalosDocument.isAdditionalDocument)
+    let roots = input.documents.documents.map(\.root)
+    let additional = TalosDocument.additionalDocumentsByMachine(in: roots)
+    let isPatch = input.isNamed && !roots.contains(where: TalosDocument.startsMachineConfig)
+    let isTopf = TopfReader.isConfig(input)
     return ReadResult(input, detect: .certain) { document, facts in
       if document["kind"]?.text == "HostnameConfig", isControlPlaneTemplate(input) {
-        return [TalosMachineReader.read(at: document.span, others, facts: facts)]
+        let own = roots.filter(TalosDocument.isAdditionalDocument)
+        return [TalosMachineReader.read(at: document.span, own, facts: facts)]
+      }
+      if isPatch, document.span == roots.first?.span,
+        let patch = TalosMachineReader.read(patch: roots, facts: facts)
+      {
+        return [patch]
       }
       guard document["apiVersion"] == nil, document["kind"] == nil else { return nil }
-      if input.isNamed, let patch = TalosMachineReader.read(patch: document, facts: facts) {
-        return [patch]
+      if isTopf, document["clusterEndpoint"] != nil {
+        return [TopfReader(facts: facts).read(document)]
       }
       // A per-node file may set only the machine type and leave the rest to a shared file.
       if document["machine"] != nil,
@@ -65,7 +77,9 @@ package enum TalosFormat: Format {
           return TemplateScan.isName(input.file.name)
             ? facts.skipDocument("this is a machine config patch") : nil
         }
-        return TalosMachineReader.read(document, besides: others, facts: facts).map { [$0] }
+        return TalosMachineReader.read(
+          document, besides: additional[document.span] ?? [], facts: facts
+        ).map { [$0] }
           ?? facts.skipDocument("this machine config is for a worker node or is incomplete")
       }
       guard document["clusterName"] != nil, document["nodes"] != nil else { return nil }

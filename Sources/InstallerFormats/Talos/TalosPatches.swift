@@ -61,8 +61,8 @@ struct TalosPatches {
           message: "the effect of a JSON patch in \(facts.file.path), which is not applied",
           span: root.span)
         if part.format == .talos {
-          fact.command =
-            "cd \(directory) && talhelper genconfig && haplan check clusterconfig/*.yaml"
+          fact.evaluation = .command(
+            "cd \(directory) && talhelper genconfig && haplan check --merge clusterconfig/*.yaml")
         }
         part.missingFacts.append(fact)
       }

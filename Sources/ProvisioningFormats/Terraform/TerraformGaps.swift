@@ -7,6 +7,7 @@ struct TerraformGaps {
   let module: TerraformModule
   /// The directory of the root module, in which Terraform runs.
   let root: String
+  let loader: TerraformLoader
 
   /// The attributes that place a machine, besides those that `DomainType` knows.
   private static let placementKeys = ["subnet_id", "subnetwork", "node_name", "resource_pool_id"]
@@ -14,7 +15,7 @@ struct TerraformGaps {
   /// Returns the parts with a missing fact for an unknown count, or for a placement that differs between the `machines`.
   func marking(_ parts: [ClusterFragment], machines: [HCLBody.Block]) -> [ClusterFragment] {
     guard parts.count == 1, var part = parts.first,
-      !part.missingFacts.contains(where: { $0.command != nil })
+      !part.missingFacts.contains(where: { $0.evaluation != nil })
     else { return parts }
     if part.nodes.isEmpty {
       let count = machines.firstResult {
@@ -63,11 +64,19 @@ struct TerraformGaps {
   {
     guard let file = module.files.first(where: { $0.id == span.file }) else { return [] }
     let line = LineMap(file.bytes).position(of: Int(span.start)).line
-    let option = root == "." ? "" : " " + ShellWord.quoted("-chdir=\(root)")
     return [
       MissingFact(
         unevaluated: fact, message("\(file.name):\(line)"), at: span,
-        command: "terraform\(option) show -json | haplan check -")
+        evaluation: .command(planCommand))
     ]
+  }
+
+  /// The command that checks a saved plan. Without one, `show` prints the applied state, which lacks every
+  /// edit since the last apply. The plan's own output stays visible, because it may prompt for variables.
+  private var planCommand: String {
+    let option = root == "." ? "" : " " + ShellWord.quoted("-chdir=\(root)")
+    let program = (loader.usesOpenTofu(in: root) ? "tofu" : "terraform") + option
+    return
+      "\(program) plan -out=haplan.tfplan >&2 && \(program) show -json haplan.tfplan | haplan check -"
   }
 }

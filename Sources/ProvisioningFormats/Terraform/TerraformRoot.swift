@@ -117,7 +117,8 @@ final class TerraformRoot {
     let isOutranked =
       counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
       && created.map { !$0.nodes.isEmpty && $0.nodes.count != counted.first?.nodes.count } == true
-    let gaps = TerraformGaps(module: module, root: self.module.directory)
+    let gaps = TerraformGaps(
+      module: module, root: self.module.directory, loader: loader)
     let creators = named.filter(machines.createsControlPlane)
     guard counted.isEmpty || isOutranked else {
       let parts = gaps.marking(

@@ -39,7 +39,42 @@ struct TerraformState {
         state.add(resource, values: instance["attributes"], module: resource["module"]?.text ?? "")
       }
     }
-    return state.result
+    var result = state.result
+    if root["planned_values"] != nil, state.hasPendingZones(changes: root["resource_changes"]) {
+      result.parts = result.parts.map(markingPendingZones)
+    }
+    return result
+  }
+
+  /// Returns whether a plan creates machines whose zones are known only after apply. Every EC2 instance
+  /// has a zone, so a missing one is pending.
+  private func hasPendingZones(changes: DataNode?) -> Bool {
+    let pending = (changes?.children ?? []).compactMap { $0["change"]?["after_unknown"] }
+    return pending.contains { ($0["availability_zone"] ?? $0["zone"])?.bool() == true }
+      || instances.contains {
+        $0.type.text == "aws_instance" && $0.values["availability_zone"] == nil
+      }
+  }
+
+  /// Marks the zones as unknown. The provider's region would otherwise pass for the only failure domain.
+  private static func markingPendingZones(of part: ClusterFragment) -> ClusterFragment {
+    let domains = part.nodes.flatMap(\.domains)
+    guard domains.allSatisfy({ $0.level == "region" }), Set(domains.map(\.names)).count < 2 else {
+      return part
+    }
+
+    func isRegion(_ domain: FailureDomain) -> Bool { domain.level == "region" }
+    var part = part
+    for index in part.nodes.indices { part.nodes[index].domains = [] }
+    for index in part.etcdHosts.indices { part.etcdHosts[index].domains.removeAll(where: isRegion) }
+    for index in part.members.indices { part.members[index].domains.removeAll(where: isRegion) }
+    for index in part.balancers.indices { part.balancers[index].domains.removeAll(where: isRegion) }
+    part.missingFacts.append(
+      MissingFact(
+        unevaluated: "zone", "the zones of the nodes, which are known only after apply",
+        at: part.anchor,
+        evaluation: .output("the applied state, or a plan that sets each instance's zone,")))
+    return part
   }
 
   private mutating func add(module: DataNode) {

@@ -145,6 +145,13 @@ final class TerraformLoader {
 
   func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
 
+  /// Returns whether a root module has OpenTofu's own files, or was initialized with it.
+  func usesOpenTofu(in directory: String) -> Bool {
+    if inputs(in: directory).contains(where: { $0.name.hasSuffix(".tofu") }) { return true }
+    let lock = companions?.file(PathName.normalized("\(directory)/.terraform.lock.hcl"))
+    return lock?.bytes.contains("registry.opentofu.org") == true
+  }
+
   func module(in directory: String) -> TerraformModule? {
     if let known = modules[directory] { return known }
     let own = inputs(in: directory)

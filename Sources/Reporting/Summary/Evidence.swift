@@ -65,7 +65,7 @@ struct Evidence {
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered =
         gap.topic == .datastore && cluster.datastoreName != nil || gap.topic == .dqlite
-      let isSettled = gap.command != nil && !cluster.unevaluated.contains(gap)
+      let isSettled = gap.evaluation != nil && !cluster.unevaluated.contains(gap)
       return !isCovered && !isSettled && gap.topic != .kubernetesVersion && !headline.isReason(gap)
     }
     let gaps = missingFacts.uniqued(by: \.message)

@@ -29,8 +29,8 @@ package enum NextStep: Hashable, Sendable {
   case repair(Damage, by: ManagingTool?, input: CommandInput)
   /// Confirm that the one known node is the only one, and ask `improve` for the way to grow it.
   case growSingleNode(CommandInput)
-  /// Give the zones of load balancers that a spec only counts.
-  case placeBalancers([String], spec: String)
+  /// Give the zones of load balancers that a spec only counts. `zones` are those of the other machines.
+  case placeBalancers([String], zones: [String], spec: String)
   /// Make a change that no finding asks for.
   case change(String)
   case editStarterSpec
@@ -49,7 +49,7 @@ package enum NextStep: Hashable, Sendable {
   /// Give dependencies their failure domains, or their machines if the cluster has no domains.
   case placeDependencies([String], level: String?, spec: String)
   /// Check the output of the tool whose input haplan does not evaluate.
-  case evaluate(command: String)
+  case evaluate(MissingFact.Evaluation)
   /// Repeat or widen the query of a running cluster.
   case collect(remedy: String)
 

@@ -15,10 +15,11 @@ extension NextStep {
       let command = SuggestedCommand(["improve", "--control-planes", "1"], input: input)
       return
         "without controlPlaneEndpoint, no other node can join; to grow this one, run `\(command.text)`"
-    case .placeBalancers(_, let spec):
+    case .placeBalancers(_, let zones, let spec):
+      let counts = zones.prefix(2).map { "\(YAMLText.scalar($0)): 1" }.joined(separator: ", ")
       return
         "in \(spec), replace the `count` of the load balancers with their number in each zone, "
-        + "as in `zones: {a: 1, b: 1}`"
+        + "as in `zones: {\(counts.isEmpty ? "ZONE: N" : counts)}`"
     case .change(let text): return text
     case .editStarterSpec: return "edit the spec to match your control plane"
     case .declare(let settings, let entry) where entry.isDraftable:
@@ -49,11 +50,13 @@ extension NextStep {
       return "in \(spec ?? "the spec that `haplan convert` writes"), list \(Words.few(names)) "
         + "with a \(DomainType(level).noun), as in `\(example)`"
     case .placeDependencies(let names, let level, let spec):
-      let place = level.map { "domains: {\($0): [a, b]}" } ?? "nodes: [host-1, host-2]"
+      let place =
+        level.map { "domains: {\($0): [\($0.uppercased())]}" } ?? "nodes: [host-1, host-2]"
       return
         "in \(spec), say where \(Words.few(names)) \(names.count == 1 ? "runs" : "run"), as in "
         + "`{name: \(YAMLText.scalar(names.first ?? "")), \(place)}`"
-    case .evaluate(let command): return "run `\(command)`"
+    case .evaluate(.command(let command)): return "run `\(command)`"
+    case .evaluate(.output(let output)): return "pass \(output) to `haplan check`"
     case .collect(let remedy): return remedy
     }
   }

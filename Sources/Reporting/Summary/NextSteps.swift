@@ -27,7 +27,7 @@ struct NextSteps {
       cluster.stated.managedProvider == nil || !cluster.nodes.isEmpty
     else { return }
     if cluster.stated.isStarter { steps.append(.editStarterSpec) }
-    let evaluations = cluster.unevaluated.compactMap(\.command).uniqued.map(NextStep.evaluate)
+    let evaluations = cluster.unevaluated.compactMap(\.evaluation).uniqued.map(NextStep.evaluate)
     // Nothing else is known about such an overlay, so there is nothing else to ask.
     guard !cluster.lacks(.overlay) else {
       first = evaluations
@@ -183,15 +183,22 @@ struct NextSteps {
       evidence.unknown.contains(where: \.isAboutClientAccess) || isAhead
         || sharesNoVIP && entry != nil
     else { return }
-    let listener = sharedBalancers.flatMap(\.listenAddresses).firstResult {
-      HostPort.parse($0.value)
-    }
+    let listener = apiListener
     let seen = likelyVIP(listener: listener?.host)
     let address = seen ?? SharedEndpoint.exampleHost
     if cluster.endpoint == nil, seen != nil, entry != nil {
       ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
     }
     ask(balancers(at: address))
+  }
+
+  /// The address on which a load balancer accepts clients from other machines.
+  private var apiListener: HostPort? {
+    // The readers store a wildcard bind without its host.
+    let listeners = sharedBalancers.flatMap(\.listenAddresses).compactMap {
+      HostPort.parse($0.value.hasPrefix(":") ? "0.0.0.0" + $0.value : $0.value)
+    }
+    return listeners.first { !IPAddress.isLoopback($0.host) }
   }
 
   /// Returns a VIP that was found, preferably the endpoint's, or else another address that clients use.
@@ -269,7 +276,8 @@ struct NextSteps {
     guard !open.isEmpty else { return }
     let areCounted = open == sharedBalancers.filter(\.isUnnamed).map(\.name)
     if level == "zone", areCounted, let specPath {
-      return steps.append(.placeBalancers(open, spec: specPath))
+      let zones = cluster.places.filter { $0.level == level }.flatMap(\.names).uniqued
+      return steps.append(.placeBalancers(open, zones: zones, spec: specPath))
     }
     // An entry can place only the control-plane nodes, and only in zones.
     guard entry != nil, level == "zone",

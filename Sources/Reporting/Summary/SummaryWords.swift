@@ -87,7 +87,7 @@ extension Listing {
       switch self {
       case .nodes: "`kubectl get nodes -o yaml`"
       case .nodesAndPods: "`kubectl get nodes,pods -A -o yaml`"
-      case .terraform: "`terraform show -json`"
+      case .terraform: "`terraform show -json` for a saved plan"
       case .k0sMembers: "`k0s etcd member-list`"
       case .talosMembers: "`talosctl etcd members`"
       case .members: "`etcdctl member list`"

@@ -10,7 +10,13 @@ extension Cluster {
   }
 
   private var uncheckedWhileRunning: [Unchecked] {
-    guard formats.contains(.nodeDump) || !stated.maintenance.collectedHosts.isEmpty else {
+    // A table or a shell variable lists nodes as a dump does, but has nothing from the API.
+    let isFromAPI =
+      stated.outages != nil || !stated.versions.isEmpty || stated.showsLabels
+      || stated.presence.query != nil
+    let isPlainList = !isFromAPI && !nodes.isEmpty && stated.otherDatastore == nil
+    guard formats.contains(.nodeDump) && !isPlainList || !stated.maintenance.collectedHosts.isEmpty
+    else {
       return []
     }
     let upkeep = uncheckedUpkeep

@@ -15,7 +15,7 @@ package enum MissingFactHints {
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")
         + ", or a haplan spec with `controlPlane.nodes`"
     case .nodeCount where cluster?.formats.contains(.terraform) == true:
-      return "the output of `terraform show -json`"
+      return "the output of `terraform show -json` for a saved plan"
     case .nodeCount:
       return "an inventory, `kubectl get nodes -o yaml`, or a haplan spec with `controlPlane.nodes`"
     case .members:

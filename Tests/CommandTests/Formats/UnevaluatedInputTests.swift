@@ -22,7 +22,7 @@ import Testing
       """
     ])
     #expect(output.contains("`node_name` is not evaluated (main.tf:4)"))
-    #expect(output.contains("terraform show -json | haplan check -"))
+    #expect(output.contains("terraform show -json haplan.tfplan | haplan check -"))
   }
 
   @Test func `the heading of a page's only list of servers is not a failure domain`() throws {

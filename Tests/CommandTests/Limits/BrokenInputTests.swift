@@ -309,7 +309,7 @@ import Testing
     try directory.write(
       "inventory/aws_ec2.yml", "plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n")
     let asked = try Haplan.run(["check", "."], cwd: directory.url).stderr
-    #expect(asked.contains("`ansible-inventory -i inventory/aws_ec2.yml --list`"))
+    #expect(asked.contains("`ansible-inventory -i inventory/aws_ec2.yml --list | haplan check -`"))
     try directory.write("sound.yaml", Specs.sound)
     #expect(try Haplan.run(["check", "."], cwd: directory.url).status == 0)
     let strict = try Haplan.run(["check", "--strict", "-o", "json", "."], cwd: directory.url)

@@ -162,30 +162,6 @@ import Testing
     try expectDocumented(tally, of: "talosctl machineconfig patch")
   }
 
-  @Test(.requires("talosctl")) func `the printed command applies each node's patch by itself`()
-    throws
-  {
-    let directory = try TemporaryDirectory()
-    for (node, zone) in ["a", "a", "b"].enumerated() {
-      try directory.write(
-        "patches/n\(node).yaml",
-        "machine:\n  nodeLabels: {topology.kubernetes.io/zone: \(zone)}\n  network: {hostname: n\(node)}\n"
-      )
-    }
-    func run(_ script: String) throws -> String {
-      try Haplan.shell(
-        "haplan() { \"$0\" \"$@\"; }; \(script)", [Haplan.binary.path], env: ["COLUMNS": "400"],
-        cwd: directory.url,
-        usesRealClients: true
-      ).stdout
-    }
-    let first = try run(
-      "talosctl gen config lab https://127.0.0.1:6443 --talos-version v1.11 -t controlplane -o controlplane.yaml; haplan check ."
-    )
-    let command = try #require(first.firstMatch(of: /`(for p in [^`]+)`/), "\(first)").1
-    #expect(try run(String(command)).contains("but not of zone a"))
-  }
-
   // MARK: Ansible
 
   @Test(.requires("ansible-inventory")) func `an inventory has the answer of its listing`() throws {

@@ -50,7 +50,7 @@ struct StepTaker {
     case .placeMachines(let names, let level, let spec):
       guard let spec else { return false }
       editCluster(in: spec) { [self] in placing(names, at: level, in: $0) }
-    case .placeBalancers(let names, let spec):
+    case .placeBalancers(let names, _, let spec):
       editCluster(in: spec) { [self] in placing(names, at: "zone", in: $0) }
     // This command changes no input, and `PrintedCommandLawTests` runs it. The step beside it must settle the count.
     case .growSingleNode: break

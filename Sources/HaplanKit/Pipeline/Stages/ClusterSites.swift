@@ -118,7 +118,8 @@ struct ClusterSites {
 
   private mutating func home(of cluster: Cluster, _ own: [Input]) -> ClusterSite.Home {
     if cluster.formats.contains(.haplan),
-      let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } })
+      let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } }),
+      !(cluster.stated.isDescription && PathClassifier.holdsAnotherToolsVariables(spec.file.path))
     {
       return .spec(path: spec.file.path)
     }
@@ -156,10 +157,12 @@ struct ClusterSites {
         ? "." : path.hasPrefix(base + "/") ? String(path.dropFirst(base.count + 1)) : path
     }
     let name = ConfigurationFinder.fileNames[0]
+    // A second entry of the same name would make the config invalid.
+    let isNameTaken = configuration?.clusters.contains { $0.name.value == cluster.name } == true
     var entry = ClusterSite.Entry(
       config: configuration?.path ?? (directory == "." ? name : "\(directory)/\(name)"),
       existing: configuration.map { $0.hasClustersKey ? .section : .file } ?? .nothing,
-      name: cluster.name,
+      name: isNameTaken ? "\(cluster.name)-\(PathName.stem(first.file.path))" : cluster.name,
       paths: relative)
     entry.others = others
     return .entry(entry)

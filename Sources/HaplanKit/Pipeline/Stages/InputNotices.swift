@@ -12,8 +12,19 @@ extension FileOutcomes {
   func notices(of assembly: Assembly) -> [Notice] {
     func list(_ readings: [FileReading]) -> String { Notices.list(readings.map(\.file.path)) }
     var notices = assembly.objects.notices
-    if !ignored.isEmpty {
-      let names = Notices.list(ignored.map(\.name))
+    var unrelated: [String] = []
+    for file in ignored {
+      if PathClassifier.isPlainText(file.path) || file.name.hasSuffix(".log"),
+        let error = file.knownError()?.value
+      {
+        notices.append(
+          Notice("the error in \(file.name) means that \(error.meaning); \(error.next())"))
+      } else {
+        unrelated.append(file.name)
+      }
+    }
+    if !unrelated.isEmpty {
+      let names = Notices.list(unrelated)
       notices.append(Notice("ignored \(names): \(AssemblyRule.unrecognized.reason)"))
     }
     notices += Notices.lines(for: exclusions) { assembly.dispositions[$0] != nil }

@@ -20,13 +20,15 @@ package enum AnsibleInventoryFormat: Format {
     .all(.words(["k3s", "rke2"], ignoringCase: true), .mark("["), .test { isINI($0.file) }))
 
   package static let signature: Signature = .any(
-    .key("plugin"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections, sectionEnds,
+    .key("plugin", "_meta"), .all(distributionMarkers, .any("hosts:", .mark("["))), sections,
+    sectionEnds,
     .all("hosts", .words(topGroups.union(["children"]), areKeys: true)), "ansible_host",
     .test { $0.file.name.hasPrefix("hosts") || $0.file.name.hasPrefix("inventor") })
   package static let traits: [ReaderTrait] = [.embeddedOnlyAsFile]
 
   package static func detect(_ input: FormatInput) -> Detection {
     if isDynamicInventory(input) { return .possible }
+    if isListing(input) { return .certain }
     let hasDistributionMarkers = hasDistributionMarkers(input)
     let hasSections =
       input.matches(sections) && !input.isData
@@ -43,6 +45,17 @@ package enum AnsibleInventoryFormat: Format {
     }
     return input.contains("hosts") && (isNamed(input) || hasControlPlaneKey(input.file))
       ? .possible : .none
+  }
+
+  /// Whether this is the output of `ansible-inventory --list`.
+  private static func isListing(_ input: FormatInput) -> Bool {
+    input.outline.has(key: "_meta")
+      && input.documents.documents.first?.root["_meta"]?["hostvars"] != nil
+  }
+
+  /// Returns the command that checks the hosts of an inventory file or directory, as Ansible lists them.
+  static func listingCommand(for path: String) -> String {
+    "ansible-inventory -i \(ShellWord.quoted(path)) --list | haplan check -"
   }
 
   /// Whether a YAML key at any depth is named like a control-plane group.
@@ -91,8 +104,7 @@ package enum AnsibleInventoryFormat: Format {
     var result = ReadResult()
     if isDynamicInventory(input) {
       result.notes = [
-        "this is a dynamic inventory; to list its hosts, run "
-          + "`ansible-inventory -i \(input.file.path) --list`"
+        "this is a dynamic inventory; to check its hosts, run `\(listingCommand(for: input.file.path))`"
       ]
       return result
     }

@@ -169,9 +169,10 @@ struct KubesprayReader {
       return nil
     }
     if let plugin {
+      let command = AnsibleInventoryFormat.listingCommand(
+        for: PathName.directory(of: plugin.path) ?? ".")
       let message =
-        "the inventory plugin in \(plugin.path) may add hosts; to list them, run "
-        + "`ansible-inventory -i \(ShellWord.quoted(PathName.directory(of: plugin.path) ?? ".")) --list`"
+        "the inventory plugin in \(plugin.path) may add hosts; to check them, run `\(command)`"
       facts.addMissingFact(fact, message, span)
       part.stated.isPartialView = true
       return nil

@@ -6,8 +6,9 @@ enum InventoryDirectory {
   /// The maximum number of sibling files. Beyond it, the files are treated as separate inventories.
   private static let maxFiles = 16
   /// The file extensions that Ansible ignores (`INVENTORY_IGNORE_EXTS`), plus some unrelated ones.
+  /// It has read `.ini` files since 2.19.
   private static let ignoredExtensions: Set<Substring> = [
-    "orig", "bak", "ini", "cfg", "retry", "pyc", "pyo", "md", "sh", "py", "txt", "j2",
+    "orig", "bak", "swp", "rpm", "rst", "cfg", "retry", "pyc", "pyo", "md", "sh", "py", "txt", "j2",
   ]
 
   /// Returns the other inventories in the same directory, if it is an inventory directory.
@@ -24,9 +25,9 @@ enum InventoryDirectory {
     return PathName.ancestorDirectories(from: own).dropFirst().prefix(2).contains { home in
       guard let file = input.peek(PathName.normalized("\(home)/ansible.cfg")) else { return false }
       return file.lines.contains { line in
-        let words = file.text(line).split { " =\t\r".contains($0) }
-        return words.count == 2 && words[0] == "inventory"
-          && PathName.normalized("\(home)/\(words[1])") == own
+        let words = file.text(line).split { " =,\t\r".contains($0) }
+        return words.first == "inventory"
+          && words.dropFirst().contains { PathName.normalized("\(home)/\($0)") == own }
       }
     }
   }

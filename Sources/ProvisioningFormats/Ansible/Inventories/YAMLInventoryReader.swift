@@ -21,7 +21,8 @@ package struct YAMLInventoryReader {
     for entry in root.entries { reader.readGroup(entry.key, entry.value, depth: 0) }
     for (host, variables) in [root["_meta"]?["hostvars"]].compactMap(\.self).flatMap(\.entries) {
       for (key, value) in variables.entries {
-        reader.inventory.set(variable(key, value), of: host.text)
+        // Ansible wraps the strings that a plugin or a script has supplied.
+        reader.inventory.set(variable(key, value["__ansible_unsafe"] ?? value), of: host.text)
       }
     }
     if let problem = reader.inventory.hostLimitProblem { reader.problems.append(problem) }
