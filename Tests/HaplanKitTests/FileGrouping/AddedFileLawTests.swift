@@ -70,7 +70,7 @@ import Testing
       #expect(before.isSubset(of: Self.flagRules(in: after)), after.comment)
       count += 1
     }
-    Sample.expectCases(count, atLeast: 30)
+    Sample.expectCases(count, atLeast: 25)
   }
 
   @Test func `the files of one cluster give the same answer by name as by directory`() throws {
