@@ -124,20 +124,18 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// Returns the installer whose defaults apply to a component. A unit or a pod shows every flag that
-  /// its installer has set, and so does a spec that lists the component's flags.
-  private func installer(withDefaultsFor component: Component) -> ManagingTool? {
+  /// The installer whose defaults apply to the components. A unit or a pod shows every flag that
+  /// its installer has set.
+  private var installerWithDefaults: ManagingTool? {
     let showsFlags = flagSets.contains {
       $0.format.has(.describesPods) || [.systemdUnit, .environmentFile].contains($0.format)
-        || $0.format == .haplan && !stated.isDescription && $0.component == component
-          && !$0.flags.isEmpty
     }
     return showsFlags ? nil : managingTool
   }
 
   /// etcd's timers in milliseconds, unless a flag sets them (k3s pkg/etcd/etcd.go, kubespray's role defaults).
   var defaultEtcdTiming: (heartbeat: Int64, election: Int64) {
-    switch installer(withDefaultsFor: .etcd) {
+    switch installerWithDefaults {
     case .k3s where etcd.topology?.value != .external,
       .rke2 where etcd.topology?.value != .external:
       (500, 5000)
@@ -149,7 +147,7 @@ extension Cluster {
   /// The default `--node-monitor-grace-period` in seconds; `nil` if the version is unknown
   /// (pkg/controller/nodelifecycle/config/v1alpha1/defaults.go).
   package var defaultNodeGracePeriod: Int64? {
-    if installer(withDefaultsFor: .controllerManager) == .kubespray { return 40 }
+    if installerWithDefaults == .kubespray { return 40 }
     return version.map { $0 >= KubernetesVersion(major: 1, minor: 32, patch: nil) ? 50 : 40 }
   }
 }
