@@ -46,9 +46,9 @@ final class ExaminedFile {
   var isEncrypted: Bool { content.isEncrypted }
 
   /// Whether a scanned file is a form to fill in. It is an example, but its problems stand if nothing
-  /// else describes a cluster.
+  /// else describes a cluster. A faulty spec is never one, because its cluster would go unchecked.
   var isBlankForm: Bool {
-    root != nil && !isNamed && result.template == nil
+    root != nil && !isNamed && result.template == nil && !result.isOwnFormat
       && BlankForm.matches(input.file, result.problems)
   }
 
