@@ -12,6 +12,7 @@ struct DomainNames {
 
   /// Returns the documents with these names, and a guess for each spelling that was replaced.
   static func resolve(in documents: [Document]) -> ([Document], guesses: [Located<Assumption>]) {
+    let documents = DomainSynonyms.resolve(in: documents)
     var names = DomainNames()
     for document in documents {
       for domains in document.part.machineDomains where domains.count > 1 { names.record(domains) }
@@ -60,7 +61,7 @@ struct DomainNames {
       for (index, name) in domain.names.enumerated() {
         let first = spellings[[domain.level, name.inLowercase]] ?? name
         spellings[[domain.level, name.inLowercase]] = first
-        guard first != name else { continue }
+        guard first != name, !domain.isExact else { continue }
         domain.names[index] = first
         guesses.append(
           Located(.sameDomain(level: domain.level, first: first, second: name), domain.span))
@@ -71,13 +72,13 @@ struct DomainNames {
 }
 
 extension ClusterFragment {
-  fileprivate var machineDomains: [[FailureDomain]] {
+  var machineDomains: [[FailureDomain]] {
     nodes.map(\.domains) + etcdHosts.map(\.domains) + members.map(\.domains)
       + balancers.map(\.domains)
   }
 
   /// Replaces the failure domains of each machine.
-  fileprivate mutating func mapDomains(_ transform: ([FailureDomain]) -> [FailureDomain]) {
+  mutating func mapDomains(_ transform: ([FailureDomain]) -> [FailureDomain]) {
     func map<Machine>(_ all: inout [Machine], _ domains: WritableKeyPath<Machine, [FailureDomain]>)
     {
       for index in all.indices {

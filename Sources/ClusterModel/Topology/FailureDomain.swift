@@ -3,14 +3,17 @@ public import Syntax
 /// A failure domain at one level, such as `zone: eu-1a`. Several names are redundant feeds, so a
 /// machine fails only when all of them have failed.
 public struct FailureDomain: Sendable, Hashable {
-  public let level: String
+  public var level: String
   /// Never empty.
   public var names: [String]
   public let span: Span
   /// The name as the file has it, if `names` adds the site or the room that it is local to.
   public private(set) var localName: String?
+  /// Whether letter case distinguishes the names, as it does under the keys of a spec.
+  public var isExact: Bool
 
-  public init(level: String, names: [String], span: Span) {
+  public init(level: String, names: [String], span: Span, isExact: Bool = false) {
+    self.isExact = isExact
     self.level = level
     self.names = names
     self.span = span

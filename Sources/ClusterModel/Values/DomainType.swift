@@ -109,18 +109,30 @@ public struct DomainType: Sendable {
     known.first { $0.hints.contains(word) } ?? bySynonym[word]?.first
   }
 
+  /// Returns the name that all spellings of a type share: `zone` for `Zones` or `az`.
+  public static func canonicalName(of word: String) -> String {
+    if byName[word] != nil { return word }
+    let singular = singular(word)
+    return (byName[singular] ?? stated(by: word).first ?? stated(by: singular).first)?.name
+      ?? singular
+  }
+
+  private static func singular(_ name: String) -> String {
+    String(name.inLowercase.dropLast(name.inLowercase.hasSuffix("s") ? 1 : 0))
+  }
+
+  /// Returns the closest of `names` that is a spelling of the same type as `word`.
+  public static func synonym(of word: String, among names: [String]) -> String? {
+    if names.contains(word) { return word }
+    let canonical = canonicalName(of: word)
+    return names.first { singular($0) == singular(word) } ?? names.first { $0 == canonical }
+      ?? names.first { canonicalName(of: $0) == canonical }
+  }
+
   /// Returns the one of a cluster's types that the user means by a word such as `Zones` or `dc`.
   public static func meant(by word: String, among names: [String]) -> String? {
-    func singular(_ name: String) -> String {
-      String(name.inLowercase.dropLast(name.inLowercase.hasSuffix("s") ? 1 : 0))
-    }
-    if let name = names.first(where: { $0 == word })
-      ?? names.first(where: { singular($0) == singular(word) })
-    {
-      return name
-    }
-    guard let type = byName[singular(word)] ?? stated(by: singular(word)).first else { return nil }
-    return ([type.name] + type.substitutes).first(where: names.contains)
+    synonym(of: word, among: names)
+      ?? byName[canonicalName(of: word)]?.substitutes.firstResult { synonym(of: $0, among: names) }
   }
 
   /// Returns whether all domains of the type have a trait.
