@@ -63,9 +63,10 @@ package enum Manual {
       wrapped(
         """
         The header (`apiVersion`, `kind`, `metadata` and `spec`) is optional. Without it, put `name` \
-        and the keys of `spec` at the top level. With it, an unknown key is an error; without it, \
-        such a file is read as a [description](descriptions.md). A spec without `controlPlane`, \
-        `etcd` or `sources` needs the header, because nothing else identifies it.
+        and the keys of `spec` at the top level, including `controlPlane`, `etcd` or `sources`. A valid \
+        key means the same either way. With the header, any other key is an error. Without it, haplan \
+        [corrects slips](descriptions.md#slips-in-a-spec) and reads the remaining keys as a \
+        [description](descriptions.md), which is a cluster in your own words.
         """), "", "## Examples",
     ] + forms + [
       "", "### Existing config files", "",

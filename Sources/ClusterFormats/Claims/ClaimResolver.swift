@@ -31,28 +31,38 @@ struct ClaimResolver {
     guard input.documents.problems.isEmpty else {
       return isClaimedByFormat || input.isNamed ? result : brokenResult
     }
+
     let documents = input.documents.documents.map(\.root).filter(isOpen)
-    guard
-      isTrusted || input.isNamedCluster
-        || documents.contains(where: { DescriptionFormat.mentionsControlPlane($0) })
-        || DescriptionFormat.hasMisspelledRole(input)
-    else { return result }
+    let isExpected = isTrusted || input.isNamedCluster
+    guard isExpected || mentionsCluster(documents) else { return result }
+
     let owner = owner(of: documents)
     result.outcomes = documents.prefix(1).compactMap { root in
       owner.map { DocumentOutcome(kind: .unrelated, evidence: $0.rawValue, span: root.span) }
     }
-    if owner == .playbook { return result }
-    if !isTrusted, !input.isNamedCluster, DescriptionFormat.hasOnlyUnknownKeys(input) {
-      return result
-    }
+    if owner == .playbook || owner == .certificateRequest { return result }
+    if !isExpected, DescriptionFormat.hasOnlyUnknownKeys(input) { return result }
+    return addingDescriptions(in: documents, owner: owner, to: result)
+  }
+
+  private func mentionsCluster(_ documents: [DataNode]) -> Bool {
+    documents.contains { DescriptionFormat.mentionsControlPlane($0) }
+      || DescriptionFormat.hasMisspelledRole(input)
+      || DescriptionFormat.hasNameAndRequirements(input)
+  }
+
+  /// Adds the descriptions whose claims win, and the outcomes of the others.
+  private func addingDescriptions(
+    in documents: [DataNode], owner: DocumentOwner?, to formats: ReadResult
+  ) -> ReadResult {
+    var result = formats
     let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
     for descriptions in finder.groups {
       guard let first = descriptions.first else { continue }
       let hasStatements = descriptions.contains {
-        $0.hasStatements || $0.isPlainSpec || $0.workers != nil
-          || $0.namesKubernetes && !input.hasObjects
+        $0.mayBeCluster || ($0.namesKubernetes && !input.hasObjects)
       }
       let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
       let outcome = outcome(of: group, first: first, owner: owner ?? self.owner(of: [first.root]))
@@ -67,6 +77,7 @@ struct ClaimResolver {
       }
       outcomes += [outcome].compactMap(\.self)
     }
+
     if isContested {
       guard accountsForMore(used) else { return result }
       result = ReadResult()
@@ -141,6 +152,10 @@ struct ClaimResolver {
     if first.header.inLowercase.hasSubstring("haplan") {
       claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
     }
+    if claims.isEmpty, let key = DescriptionFinder.keyOfUnreadNodes(in: first.root) {
+      claims.append(
+        Claim(.weak, "`\(key)` has control-plane roles", step: "rename `\(key)` to `nodes`"))
+    }
     guard let claim = claims.max(by: { $0.strength < $1.strength }) else { return nil }
     func outcome(_ kind: DocumentOutcome.Kind, _ evidence: String) -> DocumentOutcome {
       DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
@@ -150,7 +165,8 @@ struct ClaimResolver {
       [.ansibleDirectory, .play].contains(owner) && group.contains(where: \.listsMachinesByRole)
     if let owner, !isListInVariables, !input.isNamed || claim.strength < .certain {
       return outcome(
-        claim.strength == .certain ? .notChecked(step: stepToCheck) : .unrelated, owner.rawValue)
+        claim.strength == .certain ? .notChecked(step: "pass it by name") : .unrelated,
+        owner.rawValue)
     }
     guard claim.strength >= requiredStrength else {
       return outcome(
@@ -226,7 +242,7 @@ struct ClaimResolver {
     return lead > 0
       || lead == 0
         && found.contains {
-          !$0.cluster.description.specSections.isEmpty
+          $0.cluster.description.hasSpecSections
             || formats.problems.isEmpty
               && (!$0.doubts.isEmpty || $0.marks.contains { $0.kind != .unreadKey(nil) })
         }

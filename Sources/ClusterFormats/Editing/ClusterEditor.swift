@@ -60,13 +60,14 @@ package final class ClusterEditor {
   }
 
   /// Returns whether the cluster is written in the user's own keys.
-  package func isDescription(at anchor: Span) -> Bool { description(at: anchor) != nil }
+  package func isDescription(at anchor: Span) -> Bool { descriptions[anchor]?.isPlainSpec == false }
 
   private func description(at anchor: Span) -> Description? {
-    descriptions[anchor].flatMap { $0.isPlainSpec ? nil : $0 }
+    descriptions[anchor].flatMap { $0.isEditable && !$0.isPlainSpec ? $0 : nil }
   }
 
   private func spec(at anchor: Span) -> DataNode? {
-    isDescription(at: anchor) ? nil : specs[anchor] ?? descriptions[anchor]?.root
+    guard let description = descriptions[anchor] else { return specs[anchor] }
+    return description.isEditable && description.isPlainSpec ? description.root : nil
   }
 }

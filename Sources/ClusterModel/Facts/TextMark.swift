@@ -20,6 +20,8 @@ public struct TextMark: Sendable, Hashable {
     case ignoredKey(meant: [String], isThere: Bool = false)
     /// A key of a description that was not read. It has a concern if it could change the verdict.
     case unreadKey(Concern?)
+    /// A misspelled or misplaced key of a spec, which was read as it was probably meant.
+    case recoveredKey(Recovery)
     /// A unit line that systemd ignores, with the reason. `losesFlags` is set if the line defines
     /// variables for the component.
     case ignoredSetting(String, losesFlags: Bool)
@@ -46,12 +48,22 @@ public struct TextMark: Sendable, Hashable {
     case serverSetting(ServerSetting)
   }
 
+  /// The way in which a misspelled or misplaced key was read.
+  public enum Recovery: Sendable, Hashable {
+    case renamed(to: String)
+    /// `section` is `nil` for the top level. `indentation` has the new indentation of each line, and is
+    /// empty if that alone would not move the key.
+    case moved(section: String?, indentation: [Located<String>])
+  }
+
   /// The way to restate an unread key.
   public enum Hint: Sendable, Hashable {
     /// The word that was probably meant.
     case spelling(String)
     /// An example of a form that haplan reads.
     case form(String)
+    /// A clause that says what to change.
+    case advice(String)
   }
 
   /// The details of an unread key that could change the verdict.
@@ -62,6 +74,8 @@ public struct TextMark: Sendable, Hashable {
     public var value = ""
     /// Whether the key leaves a list of machines in doubt, so that no edit may change the machines.
     public let isAboutMachines: Bool
+    /// Whether the key states a requirement, which is then unproven.
+    public var isRequirement = false
 
     public init(hint: Hint?, isAboutMachines: Bool) {
       self.hint = hint

@@ -120,7 +120,7 @@ extension Assessment {
         cluster.stated.requirements?.dataLoss.flatMap {
           $0.span == outcome.span ? .backUp(every: $0.value) : nil
         }
-      case .survive, .maintenance, .availability: nil
+      case .survive, .maintenance, .availability, .unread: nil
       }
     guard let remedy else { return nil }
     let result = verifier.evaluate(remedy.applied(to: cluster)) { after in

@@ -21,6 +21,8 @@ package struct RequirementOutcome: Sendable {
     /// The limit in nanoseconds, and the worst case in seconds of each component that has one.
     case takeover(limit: Int64, latest: [Component: Double])
     case certificateOrBackup(CertificateOrBackupResult)
+    /// A key that states a requirement in a form that haplan cannot read.
+    case unread(key: String)
   }
 
   /// The reason why a result that haplan could compute still proves nothing.
@@ -54,7 +56,7 @@ package struct RequirementOutcome: Sendable {
   package var concernsTopology: Bool {
     switch kind {
     case .survive, .maintenance, .availability: true
-    case .takeover, .certificateOrBackup: false
+    case .takeover, .certificateOrBackup, .unread: false
     }
   }
 
@@ -81,6 +83,12 @@ extension Component {
 extension Assessment {
   /// Computes the value that `requirements` caches, in the order of the spec.
   func findRequirements() -> [RequirementOutcome] {
+    let unread = cluster.stated.unreadKeys.filter { $0.concern?.isRequirement == true }.map(\.name)
+    return evaluateRequirements()
+      + unread.map { .init(kind: .unread(key: $0.value), status: .notProven, span: $0.span) }
+  }
+
+  private func evaluateRequirements() -> [RequirementOutcome] {
     guard let stated = cluster.stated.requirements else { return [] }
 
     var outcomes = stated.survive.map { entry in
@@ -153,7 +161,7 @@ extension RequirementOutcome {
       switch kind {
       case .survive(let entry, _): .survive(entry, .unknown(doubt.reason))
       case .maintenance(let failures, _): .maintenance(failures, .unknown(doubt.reason))
-      case .availability, .takeover, .certificateOrBackup: kind
+      case .availability, .takeover, .certificateOrBackup, .unread: kind
       }
     return RequirementOutcome(kind: kind, status: .notProven, span: span, doubt: doubt)
   }

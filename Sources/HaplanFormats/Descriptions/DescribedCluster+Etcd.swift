@@ -87,7 +87,7 @@ extension DescribedCluster {
           related: [.init("the nodes are defined here", known.span)]))
     }
     guard let list = lists[.members] else {
-      guard let span = lists[.nodes]?.span, description.specSections["datastore"] == nil else {
+      guard let span = lists[.nodes]?.span, description.spec["datastore"] == nil else {
         return
       }
       // Endpoints on other machines show that etcd is external.

@@ -7,7 +7,10 @@ extension DescribedCluster {
   /// The text of the statements that reached the model, that agree with it, or that are inert.
   func usedText(of part: ClusterFragment) -> [Span] {
     var spans = part.factSpans + description.inert + description.marks.map(\.span)
-    spans += description.specSections.values.map(\.span) + uncounted.flatMap(\.evidence)
+    spans += uncounted.flatMap(\.evidence)
+    if let sections = description.spec.sections {
+      spans += sections.valueSpans + sections.aliasSpans
+    }
     // Any of these that disagreed would be a problem.
     spans +=
       (description.names + description.versions).map(\.span) + description.topologies.map(\.span)
@@ -38,51 +41,116 @@ extension DescribedCluster {
       }.map(\.span)
   }
 
-  /// Returns the same fragment that an equivalent spec would give.
+  /// Returns the facts of the spec's keys, completed by the description's statements.
   func fragment(_ facts: FactReader) -> ClusterFragment {
-    if description.isSpecBody { return ClusterSpecReader.read(body: description.root, facts) }
+    let spec = description.spec
     var reader = ClusterSpecReader(
-      document: description.root, facts: facts,
+      facts: facts,
       part: ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true))
     if description.isPlainSpec {
-      reader.readTopology(of: description.root)
+      if let sections = spec.sections { reader.readTopology(of: sections) }
     } else {
-      addMachines(to: &reader.part)
-      addBalancers(to: &reader.part)
-      addFlags(to: &reader.part)
-      reader.part.endpoint = endpoint.flatMap(reader.endpoint) ?? balancerEndpoint
-      if let host = reader.part.endpoint, EndpointURL.isBareHost(host.value),
-        let port = balancerPort(of: host.value)
-      {
-        reader.part.endpoint = host.withPort(String(port))
-      }
-      reader.part.endpointPolicy = description.endpointPolicy
-      reader.part.kubernetesVersion = version
-      reader.part.stated.workers = description.workers
+      addTopology(to: &reader)
     }
-    reader.readOtherSections { description.specSections[$0] }
+
+    let hasBalancers = !description.isPlainSpec && !spec.listsBalancers
+    reader.readOtherSections { $0 == "loadBalancers" && hasBalancers ? nil : spec[$0] }
     for index in reader.part.balancers.indices {
       reader.part.balancers[index].complete(with: description.balancer)
     }
     reader.markDocumentationAddresses()
+
     var part = reader.part
-    part.name = description.names.first
-    part.stated.isDescription = true
-    part.stated.networks =
+    part.name = description.names.first ?? spec["name"]?.located
+    part.stated.lacksHeader = description.isPlainSpec && spec["name"] != nil
+    part.stated.isDescription = !part.stated.lacksHeader
+    part.stated.workers = part.stated.workers ?? description.workers
+    part.stated.marks += spec.marks.uniqued
+    addGuessesAndMarks(to: &part)
+    addToolAndGoals(to: &part)
+    return part
+  }
+
+  /// Adds the machines and their settings, for a file that has more than spec keys about them.
+  private func addTopology(to reader: inout ClusterSpecReader) {
+    // The spec's keys may be only a part of the picture, so their problems are not final.
+    let spec = description.spec
+    var stated = ClusterSpecReader(
+      facts: FactReader(reader.facts.input, isRunnable: false), part: reader.part)
+    if let sections = spec.sections { stated.readTopology(of: sections) }
+    reader.part = stated.part
+
+    let hasAllMachines =
+      spec.statesNodes && spec.statesEtcd && stated.facts.problems.isEmpty
+      && !description.describes([.nodes, .members], beyond: spec.text)
+    if !hasAllMachines || stated.part.nodes.count != lists[.nodes]?.machines.count ?? 0 {
+      addMachines(to: &reader.part)
+      reader.part.adoptMachineFacts(of: stated.part)
+      reader.part.removeSettingsOfUnlistedMachines()
+    }
+
+    if !spec.listsBalancers {
+      stated.part.nodes = reader.part.nodes
+      if let balancers = spec["loadBalancers"] { stated.readBalancers(balancers) }
+      addBalancers(to: &reader.part)
+      reader.part.adoptBalancerFacts(of: stated.part.balancers)
+    }
+    reader.part.stated.marks += stated.facts.problems.compactMap(unreadMark)
+
+    addFlags(to: &reader.part)
+    addEndpoint(to: &reader)
+    reader.part.endpointPolicy = reader.part.endpointPolicy ?? description.endpointPolicy
+    reader.part.kubernetesVersion = reader.part.kubernetesVersion ?? version
+    reader.part.stated.networks =
       description.networks
       + MachineEdit.List.allCases.flatMap { lists[$0]?.machines ?? [] }.compactMap {
         $0.address.flatMap { IPNetwork($0.value) }
       }
-    part.stated.guesses = guesses.uniqued(by: \.value)
-    part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
-    part.stated.marks += description.marks
+    reader.part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
+    // A new machine must not get the name of a retired one.
+    reader.part.stated.workerNames = Set(uncounted.compactMap(\.name?.value))
+    reader.part.stated.additionalDomains = namedDomains
+  }
+
+  /// Returns the mark for a value that the spec's reader rejects, and that no other reader has seen.
+  private func unreadMark(for problem: InputProblem) -> TextMark? {
+    guard let span = problem.span,
+      let key = description.root.path(to: span).compactMap(\.key).last(where: {
+        description.spec.hiddenKeys.contains($0.span)
+      }), !HarmlessKeys.contains(word: key.text)
+    else { return nil }
+    let concern = TextMark.Concern(hint: .advice(problem.message), isAboutMachines: false)
+    return TextMark(
+      kind: .unreadKey(concern), span: span, text: key.text, isInUnitOrManifest: false)
+  }
+
+  private func addEndpoint(to reader: inout ClusterSpecReader) {
+    guard let host = reader.part.endpoint ?? endpoint.flatMap(reader.endpoint) ?? balancerEndpoint
+    else { return }
+    let port = EndpointURL.isBareHost(host.value) ? balancerPort(of: host.value) : nil
+    reader.part.endpoint = port.map { host.withPort(String($0)) } ?? host
+  }
+
+  /// Adds the description's guesses and placeholders, unless the spec's keys have settled them.
+  private func addGuessesAndMarks(to part: inout ClusterFragment) {
+    guard !guesses.isEmpty || !description.marks.isEmpty else { return }
+    let specText = description.spec.text
+    let open = guesses.filter { guess in
+      let isSettled = description.isPlainSpec || guess.value == .secondsWithoutUnit
+      if case .etcdTopology = guess.value, part.topology == nil { return false }
+      return !isSettled || !specText.covers(guess.span)
+    }
+    part.stated.guesses = open.uniqued(by: \.value) + part.stated.guesses
+
+    let marked = description.isPlainSpec ? specText : TextRanges(part.stated.marks.map(\.span))
+    part.stated.marks += description.marks.filter { !marked.covers($0.span) }
+  }
+
+  private func addToolAndGoals(to part: inout ClusterFragment) {
     part.stated.distribution = description.distribution
     if let tool = description.tool {
       part.stated.management = Management(tool.value, evidence: .declaration)
     }
-    // A new machine must not get the name of a retired one.
-    part.stated.workerNames = Set(uncounted.compactMap(\.name?.value))
-    part.stated.additionalDomains = namedDomains
     if !description.goals.isEmpty || description.unavailability != nil {
       part.stated.requirements =
         part.stated.requirements
@@ -93,7 +161,6 @@ extension DescribedCluster {
         part.stated.requirements?.unavailability = description.unavailability
       }
     }
-    return part
   }
 
   /// The address that clients use if the description has no endpoint. An item's VIP counts only if it
@@ -155,7 +222,6 @@ extension DescribedCluster {
   }
 
   private func addBalancers(to part: inout ClusterFragment) {
-    guard description.specSections["loadBalancers"] == nil else { return }
     let shared = description.balancer
     if let list = lists[.balancers] {
       part.stated.balancersStatedAt = list.span
@@ -201,6 +267,13 @@ extension DescribedCluster {
         component: setting.component, machine: setting.machine, style: setting.style,
         anchor: setting.anchor)
     }
+    // The spec's own flags go last, because they name their component.
+    let specSets = part.flagSets
+    part.flagSets = []
+    defer { part.flagSets += specSets }
+    let specFlags = TextRanges(specSets.flatMap(\.flags).map(\.nameSpan))
+    let settings = settings.filter { !specFlags.overlaps($0.flag.nameSpan) }
+
     let groups = Dictionary(grouping: settings, by: key)
     let keys = settings.map(key).uniqued
     for key in keys.filter({ $0.component == nil }) + keys.filter({ $0.component != nil }) {

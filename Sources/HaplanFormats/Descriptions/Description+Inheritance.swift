@@ -21,7 +21,7 @@ extension Description {
     {
       roles.insert(.members)
     }
-    if specSections["loadBalancers"] != nil { roles.insert(.balancers) }
+    if spec["loadBalancers"]?.kind == .sequence { roles.insert(.balancers) }
     versions += kept(outer.versions, at: { [$0.span] }, unless: { _ in !own.versions.isEmpty })
     endpoints += kept(outer.endpoints, at: { [$0.span] }, unless: { _ in !own.endpoints.isEmpty })
     topologies += kept(
@@ -51,13 +51,8 @@ extension Description {
             && [nil, setting.component].contains($0.component)
         }
       })
-    for (key, value) in outer.specSections {
-      if specSections[key] == nil, key != "loadBalancers" || !roles.contains(.balancers) {
-        specSections[key] = value
-      } else {
-        overridden.append(value.span)
-      }
-    }
+    overridden += spec.inherit(
+      outer.spec, except: roles.contains(.balancers) ? ["loadBalancers"] : [])
     balancer = balancer.completed(by: outer.balancer)
     overridden += Set(outer.balancer.spans).subtracting(balancer.spans)
     endpointPolicy = endpointPolicy ?? outer.endpointPolicy

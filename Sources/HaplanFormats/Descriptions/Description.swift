@@ -10,14 +10,12 @@ package struct Description {
   var entries: [DescriptionReader.Entry] = []
   /// The values that other clusters of the file inherit too.
   var shared: [Span] = []
-  /// The entries that are valid sections of a spec, and that the spec's reader handles.
-  package var specSections: [String: DataNode] = [:]
+  /// The keys that the spec's reader handles.
+  var spec = SpecKeys()
   /// The document's `apiVersion`, or an empty string.
   package var header = ""
-  /// Whether the nodes and etcd are valid sections of a spec, and no other key says anything about them.
+  /// Whether the spec's keys say all that the file says about the machines and their settings.
   package var isPlainSpec = false
-  /// Whether the whole document is a valid spec without its header.
-  var isSpecBody = false
 
   var names: [Located<String>] = []
   /// The cell that names this cluster, if the list has several.
@@ -73,25 +71,49 @@ package struct Description {
   /// The place that identifies the description.
   package var anchor: Span { clusterName?.span ?? root.span }
 
+  /// Whether this is a plain spec with both of its main sections.
+  var isCompleteSpec: Bool { isPlainSpec && spec["controlPlane"] != nil && spec.statesEtcd }
+
+  /// Whether the file has spec keys that a list of hosts in another format would lose.
+  package var hasSpecSections: Bool {
+    isCompleteSpec || !spec.hiddenKeys.isEmpty || spec["requirements"] != nil
+  }
+
+  /// Whether the machines are written as they were read, so that edits can follow their structure.
+  package var isEditable: Bool { !spec.restructuresMachines }
+
+  /// Whether the mapping has enough of a cluster to be worth reading in full.
+  package var mayBeCluster: Bool {
+    hasStatements || isPlainSpec || workers != nil || hasOnlyKeysOfSpec
+      || spec["requirements"] != nil
+  }
+
+  /// Whether the mapping has a name, `controlPlane` and no unknown key, whatever its values are.
+  var hasOnlyKeysOfSpec: Bool {
+    spec["name"] != nil && root["controlPlane"]?.kind == .mapping && spec.unknownCount == 0
+      && (spec["controlPlane"] != nil || !spec.rejected.isEmpty)
+  }
+
   /// Whether the description counts or lists machines that it calls control-plane nodes.
   package var statesNodes: Bool {
-    isPlainSpec || lists.contains { $0.role == .nodes && !$0.isGuess }
+    isCompleteSpec || spec.statesNodes || lists.contains { $0.role == .nodes && !$0.isGuess }
       || countsPerDomain.contains { $0.role == .nodes }
   }
 
   /// Whether the description states etcd's members, topology or endpoints.
   package var statesEtcd: Bool {
-    isPlainSpec || lists.contains { $0.role == .members } || !topologies.isEmpty
+    spec.statesEtcd || lists.contains { $0.role == .members } || !topologies.isEmpty
       || !endpointLists.isEmpty
   }
 
-  /// Whether the description has any statement besides its name, its workers and the spec's sections.
+  /// Whether the description has any statement about the machines, their settings or a goal.
   package var hasStatements: Bool {
     let counts = [
       versions.count, endpoints.count, topologies.count, lists.count, endpointLists.count,
       spreads.count, countsPerDomain.count, witnesses.count, settings.count, goals.count,
     ]
     return counts.contains { $0 > 0 } || !balancer.isEmpty || endpointPolicy != nil
+      || spec.statesNodes || spec.statesEtcd
   }
 
   /// One statement of how many machines of a kind there are, or which ones.

@@ -21,13 +21,6 @@ package struct DescriptionFinder {
     var plain: [Description] = []
     var strays: [Entry] = []
     for root in documents where !HaplanFormat.isSpec(root) {
-      if ClusterSpecReader.isBody(root, in: input) {
-        var body = Description(root: root)
-        body.isPlainSpec = true
-        body.isSpecBody = true
-        plain.append(body)
-        continue
-      }
       if input.serverListUse == nil, let list = root.bareList, Self.hasRoles(list),
         let servers = Description(list: list, in: input, for: .check), servers.hasRoleColumn
       {
@@ -39,7 +32,7 @@ package struct DescriptionFinder {
       if root["apiVersion"] != nil || root["kind"] != nil {
         groups.append(found.flatMap(\.separatedByCluster))
       } else if input.documents.documents.count == 1
-        || found.contains(where: { $0.statesNodes || $0.statesEtcd })
+        || found.contains(where: { $0.statesNodes || $0.statesEtcd || $0.isPlainSpec })
       {
         plain += found
       } else {
@@ -56,6 +49,14 @@ package struct DescriptionFinder {
       row["tasks"] == nil && row["hosts"] == nil
         && row.entries.contains { ServerColumn(heading: $0.key.text) == .role }
     }
+  }
+
+  /// Returns an unknown key, such as `core_nodes`, that lists machines with the control-plane role.
+  package static func keyOfUnreadNodes(in root: DataNode) -> String? {
+    root.entries.first { key, value in
+      hasRoles(value) && KeyTerms(key.text) == nil && !RoleWords.namesOtherProduct(key.text)
+        && RoleWords.listsControlPlane(MachineItem.items(of: value).compactMap(\.roleText))
+    }.map { String($0.key.text.prefix(60)) }
   }
 
   // MARK: Several clusters
@@ -95,74 +96,92 @@ package struct DescriptionFinder {
   }
 
   private mutating func clusters(in root: DataNode) -> [Description] {
-    let entries = Array(root.entries)
     let whole = description(of: root)
+    if whole.isPlainSpec, whole.entries.isEmpty { return [whole] }
+
     let siblings = Self.children(of: root)
-    let open = entries.filter {
-      $0.value.kind != .scalar
+    let specKeys = whole.spec.sections.entries.map(\.key.span)
+    let open = root.entries.filter {
+      $0.value.kind != .scalar && !specKeys.contains($0.key.span)
         && (Self.mayNameCluster($0.key) || isCluster(($0.key, $0.value), among: siblings))
     }
     let collections = open.filter { isCollectionOfClusters($0, besides: whole) }
-    if !collections.isEmpty {
-      let all = collections.flatMap { Self.children(of: $0.value) }
-      let candidates = all.filter {
-        !Self.holdsDefaults($0.name) || $0.name?.text == "default" || isCluster($0, among: all)
-      }
-      let taken = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
-      var outer = description(
-        of: root,
-        entries: (entries + collections.flatMap(\.value.entries)).filter {
-          !taken.contains($0.value.span)
-        })
-      outer.entries += collections.flatMap { list in
-        list.value.children.filter { $0.kind != .mapping }.map { (list.key, $0) }
-      }
-      return read(candidates, inheriting: outer)
+    if !collections.isEmpty { return clusters(listedIn: collections, of: root) }
+
+    let hasDefaults = root.entries.contains { Self.holdsDefaults($0.key) }
+    guard !whole.isCompleteSpec, open.count > 1 || !whole.statesNodes || hasDefaults else {
+      return [whole]
     }
-    // The clusters may be under their own names.
-    guard !whole.isPlainSpec,
-      open.count > 1 || !whole.statesNodes
-        || entries.contains(where: { Self.holdsDefaults($0.key) })
-    else { return [whole] }
-    let hasDefaults = entries.contains {
-      Self.holdsDefaults($0.key) && description(of: $0.value).statesNodes
+    return clusters(namedBy: open, of: root, whole: whole) ?? [whole]
+  }
+
+  /// Reads the clusters under keys such as `clusters`, which inherit the other keys.
+  private mutating func clusters(listedIn collections: [Entry], of root: DataNode) -> [Description]
+  {
+    let all = collections.flatMap { Self.children(of: $0.value) }
+    let candidates = all.filter {
+      !Self.holdsDefaults($0.name) || $0.name?.text == "default" || isCluster($0, among: all)
     }
-    let sections = open.filter { $0.value.kind == .mapping }.map {
-      (entry: $0, own: description(of: $0.value))
+
+    let taken = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
+    let entries = Array(root.entries) + collections.flatMap(\.value.entries)
+    var outer = description(of: root, entries: entries.filter { !taken.contains($0.value.span) })
+    outer.entries += collections.flatMap { list in
+      list.value.children.filter { $0.kind != .mapping }.map { (list.key, $0) }
     }
-    // Among other clusters or beside their defaults, any name will do.
-    let isFleet =
-      sections.count(where: \.own.statesNodes) > 2
-      || entries.contains { Self.holdsDefaults($0.key) && description(of: $0.value).statesEtcd }
-    let named = sections.filter { entry, own in
-      if own.statesNodes,
-        own.statesEtcd || isFleet || HarmlessKeys.contains(entry) && whole.statesEtcd
-      {
-        return true
-      }
-      if HarmlessKeys.contains(entry) || RoleWords.namesOtherProduct(entry.key.text) {
-        return false
-      }
-      return own.statesNodes
-        || KeyTerms(entry.key.text) == nil
-          && (own.statesEtcd || hasDefaults && !own.settings.isEmpty)
+    return read(candidates, inheriting: outer)
+  }
+
+  /// Reads the clusters that are under their own names, or returns `nil` if there are none.
+  private mutating func clusters(namedBy open: [Entry], of root: DataNode, whole: Description)
+    -> [Description]?
+  {
+    let defaults = root.entries.filter { Self.holdsDefaults($0.key) }.map {
+      description(of: $0.value)
     }
+    let named = clusterSections(among: open, defaults: defaults, whole: whole)
+    let hasOwnName = named.contains {
+      KeyTerms($0.entry.key.text) == nil
+        && ($0.own.statesNodes || defaults.contains(where: \.statesNodes))
+    }
+    let areComplete =
+      named.count(where: \.own.statesEtcd) > 1 && named.allSatisfy(\.own.statesNodes)
+    guard hasOwnName || areComplete else { return nil }
+
     let taken = Set(named.map(\.entry.value.span))
-    let others = entries.filter { !taken.contains($0.value.span) }
-    guard
-      named.contains(where: {
-        KeyTerms($0.entry.key.text) == nil && ($0.own.statesNodes || hasDefaults)
-      }) || named.count(where: \.own.statesEtcd) > 1 && named.allSatisfy(\.own.statesNodes),
-      !description(of: root, entries: others.filter { !Self.holdsDefaults($0.key) }).statesNodes
-    else { return [whole] }
-    if named.count == 1, !named[0].own.isPlainSpec,
-      !entries.contains(where: { Self.holdsDefaults($0.key) })
-    {
+    let others = root.entries.filter { !taken.contains($0.value.span) }
+    let topLevel = description(of: root, entries: others.filter { !Self.holdsDefaults($0.key) })
+    guard !topLevel.statesNodes else { return nil }
+
+    if named.count == 1, !named[0].own.isCompleteSpec, defaults.isEmpty {
       return [description(of: root, entering: named[0].entry.value)]
     }
     return read(
       named.map { ($0.entry.key, $0.entry.value) },
       inheriting: description(of: root, entries: others))
+  }
+
+  /// Returns the entries whose values may each be a cluster.
+  private func clusterSections(among open: [Entry], defaults: [Description], whole: Description)
+    -> [(entry: Entry, own: Description)]
+  {
+    let sections = open.filter { $0.value.kind == .mapping }.map {
+      (entry: $0, own: description(of: $0.value))
+    }
+    // Among other clusters or beside their defaults, any name will do.
+    let isFleet =
+      sections.count(where: \.own.statesNodes) > 2 || defaults.contains(where: \.statesEtcd)
+    return sections.filter { entry, own in
+      let isHarmless = HarmlessKeys.contains(entry)
+      if own.statesNodes, own.statesEtcd || isFleet || (isHarmless && whole.statesEtcd) {
+        return true
+      }
+      if isHarmless || RoleWords.namesOtherProduct(entry.key.text) { return false }
+      if own.statesNodes { return true }
+
+      let overridesFlags = !own.settings.isEmpty && defaults.contains(where: \.statesNodes)
+      return KeyTerms(entry.key.text) == nil && (own.statesEtcd || overridesFlags)
+    }
   }
 
   /// Under any key but the usual ones, an entry must be a complete cluster, because it could be a site.
@@ -178,7 +197,7 @@ package struct DescriptionFinder {
       && children.contains { child in
         guard child.name.flatMap({ KeyTerms($0.text) }) == nil else { return false }
         let own = description(of: child.mapping)
-        return own.isPlainSpec || own.statesNodes && !own.topologies.isEmpty
+        return own.isCompleteSpec || own.statesNodes && !own.topologies.isEmpty
       }
   }
 
@@ -187,7 +206,8 @@ package struct DescriptionFinder {
   {
     if candidates.count > Self.maxClusters { excess = candidates[Self.maxClusters].mapping.span }
     return candidates.prefix(Self.maxClusters).map { name, mapping in
-      var own = description(of: mapping, mayBeSpec: outer?.hasStatements != true)
+      var own = Description.read(
+        mapping, inheritsStatements: outer?.hasStatements == true, in: input)
       own.names += [name?.located].compactMap(\.self)
       guard let outer else { return own }
       own.inherit(outer)
@@ -196,62 +216,11 @@ package struct DescriptionFinder {
     }
   }
 
-  // MARK: One cluster
-
-  /// Reads a mapping, or some of its entries. Its valid sections of a spec are left to the spec's reader.
   private func description(
-    of root: DataNode, entries: [Entry]? = nil, entering wrapper: DataNode? = nil,
-    mayBeSpec: Bool = true
-  ) -> Description {
-    let body = root["spec"].flatMap { $0.kind == .mapping ? $0 : nil } ?? root
-    var sections: [String: DataNode] = [:]
-    if case .object(let spec) = ClusterSchema.spec {
-      let holders = [wrapper, body["cluster"], body["defaults"]].compactMap(\.self)
-      for key in spec.keys {
-        let isNested = !ClusterSpecReader.topologyKeys.contains(key.name)
-        guard let value = body[key.name] ?? (isNested ? holders.firstResult { $0[key.name] } : nil),
-          ShapeCheck.isValid(value, shape: key.shape)
-        else { continue }
-        sections[key.name] = value
-      }
-    }
-    let hasHeader = root["apiVersion"] != nil
-    let statements = (entries ?? Array(root.entries)).filter {
-      !hasHeader || !["apiVersion", "kind"].contains($0.key.text)
-    }
-    func read(leaving sections: [String: DataNode]) -> Description {
-      var description = DescriptionReader.read(
-        statements, body: body, entering: wrapper, skipping: Array(sections.values),
-        FactReader(input, isRunnable: false))
-      description.specSections = sections
-      description.header = root["apiVersion"]?.text ?? ""
-      // In an object whose kind is a control plane, `replicas` needs no subject.
-      if let kind = root.located("kind"), KeyTerms(kind.value)?.subject == .controlPlane {
-        description.namesKubernetes = true
-        description.inert.append(kind.span)
-        for index in description.lists.indices { description.lists[index].isGuess = false }
-      }
-      return description
-    }
-    if mayBeSpec, entries == nil, sections["controlPlane"] != nil, sections["etcd"] != nil {
-      var rest = read(leaving: sections)
-      rest.isPlainSpec = !rest.hasStatements
-      if rest.isPlainSpec { return rest }
-    }
-    // A count of load balancers may go with a VIP or zones under other keys, and a plain list of
-    // failure domains may be their names.
-    return read(
-      leaving: sections.filter { key, value in
-        switch key {
-        case "loadBalancers": value.count == 0 || value.children.contains { $0.kind == .mapping }
-        case "datastore":
-          !value.text.hasSubstring("etcd") && !["embedded", "stacked"].contains(value.text)
-        case "failureDomains":
-          value.texts.allSatisfy {
-            KeyTerms($0.value)?.level != nil || !DomainType.stated(by: $0.value).isEmpty
-          }
-        default: !ClusterSpecReader.topologyKeys.contains(key)
-        }
-      })
+    of root: DataNode, entries: [Entry]? = nil, entering wrapper: DataNode? = nil
+  )
+    -> Description
+  {
+    Description.read(root, entries: entries, entering: wrapper, in: input)
   }
 }

@@ -10,6 +10,7 @@ package enum DescriptionFormat: Format {
 
   package static let signature: Signature = .any(
     "haplan", .test { $0.isNamedCluster || hasMisspelledRole($0) },
+    .all("requirements", .test { hasNameAndRequirements($0) }),
     .all(
       .test { input in
         input.isData
@@ -92,6 +93,11 @@ package enum DescriptionFormat: Format {
     }
   }
 
+  /// Returns whether a file may be a spec although it mentions no control plane.
+  package static func hasNameAndRequirements(_ input: FormatInput) -> Bool {
+    input.isData && input.outline.contains { $0.has("name") && $0.has("requirements") }
+  }
+
   /// No description has all of its statements further down than this.
   private static let maxDepth = 9
 
@@ -118,8 +124,13 @@ package enum DescriptionFormat: Format {
     else { return nil }
     let namesOtherProduct = input.outline.documents.flatMap(\.keys).contains(
       where: RoleWords.namesOtherProduct)
+    let specKeys = ClusterSchema.body.objectShape?.names ?? []
+    let isSpec = input.outline.contains {
+      $0.has("name") && $0.has("controlPlane") && $0.keys.allSatisfy(specKeys.contains)
+        && input.contains(oneOf: "count:", "zones:", "nodes:")
+    }
     let isClear =
-      isStacked
+      isStacked || isSpec
       || !namesOtherProduct && (hasEtcd || keys.has(.election) || keys.has(.timing(.renewDeadline)))
     return Claim(
       isClear ? .strong : namesOtherProduct ? .weak : .plausible,

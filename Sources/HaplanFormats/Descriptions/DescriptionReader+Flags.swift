@@ -224,8 +224,9 @@ extension DescriptionReader {
     var entries = Array(mapping.entries)[...]
     while let entry = entries.popFirst() {
       let own = KeyTerms(entry.key.text)
-      // A key such as `scheduler` or `leaderElection` groups more flags.
-      if let own, entry.value.kind == .mapping || own.hasOnly(.flags) && own.subject != nil {
+      // A key such as `scheduler`, `extraArgs` or `leaderElection` groups more flags.
+      let namesGroup = own.map { $0.hasOnly(.flags) && ($0.subject != nil || $0.has(.flags)) }
+      if let own, entry.value.kind == .mapping || namesGroup == true {
         _ = readFlags(entry, scope.entering(own, at: entry.key))
         continue
       }

@@ -30,7 +30,7 @@ extension DescriptionReader {
     let isServerList = facts.input.serverListUse != nil
     let areServers = isServerList && scope.terms.subject == nil
     var items = MachineItem.items(
-      of: entry.value, areServers: isServerList && scope.role != .members)
+      of: entry.value, areServers: isServerList && scope.role != .members, skipping: skipped)
     guard !items.isEmpty else { return false }
     if scope.terms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
       result.hasRoleColumn = true

@@ -38,8 +38,8 @@ package struct DescriptionReader {
   /// The value of a key with an unknown name that holds the cluster, such as `production`.
   private let wrapper: DataNode?
 
-  /// The values that the spec's reader handles.
-  private let skipped: [DataNode]
+  /// The locations of the keys that only the spec's reader handles.
+  let skipped: Set<Span>
 
   /// The entries whose keys have an unknown word.
   private var unknown: [(entry: Entry, scope: Scope)] = []
@@ -48,7 +48,7 @@ package struct DescriptionReader {
 
   /// Reads entries of a document, whose `body` is the document itself or its `spec`.
   static func read(
-    _ entries: [Entry], body: DataNode, entering wrapper: DataNode?, skipping skipped: [DataNode],
+    _ entries: [Entry], body: DataNode, entering wrapper: DataNode?, skipping skipped: Set<Span>,
     _ facts: FactReader
   ) -> Description {
     var reader = DescriptionReader(body, facts, wrapper: wrapper, skipped: skipped)
@@ -65,7 +65,7 @@ package struct DescriptionReader {
     return reader.result
   }
 
-  private init(_ body: DataNode, _ facts: FactReader, wrapper: DataNode?, skipped: [DataNode]) {
+  private init(_ body: DataNode, _ facts: FactReader, wrapper: DataNode?, skipped: Set<Span>) {
     (result, self.facts) = (Description(root: body), facts)
     (self.wrapper, self.skipped) = (wrapper, skipped)
   }
@@ -73,12 +73,12 @@ package struct DescriptionReader {
   /// Reads an entry, if it is understood.
   mutating func visit(_ entry: Entry, _ outer: Scope) {
     let (key, value) = (entry.key.text, entry.value)
-    if value == wrapper { return descend(value, Scope(anchor: entry.key.span)) }
+    if value.span == wrapper?.span { return descend(value, Scope(anchor: entry.key.span)) }
     let own = KeyTerms(key)
     let scope = outer.entering(own ?? KeyTerms(), at: entry.key)
     // An empty collection says nothing, unless its key does: `stacked: {}`.
     let isEmpty = value.kind != .scalar && value.count == 0 && own?.topology == nil
-    guard !key.hasPrefix("x-"), !isEmpty, !skipped.contains(value),
+    guard !key.hasPrefix("x-"), !isEmpty, !skipped.contains(entry.key.span),
       !outer.terms.has(.subject(.worker))
         || own?.hasOnly(.count, .machines) == true && own?.subject == nil
     else { return }

@@ -7,17 +7,41 @@ extension DescriptionReading {
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   package var claim: Claim? {
-    // Other tools have a `name` and `sources` or `loadBalancers` too.
-    if description.isSpecBody, description.root["controlPlane"] ?? description.root["etcd"] == nil {
-      return Claim(.plausible, "it has the keys of a spec")
-    }
-    let claim = claimAsWritten
+    let claim = [claimAsSpec, claimAsWritten].compactMap(\.self).max { $0.strength < $1.strength }
     guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
       description.hasStatements || description.workers != nil || description.namesKubernetes,
       // Among many unknown keys, as in a chart's values, one is likely to resemble a known one.
       unread.count < 8, let (typo, meant) = misspelledKey
     else { return claim }
     return Claim(.weak, "`\(typo)` may be a misspelling", step: "correct `\(typo)` to `\(meant)`")
+  }
+
+  /// The evidence of the valid spec keys, which holds in a scan as it does for a named file.
+  private var claimAsSpec: Claim? {
+    let spec = description.spec
+    let isValid = description.isPlainSpec && spec.unknownCount == 0
+    if description.isCompleteSpec || (isValid && (spec["controlPlane"] != nil || spec.statesEtcd)) {
+      return Claim(.certain, "it has the sections of a spec")
+    }
+    guard spec["name"] != nil, !description.header.hasSubstring("/") else { return nil }
+
+    let evidence = "it has the keys of a spec"
+    let hasRequirements = (spec["requirements"]?.count ?? 0) > 0
+    let sections = ClusterSpecReader.machineKeys + ["sources"]
+    let hasMachines = sections.contains { description.root[$0] != nil }
+    if description.hasOnlyKeysOfSpec || (hasRequirements && hasMachines) {
+      return Claim(.strong, evidence)
+    }
+    if hasRequirements {
+      return Claim(.weak, "it has requirements, but no machines", step: "add `controlPlane`")
+    }
+
+    let isMostlySpec = spec.unknownCount < spec.sections?.count ?? 0
+    guard isMostlySpec, !namesOtherProduct else { return nil }
+    if spec.statesNodes || spec.statesEtcd { return Claim(.strong, evidence) }
+    // Other tools have a `name` and `sources` or `loadBalancers` too.
+    let hasOtherSection = spec["sources"] != nil || spec["loadBalancers"] != nil
+    return description.isPlainSpec && hasOtherSection ? Claim(.plausible, evidence) : nil
   }
 
   /// An unread key that would be about the control plane or etcd if it were spelled right.
@@ -91,7 +115,6 @@ extension DescriptionReading {
 
   /// A statement that nothing but a Kubernetes control plane makes.
   private var unmistakableStatement: String? {
-    if description.isPlainSpec { return "it has the sections of a spec" }
     if description.header.inLowercase.hasSubstring("haplan") {
       return !description.lists.isEmpty || hasNodes || hasEtcd ? "it has haplan's apiVersion" : nil
     }

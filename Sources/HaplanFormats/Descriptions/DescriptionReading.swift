@@ -12,6 +12,8 @@ package struct DescriptionReading {
   let otherProblems: [InputProblem]
   /// The unread parts, of which an unknown section is one.
   let unread: [UnreadPart]
+  /// The entries that are invalid in a spec, and that the description has not read either.
+  private let rejected: [RejectedEntry]
   /// Whether the description has a key for its nodes or for etcd, even with an unreadable value.
   package let hasNodes: Bool
   let hasEtcd: Bool
@@ -27,22 +29,45 @@ package struct DescriptionReading {
     self.cluster = cluster
     part = cluster.fragment(facts)
     let remainder = Remainder(
-      of: description.entries, used: cluster.usedText(of: part),
+      of: description.entries, used: description.entries.isEmpty ? [] : cluster.usedText(of: part),
       machines: cluster.lists.values.flatMap(\.machines))
+    rejected = description.spec.rejected.filter {
+      !$0.entry.value.scalarSpans.contains(where: remainder.isUsed)
+        && !remainder.isUsed($0.entry.key.span)
+    }
+
+    let contradictions = description.isPlainSpec ? [] : cluster.problems
     // After a contradiction, the losing statement is unread too, and needs no second report.
     let unreadable =
-      cluster.problems.isEmpty ? remainder.parts.compactMap { $0.problem(in: cluster) } : []
+      contradictions.isEmpty ? remainder.parts.compactMap { $0.problem(in: cluster) } : []
     let typos = description.entries.filter { !HarmlessKeys.contains($0) }
       .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.compactMap(UnreadPart.missingSpace)
-    doubts = typos.isEmpty ? cluster.problems + unreadable.map(\.problem) : typos
+    doubts = typos.isEmpty ? contradictions + unreadable.map(\.problem) : typos
     otherProblems = facts.problems + FlagListLimit.problems(in: [part])
     unread = remainder.parts.filter { !$0.isEmpty }
     hasNodes = description.statesNodes || unreadable.contains { $0.role == .nodes }
     hasEtcd = description.statesEtcd || unreadable.contains { $0.role == .members }
   }
 
-  /// The marks for the unread leaves, one for each key.
+  /// The marks for everything that was not read.
   package var marks: [TextMark] {
+    var marks = leafMarks
+    // One mark stands for all items of a list, except that each requirement has its own.
+    var reported: Set<[String]> = []
+    for entry in rejected.prefix(Self.maxExamined) {
+      let own = marks.filter { entry.covers($0.span) }
+      let isExplained = own.contains { $0.kind != .unreadKey(nil) }
+      let isAboutMachines = ClusterSpecReader.machineKeys.contains(entry.path[0])
+      if isExplained, isAboutMachines || entry.path == ["requirements"] { continue }
+
+      marks.removeAll { entry.covers($0.span) }
+      if reported.insert(entry.path).inserted || entry.isRequirement { marks.append(entry.mark) }
+    }
+    return rejected.isEmpty ? marks : marks.sorted { $0.span < $1.span }
+  }
+
+  /// The marks for the unread leaves, one for each key.
+  private var leafMarks: [TextMark] {
     let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
     let leaves =
       unread.prefix(Self.maxExamined).flatMap(\.leaves) + unread.dropFirst(Self.maxExamined)

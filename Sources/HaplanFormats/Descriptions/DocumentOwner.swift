@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import FormatSupport
 internal import ProvisioningFormats
 package import Syntax
@@ -9,6 +10,7 @@ package enum DocumentOwner: String {
   case play = "an Ansible play loads it as variables"
   case chart = "it has the values of a Helm chart"
   case clusterctl = "it has clusterctl's variables"
+  case certificateRequest = "it is a cfssl certificate request"
   case object = "it is another tool's object"
 
   private static let playKeys = ["roles", "tasks", "pre_tasks", "post_tasks", "gather_facts"]
@@ -25,6 +27,8 @@ package enum DocumentOwner: String {
       play["hosts"] != nil && Self.playKeys.contains { play[$0] != nil }
     }) {
       self = .playbook
+    } else if Self.isCertificateRequest(root) {
+      self = .certificateRequest
     } else if let kind = root["kind"]?.text, !Self.mayDescribeCluster(kind: kind) {
       self = .object
     } else if sections.contains(where: { section in
@@ -34,6 +38,11 @@ package enum DocumentOwner: String {
     } else {
       return nil
     }
+  }
+
+  private static func isCertificateRequest(_ root: DataNode) -> Bool {
+    guard root["CN"] != nil else { return root["key"]?["algo"] != nil && root["hosts"] != nil }
+    return ["key", "hosts", "names"].contains { root[$0] != nil }
   }
 
   /// Returns the owner that a file's place in the repository shows.
@@ -69,6 +78,8 @@ package enum DocumentOwner: String {
 
   /// Returns whether an object of this kind, such as `ControlPlane`, may be a description.
   static func mayDescribeCluster(kind: String) -> Bool {
-    kind.isEmpty || kind != "Deployment" && KeyTerms(kind)?.hasOnly(.layout) == true
+    // The `kind` of a spec's load balancers may have lost its indentation.
+    if kind.isEmpty || LoadBalancer.Kind(rawValue: kind) != nil { return true }
+    return kind != "Deployment" && KeyTerms(kind)?.hasOnly(.layout) == true
   }
 }

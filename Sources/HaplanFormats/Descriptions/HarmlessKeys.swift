@@ -24,6 +24,12 @@ enum HarmlessKeys {
     "podnetwork", "servicesubnet",
   ]
 
+  /// Returns whether a lowercase word is one of the harmless ones, or its plural.
+  static func contains(word: String) -> Bool {
+    let singular = String(word.dropLast(word.hasSuffix("s") ? 1 : 0))
+    return [word, singular].contains { sections.contains($0) || topics.contains($0) }
+  }
+
   static func contains(_ entry: DescriptionReader.Entry) -> Bool {
     let key = entry.key.text
     // A key that only holds a YAML anchor counts wherever an alias refers to it.

@@ -40,14 +40,18 @@ struct MachineItem {
       && roles.allSatisfy { $0 == .worker }
   }
 
-  /// Returns the items of a list, a mapping of hosts, or a string of several hosts.
-  static func items(of node: DataNode, areServers: Bool = false) -> [MachineItem] {
+  /// Returns the items of a list, a mapping of hosts, or a string of several hosts. `skipped` has the
+  /// locations of the keys to ignore.
+  static func items(of node: DataNode, areServers: Bool = false, skipping skipped: Set<Span> = [])
+    -> [MachineItem]
+  {
     switch node.kind {
     case .sequence:
       return node.children.compactMap { child in
         // An entry such as `- m1: 10.0.0.1` has the name as its key.
         let only = child.count == 1 ? child.entries.first { KeyTerms($0.key.text) == nil } : nil
-        var item = MachineItem(only?.value ?? child, named: only?.key.located, isServer: areServers)
+        var item = MachineItem(
+          only?.value ?? child, named: only?.key.located, isServer: areServers, skipping: skipped)
         item?.machine.origins = [.item(of: node, key: nil, child)]
         return item
       }
@@ -67,12 +71,16 @@ struct MachineItem {
     identify(by: word)
   }
 
-  init?(_ node: DataNode, named name: Located<String>?, isServer: Bool = false) {
+  init?(
+    _ node: DataNode, named name: Located<String>?, isServer: Bool = false,
+    skipping skipped: Set<Span> = []
+  ) {
     machine = .init(span: name?.span ?? node.valueSpan)
     span = name?.span.union(node.span) ?? node.span
     if let name { identify(by: name, isName: true) }
     if node.kind == .mapping {
-      read(isServer ? readColumns(of: node) : Array(node.entries), isServer: isServer)
+      let fields = isServer ? readColumns(of: node) : Array(node.entries)
+      read(fields.filter { !skipped.contains($0.key.span) }, isServer: isServer)
       machine.span = machine.label?.span ?? node.span
     } else if name != nil,
       node.oneOrMore.contains(where: {

@@ -9,41 +9,34 @@ package struct Remainder {
   private(set) var parts: [UnreadPart] = []
   /// The number of values that were used.
   package private(set) var usedCount = 0
-  /// The text that was used, as sorted and disjoint ranges.
-  private var used: [Range<Int>] = []
+  private let used: TextRanges
   /// The list of each item that is a machine, by the item's location.
   private var lists: [Span: DataNode] = [:]
 
   package init(
     of entries: [DescriptionReader.Entry], used spans: [Span], machines: [MachineRow] = []
   ) {
-    for range in spans.sorted().map(\.range) where !range.isEmpty {
-      if let last = used.last, range.lowerBound <= last.upperBound {
-        used[used.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
-      } else {
-        used.append(range)
-      }
-    }
+    used = TextRanges(spans)
     for case .item(let list, _, let item) in machines.flatMap(\.origins) { lists[item.span] = list }
     for entry in entries { visit(entry, in: UnreadPart.Context()) }
   }
 
-  /// Returns the first used range that overlaps the span.
-  private func usedRange(in span: Span) -> Range<Int>? {
-    var low = 0
-    var high = used.count
-    while low < high {
-      let middle = (low + high) / 2
-      if used[middle].upperBound <= span.start { low = middle + 1 } else { high = middle }
-    }
-    return low < used.count && used[low].overlaps(span.range) ? used[low] : nil
-  }
+  func isUsed(_ span: Span) -> Bool { used.overlaps(span) }
 
-  private func isUsed(_ span: Span) -> Bool { usedRange(in: span) != nil }
+  /// Returns whether any part of a value was used. The span of a collection does not show that, because
+  /// entries may have been moved into it or out of it.
+  private func isPartlyUsed(_ value: DataNode) -> Bool {
+    if value.isAlias || value.count == 0 { return isUsed(value.span) }
+    // A format may locate a machine at the start of its entry.
+    let start = Int(value.span.start)
+    return isUsed(Span(value.span.file, start, start + 1))
+      || value.items.contains(where: isPartlyUsed)
+      || value.writtenEntries.contains { isUsed($0.key.span) || isPartlyUsed($0.value) }
+  }
 
   private mutating func visit(_ entry: DescriptionReader.Entry, in outer: UnreadPart.Context) {
     let isKeyUsed = isUsed(entry.key.span)
-    let isPartlyUsed = isKeyUsed || isUsed(entry.value.span)
+    let isPartlyUsed = isKeyUsed || isPartlyUsed(entry.value)
     if !isPartlyUsed, HarmlessKeys.contains(entry) { return }
     let terms = KeyTerms(entry.key.text)
     // A key may be a statement itself: `external_etcd: true`, or a host without a value.
@@ -75,15 +68,11 @@ package struct Remainder {
   ) {
     var inner = inner
     inner.list = lists[node.span] ?? inner.list
-    if node.kind != .scalar, let range = usedRange(in: node.span),
-      range.lowerBound <= node.span.start, range.upperBound >= node.span.end
-    {
-      return usedCount += 1
-    }
+    if node.kind != .scalar, used.covers(node.span) { return usedCount += 1 }
     switch node.kind {
     case .mapping:
       // The keys of an unread `zones: {a: 2, b: 1}` are values.
-      if !isUsed(node.span), !node.isAlias, KeyTerms(key.text)?.level != nil {
+      if !isPartlyUsed(node), !node.isAlias, KeyTerms(key.text)?.level != nil {
         return parts.append(UnreadPart(key: key, value: node, context: outer))
       }
       for entry in node.entries { visit(entry, in: inner) }

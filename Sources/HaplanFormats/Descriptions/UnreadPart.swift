@@ -35,7 +35,7 @@ package struct UnreadPart {
     flag?.span ?? (value.isNonEmptyScalar && KeyTerms(key.text) != nil ? value.valueSpan : key.span)
   }
 
-  /// Whether the key is about machines, their placement, failover or a requirement.
+  /// Whether the key is about machines, their placement, latency, failover or a requirement.
   var mentionsFaultTolerance: Bool {
     let path = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
     let isRequirement = path.contains { word in
@@ -52,7 +52,11 @@ package struct UnreadPart {
     let mayCount =
       value.number.map((0...9).contains) == true && last == nil
       && (level != nil || section?.has(.kubernetes) == true || section?.subject != nil)
-    return isRequirement || mayCount
+    // A time in milliseconds is a latency or a timer, and either can decide an election.
+    let isLatency =
+      path.contains(where: ["rtt", "latency", "roundtrip", "trip"].contains)
+      || (value.text.first?.isNumber == true && value.text.hasSuffix("ms"))
+    return isRequirement || mayCount || isLatency
       || (last?.terms ?? []).contains { term in
         switch term {
         case .subject, .machines, .count, .address, .endpoint, .vip, .role, .learner, .voting,
@@ -121,7 +125,8 @@ package struct UnreadPart {
   func problem(in cluster: DescribedCluster) -> (role: MachineEdit.List, problem: InputProblem)? {
     guard value.kind == .scalar, flag == nil, context.list == nil, value.number == nil,
       value.boolean == nil,
-      let own = KeyTerms(key.text), !cluster.description.isPlainSpec
+      let own = KeyTerms(key.text),
+      !(cluster.description.isCompleteSpec && cluster.description.spec.statesNodes)
     else { return nil }
     let role = MachineEdit.List((context.terms + own).subject)
     let first = value.text.inLowercase.split(separator: " ").first.map(String.init) ?? ""

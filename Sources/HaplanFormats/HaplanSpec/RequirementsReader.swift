@@ -25,6 +25,13 @@ package struct RequirementsReader {
       dataLoss: Self.seconds("dataLoss", in: node, &problems))
   }
 
+  /// Returns whether every entry of `requirements` can be parsed.
+  static func canRead(_ node: DataNode) -> Bool {
+    var reader = RequirementsReader()
+    _ = reader.requirements(node)
+    return reader.problems.isEmpty
+  }
+
   /// Reads the entries of `survive`.
   package mutating func survive(_ node: DataNode?) -> [Requirements.Survive] {
     (node?.children ?? []).compactMap { readSurvive($0) }

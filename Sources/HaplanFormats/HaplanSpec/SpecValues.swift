@@ -77,7 +77,8 @@ extension ClusterSpecReader {
         ? entry.value.texts.map(\.value)
         : entry.value.isNonEmptyScalar ? [entry.value.text] : []
       guard !names.isEmpty else { return nil }
-      return FailureDomain(level: entry.key.text, names: names, span: entry.value.span)
+      return FailureDomain(
+        level: entry.key.text, names: names, span: entry.value.span, isExact: true)
     }
   }
 
@@ -119,7 +120,8 @@ extension ClusterSpecReader {
       guard let number = boundedCount(entry.value) else { continue }
       let span = entry.key.span.union(entry.value.span)
       for _ in 0..<number where places.count < ClusterSchema.maxListCount {
-        places.append(FailureDomain(level: "zone", names: [entry.key.text], span: span))
+        places.append(
+          FailureDomain(level: "zone", names: [entry.key.text], span: span, isExact: true))
       }
     }
     return places

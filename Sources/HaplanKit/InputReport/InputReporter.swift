@@ -146,7 +146,7 @@ package enum InputReporter {
         "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "
         + "command, so the arguments after it are not passed"
     case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate,
-      .serverSetting:
+      .serverSetting, .recoveredKey:
       return nil
     case .refusedValue: what = "kubeadm rejects `\(mark.text.prefix(60))`"
     case .misspelledFlag(let program, _):

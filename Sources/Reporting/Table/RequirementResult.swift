@@ -92,6 +92,10 @@ package struct RequirementResult {
       demand =
         result.key == "dataLoss" ? "lose at most \(result.limit.value) of data" : "have \(text)"
       detail = result.detail
+    case .unread(let key):
+      (id, text) = ("unread/\(key)", key)
+      demand = "meet \(key)"
+      detail = "not understood"
     }
     if let doubt = outcome.doubt { detail = doubt.reason }
   }

@@ -35,6 +35,7 @@ extension RequirementOutcome {
     case .availability: Risk("availability")
     case .takeover: Risk("controllerTakeover")
     case .certificateOrBackup(let result): Risk(result.key)
+    case .unread(let key): Risk(key)
     }
   }
 }

@@ -82,7 +82,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("masters: 3\netdc: stacked", "did you mean `etcd`?"),
+    ("masters: 3\netdc: embedded", "did you mean `etcd`?"),
     ("master: {count: 2}\nworkers: 10", "`etcd: stacked`"),
     ("servers: [{name: ash, ip: 10.0.0.1}]", "`haplan plan lab.yaml`"),
   ])

@@ -56,9 +56,11 @@ import Testing
     Sample.expectCases(count, atLeast: 170)
   }
 
-  @Test(arguments: ["owner: platform", "masters: 3", "workers: many"])
-  func `a file that is not a valid body remains a description`(line: String) throws {
+  @Test(arguments: [("owner: platform", false), ("workers: many", false), ("masters: 3", true)])
+  func `only another key for the control plane makes a spec a description`(
+    line: String, isDescription: Bool
+  ) throws {
     let item = try LawCase("c", spec: "name: a\ncontrolPlane: {count: 3}\netcd: stacked\n\(line)\n")
-    #expect(try #require(item.cluster).stated.isDescription)
+    #expect(try #require(item.cluster).stated.isDescription == isDescription)
   }
 }

@@ -36,7 +36,7 @@ package struct DescriptionEditing {
     // Without a list of their own, stacked members follow the nodes.
     for role in MachineEdit.List.allCases where role != .members || !cluster.areMembersOnNodes {
       let own = changes[role] ?? []
-      if role == .balancers, cluster.description.specSections["loadBalancers"] != nil {
+      if role == .balancers, cluster.description.spec.listsBalancers {
         parts.append(SpecEditing(spec: root, text: text, level: level).edits(role, own))
         continue
       }
@@ -82,7 +82,9 @@ package struct DescriptionEditing {
 
   /// The mapping that has the load balancers' settings, as in `loadBalancer: {type: haproxy, count: 1}`.
   private var balancerSettings: DataNode? {
-    if let section = cluster.description.specSections["loadBalancers"] {
+    if cluster.description.spec.listsBalancers,
+      let section = cluster.description.spec["loadBalancers"]
+    {
       return section.kind == .mapping ? section : nil
     }
     guard let list = cluster.lists[.balancers],

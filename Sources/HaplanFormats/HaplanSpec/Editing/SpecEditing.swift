@@ -44,7 +44,7 @@ package struct SpecEditing {
 
   private func totalEdits(_ count: DataNode, _ changes: [MachineEdit]) -> [TextEdit]? {
     let growth = changes.growth
-    return count.int().map { growth == 0 ? [] : [TextEdit(count.bodySpan, String($0 + growth))] }
+    return count.number.map { growth == 0 ? [] : [TextEdit(count.valueSpan, String($0 + growth))] }
   }
 
   /// Updates `count: 3`, converting it to `zones: {a: 1, b: 1, c: 1}` if the changes assign zones.
@@ -53,7 +53,7 @@ package struct SpecEditing {
   {
     let places = changes.compactMap(\.destination)
     if places.isEmpty { return totalEdits(value, changes) }
-    let total = value.int().map { $0 + changes.growth }
+    let total = value.number.map { $0 + changes.growth }
     guard level == "zone", places.count == total else { return nil }
     let zones = text.mapping(
       places.uniqued.map { zone in (zone, String(places.count { $0 == zone })) })

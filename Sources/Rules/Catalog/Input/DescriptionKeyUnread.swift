@@ -4,36 +4,80 @@ import Syntax
 struct DescriptionKeyUnread: Rule {
   static let about = RuleMetadata(
     name: "description-key-unread", category: .input, grades: [.alwaysWarning],
-    summary: "A key in a cluster description could change the verdict, but was not read.",
+    summary:
+      "A key in a file without a header could change the verdict, but was not read as written.",
     rationale: """
-      The result does not take the key into account, so it may describe a different cluster than \
-      the author meant.
+      A misspelled or misplaced key of a spec is read as it was probably meant, and any other key is \
+      ignored. Either way, the result may describe a different cluster than the author meant.
       """,
     remedy: """
-      Use the suggested form, or write a spec, whose keys are fixed. If the key does not affect the \
-      control plane, start its name with `x-`.
+      Correct the key, or use the suggested form. If the key does not affect the control plane, start \
+      its name with `x-`.
       """,
     sources: ["haplan manual, Describing a cluster"],
     examples: [
       .bad("masters: 3\netcd: stacked\n⟦lease_duraton⟧: 10s\n"),
       .bad("masters: [m1, m2, {name: m3, status: ⟦flaky⟧}]\netcd: stacked\n"),
+      .bad("name: prod\ncontrolPlane: {⟦cuont⟧: 3}\netcd: stacked\n", becomes: "count"),
       .good("masters: 3\netcd: stacked\nlease_duration: 20s\nowner: platform\n"),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.marks.compactMap { mark in
-      guard case .unreadKey(let concern?) = mark.kind else { return nil }
+    var all: [Violation] = []
+    for mark in view.marks {
+      if case .unreadKey(let concern?) = mark.kind {
+        all.append(violation(ofUnread: mark, concern))
+      }
+      guard case .recoveredKey(let recovery) = mark.kind else { continue }
+
+      // A slip that was copied to several items is one mistake.
+      let new = violation(ofRecovered: mark, recovery)
+      if let first = all.firstIndex(where: {
+        $0.message == new.message && $0.span.file == new.span.file
+      }) {
+        all[first].merge(new, "also here")
+      } else {
+        all.append(new)
+      }
+    }
+    return all
+  }
+
+  private func violation(ofUnread mark: TextMark, _ concern: TextMark.Concern) -> Violation {
+    let consequence =
+      concern.isRequirement ? "this requirement is unproven" : "the result ignores it"
+    var violation = Violation("`\(mark.text)` was not understood, so \(consequence)", at: mark.span)
+    violation.help =
+      switch concern.hint {
+      case .spelling(let word): "did you mean `\(word)`?"
+      case .advice(let text): text
+      case nil:
+        "state it in a spec (see `haplan explain spec`), or prefix the key with `x-` to ignore it"
+      case .form(let form) where mark.text.hasPrefix("-"): "use a form such as `\(form)`"
+      case .form(let form):
+        "use a form such as `\(form)`, or prefix the key with `x-` to ignore it"
+      }
+    return violation
+  }
+
+  /// The fixes are safe, because they only write down the reading that the result already has.
+  private func violation(ofRecovered mark: TextMark, _ recovery: TextMark.Recovery) -> Violation {
+    switch recovery {
+    case .renamed(let key):
+      var violation = Violation("unknown key `\(mark.text)` was read as `\(key)`", at: mark.span)
+      violation.setFix(
+        "rename `\(mark.text)` to `\(key)`", safety: .safe, [.replaceText(mark.span, key)])
+      return violation
+
+    case .moved(let section, let indentation):
+      let reading = section.map { "`\($0).\(mark.text)`" } ?? "a top-level key"
+      let step = "move `\(mark.text)` " + (section.map { "under `\($0)`" } ?? "to the top level")
       var violation = Violation(
-        "`\(mark.text)` was not understood, so the result ignores it", at: mark.span)
-      violation.help =
-        switch concern.hint {
-        case .spelling(let word): "did you mean `\(word)`?"
-        case nil:
-          "state it in a spec (see `haplan explain spec`), or prefix the key with `x-` to ignore it"
-        case .form(let form) where mark.text.hasPrefix("-"): "use a form such as `\(form)`"
-        case .form(let form):
-          "use a form such as `\(form)`, or prefix the key with `x-` to ignore it"
-        }
+        "misplaced key `\(mark.text)` was read as \(reading)", at: mark.span)
+      violation.help = step
+      if !indentation.isEmpty {
+        violation.setFix(step, safety: .safe, indentation.map { .replaceText($0.span, $0.value) })
+      }
       return violation
     }
   }

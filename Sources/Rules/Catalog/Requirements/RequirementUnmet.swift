@@ -73,6 +73,7 @@ struct RequirementUnmet: Rule {
         + "\(seconds(slow.compactMap { latest[$0] }.max() ?? 0)) to fail over"
     case .certificateOrBackup(let result):
       return "requirement \"\(result.key) \(result.limit.value)\" is not met: \(result.detail)"
+    case .unread(let key): return "requirement `\(key)` was not understood"
     }
   }
 

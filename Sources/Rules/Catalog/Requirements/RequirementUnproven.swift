@@ -67,6 +67,8 @@ struct RequirementUnproven: Rule {
       return violation
     // requirement-level-unknown reports missing failure rates.
     case .survive, .maintenance, .availability: return nil
+    // description-key-unread reports the key.
+    case .unread: return nil
     }
   }
 

@@ -1,0 +1,239 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Reads the keys of a spec into a fragment, expanding shorthands. With a header, it gets the whole
+/// document, and skips what `ShapeCheck` has reported. Without one, it gets the `SpecKeys`.
+struct ClusterSpecReader {
+  let facts: FactReader
+  @CopyOnWrite var part: ClusterFragment
+
+  /// Returns the fragment for a `Cluster` document.
+  static func read(_ document: DataNode, _ facts: FactReader) -> ClusterFragment {
+    let body = document["spec"]
+    var reader = ClusterSpecReader(
+      facts: facts,
+      part: ClusterFragment(format: .haplan, anchor: body?.span ?? document.span, isWhole: true))
+    reader.part.name = document["metadata"]?.located("name")
+    if let body, body.kind == .mapping {
+      reader.readTopology(of: body)
+      reader.readOtherSections { body[$0] }
+    }
+    reader.markDocumentationAddresses()
+    return reader.part
+  }
+
+  /// The keys of `spec` that `readTopology(of:)` reads.
+  static let topologyKeys = ["kubernetesVersion", "controlPlane", "etcd", "workers"]
+  /// The keys of `spec` that list or count machines.
+  static let machineKeys = ["controlPlane", "etcd", "loadBalancers"]
+
+  mutating func readTopology(of spec: DataNode) {
+    part.kubernetesVersion = spec.located("kubernetesVersion")
+    if let controlPlane = spec["controlPlane"], controlPlane.kind == .mapping {
+      readControlPlane(controlPlane, key: spec.entry("controlPlane")?.key)
+    }
+    if let etcd = spec.entry("etcd") { readEtcd(etcd.value, key: etcd.key) }
+    readMaintenance(spec)
+    if let workers = spec["workers"] {
+      let count = workers.kind == .mapping ? workers["count"] : workers
+      part.stated.workers = count.flatMap { node in
+        node.int().flatMap { $0 < 0 ? nil : Located($0, node.span) }
+      }
+    }
+  }
+
+  /// Reads the remaining keys of `spec`, whose values `section` returns.
+  mutating func readOtherSections(_ section: (String) -> DataNode?) {
+    if let profile = section("profile")?.located {
+      part.stated.profile = Located(Profile(rawValue: profile.value), profile.span)
+    }
+    part.stated.levels = (section("failureDomains")?.texts ?? []).filter(checkDomainType)
+      .map(\.value)
+    part.stated.otherDatastore = section("datastore")?.located?.map(DatastoreName.of)
+    if let tool = section("managedBy").flatMap({ ManagingTool(option: $0.text) }) {
+      part.stated.management = Management(tool, evidence: .declaration)
+    }
+    if let balancers = section("loadBalancers") { readBalancers(balancers) }
+    for source in section("sources")?.children ?? [] {
+      guard let path = source.located("path") else { continue }
+      part.sources.append(SourceFact(path: path, node: source.located("node")))
+    }
+    readDependencies(in: section)
+    var requirementsReader = RequirementsReader()
+    part.stated.requirements = requirementsReader.requirements(section("requirements"))
+    part.stated.assumptions = requirementsReader.assumptions(section("assumptions"))
+    facts.add(requirementsReader.problems)
+    checkAssumptions(section("assumptions"))
+    let partial = (section("partial")?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }
+    markPartial(Set(partial))
+    let seen = Set((section("seen")?.texts ?? []).compactMap { SeenList(rawValue: $0.value) })
+    if seen.contains(.nodes) { part.nodesStatedAt = nil }
+    if seen.contains(.members) { part.memberList = .partial }
+  }
+
+  /// Reports likely typos in component types, which would otherwise be silently ignored. Other
+  /// unknown names are allowed, because another file may define that failure-domain type.
+  private mutating func checkAssumptions(_ node: DataNode?) {
+    guard let node, node.kind == .mapping else { return }
+    let places =
+      part.nodes.flatMap(\.domains) + part.members.flatMap(\.domains)
+      + part.balancers.flatMap(\.domains)
+    let known = FailureClass.names + part.stated.levels + places.map(\.level)
+    for entry in node.entries where !known.contains(entry.key.text) {
+      guard let guess = Spelling.nearest(to: entry.key.text, among: known) else { continue }
+      facts.report(
+        "unknown component type `\(entry.key.text)` in assumptions; did you mean `\(guess)`?",
+        entry.key.span)
+    }
+  }
+
+  /// Marks the lists named in `partial` as incomplete.
+  private mutating func markPartial(_ partial: Set<PartialList>) {
+    if partial.contains(.nodes) {
+      part.nodesStatedAt = nil
+      part.stated.isPartialView = true
+    }
+    if partial.contains(.members) { part.memberList = .open }
+    if partial.contains(.loadBalancers) { part.stated.balancersStatedAt = nil }
+  }
+
+  private mutating func readControlPlane(_ node: DataNode, key: DataNode?) {
+    part.endpoint = node.located("endpoint").flatMap(endpoint)
+    part.stated.managedProvider = node.located("runBy")
+    if let policy = node.located("etcdEndpoints"),
+      let value = EndpointPolicy(rawValue: policy.value)
+    {
+      part.endpointPolicy = Located(value, policy.span)
+    }
+    readNodes(node, key: key)
+    for (name, component) in Component.sectionKeys {
+      guard let settings = node[name] else { continue }
+      readFlags(of: settings, component: component, machines: .all)
+      if let path = settings.located("connectsTo"),
+        let value = ControllerInstance.Path(rawValue: path.value)
+      {
+        part.connections[component] = Located(value, path.span)
+      }
+    }
+  }
+
+  /// Returns an endpoint as `host:port`, even if it is written as a URL.
+  func endpoint(_ text: Located<String>) -> Located<String>? {
+    guard text.value.hasSubstring("/"), !Placeholder.isUnknown(text.value) else { return text }
+    guard let url = EndpointURL.parse(text.value), !url.host.hasSubstring("@") else {
+      facts.report("endpoint must be a host, host:port or URL, such as 10.0.0.9:6443", text.span)
+      return nil
+    }
+    return text.map {
+      url.scheme == nil
+        ? String($0.prefix { $0 != "/" }) : HostPort(host: url.host, port: url.port).text
+    }
+  }
+
+  private mutating func readNodes(_ node: DataNode, key: DataNode?) {
+    if let list = node.entry("nodes"), list.value.kind == .sequence {
+      part.nodesStatedAt =
+        list.value.items.first(where: { _ in true }) == nil
+        ? list.key.span.union(list.value.span) : list.key.span
+      for item in list.value.items { readNode(item) }
+      // If no item could be read, the number of nodes is unknown rather than zero.
+      if part.nodes.isEmpty, list.value.count > 0 { part.nodesStatedAt = nil }
+      checkCountsMatchList(
+        in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
+      checkUnique(part.nodes.map { Located($0.name, $0.span) }, "node")
+    } else if let (slots, place) = counted(node, "controlPlane") {
+      part.nodes = slots.enumerated().map { index, slot in
+        var fact = NodeFact(name: "master-\(index + 1)", span: slot.span)
+        fact.domains = slot.domains
+        (fact.hasGeneratedName, fact.hasPlaceholderName) = (true, true)
+        return fact
+      }
+      part.nodesStatedAt = place
+    }
+  }
+
+  private mutating func readNode(_ item: DataNode) {
+    guard part.nodes.count < ClusterSchema.maxListCount else { return }
+    guard item.kind == .mapping else {
+      guard let name = item.located else { return }
+      var fact = NodeFact(name: name.value, span: name.span)
+      if IPAddress.parse(name.value) != nil { fact.address = name }
+      return part.nodes.append(fact)
+    }
+    guard let name = item.located("name") else { return }
+    var fact = NodeFact(name: name.value, span: name.span)
+    fact.address = item.located("address")
+    fact.otherAddresses = item["otherAddresses"]?.texts ?? []
+    fact.domains = readDomains(item["domains"])
+    if let list = item["runs"], list.kind == .sequence {
+      fact.components = Set(list.texts.compactMap { Component(rawValue: $0.value) })
+    }
+    fact.endpointPolicy = item.located("etcdEndpoints").flatMap { policy in
+      EndpointPolicy(rawValue: policy.value).map { Located($0, policy.span) }
+    }
+    part.nodes.append(fact)
+    for (key, component) in Component.sectionKeys {
+      if let settings = item[key] {
+        readFlags(of: settings, component: component, machines: .named(name.value))
+      }
+    }
+  }
+
+  mutating func readBalancers(_ node: DataNode) {
+    part.stated.balancersStatedAt = node.span
+    if node.kind == .sequence {
+      for item in node.items { readBalancer(item) }
+      checkUnique(part.balancers.map { Located($0.name, $0.span) }, "load balancer")
+    } else if node.kind == .mapping {
+      expandBalancers(node)
+    }
+  }
+
+  private mutating func expandBalancers(_ node: DataNode) {
+    let kind = node["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
+    var slots = counted(node, "loadBalancers")?.slots ?? []
+    if node["count"] == nil, node["zones"] == nil, let detail = node["kind"] ?? node["vip"] {
+      slots = [(detail.span, [])]
+      // One entry stands for every instance of kube-vip or a managed service. Otherwise the number is unknown.
+      if kind.isSelfHosted, kind != .kubeVIP { part.stated.balancersStatedAt = nil }
+    }
+
+    part.balancers = slots.enumerated().map { index, slot in
+      var fact = LoadBalancerFact(name: "lb-\(index + 1)", span: slot.span)
+      fact.isUnnamed = true
+      fact.kind = kind
+      fact.vip = node.located("vip")
+      fact.domains = slot.domains
+      return fact
+    }
+  }
+
+  private mutating func readBalancer(_ item: DataNode) {
+    guard part.balancers.count < ClusterSchema.maxListCount else { return }
+    guard item.kind == .mapping else {
+      if item.isNonEmptyScalar {
+        part.balancers.append(LoadBalancerFact(name: item.text, span: item.valueSpan))
+      }
+      return
+    }
+    guard let name = item.located("name") else { return }
+    var fact = LoadBalancerFact(name: name.value, span: name.span)
+    fact.kind = item["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
+    fact.node = item.located("node")
+    fact.address = item.located("address")
+    fact.vip = item.located("vip")
+    fact.usesBGP = item["bgp"]?.bool() ?? false
+    fact.domains = readDomains(item["domains"])
+    if let list = item["backends"], list.kind == .sequence {
+      fact.backends = Located(list.texts.map { BackendFact(text: $0, entry: $0.span) }, list.span)
+    }
+    if let node = fact.node, part.isWhole, !part.nodes.contains(where: { $0.name == node.value }) {
+      facts.report(
+        "load balancer \(fact.name) is on node `\(node.value)`, which is not listed in "
+          + "controlPlane",
+        node.span)
+    }
+    part.balancers.append(fact)
+  }
+}
