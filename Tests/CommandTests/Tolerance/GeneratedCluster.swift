@@ -28,13 +28,11 @@ struct GeneratedCluster {
     }
     nodes = names("cp", [2, 3, 3, 3, 5])
     members = random.oneIn(3) ? names("db", [1, 3, 4]) : nodes
-    let events = random.oneIn(2) ? (random.oneIn(2) ? nodes : names("ev", [1, 3])) : []
+    eventMembers = random.oneIn(2) ? (random.oneIn(2) ? nodes : names("ev", [1, 3])) : []
     listed = members == nodes ? nil : Array(members.prefix(random.pick([1, 2, 4])))
     endpoint = random.pick(Endpoint.allCases + [.haproxy])
     balancers =
       endpoint == .onlyVIP ? ["lb0"] : endpoint == .haproxy ? names("lb", [1, 2, 2, 3]) : []
-    // The other endpoints make the file a description, which has no second etcd cluster.
-    eventMembers = [.haproxy, .managed].contains(endpoint) ? events : []
     hasStartupError = random.oneIn(4)
 
     let zoneCount = random.pick([0, 2, 3, 3])
