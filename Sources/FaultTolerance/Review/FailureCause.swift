@@ -34,6 +34,7 @@ package enum FailureCause: Hashable, Sendable {
 
 /// The instances of one tier that are still up after a failure.
 package struct Remainder: Hashable, Sendable {
+  /// A set of instances of which enough must stay up.
   package enum Tier: Hashable, Sendable {
     /// The voting members of an etcd cluster. Position 0 is the main one.
     case etcd(position: Int)
@@ -46,6 +47,7 @@ package struct Remainder: Hashable, Sendable {
   /// Whether the count assumes that every unplaced machine is lost too.
   package var isLowerBound = false
 
+  /// Whether the instances are etcd members.
   package var isOfEtcd: Bool { if case .etcd = tier { true } else { false } }
 }
 

@@ -17,6 +17,7 @@ package struct FailureEffect: Hashable, Sendable {
     .apiWrite, .nodeHeartbeats, .scheduling, .reconciliation,
   ]
 
+  /// The worst change to a service that was not down before.
   package fileprivate(set) var result: Result
   /// The outcome of each of the `services`, and of etcd's quorum.
   package let outcomes: [Service: MatrixOutcome]

@@ -9,6 +9,7 @@ extension FailureList {
     package let isAnySurvived: Bool
   }
 
+  /// The effects of all pairs, which are evaluated on each access.
   package var pairs: Pairs {
     let survivable = candidates.filter { result(of: $0) != .down }
     let all = machines.pairs(survivable, survivable).filter { !machines.contains($0[1], $0[0]) }

@@ -28,6 +28,7 @@ package struct FailureMatrix {
   /// One failure and its effect on the services.
   package struct Row: Sendable {
     package let listed: FailureList.Row
+    /// The loss that the row stands for.
     package var failure: ReviewedFailure { listed.failure }
     /// The outcome for each of the matrix's columns.
     package let outcomes: [Column: MatrixOutcome]

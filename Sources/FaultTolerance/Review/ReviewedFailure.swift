@@ -47,6 +47,7 @@ package enum ReviewedFailure: Hashable, Sendable {
 }
 
 extension Element {
+  /// Whether the element is a failure domain.
   package var isDomain: Bool { if case .domain = failureClass { true } else { false } }
 }
 
