@@ -66,6 +66,11 @@ package struct DescriptionReading {
     return rejected.isEmpty ? marks : marks.sorted { $0.span < $1.span }
   }
 
+  /// Whether the file is in the spec's notation. In free-form keys, a requirement is only a guess.
+  private var usesSpecNotation: Bool {
+    cluster.description.isPlainSpec || cluster.description.spec.statesNodes
+  }
+
   /// The marks for the unread leaves, one for each key.
   private var leafMarks: [TextMark] {
     let known = UnreadPart.KnownFacts(cluster, requirements: part.stated.requirements)
@@ -95,6 +100,7 @@ package struct DescriptionReading {
         if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
         reported[leaf.context.path, default: []].append(hint)
       }
+      if !usesSpecNotation { concern?.isRequirement = false }
       concern?.value = values.joined(separator: ", ")
       var mark = TextMark(
         kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)

@@ -187,7 +187,6 @@ extension SpecRecovery {
 
       let isLastBlock = rest.isEmpty && mapping.style == .block && !mapping.isAlias
       noteMove(of: written, to: path, column: isLastBlock ? holder.key.column : nil)
-      noteRestructuring(of: path + [holder.key.text])
       entries.append((written.key, recover(value, as: inner, path: path + [key])))
       kept.removeLast()
       if adoptsRest { break }
