@@ -43,7 +43,7 @@ import Testing
 
   @Test func `each row compares like with like, and a note explains the failover times`() throws {
     let table = try compare(["stacked", "external"], with: ["table"])
-    #expect(table.contains("| etcd member | up to 2 s | up to 2 s |"), "\(table)")
+    #expect(table.contains("| **etcd member** | **up to 2 s** | **up to 40 s** |"), "\(table)")
     #expect(!table.contains("outage after losing"))
     #expect(table.contains("to leave a dead one"))
     #expect(try !compare(["stacked", "four"], with: ["table"]).contains("dead one"))
