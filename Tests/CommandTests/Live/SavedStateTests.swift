@@ -197,7 +197,7 @@ import Testing
       "etcd has no quorum", 1),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "Ready", "Ready", roles: "control-plane"),
-      "with an etcd member on each control-plane node: yes: draining elk1", 2),
+      "with an etcd member on each control-plane node: yes: without elk1", 2),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
       "with an etcd member on each control-plane node: no: draining elk1", 2),

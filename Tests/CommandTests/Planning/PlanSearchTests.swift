@@ -119,7 +119,7 @@ import Testing
     #expect(result.status == 1)
     #expect(
       result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        == "cluster: not possible \(reason)")
+        == "x cluster: not possible Reason \(reason)")
   }
 
   @Test(.slow) func `the best stacked and external designs are compared`() throws {

@@ -125,7 +125,7 @@ import Testing
         && text.stdout.ranges(of: "  control plane, etcd\n").count == 3)
     #expect(
       text.stdout.contains("Go or no-go")
-        && text.stdout.contains(/master-1 +a +control plane, etcd/))
+        && text.stdout.contains(/master-1 \(new\) +c +control plane, etcd/))
     #expect(try Haplan.run(words, cwd: directory.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 
