@@ -36,7 +36,9 @@ package struct ClusterReview {
       let rule = namingRules ? " (`\(finding.rule)`)" : ""
       return .init(cells: [severity, .init(finding.message + rule), .init(answer)])
     }
-    let open = listedFindings.sorted { $0.severity > $1.severity }.map { finding in
+    // The detailed table is for the author, who needs the rule of every finding.
+    let shown = namingRules ? findings.map(\.withOneRemedy) : listedFindings
+    let open = shown.sorted { $0.severity > $1.severity }.map { finding in
       row(
         finding.severity == .error ? .init("Error", .alarm) : .init("Warning"), finding,
         (finding.remedy ?? "–").sentenceCased)
