@@ -135,12 +135,32 @@ extension Cluster {
 
   /// etcd's timers in milliseconds, unless a flag sets them (k3s pkg/etcd/etcd.go, kubespray's role defaults).
   var defaultEtcdTiming: (heartbeat: Int64, election: Int64) {
-    switch installerWithDefaults {
+    etcdTiming(setBy: installerWithDefaults)
+  }
+
+  private func etcdTiming(setBy installer: ManagingTool?) -> (heartbeat: Int64, election: Int64) {
+    switch installer {
     case .k3s where etcd.topology?.value != .external,
       .rke2 where etcd.topology?.value != .external:
       (500, 5000)
     case .kubespray: (250, 5000)
     default: (EtcdTiming.defaultHeartbeat, EtcdTiming.defaultElectionTimeout)
+    }
+  }
+
+  /// Returns the defaults of a component that its units or pods keep, although the installer has others.
+  package func defaultsUnlikeInstaller(of component: Component) -> [(key: String, value: String)] {
+    guard installerWithDefaults == nil else { return [] }
+
+    switch component {
+    case .etcd where defaultEtcdTiming != etcdTiming(setBy: managingTool):
+      return [
+        ("heartbeat-interval", "\(defaultEtcdTiming.heartbeat)"),
+        ("election-timeout", "\(defaultEtcdTiming.election)"),
+      ]
+    case .controllerManager where managingTool == .kubespray:
+      return defaultNodeGracePeriod.map { [("node-monitor-grace-period", "\($0)s")] } ?? []
+    default: return []
     }
   }
 

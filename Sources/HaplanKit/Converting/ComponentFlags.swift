@@ -39,6 +39,19 @@ package struct ComponentFlags: Sendable {
     }
   }
 
+  /// Returns the flags with the timings that `managedBy` would otherwise replace by the installer's.
+  func pinningDefaults(of cluster: Cluster) -> ComponentFlags {
+    var result = self
+    for (component, common) in shared {
+      let lists = [common] + own[component, default: [:]].values
+      let names = Set(lists.joined().map(\.key))
+      if names.isEmpty { continue }
+      result.shared[component] =
+        common + cluster.defaultsUnlikeInstaller(of: component).filter { !names.contains($0.key) }
+    }
+    return result
+  }
+
   /// Every flag of every component and machine, in a fixed order.
   package var all: List {
     Component.allCases.flatMap { component in

@@ -23,7 +23,7 @@ package struct SpecBuilder {
   package init(_ cluster: Cluster) {
     self.cluster = cluster
     madeUp = cluster.stated.marks.compactMap(\.madeUpValue)
-    flags = ComponentFlags(cluster)
+    flags = ComponentFlags(cluster).pinningDefaults(of: cluster)
     policies = cluster.apiServers.map { server in
       if case .policy(let policy) = server.servers.source { return policy }
       // Unless etcd is stacked, a spec assumes that every member is listed.
