@@ -156,7 +156,8 @@ package struct ClusterFigures {
           service: service,
           value: .init(
             listed { $0.label }, spoken: listed { "\($0.failureClass.name) \($0.name)" },
-            number: Double(points.count)), meaning: .lessIsBetter))
+            number: extent(ofSinglePoints: points, in: assessment.cluster)), meaning: .lessIsBetter)
+      )
     }
     if service == .apiWrite, let availability = assessment.availability(of: service) {
       let minutes = availability.downtimeMinutesPerYear
@@ -168,6 +169,14 @@ package struct ClusterFigures {
           meaning: .lessIsBetter))
     }
     return figures
+  }
+
+  /// Returns the number by which single points of failure are compared. An API server that keeps the VIP is one
+  /// only while its node holds that VIP, so it counts by its share of the nodes.
+  private static func extent(ofSinglePoints points: [Element], in cluster: Cluster) -> Double {
+    let servers = points.count { $0.failureClass == .apiServer }
+    return Double(points.count - servers) + Double(servers)
+      / Double(max(1, cluster.apiServers.count))
   }
 
   private static func times(_ assessment: Assessment) -> [Figure] {

@@ -65,6 +65,8 @@ enum Mutation: CaseIterable {
     }
 
     let own = files.filter { $0.path.contains(name) }
+    // New nodes that copy a broken lease are new errors, so that growth is not harmless.
+    if own.contains(where: { $0.text.contains("20s") }) { return files }
     let added = own.flatMap { zip(copies(of: $0.path), copies(of: $0.text)) }
     let endpoint = ",https://\(address):2379"
     let shared = editLines(of: files.filter { !$0.path.contains(name) }) { line in
