@@ -73,6 +73,14 @@ import Testing
       result.status == 0 && result.stdout.contains("more than the 1 load balancer that was found"))
   }
 
+  @Test func `the severity of requirements covers one that was not understood`() throws {
+    let files = ["cluster.yaml": Self.sound + "requirements: {survive: [whatever happens]}\n"]
+    #expect(
+      try run(["check"], files).stdout.contains(
+        "passed: 1 warning in 1 file, 1 requirement not proven"))
+    #expect(try run(["check", "--severity", "requirements=error"], files).status == 1)
+  }
+
   @Test func `diff prints a notice once, and ends with its result`() throws {
     let files = [
       "old/shop/cluster.yaml": Self.sound, "old/hack/kind.yaml": Self.kind,

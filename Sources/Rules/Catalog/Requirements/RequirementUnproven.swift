@@ -3,8 +3,13 @@ import FaultTolerance
 import Syntax
 
 struct RequirementUnproven: Rule {
+  /// description-key-unread reports the key, so this is silent unless the user sets a severity.
+  private static let unreadGrade = Grade(
+    "the requirement was not understood, which description-key-unread reports", lab: nil,
+    standard: nil, prod: nil)
+
   static let about = RuleMetadata(
-    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning],
+    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning, unreadGrade],
     summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
     rationale: """
       A requirement that was not verified must not look like one that is met. For example, two \
@@ -28,7 +33,12 @@ struct RequirementUnproven: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard let requirements = cluster.stated.requirements else { return [] }
+    if view.assessment.requirements.isEmpty { return [] }
+    // If no requirement was understood, the cluster states none.
+    let requirements =
+      cluster.stated.requirements
+      ?? Requirements(
+        survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
     // requirement-level-unknown reports these.
     let undefined = requirements.uncheckable(
       cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
@@ -67,8 +77,14 @@ struct RequirementUnproven: Rule {
       return violation
     // requirement-level-unknown reports missing failure rates.
     case .survive, .maintenance, .availability: return nil
-    // description-key-unread reports the key.
-    case .unread: return nil
+    case .unread(let key):
+      var violation = view.violation(
+        "requirement `\(key)` cannot be proven: it was not understood",
+        ofRequirementAt: outcome.span)
+      violation.help =
+        "correct the requirement; `haplan explain spec.requirements` lists the valid forms"
+      violation.grade = Self.unreadGrade
+      return violation
     }
   }
 
