@@ -102,8 +102,12 @@ struct EditLog {
       var rest = part.filter { $0 != .listMembers }
       for case .add(let machine, let target) in part
       where edit.change.newNames.contains(machine.name) {
-        guard let item = edit.edits.last(where: { $0.writesItem(machine.name, of: cluster) })
-        else { continue }
+        // A spec names a node again in the later entry of its member or load balancer.
+        let items = edit.edits.filter { $0.writesItem(machine.name, of: cluster) }
+        let isSpecNode = cluster.formats == [.haplan] && machine.kind == .controlPlaneNode
+        guard let item = isSpecNode ? items.min(by: { $0.span < $1.span }) : items.last else {
+          continue
+        }
         result.append(
           Change("add the \(machine.kind.noun) \(machine.name)", by: item, word: machine.name))
         rest.removeAll { $0 == .add(machine, to: target) }
@@ -131,6 +135,9 @@ struct EditLog {
     }
     if let clause = wording.memberClause(impliedBy: edit.option.changes) {
       result.append(nearest(to: cluster.lastMachine(of: .etcdMember), clause))
+    }
+    if let clause = wording.balancerClause(impliedBy: edit.option.changes) {
+      result.append(nearest(to: cluster.lastMachine(of: .balancer), clause))
     }
     if let clause = wording.backendsClause(impliedBy: edit.option.changes) {
       result.append(

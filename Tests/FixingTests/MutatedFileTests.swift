@@ -43,6 +43,7 @@ struct MutatedFileTests {
       "apiserver-advertise-address-duplicate", "etcd-advertise-client-urls-missing",
       "etcd-initial-cluster-mismatch", "expired-suppression", "unit-setting-ignored",
       "kube-vip-lease-through-vip", "lb-connections-not-closed", "unused-suppression",
+      "description-key-unread",
     ]
     #expect(Set(fixing.map(\.name)).subtracting(covered).subtracting(elsewhere) == [])
   }

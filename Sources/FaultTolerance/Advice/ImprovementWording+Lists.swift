@@ -41,6 +41,24 @@ extension ImprovementWording {
     return count == 0 ? nil : "run etcd on the new \(Words.noun("node", for: count))"
   }
 
+  /// Returns the imperative for the load balancers of new nodes, if the input lists one for each node.
+  package func balancerClause(impliedBy changes: [TopologyChange]) -> String? {
+    func hosted(in cluster: Cluster) -> [LoadBalancer] {
+      cluster.balancers.filter { $0.node != nil && $0.kind != .nodeLocal }
+    }
+    let original = improvement.original
+    guard original.formats == [.haplan], Set(hosted(in: original).map(\.span)).count > 1 else {
+      return nil
+    }
+
+    let hosts = hosted(in: option.cluster).map(option.cluster.machine(of:))
+    let count = changes.count { change in
+      guard case .add(let machine, _) = change else { return false }
+      return machine.kind == .controlPlaneNode && hosts.contains(machine.name)
+    }
+    return count == 0 ? nil : "add a load balancer on \(count == 1 ? "the" : "each") new node"
+  }
+
   /// Returns `listingClause`, if some changes need it and do not say so themselves.
   func endpointsClause(impliedBy changes: [TopologyChange]) -> String? {
     if changes.contains(.listMembers) { return nil }

@@ -32,7 +32,8 @@ package struct ImprovementWording {
       return stages.flatMap { $0.clauses(of: $0.option.changes.filter(changes.contains)) }.uniqued
     }
     let updates = [
-      memberClause(impliedBy: changes), endpointsClause(impliedBy: changes),
+      memberClause(impliedBy: changes), balancerClause(impliedBy: changes),
+      endpointsClause(impliedBy: changes),
       backendsClause(impliedBy: changes),
     ]
     return ownClauses(of: changes) + updates.compactMap(\.self)

@@ -94,8 +94,8 @@ package struct CheckReport {
         .map { "\($0.finding.rule), \($0.terms)" }.uniqued
       // The outlook may rest on advice that no finding prints.
       let isPrinted =
-        cluster.isFixedByCommand || advised.contains(cluster.name) || !cluster.adviceChangesMachines
-      if summary.afterFix == nil || isPrinted { summary.fixSteps = [] }
+        cluster.isFixedByCommand || advised.contains(cluster.name)
+      summary.fixSteps = summary.afterFix == nil || isPrinted ? [] : cluster.adviceOnMachines
       summary.listsEveryKey = isWhole
       if isWhole { summary.next += summary.furtherSteps }
       return (cluster.name, summary)
@@ -205,7 +205,8 @@ package struct ClusterReport: Sendable {
   fileprivate var fixedCluster: Cluster?
   /// Whether `fixedCluster` is the result of the recommended command, rather than of the advice.
   fileprivate var isFixedByCommand = false
-  fileprivate var adviceChangesMachines = false
+  /// The steps of the advice, if it changes or places a machine.
+  fileprivate var adviceOnMachines: [String] = []
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 
@@ -227,8 +228,8 @@ package struct ClusterReport: Sendable {
     if !summary.fixSteps.isEmpty {
       let advice = assessment.fixAdvice
       fixedCluster = advice?.cluster
-      adviceChangesMachines =
-        advice?.topology?.option.changes.contains { $0.machine != nil } == true
+      let changesMachines = advice?.topology?.option.changes.contains { $0.machine != nil } == true
+      adviceOnMachines = changesMachines ? advice?.steps ?? [] : []
     }
     isSearchExhausted =
       summary.fixSteps.isEmpty && cluster.nodes.count <= Assessment.maxMachinesForFix

@@ -20,7 +20,8 @@ import Testing
     let directory = try TemporaryDirectory()
     try directory.write("s.md", "| Host | Colo |\n|---|---|\n" + rows.joined())
     let text = try Haplan.run(["plan", "s.md", "-o", "text"], cwd: directory.url).stdout
-    #expect(text.contains("any 1 site") && text.contains("Skipped b (struck through)"), "\(text)")
+    #expect(
+      text.contains("any 1 site") && text.contains(/Skipped +b \(struck through\)/), "\(text)")
   }
 
   @Test func `the files have the planned tolerance, with or without the spec`() throws {
