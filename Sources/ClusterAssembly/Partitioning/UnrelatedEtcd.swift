@@ -63,7 +63,7 @@ enum UnrelatedEtcd {
     guard documents.allSatisfy(\.isPage) else { return false }
 
     let texts = documents.map(\.file).uniqued.compactMap(file).map {
-      String(decoding: $0.bytes, as: UTF8.self).inLowercase
+      String(decoding: $0.withoutComments.bytes, as: UTF8.self).inLowercase
     }
     func isMentioned(_ word: String) -> Bool { texts.contains { $0.hasSubstring(word) } }
     return otherSystems.contains(where: isMentioned)

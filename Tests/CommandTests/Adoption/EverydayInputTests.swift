@@ -25,7 +25,7 @@ import Testing
     try directory.write("notes.txt", "kube-scheduler --leader-elect-lease-duration=30s\n")
     let table = try run("table notes.txt --control-planes 3")
     #expect(table.contains("| scheduler | 3 | 1 | 2 | 28–39 s |"), "\(table)")
-    #expect(table.contains("all nodes have the same leader election settings"))
+    #expect(table.contains("the nodes without config of their own use notes.txt"))
   }
 
   @Test(arguments: [

@@ -88,6 +88,14 @@ import Testing
     #expect(text.contains("known only after apply") && !text.contains("us-east-2"))
   }
 
+  @Test func `variables beside an INI inventory are named if nothing loads them`() throws {
+    let files = [
+      "inventory/hosts.ini": Self.inventory,
+      "inventory/extra.yml": "loadbalancer_apiserver: {address: 10.2.0.9, port: 8443}\n",
+    ]
+    #expect(try output(files).contains("no inventory loads it"))
+  }
+
   @Test func `an error beside the config is explained`() throws {
     let files = [
       "hosts.ini": Self.inventory, "log.txt": "F0301 server.go:205] leaderelection lost\n",

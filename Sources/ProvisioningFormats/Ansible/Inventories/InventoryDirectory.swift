@@ -16,7 +16,11 @@ enum InventoryDirectory {
     let names = siblings(of: input)
     guard !input.directory.isEmpty, isReadByAnsible(input.file.name), names.count <= maxFiles
     else { return [] }
-    return names.compactMap(input.companion).compactMap(read)
+
+    // An INI file is usually passed to Ansible by itself, so the other files beside it stay separate inputs.
+    let isINI = input.file.name.hasSuffix(".ini")
+    let related = isINI ? names.filter { input.peek($0).flatMap(read) != nil } : names
+    return related.compactMap(input.companion).compactMap(read)
   }
 
   /// Returns whether an ansible.cfg above the input names its whole directory as the inventory.
