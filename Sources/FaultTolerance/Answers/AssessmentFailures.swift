@@ -57,10 +57,24 @@ extension Assessment {
 
   /// Returns whether these failures can take down every load balancer of a list that may be incomplete.
   func canLoseFoundBalancers(to failures: [Requirements.Failures]) -> Bool {
-    guard case .open = model.clientPath, !cluster.isEndpointExternal,
-      model.knownBalancersLost != .never
-    else { return false }
+    guard hasOpenListOfBalancers else { return false }
     return witness(failures, causing: model.knownBalancersLost, in: model)?.isEmpty != true
+  }
+
+  /// Returns the missing placement, if all load balancers of such a list may be in the lost failure domains.
+  func unplacedFoundBalancersReason(for failures: [Requirements.Failures]) -> String? {
+    let levels = Set(failures.map(\.className)).intersection(model.unplaced.keys)
+    guard hasOpenListOfBalancers, !levels.isEmpty else { return nil }
+
+    let worst = model(suspecting: levels)
+    let isSurvived =
+      witness(failures, causing: worst.knownBalancersLost, in: worst)?.isEmpty == true
+    return isSurvived ? nil : reason(unplacedAt: levels)
+  }
+
+  private var hasOpenListOfBalancers: Bool {
+    guard case .open = model.clientPath else { return false }
+    return !cluster.isEndpointExternal && model.knownBalancersLost != .never
   }
 
   /// Returns a smallest set of failures that takes the service down. The result is empty if there

@@ -123,9 +123,15 @@ extension Assessment {
     if case .unknown = survival, let witness = certainOutage(within: failures, service: service) {
       survival = .fails(witness: witness)
     }
-    let outcome = RequirementOutcome(kind: kind(survival), status: survival.status, span: span)
 
     let needsClientAccess = service == .controlPlane || service == .apiWrite
+    if survival == .survives, needsClientAccess,
+      let reason = unplacedFoundBalancersReason(for: failures)
+    {
+      survival = .unknown(reason)
+    }
+
+    let outcome = RequirementOutcome(kind: kind(survival), status: survival.status, span: span)
     guard survival == .survives, needsClientAccess, canLoseFoundBalancers(to: failures) else {
       return outcome
     }

@@ -81,6 +81,16 @@ import Testing
     #expect(try run(["check", "--severity", "requirements=error"], files).status == 1)
   }
 
+  @Test func `a load balancer without a zone leaves a zone requirement unproven`() throws {
+    let spec =
+      "controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\npartial: [loadBalancers]\n"
+      + "loadBalancers: [{name: front, kind: haproxy}]\n"
+    let result = try run(["check", "--survive", "1 zone"], ["cluster.yaml": spec])
+    #expect(
+      result.status == 0 && result.stdout.contains("cannot be proven: front has no zone"),
+      "\(result)")
+  }
+
   @Test func `diff prints a notice once, and ends with its result`() throws {
     let files = [
       "old/shop/cluster.yaml": Self.sound, "old/hack/kind.yaml": Self.kind,
