@@ -95,6 +95,9 @@ struct PlanChanges {
     {
       return "set up the VIP \(vip), and point clients at it"
     }
+    if let old = request.replacedEndpoint, request.endpoint == nil {
+      return "point clients at a VIP or DNS name instead of \(old)"
+    }
     guard let old = before.endpoint?.value, let new = request.endpoint, new != old else {
       return nil
     }

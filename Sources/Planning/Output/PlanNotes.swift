@@ -76,7 +76,7 @@ extension Plan {
       request.existing != nil && request.servers == nil && request.required.isEmpty
       && !request.minimizesChanges
     return
-      "the cluster must survive \(loss)\(keepsSize ? ", and must not shrink" : ""); pass --survive to change that"
+      "the cluster must survive \(loss)\(keepsSize ? ", with no fewer machines than now" : ""); pass --survive to change that"
   }
 
   private var serverListNotes: [PlanNote] {

@@ -136,9 +136,11 @@ struct ImproveOutlook {
     if best.addsDomains, !other.addsDomains {
       return "\(steps), which needs no new \(DomainType(improvement.level ?? "zone").noun)"
     }
-    let tolerance = other.cluster.etcd.tolerance
-    return tolerance > best.cluster.etcd.tolerance
-      ? "\(steps), so that etcd can lose \(Words.counted(tolerance, "member"))" : steps
+
+    let (tolerance, reference) = (other.cluster.etcd.tolerance, best.cluster.etcd.tolerance)
+    let members = Words.counted(tolerance, "member")
+    if tolerance > reference { return "\(steps), so that etcd can lose \(members)" }
+    return tolerance < reference ? "\(steps), but etcd can then lose only \(members)" : steps
   }
 
   private var witness: String? {
@@ -146,8 +148,8 @@ struct ImproveOutlook {
       return nil
     }
     return
-      "the new \(DomainType(improvement.level ?? "zone").noun) needs only an etcd member, on a small machine, "
-      + "as a tiebreaker"
+      "one etcd member on a small machine would also be enough in the new "
+      + "\(DomainType(improvement.level ?? "zone").noun), as a tiebreaker"
   }
 
   /// The advice for a cluster in which some machines have no failure domain.

@@ -22,7 +22,7 @@ import Testing
 
   @Test func `a changed count that is not evaluated is named, and fails with --strict`() throws {
     let result = try diff(of: terraform)
-    #expect(result.stdout == "not compared: main.tf\n" && result.status == 0)
+    #expect(result.stdout == "passed: not compared: main.tf\n" && result.status == 0)
     #expect(try diff("--strict", of: terraform).status == 1)
   }
 
@@ -42,7 +42,7 @@ import Testing
         "vms.tf": "resource \"aws_instance\" \"vm\" {\n  count = \(isNew ? 2 : 3)\n}\n",
       ]
     }
-    #expect(result.stdout == "not compared: vms.tf\n")
+    #expect(result.stdout == "passed: not compared: vms.tf\n")
   }
 
   @Test func `a change that leaves one backend names the others`() throws {

@@ -104,8 +104,8 @@ import Testing
   @Test func `improve offers both ways out of an even count`() throws {
     let output = try run(["improve"], "controlPlane: {zones: {a: 2, b: 2}}", stacked, cloud).stdout
       .replacing("\n", with: " ")
-    #expect(output.contains("With 5 members, etcd tolerates 2 failures"), "\(output)")
-    #expect(output.contains("With 3 members, etcd tolerates 1 failure"), "\(output)")
+    #expect(output.contains("After the fix  survives the loss of any 2 machines"), "\(output)")
+    #expect(output.contains("but etcd can then lose only 1 member"), "\(output)")
   }
 
   @Test func `unknown zones are a question only if something mentions them`() throws {

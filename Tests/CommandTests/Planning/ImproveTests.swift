@@ -267,6 +267,6 @@ import Testing
         + (["controlPlane: {nodes: [\(nodes)]}"] + lines).map { "  \($0)\n" }.joined())
     let result = try Haplan.run(["improve", "n.yaml"], cwd: directory.url)
     #expect(result.stdout.contains(step), "\(result)")
-    #expect(!result.stdout.contains(/\d\.? +add (?!an etcd member on )/), "\(result)")
+    #expect(!result.stdout.contains(/\d\.? +add (?!an etcd member on |`check`)/), "\(result)")
   }
 }

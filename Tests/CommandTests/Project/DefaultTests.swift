@@ -7,10 +7,10 @@ import Testing
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  @Test(arguments: [("x,y,z", "any 1 machine or any 1 zone."), ("x,y", "any 1 machine.")])
+  @Test(arguments: [("x,y,z", "any 1 machine or any 1 zone;"), ("x,y", "any 1 machine;")])
   func `plan assumes a goal, and says so`(zones: String, goal: String) throws {
     let plan = try Haplan.run(["plan", "--zones", zones, "-o", "text"])
-    #expect(plan.status == 0 && plan.stdout.hasPrefix("cluster: 3 control-plane nodes"))
+    #expect(plan.status == 0 && plan.stdout.ranges(of: "  control plane, etcd\n").count == 3)
     #expect(
       words(plan.stdout).contains("Assumed the cluster must survive the loss of \(goal)"))
   }
