@@ -332,7 +332,19 @@ struct Headline {
       return
         "fault tolerance unknown: found only \(Words.counted(etcd.members.count, "etcd member"))"
     }
-    return etcdOutage.map { "down: \($0)" } ?? etcdTolerance
+    return etcdOutage.map { "down: \($0)" } ?? reducedEtcdTolerance ?? etcdTolerance
+  }
+
+  /// The tolerance that is left if some members reject their config, or `nil` if none is lost that way.
+  private var reducedEtcdTolerance: String? {
+    guard cluster.refused.contains(where: { $0.component == .etcd }),
+      let left = assessment.tolerance(of: .etcdQuorum, against: .etcdMember)?.figures?.guaranteed,
+      left < cluster.etcd.tolerance
+    else { return nil }
+
+    let cause = "because not all members will start"
+    guard left > 0 else { return "not highly available: etcd cannot lose a member, \(cause)" }
+    return "etcd survives the loss of any \(Words.counted(left, "member")) only, \(cause)"
   }
 
   private var etcdOutage: String? {
