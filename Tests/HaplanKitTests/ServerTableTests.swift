@@ -134,7 +134,7 @@ import Testing
   @Test func `a server below kubeadm's minimum is the last choice, and is named`() throws {
     let text = "Name,Cores,Memory\ntiny,4,1024\nb,4,16 GB\nc,2,2\n"
     #expect(Self.chosen(try Self.plan(text + "d,8,32\n")) == ["b", "c", "d"])
-    #expect(try Self.plan(text).notes.contains { $0.hasPrefix("tiny has only 1024 MB") })
+    #expect(try Self.plan(text).notes.contains { $0.hasPrefix("Server tiny has only 1024 MB") })
   }
 
   // MARK: Other files

@@ -60,9 +60,10 @@ import Testing
     Sample.expectCases(noticed, atLeast: 30)
   }
 
-  @Test func `the advice for a file that a typo hides is the right key`() throws {
+  @Test func `a typo does not hide a file from a scan`() throws {
     let item = try LawCase("typo", [("prod.yaml", "masters: 2\nectd: stacked\n")])
-    #expect(item.reading.unchecked.contains { $0.1.contains("correct `ectd` to `etcd`") })
+    #expect(item.check.findings.contains { $0.message.contains("`ectd` was read as `etcd`") })
+    #expect(item.check.findings.contains { $0.rule == "etcd-two-members" })
   }
 
   @Test(arguments: [
@@ -76,10 +77,21 @@ import Testing
   }
 
   @Test(arguments: [
-    ("prod.yaml", "masters: 2\n"),
     ("chart/values.yaml", "masters: 2\netcd: stacked\nimage: {repository: shop}\n"),
     ("group_vars/all.yml", "masters: 2\netcd: stacked\n"),
     ("prod.yaml", "kind: Tenant\nmasters: 2\netcd: stacked\n"),
+  ])
+  func `another tool's file is checked once it is passed by name`(path: String, text: String) throws
+  {
+    let repository = try TestRepository([(path, text)])
+    #expect(repository.read().unchecked.contains { $0.reason.contains("pass it by name") })
+
+    let report = Checking.report(of: repository.read([path]), options: Options())
+    #expect(report.findings.contains { $0.rule == "etcd-two-members" })
+  }
+
+  @Test(arguments: [
+    ("prod.yaml", "masters: 2\n"),
     ("hosts.ini", "[kube_heads]\na ansible_host=10.0.0.1\nb ansible_host=10.0.0.2\n"),
   ])
   func `the advice for an unchecked file gets it checked`(path: String, text: String) throws {
