@@ -37,8 +37,14 @@ struct SettingChanges {
   }
 
   private func edits(from old: Invocation, to new: Invocation) -> String? {
+    // A converted spec states these defaults, which the machines already use.
+    let defaults = from.defaultsUnlikeInstaller(of: old.component).filter {
+      old.flag($0.key) == nil
+    }
+
     let set = new.flags.filter { flag in
       !Self.isPerMachine(flag.name) && flag.text != nil
+        && !defaults.contains { $0.key == flag.name && $0.value == flag.text }
         && ![flag.value, .withheld].contains(old.flag(flag.name)?.flag.value)
     }.map { flag in
       let text = flag.text ?? ""
