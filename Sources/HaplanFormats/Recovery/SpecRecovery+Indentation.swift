@@ -86,7 +86,7 @@ extension SpecRecovery {
       }
     }
 
-    // Anywhere else, a key that descriptions use is no slip of the indentation.
+    // Anywhere else, a key that descriptions use is not an indentation slip.
     guard followsSpec, KeyTerms(key) == nil, let object = shape.objectShape else { return [] }
     return object.keys.filter { $0.shape.objectShape?.key(key) != nil }.compactMap { section in
       let position = entries.firstIndex { $0.key.textEquals(section.name) }

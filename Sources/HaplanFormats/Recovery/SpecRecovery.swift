@@ -17,7 +17,7 @@ struct SpecRecovery {
   var restructuresMachines = false
   /// Whether the file follows the spec's notation, rather than sharing a key or two with it.
   let followsSpec: Bool
-  /// Returns whether a value means something in a description as it is written, and so is no slip.
+  /// Returns whether a value means something in a description as it is written, and so is not a slip.
   let isUnderstood: (Span) -> Bool
 
   init(_ root: DataNode, isUnderstood: @escaping (Span) -> Bool) {

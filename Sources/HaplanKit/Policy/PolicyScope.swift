@@ -18,7 +18,7 @@ struct PolicyScope {
     clusters = models.clusters
   }
 
-  /// Returns whether only notes or examples list a model's nodes. A spec or a declaration is no guess.
+  /// Returns whether only notes or examples list a model's nodes. A spec or a declaration is not a guess.
   func isIllustrative(_ model: Cluster) -> Bool {
     let isSpec = model.formats.contains(.haplan) && model.stated.serverTable == nil
     guard !isSpec, model.stated.declaration == nil else { return false }

@@ -57,7 +57,7 @@ struct NearbyTalosPatches {
 
   /// Returns whether it is clear which patches each control-plane node gets, and talosctl accepts them.
   private func isCommandReliable(shared: [LooseTalosPatch], perNode: [LooseTalosPatch]) -> Bool {
-    // Without any sign of a role, all nodes are taken to be control-plane nodes.
+    // Without any sign of a role, all nodes are assumed to be control-plane nodes.
     let rolesDiffer = hasWorkers || perNode.contains(where: \.isForControlPlane)
     if rolesDiffer, !perNode.allSatisfy(\.isForControlPlane) { return false }
 

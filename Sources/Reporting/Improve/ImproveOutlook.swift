@@ -23,7 +23,7 @@ struct ImproveOutlook {
       ?? after.assessment
   }
 
-  /// The reason why haplan suggests no change, or no further one.
+  /// The reason why haplan suggests no change, or no other one.
   var sentence: String? {
     switch after.answer {
     case .change: return nil
