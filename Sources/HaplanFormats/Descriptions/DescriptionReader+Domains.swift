@@ -5,74 +5,95 @@ internal import Syntax
 /// Reads failure domains, and the machines in each.
 extension DescriptionReader {
   /// Reads failure domains: their names, their numbers of machines, or what each one contains.
+  /// `level` is their type, such as `zone`. Returns whether the entry was understood.
   mutating func readDomains(_ entry: Entry, level: String, _ scope: Scope) -> Bool {
+    // The domains of the workers, for example, do not affect the control plane.
+    let appliesToControlPlane = scope.role != nil || scope.terms.subject == nil
+    guard scope.machine == nil, appliesToControlPlane else { return false }
+
     let value = entry.value
-    guard scope.machine == nil, scope.role != nil || scope.terms.subject == nil else {
-      return false
-    }
-    /// Returns the scope in a domain. Its `body` can name others, as a hypervisor names its rack.
-    func inner(_ name: Located<String>, body: DataNode? = nil) -> Scope {
-      var place = MachineRow(domains: [FailureDomain(level, name)], span: name.span)
-      for field in body.map({ Array($0.entries) }) ?? [] where !field.key.text.hasSuffix("s") {
-        guard let key = field.key.located, ServerColumn(heading: key.value) == .domain else {
-          continue
-        }
-        _ = place.read(field.value.oneOrMore, key: key)
-      }
-      result.places.append((place.domains[0], scope.domains + place.domains.dropFirst()))
-      var inner = scope
-      inner.domains = (scope.domains + place.domains.reversed()).uniqued(by: \.level)
-      return inner
-    }
-    if value.kind == .scalar || value.texts.count == value.count && value.kind == .sequence {
-      let names = value.text.hasSubstring(",") ? value.listedWords : value.oneOrMore
-      // `three` in `zones: three` is not a zone name.
-      let isPlural = entry.key.text.inLowercase.hasSuffix("s")
-      guard value.kind == .sequence || isPlural == (names.count > 1) else { return false }
-      // The racks of one site do not apply to the others.
-      guard scope.domains.isEmpty else {
-        result.places += names.map { (FailureDomain(level, $0), scope.domains) }
-        return true
-      }
-      result.spreads.append(.init(role: scope.role, level: level, names: names, node: value))
-      return true
-    }
+    let isListOfNames = value.kind == .sequence && value.texts.count == value.count
+    if value.kind == .scalar || isListOfNames { return readDomainNames(entry, level: level, scope) }
+
     if value.kind == .sequence {
-      for item in value.items {
-        guard
-          let name = item.located("name")
-            ?? item.entries.first(where: { KeyTerms($0.key.text)?.level != nil })?.value
-            .located
-        else { continue }
-        // A failure domain may have no machine of the control plane.
-        if item.entries.contains(where: { KeyTerms($0.key.text)?.subject != nil }) {
-          result.inert.append(name.span)
-        }
-        let inner = inner(name, body: item)
-        for field in item.entries where field.value.valueSpan != name.span { visit(field, inner) }
-      }
-      return true
-    }
-    for field in value.entries {
-      guard let name = field.key.located else { continue }
-      if let own = KeyTerms(name.value), own.has(.count), name.value.count > 2,
-        field.value.number != nil
-      {
-        continue
-      }
-      if field.value.kind == .mapping {
-        let inner = inner(name, body: field.value)
-        descend(field.value, inner)
-      } else if let number = field.value.number {
-        let domains = inner(name).domains
-        let machines = counted(number, field.value, origin: .domainCounts(value), domains)
-        add(machines, as: scope.role ?? .nodes, entry, isPart: true, isGuess: scope.role == nil)
-      } else if field.value.kind == .sequence || field.value.text.contains(where: \.isNumber) {
-        let inner = inner(name)
-        _ = readMachines(field, inner)
-      }
+      for item in value.items { readDomain(item: item, level: level, scope) }
+    } else {
+      for field in value.entries { readDomain(field: field, of: entry, level: level, scope) }
     }
     return true
+  }
+
+  /// Reads `zones: [a, b]`, `zones: a, b` or `zone: a`.
+  private mutating func readDomainNames(_ entry: Entry, level: String, _ scope: Scope) -> Bool {
+    let value = entry.value
+    let names = value.text.hasSubstring(",") ? value.listedWords : value.oneOrMore
+    // A string must agree with its key in number: `three` in `zones: three` is not a zone name.
+    let isPlural = entry.key.text.inLowercase.hasSuffix("s")
+    guard value.kind == .sequence || isPlural == (names.count > 1) else { return false }
+
+    if scope.domains.isEmpty {
+      result.spreads.append(.init(role: scope.role, level: level, names: names, node: value))
+    } else {
+      // The racks of one site do not apply to the others.
+      result.places += names.map { (FailureDomain(level, $0), scope.domains) }
+    }
+    return true
+  }
+
+  /// Reads one item of `zones: [{name: a, masters: 2}, {zone: b, masters: 1}]`.
+  private mutating func readDomain(item: DataNode, level: String, _ scope: Scope) {
+    let name =
+      item.located("name")
+      ?? item.entries.first { KeyTerms($0.key.text)?.level != nil }?.value.located
+    guard let name else { return }
+
+    // The name counts as read even if the domain has no machine of the control plane.
+    let hasClusterParts = item.entries.contains { KeyTerms($0.key.text)?.subject != nil }
+    if hasClusterParts { result.inert.append(name.span) }
+
+    let domainScope = enterDomain(name, level: level, body: item, from: scope)
+    for field in item.entries where field.value.valueSpan != name.span { visit(field, domainScope) }
+  }
+
+  /// Reads one field of `zones: {a: {masters: 2}, b: 1, c: [m4, m5]}`.
+  private mutating func readDomain(field: Entry, of entry: Entry, level: String, _ scope: Scope) {
+    guard let name = field.key.located else { return }
+    let value = field.value
+    // `count: 3` is not a domain, although a short key such as `n` or `no` may be.
+    let isCountKey = KeyTerms(name.value)?.has(.count) == true && name.value.count > 2
+    if isCountKey, value.number != nil { return }
+
+    if value.kind == .mapping {
+      let domainScope = enterDomain(name, level: level, body: value, from: scope)
+      descend(value, domainScope)
+    } else if let number = value.number {
+      let domains = enterDomain(name, level: level, from: scope).domains
+      let machines = counted(number, value, origin: .domainCounts(entry.value), domains)
+      add(machines, as: scope.role ?? .nodes, entry, isPart: true, isGuess: scope.role == nil)
+    } else if value.kind == .sequence || value.text.contains(where: \.isNumber) {
+      let domainScope = enterDomain(name, level: level, from: scope)
+      _ = readMachines(field, domainScope)
+    }
+  }
+
+  /// Records a domain, and returns the scope inside it. Its `body` can name the domains that enclose it,
+  /// as in `esx1: {rack: r1}`. A plural key, such as `racks`, lists those that it contains instead.
+  private mutating func enterDomain(
+    _ name: Located<String>, level: String, body: DataNode? = nil, from scope: Scope
+  ) -> Scope {
+    // A domain states its location with the same keys as a machine.
+    var location = MachineRow(domains: [FailureDomain(level, name)], span: name.span)
+    for field in body.entries where !field.key.text.hasSuffix("s") {
+      if let key = field.key.located, ServerColumn(heading: key.value) == .domain {
+        _ = location.read(field.value.oneOrMore, key: key)
+      }
+    }
+    let enclosingDomains = scope.domains + location.domains.dropFirst()
+    result.places.append((domain: location.domains[0], outer: enclosingDomains))
+
+    var domainScope = scope
+    domainScope.domains = (scope.domains + location.domains.reversed()).uniqued(by: \.level)
+    return domainScope
   }
 
   /// Reads a key such as `room: a` in the section of the load balancers, which it applies to.

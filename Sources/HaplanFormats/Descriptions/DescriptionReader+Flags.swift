@@ -246,56 +246,98 @@ extension DescriptionReader {
     }
   }
 
+  // MARK: Arguments
+
+  /// One word of a command line or of a list of arguments.
+  private struct Word {
+    let text: MappedText
+    /// The string or list item, if this is its only word.
+    let item: DataNode?
+
+    var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
+
+    /// Whether the word is neither a flag nor a variable, and so may belong to the value before it.
+    var isStray: Bool {
+      let string = text.string
+      return !string.hasPrefix("-") && !string.hasSubstring("=") && !string.hasPrefix("$")
+    }
+  }
+
   /// Reads `--name=value`, `--name value` and `name=value` from the words of strings.
   private mutating func readArguments(_ nodes: [DataNode], style: FlagSet.Style, _ scope: Scope) {
-    var words = nodes.flatMap { node in
-      let arguments = node.arguments
-      return arguments.map { (text: $0, item: arguments.count == 1 ? node : nil) }
-    }[...]
-    while let (word, item) = words.popFirst() {
-      let sign = word.bytes.firstIndex(of: UInt8(ascii: "="))
-      guard sign != nil || word.byte(0) == UInt8(ascii: "-") else { continue }
-      let key = word.slice(0..<(sign ?? word.count))
-      var value = sign.map { word.slice($0 + 1..<word.count) }
-      if value == nil, let next = words.first, next.text.byte(0) != UInt8(ascii: "-"),
-        !ArgumentReader.isBoolean(FlagName.normalize(key.string))
-      {
-        value = words.popFirst()?.text
-      }
-      guard
+    var remaining = nodes.flatMap(Self.words(of:))[...]
+    while let word = remaining.popFirst() {
+      guard let (key, firstValue) = Self.takeArgument(startingWith: word, from: &remaining),
         let (name, component) = flag(
           named: key.string, KeyTerms(key.string), scope, isInFlags: true)
       else { continue }
-      var span = (value ?? key).span
-      var text = value?.string ?? "true"
-      // A list goes on after `, `, and after a comma at which YAML has ended an item.
-      while let next = words.first?.text, next.byte(0) != UInt8(ascii: "-"),
-        span.end <= next.span.start,
-        case let gap = facts.file.bytes[Int(span.end)..<Int(next.span.start)].filter({
-          !$0.isWhitespace
-        }),
-        gap.isEmpty
-          ? text.hasSuffix(",") : gap == [UInt8(ascii: ",")] && !next.string.hasSubstring("=")
-      {
-        text += (gap.isEmpty ? " " : ",") + next.string
-        span = span.union(next.span)
-        words.removeFirst()
-      }
-      let isWhole =
-        words.first.map {
-          $0.text.string.hasPrefix("-") || $0.text.string.hasSubstring("=")
-            || $0.text.string.hasPrefix("$")
-        } ?? true
+
+      // A flag without a value is a switch that is on.
+      let start = Located(firstValue?.string ?? "true", (firstValue ?? key).span)
+      let value = takeList(startingWith: start, from: &remaining)
+      let hasStrayWord = remaining.first?.isStray == true
+
       let flag = Flag(
         name: name,
-        value: isWhole
-          ? facts.flagValue(Located(text, span)) : .unknown("a stray word follows its value"),
-        nameSpan: key.span, valueSpan: span,
-        entrySpan: (item?.span ?? word.span).union(span), isBare: value == nil)
+        value: hasStrayWord ? .unknown("a stray word follows its value") : facts.flagValue(value),
+        nameSpan: key.span, valueSpan: value.span,
+        entrySpan: (word.item?.span ?? word.text.span).union(value.span), isBare: firstValue == nil)
       result.settings.append(
         .init(
           component: component, machine: scope.machine, flag: flag,
-          style: item == nil ? .commandLine : style, anchor: scope.anchor ?? key.span))
+          style: word.item == nil ? .commandLine : style, anchor: scope.anchor ?? key.span))
     }
+  }
+
+  private static func words(of node: DataNode) -> [Word] {
+    let arguments = node.arguments
+    return arguments.map { Word(text: $0, item: arguments.count == 1 ? node : nil) }
+  }
+
+  /// Splits `name=value`, or takes the value of `--name` from the remaining words. Returns `nil` if the
+  /// word is not a flag.
+  private static func takeArgument(startingWith word: Word, from remaining: inout ArraySlice<Word>)
+    -> (key: MappedText, value: MappedText?)?
+  {
+    let text = word.text
+    if let equalsSign = text.bytes.firstIndex(of: UInt8(ascii: "=")) {
+      return (text.slice(0..<equalsSign), text.slice(equalsSign + 1..<text.count))
+    }
+    guard word.startsWithDash else { return nil }
+
+    let key = text.slice(0..<text.count)
+    let isNextWordValue =
+      remaining.first?.startsWithDash == false
+      && !ArgumentReader.isBoolean(FlagName.normalize(key.string))
+    return (key, isNextWordValue ? remaining.removeFirst().text : nil)
+  }
+
+  /// Returns a value together with the following words that continue it as a comma-separated list.
+  private func takeList(startingWith start: Located<String>, from remaining: inout ArraySlice<Word>)
+    -> Located<String>
+  {
+    var text = start.value
+    var span = start.span
+    while let next = remaining.first,
+      let separator = listSeparator(after: text, at: span, before: next)
+    {
+      text += separator + next.text.string
+      span = span.union(next.text.span)
+      remaining.removeFirst()
+    }
+    return Located(text, span)
+  }
+
+  /// Returns the text that joins the next word to a value, or `nil` if the value has ended.
+  private func listSeparator(after value: String, at span: Span, before next: Word) -> String? {
+    let nextStart = next.text.span.start
+    guard !next.startsWithDash, span.end <= nextStart else { return nil }
+    let gap = facts.file.bytes[Int(span.end)..<Int(nextStart)].filter { !$0.isWhitespace }
+
+    // A space follows the comma: `--etcd-servers=a, b`.
+    if gap.isEmpty, value.hasSuffix(",") { return " " }
+    // YAML has ended an item at the comma: `[--etcd-servers=a,b]`.
+    if gap == [UInt8(ascii: ",")], !next.text.string.hasSubstring("=") { return "," }
+    return nil
   }
 }

@@ -37,65 +37,99 @@ extension DescriptionReader {
   }
 
   /// Reads `failures_to_tolerate: 2`, `survive_zone_loss: true`, `mustSurvive: zone`,
-  /// `tolerate: {nodes: 1}` or `sla: {node_failures: 2}`.
+  /// `tolerate: {nodes: 1}` or `sla: {node_failures: 2}`, and returns whether the entry is such a goal.
+  /// `outer` has the words of the enclosing keys, so that `tolerate: {nodes: 1}` reads as `tolerate_nodes: 1`.
   mutating func readGoal(_ entry: Entry, _ scope: Scope, below outer: [String] = []) -> Bool {
-    let words = outer + KeyTerms.words(of: entry.key.text).map(\.inLowercase)
     guard scope.machine == nil, scope.domains.isEmpty else { return false }
+
+    let words = outer + KeyTerms.words(of: entry.key.text).map(\.inLowercase)
     if readAvailability(entry, words: words) { return true }
-    let hasVerb = words.contains(where: Self.isGoalWord)
-    // A number in the key, as in `survive_2_nodes`, is not among its words.
-    guard hasVerb || words.contains(where: Self.failureWords.contains),
-      !entry.key.text.contains(where: { $0.isNumber && $0 != "1" })
-    else { return false }
-    let noun = Self.noun(in: words)
-    let named = noun.isEmpty ? nil : Self.failureClass(named: noun)
-    guard noun.isEmpty || named != nil,
-      hasVerb || scope.isIn(.goals) || named != nil && words.last == "failures"
-    else { return false }
-    let implied: FailureClass =
-      scope.role == .members ? .etcdMember : scope.role == .balancers ? .loadBalancer : .machine
-    func add(_ failures: [Requirements.Failures], at span: Span) {
-      result.goals.append(.init(failures: failures, service: .controlPlane, span: span))
-    }
-    let isRequired =
-      named != nil && (Self.isGoalWord(entry.value.text) || entry.value.text == "required")
-      && !entry.value.text.hasSubstring(" ")
-    if let count = entry.value.number ?? (isRequired ? 1 : entry.value.boolean.map { $0 ? 1 : 0 }) {
+    guard let key = Self.goalKey(entry.key.text, words: words, in: scope) else { return false }
+
+    if let count = Self.failureCount(in: entry.value, under: key) {
       guard (0...MachineLimit.most).contains(count) else { return false }
-      let failures = [Requirements.Failures(className: (named ?? implied).name, count: count)]
-      if count > 0 {
-        add(failures, at: entry.value.span)
-      } else {
-        result.inert.append(entry.value.span)
-      }
-      if named == nil || !hasVerb, count > 0 {
-        result.guesses.append(
-          Located(
-            .keyIsRequirement(entry.key.text, requirement: failures.described), entry.key.span))
-      }
+      addGoal(count: count, key: key, from: entry, scope)
       return true
     }
-    guard named == nil else { return false }
+
+    // Any other value names the things that fail, so the key must not.
+    guard key.failureClass == nil else { return false }
     for field in entry.value.entries { _ = readGoal(field, scope, below: words) }
     for text in entry.value.oneOrMore {
-      let bare =
-        text.value.contains(where: \.isNumber)
-        ? "" : Self.noun(in: KeyTerms.words(of: text.value).map(\.inLowercase))
-      let terms = text.value.split(separator: " ").filter {
-        !Self.failureWords.contains(String($0))
-      }
-      let written =
-        RequirementsReader.parseFailures(terms.joined(separator: " ")) ?? [
-          .init(className: bare, count: 1)
-        ]
-      let failures = written.compactMap { failure in
-        Self.failureClass(named: failure.className).map {
-          Requirements.Failures(className: $0.name, count: failure.count)
-        }
-      }
-      if failures.count == written.count { add(failures, at: text.span) }
+      guard let failures = Self.failures(inPhrase: text.value) else { continue }
+      result.goals.append(.init(failures: failures, service: .controlPlane, span: text.span))
     }
     return true
+  }
+
+  /// The meaning of a key such as `survive_zone_loss`.
+  private struct GoalKey {
+    /// Whether the key has a word such as `survive` or `tolerate`.
+    let hasVerb: Bool
+    /// The thing that fails, if the key names it.
+    let failureClass: FailureClass?
+  }
+
+  /// Returns the meaning of a key, or `nil` if it is not clearly about failures to tolerate.
+  private static func goalKey(_ key: String, words: [String], in scope: Scope) -> GoalKey? {
+    let hasVerb = words.contains(where: isGoalWord)
+    guard hasVerb || words.contains(where: failureWords.contains) else { return nil }
+    // A number in the key, as in `survive_2_nodes`, is not among its words and would be lost.
+    guard !key.contains(where: { $0.isNumber && $0 != "1" }) else { return nil }
+
+    let noun = noun(in: words)
+    let namedClass = noun.isEmpty ? nil : failureClass(named: noun)
+    guard noun.isEmpty || namedClass != nil else { return nil }
+
+    // `node_failures` is a goal anywhere, but `max_failures` may belong to a health check.
+    let countsFailuresOfClass = namedClass != nil && words.last == "failures"
+    guard hasVerb || scope.isIn(.goals) || countsFailuresOfClass else { return nil }
+    return GoalKey(hasVerb: hasVerb, failureClass: namedClass)
+  }
+
+  /// Returns the number of failures in a value. `true` means one, and so does `zone_loss: tolerated`.
+  private static func failureCount(in value: DataNode, under key: GoalKey) -> Int? {
+    if let number = value.number { return number }
+
+    let isAffirmative = isGoalWord(value.text) || value.text == "required"
+    if key.failureClass != nil, isAffirmative, !value.text.hasSubstring(" ") { return 1 }
+    return value.boolean.map { $0 ? 1 : 0 }
+  }
+
+  /// Records the goal of tolerating `count` failures. It is a guess unless the key has a verb and a noun.
+  private mutating func addGoal(count: Int, key: GoalKey, from entry: Entry, _ scope: Scope) {
+    guard count > 0 else { return result.inert.append(entry.value.span) }
+
+    let classOfSection: FailureClass =
+      switch scope.role {
+      case .members: .etcdMember
+      case .balancers: .loadBalancer
+      case .nodes, nil: .machine
+      }
+    let failureClass = key.failureClass ?? classOfSection
+    let failures = [Requirements.Failures(className: failureClass.name, count: count)]
+    result.goals.append(.init(failures: failures, service: .controlPlane, span: entry.value.span))
+
+    if key.failureClass == nil || !key.hasVerb {
+      let guess = Assumption.keyIsRequirement(entry.key.text, requirement: failures.described)
+      result.guesses.append(Located(guess, entry.key.span))
+    }
+  }
+
+  /// Returns the failures in `2 node failures` or `zone outage`, or `nil` if one is of an unknown class.
+  private static func failures(inPhrase phrase: String) -> [Requirements.Failures]? {
+    let words = phrase.split(separator: " ").filter { !failureWords.contains(String($0)) }
+    let countedFailures = RequirementsReader.parseFailures(words.joined(separator: " "))
+    // A phrase without a number means one failure.
+    let hasNumber = phrase.contains(where: \.isNumber)
+    let bareNoun = hasNumber ? "" : noun(in: KeyTerms.words(of: phrase).map(\.inLowercase))
+
+    var failures: [Requirements.Failures] = []
+    for written in countedFailures ?? [.init(className: bareNoun, count: 1)] {
+      guard let knownClass = failureClass(named: written.className) else { return nil }
+      failures.append(.init(className: knownClass.name, count: written.count))
+    }
+    return failures
   }
 
   /// Returns the words that name the thing that fails.

@@ -25,117 +25,84 @@ extension DescriptionReader {
     }
   }
 
-  /// Reads a list, a mapping of hosts, or a string with commas or spaces between them.
+  /// Reads a list, a mapping of hosts, or a string with commas or spaces between them, and returns
+  /// whether it was understood. The role comes from the key (`masters:`), from each item
+  /// (`role: master`) or, failing both, from the host names.
   mutating func readMachines(_ entry: Entry, _ scope: Scope) -> Bool {
-    let isServerList = facts.input.serverListUse != nil
-    let areServers = isServerList && scope.terms.subject == nil
-    var items = MachineItem.items(
-      of: entry.value, areServers: isServerList && scope.role != .members, skipping: skipped)
-    guard !items.isEmpty else { return false }
-    if scope.terms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
-      result.hasRoleColumn = true
-    }
-    if isServerList { items = takingServers(from: items, canBeUnassigned: areServers, scope) }
+    guard var items = readItems(of: entry.value, scope) else { return false }
     if scope.terms.subject == .worker {
-      let count = items.reduce(0) { $0 + min(max(0, $1.count?.number ?? 1), 1_000_000) }
-      result.workers = Located(count, entry.key.span)
-      result.namedWorkers += items.map(\.machine)
+      addWorkers(items, at: entry.key.span)
       return true
     }
     if scope.role == .balancers { items = droppingIngress(items) }
+
     var isGuess = false
-    if let subject = scope.terms.subject {
+    if let roleOfKey = scope.terms.subject {
+      // A component such as the scheduler has no machines of its own.
       guard scope.role != nil else { return false }
-      for index in items.indices { items[index].roles.append(subject) }
-    } else if !areServers, !items.contains(where: \.statesRole) {
+      for index in items.indices { items[index].roles.append(roleOfKey) }
+    } else if !isServerList, !items.contains(where: \.statesRole) {
+      // If no name has a role either, all of the machines are assumed to be control-plane nodes.
       let names = items.map { $0.machine.name?.value ?? "" }
       isGuess = names.allSatisfy { RoleWords.roles(inName: $0).isEmpty }
       for (index, name) in names.enumerated() {
-        let roles = isGuess ? [.controlPlane] : RoleWords.roles(inName: name)
-        // A name that is almost a role gets none, so that it is reported.
-        items[index].roles =
-          roles.isEmpty
-            && !KeyTerms.words(of: name).contains { RoleWords.nearestRole(to: $0) != nil }
-          ? [.worker] : roles
+        items[index].roles = isGuess ? [.controlPlane] : Self.roles(ofHostNamed: name)
       }
-      if !isGuess {
-        result.guesses.append(Located(.rolesFromNames, entry.key.span))
-      }
+      if !isGuess { result.guesses.append(Located(.rolesFromNames, entry.key.span)) }
     }
-    result.namedWorkers += items.filter(\.isWorker).map(\.machine)
-    for role in MachineEdit.List.allCases {
-      let own = items.filter {
-        $0.lists.contains(role) && (!$0.isWitness || scope.role == .members)
-      }
-      guard !own.isEmpty else { continue }
-      let machines = own.flatMap { self.machines(of: $0, scope) }
-      add(machines, as: role, entry, isPart: !scope.domains.isEmpty, isGuess: isGuess)
-    }
+
+    addByRole(items, listedIn: entry, isGuess: isGuess, scope)
     for item in items { readRest(of: item, scope) }
     return true
   }
 
-  /// Records the servers that can take any role and those that are ruled out, and returns the others.
-  private mutating func takingServers(
-    from items: [MachineItem], canBeUnassigned: Bool, _ scope: Scope
-  ) -> [MachineItem] {
-    func isGeneric(_ item: MachineItem) -> Bool {
-      item.roles.count < 2 && item.roleText.map(RoleWords.isGeneric) == true
+  /// Whether the file is read as an inventory of servers, not all of which are in the cluster.
+  private var isServerList: Bool { facts.input.serverListUse != nil }
+
+  /// Returns the items of a list that may be in the cluster, or `nil` if the list has no items at all.
+  private mutating func readItems(of list: DataNode, _ scope: Scope) -> [MachineItem]? {
+    let items = MachineItem.items(
+      of: list, areServers: isServerList && scope.role != .members, skipping: skipped)
+    guard !items.isEmpty else { return nil }
+
+    if scope.terms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
+      result.hasRoleColumn = true
     }
-    // `check` keeps a machine with a status, to say that it is down or left out.
-    let isPlan = facts.input.serverListUse == .plan
-    func exclusion(_ item: MachineItem) -> String? {
-      item.equipment ?? (isPlan ? item.machine.status?.text.value : nil)
-    }
-    let usable = items.filter { exclusion($0) == nil }
-    let specific = usable.filter { !isGeneric($0) && !$0.hasUnknownRole }
-    let hasRoles = specific.contains { !$0.lists.isEmpty || $0.roleText?.inLowercase == "agent" }
-    // A server is a control-plane node only beside other roles, and if no row has a better word for that.
-    let hasNodes = specific.contains { $0.lists.contains(.nodes) }
-    let hasFreeServers = usable.contains { !$0.statesRole || isGeneric($0) }
-    let counted = usable.filter {
-      isPlan ? !$0.isWorker || isGeneric($0) && !hasRoles : !$0.lists.isEmpty
-    }
-    if scope.terms.subject != .worker, counted.count > MachineLimit.most {
-      result.excess = MachineLimit.problem(at: counted[MachineLimit.most].machine.span)
-    } else if items.count > HostList.maxHosts {
-      result.excess = InputProblem(
-        "the number of servers exceeds the limit of \(HostList.maxHosts)",
-        items[HostList.maxHosts].machine.span)
-    }
-    guard result.excess == nil else {
-      result.problems += [result.excess].compactMap(\.self)
-      return []
-    }
-    result.unusedColumns = (result.unusedColumns + items.flatMap(\.unused)).uniqued(by: \.key.text)
-    if canBeUnassigned {
-      result.rows += items.filter { $0.count == nil }.map { ($0.machine, exclusion($0) == nil) }
-    }
-    var ignored: [Located<String>] = []
-    let kept = items.filter { item in
-      let hasOtherRole = item.hasUnknownRole && item.problems.isEmpty && item.lists.isEmpty
-      let isFree =
-        !item.statesRole || isGeneric(item) && (!hasRoles || hasNodes && !item.isWorker)
-        || !hasRoles && !hasFreeServers && hasOtherRole
-      if let reason = exclusion(item)
-        ?? (hasOtherRole && !isFree && canBeUnassigned ? item.roleText : nil)
-      {
-        result.excluded.append((item.machine.label?.value ?? "an unnamed row", reason))
-      } else if canBeUnassigned, isFree, !item.isWitness, item.count == nil {
-        result.problems += item.problems
-        if item.machine.label != nil { result.unassigned += machines(of: item, scope) }
-        if isPlan { return false }
-      } else {
-        return true
+    return isServerList ? takingServers(from: items, scope) : items
+  }
+
+  /// Returns the roles in a name such as `master-1`. Any other host is a worker, except that a
+  /// misspelled role yields none, so that it is reported.
+  private static func roles(ofHostNamed name: String) -> [Term.Subject] {
+    let roles = RoleWords.roles(inName: name)
+    guard roles.isEmpty else { return roles }
+
+    let isMisspelled = KeyTerms.words(of: name).contains { RoleWords.nearestRole(to: $0) != nil }
+    return isMisspelled ? [] : [.worker]
+  }
+
+  /// Records a list of workers. The size of each pool is capped, so that the sum cannot overflow.
+  private mutating func addWorkers(_ items: [MachineItem], at span: Span) {
+    let count = items.reduce(0) { $0 + min(max(0, $1.count?.number ?? 1), 1_000_000) }
+    result.workers = Located(count, span)
+    result.namedWorkers += items.map(\.machine)
+  }
+
+  /// Adds each item to the list of every role that it has.
+  private mutating func addByRole(
+    _ items: [MachineItem], listedIn entry: Entry, isGuess: Bool, _ scope: Scope
+  ) {
+    result.namedWorkers += items.filter(\.isWorker).map(\.machine)
+
+    let includesWitnesses = scope.role == .members
+    for role in MachineEdit.List.allCases {
+      let itemsWithRole = items.filter {
+        $0.lists.contains(role) && (!$0.isWitness || includesWitnesses)
       }
-      result.inert += [item.span] + item.machine.domains.map(\.span)
-      if item.equipment == nil, let name = item.machine.label { ignored.append(name) }
-      return false
+      guard !itemsWithRole.isEmpty else { continue }
+      let machines = itemsWithRole.flatMap { self.machines(of: $0, scope) }
+      add(machines, as: role, entry, isPart: !scope.domains.isEmpty, isGuess: isGuess)
     }
-    if !isPlan, let first = ignored.first {
-      result.guesses.append(Located(.noRole(machines: ignored.map(\.value)), first.span))
-    }
-    return kept
   }
 
   /// Returns the load balancers without those that serve applications instead of the API.
@@ -196,7 +163,8 @@ extension DescriptionReader {
     return true
   }
 
-  private mutating func machines(of item: MachineItem, _ scope: Scope) -> [Machine] {
+  /// Returns the machine of an item, or all machines of a pool.
+  mutating func machines(of item: MachineItem, _ scope: Scope) -> [MachineRow] {
     var machine = item.machine
     machine.domains = scope.domains + machine.domains
     // Unlike a member, a load balancer that is down is as good as gone.

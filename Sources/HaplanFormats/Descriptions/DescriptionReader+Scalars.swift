@@ -4,68 +4,120 @@ internal import Syntax
 
 /// Reads single values: counts, topologies, names and addresses.
 extension DescriptionReader {
-  mutating func readScalar(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
+  /// Reads a Boolean, a number or a string under a known key, and returns whether it was understood.
+  mutating func readScalar(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     guard scope.machine == nil else { return false }
-    // YAML reads a zone `y` as a Boolean.
-    if let isOn = entry.value.boolean, own.level == nil || entry.value.text.count > 2 {
-      if own.terms.count == 1, let kind = own.balancerKinds.first, scope.role == .balancers,
-        isOn || kind != .cloud
-      {
-        if isOn {
-          readBalancerKinds(own, at: entry.key.span, scope)
-        } else {
-          result.inert.append(entry.value.span)
-        }
+
+    if let isOn = entry.value.boolean {
+      // YAML reads the name in `zone: y` as a Boolean.
+      let isDomainName = keyTerms.level != nil && entry.value.text.count <= 2
+      if !isDomainName { return readSwitch(entry, isOn: isOn, keyTerms: keyTerms, scope) }
+    }
+    if let number = entry.value.number, !keyTerms.has(.version) {
+      return readNumber(number, entry, keyTerms, scope)
+    }
+
+    // A placeholder such as `TODO` is not a known value.
+    guard let text = facts.known(entry.value, entry.key.text) else { return false }
+    return readString(text, of: entry, keyTerms: keyTerms, scope)
+  }
+
+  /// Reads `keepalived: true`, `enabled: true` or `external_etcd: false`.
+  private mutating func readSwitch(_ entry: Entry, isOn: Bool, keyTerms: KeyTerms, _ scope: Scope)
+    -> Bool
+  {
+    if keyTerms.terms.count == 1, let kind = keyTerms.balancerKinds.first, scope.role == .balancers
+    {
+      if isOn {
+        readBalancerKinds(keyTerms, at: entry.key.span, scope)
         return true
       }
-      guard own.terms == [.enabled] else {
-        return !own.has(.count) && readTopology(isOn, entry, own, scope)
+      // `keepalived: false` adds nothing, whereas `managed: false` may matter.
+      if kind != .cloud {
+        result.inert.append(entry.value.span)
+        return true
       }
+    }
+
+    if keyTerms.terms == [.enabled] {
       // The mapping that holds `enabled` has been read with its value.
       if isOn { result.inert.append(entry.value.span) }
       return isOn
     }
-    if let number = entry.value.number, !own.has(.version) {
-      return readNumber(number, entry, own, scope)
+
+    // `no` is a word for a count, but it negates the key in `no_external_etcd: true`.
+    guard !keyTerms.has(.count) else { return false }
+    return readTopology(isOn, entry, keyTerms, scope)
+  }
+
+  /// Reads a string as the first of these that fits: failure domains, the managing tool, a keyword,
+  /// the Kubernetes version, the cluster's name, or hosts.
+  private mutating func readString(
+    _ text: Located<String>, of entry: Entry, keyTerms: KeyTerms, _ scope: Scope
+  ) -> Bool {
+    let key = entry.key.text.inLowercase
+    if let level = keyTerms.level, keyTerms.hasOnly(.domain(level)) {
+      let isPlural = key.hasSuffix("s")
+      if level == "zone" || isPlural { return readDomains(entry, level: level, scope) }
     }
-    guard let text = facts.known(entry.value, entry.key.text) else { return false }
-    if let level = own.level, own.hasOnly(.domain(level)),
-      level == "zone" || entry.key.text.inLowercase.hasSuffix("s")
-    {
-      return readDomains(entry, level: level, scope)
-    }
-    if own.hasOnly(.layout), entry.key.text.inLowercase != "cluster", readDistribution(text) {
-      return true
-    }
-    if readWord(text, own, scope) { return true }
-    if own.has(.version) || own.terms == [.kubernetes], own.hasOnly(.version),
-      [nil, .controlPlane].contains(scope.terms.subject)
-    {
+
+    let mayNameTool = keyTerms.hasOnly(.layout) && key != "cluster"
+    if mayNameTool, readDistribution(text) { return true }
+    if readWord(text, keyTerms, scope) { return true }
+
+    if Self.isKubernetesVersionKey(keyTerms, in: scope) {
       guard KubernetesVersion.parse(text.value)?.major == 1 else { return false }
       result.versions.append(text)
       return true
     }
-    if scope.terms.subject == nil, own.hasOnly(.name), !scope.terms.has(.machines),
-      !scope.terms.has(.vip),
-      own.has(.name) || entry.key.text.inLowercase == "cluster"
-    {
+    if Self.isClusterNameKey(key, terms: keyTerms, in: scope) {
       result.names.append(text)
       return true
     }
-    // Several words are a list only if they look like hosts.
-    let words = text.value.split(whereSeparator: \.isWhitespace)
-    if text.value.hasSubstring(",")
-      || words.count > 1 && words.allSatisfy({ $0.contains { $0.isNumber || $0 == "." } })
-    {
-      return readHostList(entry, own, scope)
-    }
-    return readAddress(text.withoutCredentials, own, scope) || readBalancerName(text, own, scope)
-      || (scope.role == .members && HostReference(text).host != nil
-        || scope.role == .balancers && entry.key.text.inLowercase.hasSuffix("host")
-          && KeyTerms(text.value) == nil)
-        && readHostList(entry, own, scope)
+    return readHosts(text, of: entry, keyTerms: keyTerms, scope)
   }
 
+  /// Returns whether a key is `version` or `kubernetes`, and not the version of a part such as etcd.
+  private static func isKubernetesVersionKey(_ terms: KeyTerms, in scope: Scope) -> Bool {
+    guard terms.has(.version) || terms.terms == [.kubernetes] else { return false }
+    return terms.hasOnly(.version) && [nil, .controlPlane].contains(scope.terms.subject)
+  }
+
+  /// Returns whether a lowercase key is `name` or `cluster`, and not the name of a part or a machine.
+  private static func isClusterNameKey(_ key: String, terms: KeyTerms, in scope: Scope) -> Bool {
+    let isAboutPart =
+      scope.terms.subject != nil || scope.terms.has(.machines) || scope.terms.has(.vip)
+    guard !isAboutPart, terms.hasOnly(.name) else { return false }
+    return terms.has(.name) || key == "cluster"
+  }
+
+  /// Reads a string that has several hosts, an address, or the name of one machine.
+  private mutating func readHosts(
+    _ text: Located<String>, of entry: Entry, keyTerms: KeyTerms, _ scope: Scope
+  ) -> Bool {
+    if Self.listsSeveralHosts(text.value) { return readHostList(entry, keyTerms, scope) }
+    if readAddress(text.withoutCredentials, keyTerms, scope) { return true }
+    if readBalancerName(text, keyTerms, scope) { return true }
+
+    let isSingleHost =
+      switch scope.role {
+      case .members: HostReference(text).host != nil
+      case .balancers: entry.key.text.inLowercase.hasSuffix("host") && KeyTerms(text.value) == nil
+      case .nodes, nil: false
+      }
+    guard isSingleHost else { return false }
+    return readHostList(entry, keyTerms, scope)
+  }
+
+  /// Returns whether a string is a list. Without commas, every word must look like a host: `m1 m2 m3`.
+  private static func listsSeveralHosts(_ text: String) -> Bool {
+    if text.hasSubstring(",") { return true }
+    let words = text.split(whereSeparator: \.isWhitespace)
+    return words.count > 1
+      && words.allSatisfy { word in word.contains { $0.isNumber || $0 == "." } }
+  }
+
+  /// Reads a number of failure domains or machines, or the port of the load balancer.
   private mutating func readNumber(_ number: Int, _ entry: Entry, _ own: KeyTerms, _ scope: Scope)
     -> Bool
   {

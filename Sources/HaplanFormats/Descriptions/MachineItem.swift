@@ -82,11 +82,7 @@ struct MachineItem {
       let fields = isServer ? readColumns(of: node) : Array(node.entries)
       read(fields.filter { !skipped.contains($0.key.span) }, isServer: isServer)
       machine.span = machine.label?.span ?? node.span
-    } else if name != nil,
-      node.oneOrMore.contains(where: {
-        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
-      })
-    {
+    } else if name != nil, Self.namesRole(node) {
       readRoles(node)
     } else if let text = node.located {
       identify(by: text)
@@ -133,21 +129,18 @@ struct MachineItem {
   private mutating func read(_ entries: [Entry], isServer: Bool = false) {
     func rank(_ field: Entry) -> (Int, String) {
       let key = field.key.text.inLowercase
-      let address = field.value.located.flatMap { HostReference($0).host }
+      if key == "name" { return (0, key) }
+
+      let isAddress = field.value.located.flatMap { HostReference($0).host } != nil
       let isPrivate = key.hasPrefix("private") || key.hasPrefix("internal")
-      return (
-        key == "name"
-          ? 0
-          : address != nil
-            ? (isPrivate ? 1 : 2)
-            : key.hasSuffix("name") ? 3 : 4 + MachineRow.order(ofKey: key),
-        key
-      )
+      if isAddress { return (isPrivate ? 1 : 2, key) }
+      return (key.hasSuffix("name") ? 3 : 4 + MachineRow.order(ofKey: key), key)
     }
+
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
-    for (field, _) in fields
-    where isDoubtful(field) || !readCell(field, isServer: isServer) && !read(field) {
-      others.append(field)
+    for (field, _) in fields {
+      let isRead = !isDoubtful(field) && (readCell(field, isServer: isServer) || read(field))
+      if !isRead { others.append(field) }
     }
   }
 
@@ -172,57 +165,101 @@ struct MachineItem {
 
   /// Reads one field, and returns whether it is about the machine itself.
   private mutating func read(_ field: Entry) -> Bool {
+    guard let keyTerms = Self.terms(ofField: field.key.text) else { return false }
     let value = field.value
-    // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
-    guard let own = KeyTerms(String(field.key.text.split(separator: "/").last ?? "")) else {
-      return false
-    }
+
     if value.kind == .mapping {
-      guard own.hasOnly(.layout), own.subject == nil else { return false }
+      // A key such as `labels` or `placement` only groups more fields of the machine.
+      guard keyTerms.hasOnly(.layout), keyTerms.subject == nil else { return false }
       read(Array(value.entries))
-    } else if let isOn = value.boolean {
-      return read(Located(isOn, value.span), key: field.key.text, own)
-    } else if let level = own.level {
-      guard value.oneOrMore.count > 1 else {
-        return !own.has(.address)
-          && field.key.located.map { machine.read(value.oneOrMore, key: $0, as: DomainType(level)) }
-            == true
-      }
-      spread = (level, value.oneOrMore)
-    } else if DescriptionReader.isEndpointsFlag(field.key.text) {
-      return false
-    } else if own.has(.vip), let text = value.located,
+      return true
+    }
+    if let isOn = value.boolean {
+      return read(Located(isOn, value.span), key: field.key.text, keyTerms)
+    }
+    if let level = keyTerms.level { return readDomains(field, level: level, keyTerms) }
+    // `etcd_servers` resembles an address of the machine, but is a flag of its API server.
+    if DescriptionReader.isEndpointsFlag(field.key.text) { return false }
+
+    if readBalancerSetting(value, keyTerms) { return true }
+    if readRoleOrType(value, keyTerms) { return true }
+    if readPoolSize(field, keyTerms) { return true }
+    return readNameOrAddress(field, keyTerms)
+  }
+
+  /// Returns the terms of a key without the prefix of a node label, as in `topology.kubernetes.io/zone`.
+  static func terms(ofField key: String) -> KeyTerms? {
+    KeyTerms(String(key.split(separator: "/").last ?? ""))
+  }
+
+  /// Reads `zone: a`, or the `zones: [a, b]` that a pool is spread over.
+  private mutating func readDomains(_ field: Entry, level: String, _ keyTerms: KeyTerms) -> Bool {
+    let names = field.value.oneOrMore
+    if names.count > 1 {
+      spread = (level, names)
+      return true
+    }
+
+    // A `dns_zone` is not a failure domain.
+    guard !keyTerms.has(.address), let key = field.key.located else { return false }
+    return machine.read(names, key: key, as: DomainType(level))
+  }
+
+  /// Reads `vip: 10.0.0.10` or `backends: [m1, m2]`.
+  private mutating func readBalancerSetting(_ value: DataNode, _ keyTerms: KeyTerms) -> Bool {
+    if keyTerms.has(.vip), let text = value.located,
       let url = EndpointURL.parse(text.value.withoutCredentials)
     {
       machine.balancer.add(text, parsed: url, isVIP: true)
-    } else if own.has(.backends) {
-      machine.balancer.backends = DescriptionReader.backends(in: value)
-    } else if own.hasOnly(.role, .layout, .machines), own.has(.role) || own.has(.layout) {
-      machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
-      let namesRole = value.oneOrMore.contains {
-        RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
-      }
-      if own.has(.role) || namesRole { readRoles(value) }
-    } else if value.number != nil, own.hasOnly(.count, .machines), !own.hasOnly() {
-      count = value
-    } else if ["count", "replicas"].contains(field.key.text) {
-      problems.report("`\(field.key.text)` must be an integer", value.span)
-    } else if let text = value.located, own.hasOnly(.name, .machines, .address, .endpoint),
-      !own.hasOnly()
-    {
-      // A `name` field takes precedence over the key of the item.
-      if field.key.text.inLowercase == "name", let earlier = machine.name {
-        machine.name = text.withoutCredentials
-        machine.evidence.append(earlier.span)
-      } else {
-        identify(by: text, isName: own.has(.name))
-      }
-    } else {
+      return true
+    }
+
+    guard keyTerms.has(.backends) else { return false }
+    machine.balancer.backends = DescriptionReader.backends(in: value)
+    return true
+  }
+
+  /// Reads `role: master` or `type: haproxy`. A type need not be a role: it may be `m5.large`.
+  private mutating func readRoleOrType(_ value: DataNode, _ keyTerms: KeyTerms) -> Bool {
+    let isRoleKey = keyTerms.has(.role)
+    guard keyTerms.hasOnly(.role, .layout, .machines), isRoleKey || keyTerms.has(.layout) else {
       return false
+    }
+
+    machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
+    if isRoleKey || Self.namesRole(value) { readRoles(value) }
+    return true
+  }
+
+  /// Reads `count: 3` or `nodes: 3`, which makes the item a pool.
+  private mutating func readPoolSize(_ field: Entry, _ keyTerms: KeyTerms) -> Bool {
+    if field.value.number != nil, keyTerms.consists(of: .count, .machines) {
+      count = field.value
+      return true
+    }
+
+    guard ["count", "replicas"].contains(field.key.text) else { return false }
+    problems.report("`\(field.key.text)` must be an integer", field.value.span)
+    return true
+  }
+
+  /// Reads `name: m1`, `host: m1.example.com` or `ip: 10.0.0.1`.
+  private mutating func readNameOrAddress(_ field: Entry, _ keyTerms: KeyTerms) -> Bool {
+    guard let text = field.value.located,
+      keyTerms.consists(of: .name, .machines, .address, .endpoint)
+    else { return false }
+
+    // A `name` field takes precedence over the key of the item.
+    if field.key.text.inLowercase == "name", let earlierName = machine.name {
+      machine.name = text.withoutCredentials
+      machine.evidence.append(earlierName.span)
+    } else {
+      identify(by: text, isName: keyTerms.has(.name))
     }
     return true
   }
 
+  /// Reads a switch such as `learner: true`, `witness: true` or `etcd: false`.
   private mutating func read(_ isOn: Located<Bool>, key: String, _ own: KeyTerms) -> Bool {
     if own.has(.learner) {
       machine.isLearner = isOn
@@ -246,6 +283,13 @@ struct MachineItem {
   }
 
   // MARK: Roles
+
+  /// Returns whether a value or one of its items is a role, even a misspelled one.
+  private static func namesRole(_ node: DataNode) -> Bool {
+    node.oneOrMore.contains {
+      RoleWords.roles(in: $0.value) != nil || RoleWords.nearestRole(to: $0.value) != nil
+    }
+  }
 
   mutating func readRoles(_ node: DataNode) {
     statesRole = true
@@ -276,4 +320,11 @@ struct MachineItem {
     "nfs", "nas", "ceph", "minio", "backup", "db", "database", "postgres", "postgresql", "mysql",
     "mongodb", "redis", "dns", "ntp", "logging", "harbor", "jenkins",
   ]
+}
+
+extension KeyTerms {
+  /// Returns whether there is at least one of these terms, and no other apart from subjects and fillers.
+  fileprivate func consists(of allowed: Term...) -> Bool {
+    hasOnly(allowed.contains) && allowed.contains(where: has)
+  }
 }

@@ -187,35 +187,61 @@ extension DescriptionEditing {
     SiblingCopy(text: text, values: values(of: step)) { field($0, of: step) }
   }
 
-  /// Returns a new machine's own failure domain, role or state, or `nil` for any other entry.
+  /// Adapts one entry of an existing machine, `step.machine`, for the new machine that is copied from it.
+  /// Returns `nil` unless the entry is a failure domain, a state or a role, to leave it to `SiblingCopy`.
   func field(_ model: WrittenChild, of step: Step) -> SiblingCopy.Field? {
     let value = model.value
     guard let key = model.key?.text, value.kind != .mapping else { return nil }
-    // Node labels have a prefix, as in `topology.kubernetes.io/zone`.
-    let terms = KeyTerms(String(key.split(separator: "/").last ?? ""))
-    let level = terms?.level ?? MachineRow.types(of: key).first?.name
-    let domain = step.machine.domains.first {
-      value.span.contains($0.span) || $0.level == level && $0.names == value.oneOrMore.map(\.value)
-    }
-    if let domain {
+    let keyTerms = MachineItem.terms(ofField: key)
+
+    let level = keyTerms?.level ?? MachineRow.types(of: key).first?.name
+    if let domain = domain(of: step.machine, statedBy: value, level: level) {
       return .value(SiblingCopy.domain(domain.level, of: step.change, like: value, in: text))
     }
-    if step.machine.isLearner.map({ $0.value && value.span.contains($0.span) }) == true
-      || step.machine.status.map({ $0.state == .down && value.span.contains($0.text.span) }) == true
-    {
-      return .omitted
+    // A new machine is up and votes, even if the existing one does not.
+    if marksAsLearnerOrDown(value, machine: step.machine) { return .omitted }
+
+    guard let keyTerms else { return nil }
+    return roleField(key: key, terms: keyTerms, value: value, of: step)
+  }
+
+  /// Returns the failure domain that was read from a value, or that the value repeats.
+  private func domain(of machine: MachineRow, statedBy value: DataNode, level: String?)
+    -> FailureDomain?
+  {
+    machine.domains.first { domain in
+      if value.span.contains(domain.span) { return true }
+      return domain.level == level && domain.names == value.oneOrMore.map(\.value)
     }
-    guard let terms else { return nil }
+  }
+
+  private func marksAsLearnerOrDown(_ value: DataNode, machine: MachineRow) -> Bool {
+    if let isLearner = machine.isLearner, isLearner.value, value.span.contains(isLearner.span) {
+      return true
+    }
+    guard let status = machine.status else { return false }
+    return status.state == .down && value.span.contains(status.text.span)
+  }
+
+  /// Returns `worker: true` or `roles: [master, worker]` with only the roles that the new machine gets,
+  /// or `nil` for an entry that is not about roles.
+  private func roleField(key: String, terms: KeyTerms, value: DataNode, of step: Step)
+    -> SiblingCopy.Field?
+  {
     // A new node is also a worker only if all of its siblings are.
-    let others = siblings(of: step).map { $0.value[key]?.flowText }
-    let isShared = step.role == .nodes && others.count > 1 && Set(others).count == 1
+    let siblingValues = siblings(of: step).map { $0.value[key]?.flowText }
+    let isSameOnAllNodes =
+      step.role == .nodes && siblingValues.count > 1 && Set(siblingValues).count == 1
+
     if let isOn = value.boolean, terms.subject != nil {
-      let isKept = isRole(terms.subjects, of: step) || isShared
+      let isKept = isRole(terms.subjects, of: step) || isSameOnAllNodes
       return .value(isOn && !isKept ? "false" : value.text)
     }
+
     guard terms.has(.role) || terms.has(.layout) else { return nil }
-    let roles = roleWords(in: value).filter { isRole($0, of: step) || isShared }
-    if !roles.isEmpty { return .value(roleValue(roles, like: value)) }
+    let keptRoles = roleWords(in: value).filter { isRole($0, of: step) || isSameOnAllNodes }
+    if !keptRoles.isEmpty { return .value(roleValue(keptRoles, like: value)) }
+    // A value that names none of these roles, as in `type: m5.large`, is copied as it is.
     return value.kind == .scalar ? .value(text.file.text(value.bodySpan)) : nil
   }
 }
