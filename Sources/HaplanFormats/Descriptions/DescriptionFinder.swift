@@ -95,24 +95,32 @@ package struct DescriptionFinder {
       && !terms.has(.machines) && !terms.has(.layout)
   }
 
+  /// Returns the clusters of a document. They are in a collection (`clusters: [...]`) or under their own
+  /// names (`prod: {...}`), or else the whole document is one cluster.
   private mutating func clusters(in root: DataNode) -> [Description] {
     let whole = description(of: root)
-    if whole.isPlainSpec, whole.entries.isEmpty { return [whole] }
+    let hasOnlySpecKeys = whole.isPlainSpec && whole.entries.isEmpty
+    if hasOnlySpecKeys { return [whole] }
 
-    let siblings = Self.children(of: root)
-    let specKeys = whole.spec.sections.entries.map(\.key.span)
-    let open = root.entries.filter {
-      $0.value.kind != .scalar && !specKeys.contains($0.key.span)
-        && (Self.mayNameCluster($0.key) || isCluster(($0.key, $0.value), among: siblings))
-    }
-    let collections = open.filter { isCollectionOfClusters($0, besides: whole) }
+    let candidates = entriesThatMayHoldClusters(in: root, whole: whole)
+    let collections = candidates.filter { isCollectionOfClusters($0, besides: whole) }
     if !collections.isEmpty { return clusters(listedIn: collections, of: root) }
+    if whole.isCompleteSpec { return [whole] }
 
     let hasDefaults = root.entries.contains { Self.holdsDefaults($0.key) }
-    guard !whole.isCompleteSpec, open.count > 1 || !whole.statesNodes || hasDefaults else {
-      return [whole]
+    let isSingleCluster = whole.statesNodes && candidates.count <= 1 && !hasDefaults
+    if isSingleCluster { return [whole] }
+    return clusters(namedBy: candidates, of: root, whole: whole) ?? [whole]
+  }
+
+  /// Returns the top-level lists and mappings that are neither a part of one cluster nor defaults.
+  private func entriesThatMayHoldClusters(in root: DataNode, whole: Description) -> [Entry] {
+    let siblings = Self.children(of: root)
+    let specKeys = whole.spec.sections.entries.map(\.key.span)
+    return root.entries.filter { key, value in
+      guard value.kind != .scalar, !specKeys.contains(key.span) else { return false }
+      return Self.mayNameCluster(key) || isCluster((key, value), among: siblings)
     }
-    return clusters(namedBy: open, of: root, whole: whole) ?? [whole]
   }
 
   /// Reads the clusters under keys such as `clusters`, which inherit the other keys.
@@ -133,72 +141,88 @@ package struct DescriptionFinder {
   }
 
   /// Reads the clusters that are under their own names, or returns `nil` if there are none.
-  private mutating func clusters(namedBy open: [Entry], of root: DataNode, whole: Description)
+  private mutating func clusters(namedBy candidates: [Entry], of root: DataNode, whole: Description)
     -> [Description]?
   {
     let defaults = root.entries.filter { Self.holdsDefaults($0.key) }.map {
       description(of: $0.value)
     }
-    let named = clusterSections(among: open, defaults: defaults, whole: whole)
+    let named = clusterSections(among: candidates, defaults: defaults, whole: whole)
+
+    // If every name is a known word, such as `infra`, several sections must be complete clusters.
     let hasOwnName = named.contains {
       KeyTerms($0.entry.key.text) == nil
-        && ($0.own.statesNodes || defaults.contains(where: \.statesNodes))
+        && ($0.content.statesNodes || defaults.contains(where: \.statesNodes))
     }
     let areComplete =
-      named.count(where: \.own.statesEtcd) > 1 && named.allSatisfy(\.own.statesNodes)
+      named.count(where: \.content.statesEtcd) > 1 && named.allSatisfy(\.content.statesNodes)
     guard hasOwnName || areComplete else { return nil }
 
+    // If the top level has nodes, it is the cluster, and the sections are its parts.
     let taken = Set(named.map(\.entry.value.span))
-    let others = root.entries.filter { !taken.contains($0.value.span) }
-    let topLevel = description(of: root, entries: others.filter { !Self.holdsDefaults($0.key) })
+    let sharedEntries = root.entries.filter { !taken.contains($0.value.span) }
+    let topLevel = description(
+      of: root, entries: sharedEntries.filter { !Self.holdsDefaults($0.key) })
     guard !topLevel.statesNodes else { return nil }
 
-    if named.count == 1, !named[0].own.isCompleteSpec, defaults.isEmpty {
+    // A single name only wraps a part of the cluster, whose other keys may be beside it.
+    if named.count == 1, !named[0].content.isCompleteSpec, defaults.isEmpty {
       return [description(of: root, entering: named[0].entry.value)]
     }
     return read(
       named.map { ($0.entry.key, $0.entry.value) },
-      inheriting: description(of: root, entries: others))
+      inheriting: description(of: root, entries: sharedEntries))
   }
 
   /// Returns the entries whose values may each be a cluster.
-  private func clusterSections(among open: [Entry], defaults: [Description], whole: Description)
-    -> [(entry: Entry, own: Description)]
+  private func clusterSections(
+    among candidates: [Entry], defaults: [Description], whole: Description
+  )
+    -> [(entry: Entry, content: Description)]
   {
-    let sections = open.filter { $0.value.kind == .mapping }.map {
-      (entry: $0, own: description(of: $0.value))
+    let sections = candidates.filter { $0.value.kind == .mapping }.map {
+      (entry: $0, content: description(of: $0.value))
     }
     // Among other clusters or beside their defaults, any name will do.
     let isFleet =
-      sections.count(where: \.own.statesNodes) > 2 || defaults.contains(where: \.statesEtcd)
-    return sections.filter { entry, own in
+      sections.count(where: \.content.statesNodes) > 2 || defaults.contains(where: \.statesEtcd)
+    return sections.filter { entry, content in
       let isHarmless = HarmlessKeys.contains(entry)
-      if own.statesNodes, own.statesEtcd || isFleet || (isHarmless && whole.statesEtcd) {
+      if content.statesNodes, content.statesEtcd || isFleet || (isHarmless && whole.statesEtcd) {
         return true
       }
       if isHarmless || RoleWords.namesOtherProduct(entry.key.text) { return false }
-      if own.statesNodes { return true }
+      if content.statesNodes { return true }
 
-      let overridesFlags = !own.settings.isEmpty && defaults.contains(where: \.statesNodes)
-      return KeyTerms(entry.key.text) == nil && (own.statesEtcd || overridesFlags)
+      let overridesFlags = !content.settings.isEmpty && defaults.contains(where: \.statesNodes)
+      return KeyTerms(entry.key.text) == nil && (content.statesEtcd || overridesFlags)
     }
   }
 
-  /// Under any key but the usual ones, an entry must be a complete cluster, because it could be a site.
+  /// Returns whether the items or values of an entry are clusters, as those of `environments` may be.
   private func isCollectionOfClusters(_ entry: Entry, besides whole: Description) -> Bool {
+    let key = entry.key.text.inLowercase
     let children = Self.children(of: entry.value)
-    if ["clusters", "environments", "envs"].contains(where: entry.key.text.inLowercase.hasSuffix) {
-      return children.contains {
+    if ["clusters", "environments", "envs"].contains(where: key.hasSuffix) {
+      let hasStatements = children.contains {
         description(of: $0.mapping).hasStatements || $0.mapping["controlPlane"] != nil
-      } || whole.statesNodes && entry.key.text.inLowercase == "clusters" && !children.isEmpty
-    }
-    return KeyTerms(entry.key.text) == nil && !whole.statesNodes
-      && children.count == entry.value.count
-      && children.contains { child in
-        guard child.name.flatMap({ KeyTerms($0.text) }) == nil else { return false }
-        let own = description(of: child.mapping)
-        return own.isCompleteSpec || own.statesNodes && !own.topologies.isEmpty
       }
+      let inheritsNodes = whole.statesNodes && key == "clusters" && !children.isEmpty
+      return hasStatements || inheritsNodes
+    }
+
+    // Under any other key, a child must be a complete cluster, because it could be a site.
+    guard KeyTerms(entry.key.text) == nil, !whole.statesNodes else { return false }
+    let hasOnlyMappings = children.count == entry.value.count
+    return hasOnlyMappings && children.contains(where: isCompleteCluster)
+  }
+
+  private func isCompleteCluster(_ candidate: Candidate) -> Bool {
+    // A known key, such as `masters`, is not the name of a cluster.
+    if let name = candidate.name, KeyTerms(name.text) != nil { return false }
+
+    let cluster = description(of: candidate.mapping)
+    return cluster.isCompleteSpec || (cluster.statesNodes && !cluster.topologies.isEmpty)
   }
 
   private mutating func read(_ candidates: [Candidate], inheriting outer: Description?)

@@ -102,39 +102,26 @@ package enum DescriptionFormat: Format {
   private static let maxDepth = 9
 
   /// Returns the claim to a file with a syntax error, from the keys on its lines.
+  /// The claim decides whether the error is haplan's to report, or the file is another tool's.
   package static func claim(ofBroken input: FormatInput) -> Claim? {
-    var keys = KeyTerms()
-    var isStacked = false
-    for line in input.file.lines.prefix(1000) {
-      let text = input.file.bytes[line].prefix(1000)
-      for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
-        let name = String(decoding: word, as: UTF8.self)
-        isStacked = isStacked || name.inLowercase.hasSubstring("stacked")
-        let isKey =
-          word.startIndex == line.lowerBound
-          || text[word.endIndex...].first { !$0.isQuote } == UInt8(ascii: ":")
-        if isKey { keys = keys + (KeyTerms(name) ?? KeyTerms()) }
-      }
-    }
-    let hasEtcd = keys.has(.subject(.component(.etcd)))
-    guard
-      keys.has(.subject(.controlPlane))
-        || keys.has(.machines)
-          && (isStacked && (hasEtcd || keys.has(.layout)) || keys.has(.kubernetes) && hasEtcd)
-    else { return nil }
-    let namesOtherProduct = input.outline.documents.flatMap(\.keys).contains(
-      where: RoleWords.namesOtherProduct)
+    let scan = WordScan(in: input.file)
+    guard scan.describesControlPlane else { return nil }
+
+    let evidence = "it has keys for a control plane, and a syntax error"
+    if scan.mentionsStacked || hasOutlineOfSpec(input) { return Claim(.strong, evidence) }
+
+    let topLevelKeys = input.outline.documents.flatMap(\.keys)
+    if topLevelKeys.contains(where: RoleWords.namesOtherProduct) { return Claim(.weak, evidence) }
+    return Claim(scan.hasEtcdKey || scan.hasElectionKey ? .strong : .plausible, evidence)
+  }
+
+  /// Returns whether a document has only a spec's top-level keys, and the file has a key for its nodes.
+  private static func hasOutlineOfSpec(_ input: FormatInput) -> Bool {
     let specKeys = ClusterSchema.body.objectShape?.names ?? []
-    let isSpec = input.outline.contains {
+    let hasSpecKeys = input.outline.contains {
       $0.has("name") && $0.has("controlPlane") && $0.keys.allSatisfy(specKeys.contains)
-        && input.contains(oneOf: "count:", "zones:", "nodes:")
     }
-    let isClear =
-      isStacked || isSpec
-      || !namesOtherProduct && (hasEtcd || keys.has(.election) || keys.has(.timing(.renewDeadline)))
-    return Claim(
-      isClear ? .strong : namesOtherProduct ? .weak : .plausible,
-      "it has keys for a control plane, and a syntax error")
+    return hasSpecKeys && input.contains(oneOf: "count:", "zones:", "nodes:")
   }
 
   /// Returns the facts and the problems of the descriptions that are used.
@@ -158,5 +145,39 @@ package enum DescriptionFormat: Format {
     result.readTypedAddresses(of: input.file)
     result.problems += result.invalidAddresses(in: input.file.id)
     return result
+  }
+}
+
+/// The known words at the start of a file that cannot be parsed.
+private struct WordScan {
+  /// The terms of every word that starts a line or precedes a colon.
+  private var keys = KeyTerms()
+  /// Whether a key or a value has `stacked`, a term that is specific to Kubernetes.
+  private(set) var mentionsStacked = false
+
+  init(in file: SourceFile) {
+    for line in file.lines.prefix(1000) {
+      let text = file.bytes[line].prefix(1000)
+      for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
+        let name = String(decoding: word, as: UTF8.self)
+        mentionsStacked = mentionsStacked || name.inLowercase.hasSubstring("stacked")
+
+        let startsLine = word.startIndex == line.lowerBound
+        let precedesColon = text[word.endIndex...].first { !$0.isQuote } == UInt8(ascii: ":")
+        if startsLine || precedesColon, let terms = KeyTerms(name) { keys = keys + terms }
+      }
+    }
+  }
+
+  var hasEtcdKey: Bool { keys.has(.subject(.component(.etcd))) }
+  var hasElectionKey: Bool { keys.has(.election) || keys.has(.timing(.renewDeadline)) }
+
+  /// Whether there is a key such as `masters`, or one such as `nodes` beside the etcd of a cluster.
+  var describesControlPlane: Bool {
+    if keys.has(.subject(.controlPlane)) { return true }
+
+    let hasStackedTopology = mentionsStacked && (hasEtcdKey || keys.has(.layout))
+    let hasKubernetesEtcd = keys.has(.kubernetes) && hasEtcdKey
+    return keys.has(.machines) && (hasStackedTopology || hasKubernetesEtcd)
   }
 }

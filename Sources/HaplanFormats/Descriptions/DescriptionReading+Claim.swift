@@ -56,38 +56,62 @@ extension DescriptionReading {
     }
   }
 
+  /// The evidence of the free-form keys. Other products have masters or etcd too, so the strength depends
+  /// on which of the two the file has, and on its other signs of Kubernetes.
   private var claimAsWritten: Claim? {
     if let unmistakableStatement { return Claim(.certain, unmistakableStatement) }
     // An unreadable value is too little evidence by itself.
     guard description.statesNodes || description.statesEtcd else { return nil }
-    let subject =
-      "it has " + (hasNodes && hasEtcd ? "masters and etcd" : hasNodes ? "masters" : "etcd")
-    if hasNodes, hasEtcd {
-      if let term = kubernetesTerm ?? controlPlaneTerm {
-        return Claim(.strong, "\(subject), and \(term)")
-      }
-      return Claim(namesOtherProduct ? .weak : hasOtherTier ? .plausible : .strong, subject)
-    }
+
+    if hasNodes, hasEtcd { return claimFromNodesAndEtcd }
     if listsMachinesByRole {
       return Claim(.strong, "it lists machines with the control-plane role")
     }
-    guard !namesOtherProduct, !description.header.hasSubstring("/") else { return nil }
-    // Other systems have a lease too, and a service mesh has a control plane.
-    let hasLease = description.settings.contains { $0.component == nil }
-    guard hasNodes else {
-      let fits = hasLease || kubernetesTerm != nil && (!description.lists.isEmpty || setsElection)
-      return fits ? Claim(.plausible, subject) : nil
+
+    // An apiVersion such as `example.com/v1` belongs to another tool.
+    let hasAPIGroup = description.header.hasSubstring("/")
+    if namesOtherProduct || hasAPIGroup { return nil }
+    return hasNodes ? claimFromNodesAlone : claimFromEtcdAlone
+  }
+
+  private var claimFromNodesAndEtcd: Claim {
+    let evidence = "it has masters and etcd"
+    if let term = kubernetesTerm ?? controlPlaneTerm {
+      return Claim(.strong, "\(evidence), and \(term)")
     }
-    let hasOtherParts =
-      description.workers != nil || description.lists.count > 1 || !description.balancer.isEmpty
-      || !description.endpoints.isEmpty || hasLease
-    if let term = kubernetesTerm ?? (hasOtherParts || unread.isEmpty ? controlPlaneTerm : nil) {
-      return Claim(.strong, "\(subject), and \(term)")
+    if namesOtherProduct { return Claim(.weak, evidence) }
+    return Claim(hasOtherTier ? .plausible : .strong, evidence)
+  }
+
+  private var claimFromNodesAlone: Claim {
+    let evidence = "it has masters"
+    if let kubernetesTerm { return Claim(.strong, "\(evidence), and \(kubernetesTerm)") }
+    // A service mesh has a control plane too, so the term alone is not enough among unknown keys.
+    if hasPartsBesidesNodes || unread.isEmpty, let controlPlaneTerm {
+      return Claim(.strong, "\(evidence), and \(controlPlaneTerm)")
     }
+
+    // Other systems have a lease too.
+    let isPlausible = (hasLease && !countsUnknownParts) || controlPlaneTerm != nil || isServerList
     return Claim(
-      hasLease && !countsUnknownParts || controlPlaneTerm != nil || isServerList
-        ? .plausible : .weak,
-      "\(subject), but nothing specific to Kubernetes")
+      isPlausible ? .plausible : .weak, "\(evidence), but nothing specific to Kubernetes")
+  }
+
+  private var claimFromEtcdAlone: Claim? {
+    let claim = Claim(.plausible, "it has etcd")
+    if hasLease { return claim }
+
+    guard kubernetesTerm != nil else { return nil }
+    let listsMachines = !description.lists.isEmpty
+    return listsMachines || setsElection ? claim : nil
+  }
+
+  /// Whether the file has a leader-election setting that names no component, such as `lease: 15s`.
+  private var hasLease: Bool { description.settings.contains { $0.component == nil } }
+
+  private var hasPartsBesidesNodes: Bool {
+    description.workers != nil || description.lists.count > 1 || !description.balancer.isEmpty
+      || !description.endpoints.isEmpty || hasLease
   }
 
   /// Whether the top level lists `masters` beside `workers`, or `nodes` with a control-plane role on some, as
@@ -128,9 +152,8 @@ extension DescriptionReading {
   }
 
   private var kubernetesTerm: String? {
-    description.namesKubernetes
-      ? "names Kubernetes or one of its components"
-      : setsElection ? "sets client-go's leader election" : nil
+    if description.namesKubernetes { return "names Kubernetes or one of its components" }
+    return setsElection ? "sets client-go's leader election" : nil
   }
 
   private var controlPlaneTerm: String? {
