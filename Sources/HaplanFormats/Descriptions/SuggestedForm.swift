@@ -6,7 +6,7 @@ internal import Syntax
 struct SuggestedForm {
   let key: String
   /// The terms of the key itself.
-  let own: KeyTerms
+  let keyTerms: KeyTerms
   let value: DataNode
   let context: UnreadPart.Context
 
@@ -16,21 +16,21 @@ struct SuggestedForm {
   /// The form of the first topic that the key is about; `nil` if the key cannot change the verdict.
   var text: String? {
     let topics: [(applies: Bool, form: String?)] = [
-      (own.has(.version), versionForm),
-      (own.has(.port) || all.subject == .worker, nil),
+      (keyTerms.has(.version), versionForm),
+      (keyTerms.has(.port) || pathTerms.subject == .worker, nil),
       (isWitness, "witness: {name: tie, zone: c}"),
-      (all.has(.learner) || own.has(.voting), "{name: e3, voting: false}"),
-      (isInList && own.has(.state), Self.state),
-      (isOfBalancers && own.has(.role), "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"),
+      (pathTerms.has(.learner) || keyTerms.has(.voting), "{name: e3, voting: false}"),
+      (isInList && keyTerms.has(.state), Self.state),
+      (isOfBalancers && keyTerms.has(.role), "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"),
       (isRole, roleForm),
-      (isOfBalancers && all.has(.backends), "loadBalancer: {backends: [m1, m2, m3]}"),
+      (isOfBalancers && pathTerms.has(.backends), "loadBalancer: {backends: [m1, m2, m3]}"),
       (isVIP, "vip: 10.0.0.10"),
-      (own.has(.flags), flagsForm),
-      (isOfMembers && own.has(.election), "election_timeout_ms: 1000"),
+      (keyTerms.has(.flags), flagsForm),
+      (isOfMembers && keyTerms.has(.election), "election_timeout_ms: 1000"),
       (isLeaseTiming, leaseForm),
-      (all.has(.election), "leader-elect: true"),
-      (own.level != nil, domainForm),
-      (isOfCluster && own.has(.endpoint), "endpoint: 10.0.0.10:6443"),
+      (pathTerms.has(.election), "leader-elect: true"),
+      (keyTerms.level != nil, domainForm),
+      (isOfCluster && keyTerms.has(.endpoint), "endpoint: 10.0.0.10:6443"),
       (isTopology, "etcd: stacked"),
       (givesMachines, machinesForm),
     ]
@@ -39,40 +39,44 @@ struct SuggestedForm {
 
   // MARK: Topics
 
-  private var all: KeyTerms { context.terms + own }
-  private var role: MachineEdit.List? { MachineEdit.List(all.subject) }
+  /// The terms of the key and of the keys above it.
+  private var pathTerms: KeyTerms { context.terms + keyTerms }
+  private var role: MachineEdit.List? { MachineEdit.List(pathTerms.subject) }
   private var isInList: Bool { context.list != nil }
   private var isNumber: Bool { value.number != nil }
   private var isOfBalancers: Bool { role == .balancers }
   private var isOfMembers: Bool { role == .members }
   private var isOfCluster: Bool { role == .nodes || context.path.isEmpty }
-  private var isWitness: Bool { own.has(.witness) || (all.has(.witness) && own.has(.name)) }
-  private var isVIP: Bool { own.has(.vip) || (all.has(.vip) && own.has(.address)) }
+  private var isWitness: Bool {
+    keyTerms.has(.witness) || (pathTerms.has(.witness) && keyTerms.has(.name))
+  }
+  private var isVIP: Bool { keyTerms.has(.vip) || (pathTerms.has(.vip) && keyTerms.has(.address)) }
 
   /// Whether the key is a role, or the name of a machine that got none.
   private var isRole: Bool {
-    own.has(.role) || (own.has(.name) && context.terms.has(.machines) && !isInList)
+    keyTerms.has(.role) || (keyTerms.has(.name) && context.terms.has(.machines) && !isInList)
   }
 
   private var isLeaseTiming: Bool {
-    guard let timing = own.timing else { return false }
-    if all.has(.election) || all.has(.timing(.lease)) { return true }
-    return timing == .renewDeadline && !own.hasOnly(.interval)
+    guard let timing = keyTerms.timing else { return false }
+    if pathTerms.has(.election) || pathTerms.has(.timing(.lease)) { return true }
+    return timing == .renewDeadline && !keyTerms.hasOnly(.interval)
   }
 
   private var isTopology: Bool {
     if isOfCluster, key.inLowercase == "topology" { return true }
-    return isOfMembers && (own.topology ?? KeyTerms(phrase: value.text)?.topology) != nil
+    return isOfMembers && (keyTerms.topology ?? KeyTerms(phrase: value.text)?.topology) != nil
   }
 
   private var givesMachines: Bool {
-    let hasOnlyMachineTerms = own.hasOnly(
+    let hasOnlyMachineTerms = keyTerms.hasOnly(
       .count, .machines, .enabled, .address, .endpoint, .balancer(.haproxy),
       .balancer(.keepalived), .balancer(.kubeVIP))
     guard hasOnlyMachineTerms else { return false }
-    if own.has(.count) { return isNumber }
+    if keyTerms.has(.count) { return isNumber }
 
-    let namesMachines = (own.has(.machines) && !isInList) || own.subject != nil || own.has(.enabled)
+    let namesMachines =
+      (keyTerms.has(.machines) && !isInList) || keyTerms.subject != nil || keyTerms.has(.enabled)
     let isInKnownSection = context.path.suffix(1).allSatisfy { KeyTerms($0) != nil }
     return namesMachines && (isInKnownSection || isNumber || value.kind != .scalar)
   }
@@ -80,7 +84,7 @@ struct SuggestedForm {
   // MARK: Forms
 
   private var versionForm: String? {
-    all.has(.kubernetes) && all.subject == nil ? "version: v1.33.2" : nil
+    pathTerms.has(.kubernetes) && pathTerms.subject == nil ? "version: v1.33.2" : nil
   }
 
   private var roleForm: String? {
@@ -88,12 +92,12 @@ struct SuggestedForm {
   }
 
   private var flagsForm: String? {
-    all.subject != nil || context.path.isEmpty ? "apiServer: {flags: [--NAME=VALUE]}" : nil
+    pathTerms.subject != nil || context.path.isEmpty ? "apiServer: {flags: [--NAME=VALUE]}" : nil
   }
 
   private var leaseForm: String? {
     // A load balancer's lease is not the one of the controllers.
-    guard let timing = own.timing, !isOfBalancers, !key.inLowercase.hasSuffix("time") else {
+    guard let timing = keyTerms.timing, !isOfBalancers, !key.inLowercase.hasSuffix("time") else {
       return nil
     }
     return "\(timing.flag): \(GoDuration.format(timing.standard))"
@@ -102,7 +106,7 @@ struct SuggestedForm {
   private var domainForm: String? {
     // One site for the whole cluster changes nothing.
     let isOnePlace = value.isString && role == nil && !isInList && !key.hasSuffix("s")
-    guard let level = own.level, !isOnePlace, value.boolean == nil else { return nil }
+    guard let level = keyTerms.level, !isOnePlace, value.boolean == nil else { return nil }
     let list =
       switch role {
       case .balancers: "loadBalancers"
@@ -113,7 +117,7 @@ struct SuggestedForm {
   }
 
   private var machinesForm: String? {
-    switch all.subject {
+    switch pathTerms.subject {
     case .controlPlane: "masters: [m1, m2, m3]"
     case .loadBalancer: "loadBalancers: {count: 2, vip: 10.0.0.10}"
     case .component(.etcd): "etcd: {members: [e1, e2, e3]}"

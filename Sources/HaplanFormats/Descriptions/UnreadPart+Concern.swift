@@ -28,15 +28,27 @@ extension UnreadPart {
       }
     }
     if let concern = requirementConcern(stated: known.requirements) { return concern }
-    if isRedundant(given: known) || (isInGoals && value.boolean != nil) { return nil }
+
+    // A switch among the requirements matters only if it is one, which was ruled out above.
+    let isSwitchInGoals = isInGoals && value.boolean != nil
+    if isRedundant(given: known) || isSwitchInGoals { return nil }
     if isAboutEventsCluster { return .init(hint: nil, isAboutMachines: false) }
 
+    // Any other leaf matters only if it resembles something that haplan reads.
     let namesMachine = namesMachine(among: known.machineNames)
     let form = form(given: known) ?? machineForm(namesMachine: namesMachine, isShared: isShared)
-    let hint =
-      spellingHint ?? Self.knownFlag(in: value.oneOrMore.map(\.value)).flatMap(Self.hint)
-      ?? form.map(TextMark.Hint.form) ?? Self.knownFlag(in: [key.text]).flatMap(Self.hint)
-    return hint.map { .init(hint: $0, isAboutMachines: namesMachine || mayListMachines) }
+    guard let hint = bestHint(suggestedForm: form) else { return nil }
+    return .init(hint: hint, isAboutMachines: namesMachine || mayListMachines)
+  }
+
+  /// Returns the first hint that applies: a typo, a flag in the value, the form, or a flag in the key.
+  private func bestHint(suggestedForm: String?) -> TextMark.Hint? {
+    if let spellingHint { return spellingHint }
+
+    let flagInValue = Self.knownFlag(in: value.oneOrMore.map(\.value))
+    if let hint = flagInValue.flatMap(Self.hint(forFlag:)) { return hint }
+    if let suggestedForm { return .form(suggestedForm) }
+    return Self.knownFlag(in: [key.text]).flatMap(Self.hint(forFlag:))
   }
 
   /// The terms of the key, or of its ending if it has unknown words.
@@ -80,7 +92,7 @@ extension UnreadPart {
     if KeyTerms(key.text) == nil, value.boolean != nil, terms.subject == .controlPlane {
       return nil
     }
-    return SuggestedForm(key: key.text, own: terms, value: value, context: context).text
+    return SuggestedForm(key: key.text, keyTerms: terms, value: value, context: context).text
   }
 
   /// Returns whether the leaf looks important, but adds nothing to the facts that were read.
@@ -171,6 +183,6 @@ extension UnreadPart {
     {
       return false
     }
-    return SuggestedForm(key: key, own: terms, value: value, context: context).text != nil
+    return SuggestedForm(key: key, keyTerms: terms, value: value, context: context).text != nil
   }
 }

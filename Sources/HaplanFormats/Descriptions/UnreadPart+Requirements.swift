@@ -27,23 +27,29 @@ extension UnreadPart {
   /// Whether the leaf is in a section of requirements or objectives.
   var isInGoals: Bool { (context.path + [key.text]).contains { Section(key: $0) == .goals } }
 
-  /// Returns the concern about a leaf that seems to state a requirement.
+  /// Returns the concern about a leaf that seems to state a requirement, such as `failover_time: 30s`.
+  /// The leaf was not checked, so the hint shows how to restate it. `stated` has the requirements that were read.
   func requirementConcern(stated: Requirements?) -> TextMark.Concern? {
     if let meant = correctedGoalKey { return Self.unproven(hint: .spelling(meant)) }
     guard mayBeRequirement else { return nil }
 
     if keyWords.contains("failover") || keyWords.contains("takeover") {
-      return value.text.first?.isNumber == true
-        ? Self.unproven(form: "controllerTakeover: 30s") : nil
+      let isDuration = value.text.first?.isNumber == true
+      return isDuration ? Self.unproven(form: "controllerTakeover: 30s") : nil
     }
-    if isAboutFailures {
-      let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
-      let isCovered = !hasVerb && stated?.survive.contains { $0.failures == goal } == true
-      return isCovered ? nil : Self.unproven(form: "survive: [\(goal.described)]")
-    }
+    if isAboutFailures { return survivalConcern(stated: stated) }
     return stated == nil ? otherObjective : nil
   }
 
+  /// Returns the concern about failures to tolerate. A leaf without a verb such as `survive` needs none
+  /// if it only repeats a stated requirement.
+  private func survivalConcern(stated: Requirements?) -> TextMark.Concern? {
+    let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
+    let isCovered = !hasVerb && stated?.survive.contains { $0.failures == goal } == true
+    return isCovered ? nil : Self.unproven(form: "survive: [\(goal.described)]")
+  }
+
+  /// The concern about an objective for availability or data loss, or about an unknown one.
   private var otherObjective: TextMark.Concern? {
     if value.text.hasPrefix("99") { return Self.unproven(form: "availability: 99.9%") }
     if keyWords.contains("rpo") || keyWords.contains("loss") {

@@ -1,0 +1,123 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+/// Finds the unread values that are errors, because they leave the cluster in doubt.
+extension UnreadPart {
+  /// Returns the problem with `{count:1}`, which YAML reads as a key without a value, or with
+  /// `count:1` on a line of its own, which it reads as a string.
+  static func missingSpace(in entry: DescriptionReader.Entry) -> InputProblem? {
+    let node = entry.value.isNull ? entry.key : entry.value
+    guard node.kind == .scalar, node.style == .plain, let colon = node.text.firstIndex(of: ":")
+    else { return nil }
+    let key = String(node.text[..<colon])
+    let rest = node.text[colon...]
+    let terms = KeyTerms(key)
+    let isStatement =
+      entry.value.isNull
+      ? terms != nil || Int(rest.dropFirst()) ?? 0 < 80 && IPAddress.parse(node.text) == nil
+      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnly() == false || terms?.timing != nil
+    guard isStatement, !rest.hasPrefix("://"), key.allSatisfy({ $0.isLetter || "-_".contains($0) })
+    else { return nil }
+    return InputProblem(
+      "add a space after the colon; without it, YAML does not read `\(key.prefix(60))` as a key",
+      node.span)
+  }
+
+  static let numberWords = [
+    "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
+  ]
+
+  /// Returns the problem with an unreadable count or topology, such as `masters: three` or
+  /// `etcd: stakced`, and the machines that it is about.
+  func problem(in cluster: DescribedCluster) -> (role: MachineEdit.List, problem: InputProblem)? {
+    guard isStandaloneText, let keyTerms = KeyTerms(key.text) else { return nil }
+    let isSettledBySpec = cluster.description.isCompleteSpec && cluster.description.spec.statesNodes
+    guard !isSettledBySpec else { return nil }
+
+    let role = MachineEdit.List((context.terms + keyTerms).subject)
+    if let role, isInvalidCount(of: role, keyTerms: keyTerms, in: cluster) {
+      let hint = Self.suggestion(intendedNumber?.description)
+      return (
+        role, InputProblem("`\(key.text)` must be an integer or a list of hosts\(hint)", span)
+      )
+    }
+    if isTopologyKey(keyTerms, role: role), let problem = topologyProblem(in: cluster) {
+      return (.members, problem)
+    }
+    return nil
+  }
+
+  /// Whether the value is a string or empty, and is neither in a command line nor in a list of machines.
+  private var isStandaloneText: Bool {
+    guard flag == nil, context.list == nil else { return false }
+    return value.kind == .scalar && value.number == nil && value.boolean == nil
+  }
+
+  private static func suggestion(_ meant: String?) -> String {
+    meant.map { "; did you mean `\($0)`?" } ?? ""
+  }
+
+  // MARK: Counts
+
+  /// The integer in a value such as `three`, `3.0` or `3 nodes`.
+  private var intendedNumber: Int? {
+    let firstWord = value.text.inLowercase.split(separator: " ").first.map(String.init) ?? ""
+    return Self.numberWords.firstIndex(of: firstWord)
+      ?? Double(firstWord).flatMap { Int(exactly: $0) }
+  }
+
+  /// Returns whether the unreadable value was meant to count or list the machines of a role.
+  private func isInvalidCount(
+    of role: MachineEdit.List, keyTerms: KeyTerms, in cluster: DescribedCluster
+  ) -> Bool {
+    guard keyTerms.hasOnly(.count, .machines) else { return false }
+    let hasCountOrMachineWord = keyTerms.has(.count) || keyTerms.has(.machines)
+    guard keyTerms.subject != nil || hasCountOrMachineWord else { return false }
+
+    // Any value is an error if the cluster needs these machines, and no other key gives them.
+    let namesRequiredMachines =
+      switch role {
+      case .nodes: keyTerms.subject == .controlPlane || hasCountOrMachineWord
+      case .members:
+        keyTerms.has(.machines) && cluster.description.topologies.first?.value == .external
+      case .balancers: false
+      }
+    if namesRequiredMachines, cluster.lists[role] == nil { return true }
+    if isEmpty { return false }
+
+    // Without a word such as `count`, the value must resemble an integer: `etcd: 3.5` is a version.
+    guard keyTerms.has(.count) else { return intendedNumber != nil }
+    let mayBeDiskSize = ["size", "capacity"].contains(where: key.text.inLowercase.hasSuffix)
+    return !mayBeDiskSize
+  }
+
+  // MARK: Topologies
+
+  /// Returns whether the key gives the etcd topology, as `etcd`, `etcd.mode` and `topology` do.
+  private func isTopologyKey(_ keyTerms: KeyTerms, role: MachineEdit.List?) -> Bool {
+    guard keyTerms.hasOnly(.layout) else { return false }
+    return switch role {
+    case .members: keyTerms.subject != nil || keyTerms.has(.layout)
+    case .nodes, nil: key.text.inLowercase == "topology"
+    case .balancers: false
+    }
+  }
+
+  /// Returns a problem if the value resembles a topology, or if no other key describes etcd.
+  private func topologyProblem(in cluster: DescribedCluster) -> InputProblem? {
+    // `datastore: etcd` and `etcd: 3.5.9` are not attempts at a topology.
+    guard !isEmpty, value.text != "etcd", KubernetesVersion.parse(value.text) == nil else {
+      return nil
+    }
+
+    let words = KeyTerms.words(of: value.text)
+    let nearestTopology = words.firstResult {
+      Spelling.nearest(to: $0, among: ["stacked", "external", "embedded", "dedicated"], most: 2)
+    }
+    guard nearestTopology != nil || !cluster.description.statesEtcd else { return nil }
+
+    let hint = words.count == 1 ? Self.suggestion(nearestTopology) : ""
+    return InputProblem("the etcd topology must be `stacked` or `external`\(hint)", span)
+  }
+}
