@@ -178,7 +178,7 @@ struct HAProxyReader {
     fact.idleTimeout = pool.idleTimeout
     var backends: [BackendFact] = []
     for server in pool.servers {
-      guard let address = server.address, !isUnknown(server, address) else {
+      guard let address = readAddress(of: server) else {
         fact.mayHaveMoreBackends = true
         continue
       }
@@ -221,12 +221,15 @@ struct HAProxyReader {
     return check
   }
 
-  private func isUnknown(_ server: HAProxyServer, _ address: HAProxyAddress) -> Bool {
-    guard facts.isUnknown(Located(address.text, address.span)) else { return false }
+  /// Returns the server's address. If a placeholder hides it, records a missing fact instead.
+  private func readAddress(of server: HAProxyServer) -> HAProxyAddress? {
+    guard let address = server.address else { return nil }
+    guard facts.isUnknown(Located(address.text, address.span)) else { return address }
+
     facts.addMissingFact(
       "backends", "the address of server \(server.label.value) is an unresolved placeholder",
       address.span)
-    return true
+    return nil
   }
 }
 

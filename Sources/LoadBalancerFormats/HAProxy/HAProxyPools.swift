@@ -42,50 +42,43 @@ struct HAProxyPool {
 
   /// Returns a config's pools in order. Skips unused pools, and disabled ones unless all are
   /// disabled.
-  static func all(of layers: HAProxyLayers, evenOff: Bool = false) -> [HAProxyPool] {
-    var frontendListeners: [String: [Listener]] = [:]
-    var isSending = false
-    for (section, base) in layers.sections where section.keyword != "backend" {
-      var listener = Listener(section: section, settings: base.reading(section))
-      // A frontend without a `mode` may get one from defaults in another file.
-      if listener.settings.mode.map({ $0.text == "tcp" }) ?? !layers.lacksDefaultsAndGlobal,
-        listener.tls == nil
-      {
-        listener.faults =
-          HAProxyRouting(section, defaultsHaveTCPRequestRules: layers.defaultsHaveTCPRequestRules)
-          .faults
-        if let name = listener.settings.defaultBackend { listener.faults[name] = nil }
-      }
-      let targets = Set(Self.targets(of: section, listener.settings))
-      isSending = isSending || !targets.isEmpty
-      if listener.settings.isDisabled, !evenOff { continue }
-      for target in targets { frontendListeners[target, default: []].append(listener) }
+  static func all(of layers: HAProxyLayers) -> [HAProxyPool] {
+    let enabled = pools(of: layers, includingDisabled: false)
+    return enabled.isEmpty ? pools(of: layers, includingDisabled: true) : enabled
+  }
+
+  private static func pools(of layers: HAProxyLayers, includingDisabled: Bool) -> [HAProxyPool] {
+    let routes = Routes(layers, includingDisabled: includingDisabled)
+
+    return layers.sections.compactMap { section, base in
+      guard isPool(section), !routes.isUnused(section) else { return nil }
+
+      var pool = HAProxyPool(section, base, routes.frontends(of: section))
+      guard includingDisabled || !pool.settings.isDisabled else { return nil }
+
+      // Disabled pools are included only if no pool is enabled.
+      pool.isPoolDisabled = includingDisabled
+      pool.mismatch = pool.reachabilityFault(routes: routes, layers: layers) ?? pool.mismatch
+      return pool
     }
-    // An undefined target may be a typo or computed at run time, so it could mean any backend.
-    let names = Set(layers.sections.map(\.section.name))
-    let areAllKnown = !layers.isFragment && names.isSuperset(of: frontendListeners.keys)
-    let idle = layers.sections.lazy.map { Listener(section: $0, settings: $1.reading($0)) }
-      .first { areAllKnown && $0.hasNoRoute }
-    let pools = layers.sections.compactMap { section, base -> HAProxyPool? in
-      // HAProxy rejects servers in a frontend, but they show that it was meant as a pool.
-      let isListener = section.keyword == "frontend"
-      if isListener, !section.lines.contains(where: { $0.keyword == "server" }) { return nil }
-      var own = frontendListeners[section.name] ?? []
-      let isAlone = section.keyword == "backend" && own.isEmpty
-      let isUnused = isAlone && isSending && areAllKnown && idle == nil
-      if isAlone, let idle { own = [idle] }
-      var pool = HAProxyPool(section, base, own)
-      let hasNoListener =
-        pool.binds.isEmpty && !layers.lacksDefaultsAndGlobal
-        && (section.keyword == "listen" || !isAlone)
-      if isAlone && idle != nil || hasNoListener {
-        let place = (own.first?.section ?? section).header.span
-        pool.mismatch = Located(hasNoListener ? .hasNoListener : .hasNoRoute, place)
-      }
-      pool.isPoolDisabled = evenOff
-      return pool.settings.isDisabled && !evenOff || isUnused ? nil : pool
+  }
+
+  /// HAProxy rejects servers in a frontend, but they show that it was meant as a pool.
+  private static func isPool(_ section: HAProxyConfig.Section) -> Bool {
+    section.keyword != "frontend" || section.lines.contains { $0.keyword == "server" }
+  }
+
+  /// Returns the fault if clients cannot reach the pool for lack of a `bind` line or of a route.
+  private func reachabilityFault(routes: Routes, layers: HAProxyLayers) -> Located<ConnectionFault>?
+  {
+    if routes.isUnreferencedBackend(section) {
+      return routes.frontendWithoutRoute.map { Located(.hasNoRoute, $0.section.header.span) }
     }
-    return pools.isEmpty && !evenOff ? all(of: layers, evenOff: true) : pools
+
+    // An excerpt may omit the `bind` line.
+    guard binds.isEmpty, !layers.lacksDefaultsAndGlobal else { return nil }
+    let frontend = routes.frontends(of: section).first?.section ?? section
+    return Located(.hasNoListener, frontend.header.span)
   }
 
   /// The problem if a backend without a frontend has a `bind` line, which HAProxy ignores.
@@ -129,12 +122,72 @@ struct HAProxyPool {
     }
   }
 
+  /// The routes from a config's frontends to its backends.
+  private struct Routes {
+    /// The first API frontend that names no backend. It was probably meant for an unreferenced one.
+    private(set) var frontendWithoutRoute: Listener?
+    private var frontendsByTarget: [String: [Listener]] = [:]
+    /// Whether any frontend, even a disabled one, names a backend.
+    private var hasAnyRoute = false
+    private var areAllRoutesKnown = false
+
+    init(_ layers: HAProxyLayers, includingDisabled: Bool) {
+      for (section, base) in layers.sections where section.keyword != "backend" {
+        var listener = Listener(section: section, settings: base.reading(section))
+        listener.faults = listener.routeFaults(in: layers)
+
+        let targets = Set(HAProxyPool.targets(of: section, listener.settings))
+        if !targets.isEmpty { hasAnyRoute = true }
+        guard includingDisabled || !listener.settings.isDisabled else { continue }
+        for target in targets { frontendsByTarget[target, default: []].append(listener) }
+      }
+
+      // An undefined target may be a typo or computed at run time, so it could mean any backend.
+      let names = Set(layers.sections.map(\.section.name))
+      areAllRoutesKnown = !layers.isFragment && names.isSuperset(of: frontendsByTarget.keys)
+      guard areAllRoutesKnown else { return }
+
+      let listeners = layers.sections.lazy.map { Listener(section: $0, settings: $1.reading($0)) }
+      frontendWithoutRoute = listeners.first(where: \.hasNoRoute)
+    }
+
+    /// Returns the frontends that route to a section, or the one that was probably meant to.
+    func frontends(of section: HAProxyConfig.Section) -> [Listener] {
+      if isUnreferencedBackend(section), let frontendWithoutRoute { return [frontendWithoutRoute] }
+      return frontendsByTarget[section.name] ?? []
+    }
+
+    func isUnreferencedBackend(_ section: HAProxyConfig.Section) -> Bool {
+      section.keyword == "backend" && frontendsByTarget[section.name] == nil
+    }
+
+    /// Returns whether the section is a leftover backend: all traffic is known to go elsewhere.
+    func isUnused(_ section: HAProxyConfig.Section) -> Bool {
+      let isRoutingComplete = hasAnyRoute && areAllRoutesKnown && frontendWithoutRoute == nil
+      return isRoutingComplete && isUnreferencedBackend(section)
+    }
+  }
+
   /// A frontend, or the frontend half of a `listen` section.
   private struct Listener {
     let section: HAProxyConfig.Section
     let settings: HAProxySettings
     /// The backends that it names but cannot reach.
     var faults: [String: Located<RouteFault>] = [:]
+
+    /// Returns the faults in the routing conditions by backend, if the frontend passes TLS through.
+    func routeFaults(in layers: HAProxyLayers) -> [String: Located<RouteFault>] {
+      // A frontend without a `mode` may get one from defaults in another file.
+      let isTCP = settings.mode.map { $0.text == "tcp" } ?? !layers.lacksDefaultsAndGlobal
+      guard isTCP, tls == nil else { return [:] }
+
+      let routing = HAProxyRouting(
+        section, defaultsHaveTCPRequestRules: layers.defaultsHaveTCPRequestRules)
+      var faults = routing.faults
+      // The default backend is reachable even if no condition matches.
+      if let name = settings.defaultBackend { faults[name] = nil }
+      return faults
+    }
 
     /// Whether this is an API frontend that has no backend and serves no responses itself.
     var hasNoRoute: Bool {
@@ -300,50 +353,5 @@ struct HAProxyPool {
         }
       }
     }
-  }
-}
-
-/// Checks that a section defines the ACLs and the stick table that it uses.
-enum HAProxyConditions {
-  static func problems(of section: HAProxyConfig.Section) -> [InputProblem] {
-    let names = section.lines.filter { $0.keyword == "acl" }.compactMap { $0.arguments.first?.text }
-    let known = Set(names)
-    let missing = section.lines.flatMap(conditions).filter { name, _ in
-      !known.contains(name) && !isPredefinedACL(name) && !ValueConstraint.containsPlaceholder(name)
-    }
-    let hasTable = section.lines.contains { $0.keyword == "stick-table" }
-    let sticking = section.lines.filter { line in
-      line.keyword == "stick" && !hasTable && !line.words.contains { $0.text == "table" }
-    }
-    return missing.prefix(SyntaxLimits.problems).map { name, place in
-      let meant = Spelling.nearest(to: name, among: names)
-      return InputProblem(
-        "HAProxy rejects the ACL `\(name.prefix(60))`, which is not defined in this section"
-          + (meant.map { "; did you mean `\($0)`?" } ?? ""), place)
-    }
-      + sticking.prefix(1).map {
-        InputProblem("HAProxy requires a `stick-table` in a section that uses `stick`", $0.span)
-      }
-  }
-
-  /// Returns the ACL names after `if` or `unless`, skipping anonymous ACLs in braces.
-  private static func conditions(of line: HAProxyConfig.Line) -> [(name: String, place: Span)] {
-    guard !["acl", "server", "log-format"].contains(line.keyword),
-      let start = line.words.lastIndex(where: {
-        ["if", "unless"].contains($0.text) && !$0.isQuoted
-      })
-    else { return [] }
-    var isInBraces = false
-    return line.words[(start + 1)...].compactMap { word in
-      let name = String(word.text.drop { $0 == "!" })
-      if name == "{" { isInBraces = true }
-      defer { if name == "}" { isInBraces = false } }
-      return isInBraces || ["", "||", "or"].contains(name) ? nil : (name, word.span)
-    }
-  }
-
-  /// Returns whether the name looks like a predefined ACL: `LOCALHOST`, `METH_GET`, `HTTP_1.1`.
-  private static func isPredefinedACL(_ name: String) -> Bool {
-    name.allSatisfy { $0.isUppercase || $0.isNumber || "_.".contains($0) }
   }
 }

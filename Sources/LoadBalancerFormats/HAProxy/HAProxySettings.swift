@@ -101,51 +101,81 @@ struct HAProxySettings {
   /// Returns a server's health check. The defaults are `inter 2s`, `fall 3` and `rise 2`
   /// (configuration manual 5.2).
   func healthCheck(of server: HAProxyServer) -> HealthCheck {
-    if let name = server.options.values["healthcheck"] { return check(of: server, by: name) }
     let options = server.options
-    var check = HealthCheck(
+    if let name = options.values["healthcheck"] { return check(of: server, by: name) }
+
+    var result = HealthCheck(
       kind: kind(of: server),
       interval: unknownIfDefaultsMissing(options.time("inter", default: 2000)),
       fall: unknownIfDefaultsMissing(options.count("fall", default: 3)),
       rise: unknownIfDefaultsMissing(options.count("rise", default: 2)),
       span: span(of: server))
     if options.values["fastinter"] != nil {
-      check.retryInterval = options.time("fastinter", default: 2000)
+      result.retryInterval = options.time("fastinter", default: 2000)
     }
-    // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
-    check.timeout = timeout("check") ?? check.interval
-    // With both timeouts set, the shorter one limits a check's connect (tcpcheck.c, `tcpcheck_eval_connect`).
-    let connect = timeout("check") == nil ? nil : timeout("connect")?.value
-    check.connectTimeout = check.interval.value.map { min($0, connect ?? $0) }
+    result.fastestDetectionSettings = "inter 1s fall 3"
+    result.port = port(of: options)
+    result.closesConnections = closesConnectionsWhenDown(options)
+
+    addTimeouts(to: &result)
+    addHTTPRequest(to: &result, options: options)
+    markProtocolMismatch(in: &result, options: options)
+    return result
+  }
+
+  private func addTimeouts(to result: inout HealthCheck) {
+    let checkTimeout = timeout("check")
+    let connectTimeout = timeout("connect")
+
+    // Both default to the interval (configuration manual 4.2, `timeout check`).
+    result.timeout = checkTimeout ?? result.interval
+    result.connectTimeout = result.interval.value
+    guard let connectMilliseconds = connectTimeout?.value else { return }
+
+    // With `timeout check` set, `timeout connect` also limits a check's connect (tcpcheck.c,
+    // `tcpcheck_eval_connect`).
+    if checkTimeout != nil {
+      result.connectTimeout = result.interval.value.map { min($0, connectMilliseconds) }
+    }
     // A connect timeout of a few milliseconds expires first.
-    if let connectTimeout = timeout("connect"), connectTimeout.value.map({ 1..<50 ~= $0 }) == true {
-      check.timeout = connectTimeout
+    if (1..<50).contains(connectMilliseconds) { result.timeout = connectTimeout }
+  }
+
+  /// Adds the request and the expected response, if the section defines an HTTP check.
+  private func addHTTPRequest(to result: inout HealthCheck, options: HAProxyServerOptions) {
+    guard case .stated(let kind, _) = result.kind else { return }
+    guard kind == .http || kind == .https || hasUnusedHTTPCheck(kind) else { return }
+
+    // A section with its own request inherits none from `defaults`.
+    result.path = request.isSent ? request.path : unknownIfDefaultsMissing(request.path)
+    result.method = request.isSent ? request.method : unknownIfDefaultsMissing(request.method)
+    result.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
+    result.canNeverPass = !request.isSent && !isIncomplete && kind != .none
+
+    let mayInheritRequest = isIncomplete && !request.isSent
+    result.expectation =
+      mayInheritRequest ? .unknown : HAProxyExpect.expectation(of: rules, path: request.path.value)
+  }
+
+  /// Marks a check that can never pass because an API server only serves HTTP over TLS.
+  private func markProtocolMismatch(in result: inout HealthCheck, options: HAProxyServerOptions) {
+    switch check {
+    case .rules where options.isChecked && !isTLS(options) && expectsImpossibleText:
+      result.kind = .stated(.tcp, result.span)
+      result.canNeverPass = true
+    case .tls where isServerTLS(options):
+      // `ssl-hello-chk` inside a TLS connection sends a ClientHello, which is not valid HTTP.
+      result.canNeverPass = true
+    default: break
     }
-    check.fastestDetectionSettings = "inter 1s fall 3"
-    if case .stated(let kind, _) = check.kind,
-      kind == .http || kind == .https || hasUnusedHTTPCheck(kind)
-    {
-      // A section with its own request inherits none from `defaults`.
-      check.path = request.isSent ? request.path : unknownIfDefaultsMissing(request.path)
-      check.method = request.isSent ? request.method : unknownIfDefaultsMissing(request.method)
-      check.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
-      check.canNeverPass = !request.isSent && !isIncomplete && kind != .none
-      check.expectation =
-        isIncomplete && !request.isSent
-        ? .unknown : HAProxyExpect.expectation(of: rules, path: request.path.value)
-    }
-    if case .rules = self.check, options.isChecked, !isTLS(options), expectsImpossibleText {
-      check.kind = .stated(.tcp, check.span)
-      check.canNeverPass = true
-    }
-    // `ssl-hello-chk` inside a TLS connection sends a ClientHello, which is not valid HTTP.
-    if case .tls = self.check, isServerTLS(options) { check.canNeverPass = true }
-    check.port = port(of: options)
+  }
+
+  /// Returns whether HAProxy closes the connections to a failed server, or `nil` if that is unknown.
+  private func closesConnectionsWhenDown(_ options: HAProxyServerOptions) -> Bool? {
+    if options.values["on-marked-down"] != nil { return true }
     // A TCP user timeout also ends connections, at a time that is not modeled.
-    check.closesConnections =
-      options.values["on-marked-down"] != nil
-      ? true : isIncomplete || options.values["tcp-ut"] != nil ? nil : false
-    return check
+    if isIncomplete || options.values["tcp-ut"] != nil { return nil }
+    return false
   }
 
   /// Returns the check of the named `healthcheck` section, with the server's timings.

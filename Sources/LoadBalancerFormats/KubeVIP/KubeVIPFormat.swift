@@ -23,6 +23,15 @@ package enum KubeVIPFormat: Format {
 
 /// Reads the kube-vip containers in one file.
 package struct KubeVIPReader {
+  /// The Pod or DaemonSet that runs kube-vip.
+  private struct Workload {
+    /// The pod's spec, which a DaemonSet has in its template.
+    let spec: DataNode
+    let status: DataNode?
+    /// Whether this is a Pod, and so runs on one node.
+    let isPod: Bool
+  }
+
   /// The accepted range of lease timings, chosen so that arithmetic on them cannot overflow.
   private static let seconds: ClosedRange<Int64> = -10_000_000...10_000_000
 
@@ -38,8 +47,9 @@ package struct KubeVIPReader {
     let template = kind == "DaemonSet" ? object["spec"]?["template"] : object
     guard ["Pod", "DaemonSet"].contains(kind), let spec = template?["spec"] else { return nil }
     let reader = KubeVIPReader(facts: facts, path: path)
+    let workload = Workload(spec: spec, status: object["status"], isPod: kind == "Pod")
     let parts = (spec["containers"]?.children ?? []).filter(isKubeVIP).compactMap {
-      reader.part(of: $0, object, spec, isOneMachine: kind == "Pod")
+      reader.part(of: $0, in: workload)
     }
     return parts.isEmpty ? nil : parts
   }
@@ -49,67 +59,108 @@ package struct KubeVIPReader {
       || container["name"]?.text == "kube-vip"
   }
 
-  private func part(
-    of container: DataNode, _ pod: DataNode, _ spec: DataNode, isOneMachine: Bool
-  ) -> ClusterFragment? {
-    let values = environment(of: container)
-    let address = values["address"] ?? values["vip_address"]
-    let holds = values["cp_enable"].map { GoBool.parse($0.text) ?? true } ?? (address != nil)
-    guard holds || address != nil, let place = container["name"] ?? container["image"] else {
-      return nil
-    }
-    if !holds, let address, let off = values["cp_enable"] {
+  /// Returns the fragment for a kube-vip container, or `nil` if it only handles Services.
+  private func part(of container: DataNode, in workload: Workload) -> ClusterFragment? {
+    let variables = environment(of: container)
+    let address = variables["address"] ?? variables["vip_address"]
+    let servesVIP = Self.servesControlPlane(variables, hasAddress: address != nil)
+    guard servesVIP || address != nil else { return nil }
+    guard let anchor = (container["name"] ?? container["image"])?.valueSpan else { return nil }
+
+    if !servesVIP, let address, let setting = variables["cp_enable"] {
       facts.report(
         "kube-vip does not serve the control-plane VIP \(address.text) because cp_enable is false",
-        off.span)
+        setting.span)
     }
-    var vip = KubeVIPFact(span: place.valueSpan)
-    let standard = Self.standard(of: container)
-    vip.lease = seconds(values["vip_leaseduration"], default: standard?.lease)
-    vip.renewDeadline = seconds(values["vip_renewdeadline"], default: standard?.renewDeadline)
-    vip.retryPeriod = seconds(values["vip_retryperiod"], default: standard?.retryPeriod)
-    // In ARP mode, kube-vip always elects a leader.
-    let usesARP = flag(values["vip_arp"]).value == true && flag(values["bgp_enable"]).value == false
-    let election = flag(values["vip_leaderelection"])
-    vip.electsLeader = usesARP && election.value != true ? .defaulted(true) : election
-    let method = values["lb_fwdmethod"]?.text ?? ""
-    if Placeholder.isUnknown(method) {
-      vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
-    } else if KubeVIPFact.forwardingMethods.contains(method.inLowercase) {
-      vip.forwardsToOtherNodes = flag(values["lb_enable"])
-    }
-    vip.usesBGP = flag(values["bgp_enable"])
-    vip.usesRoutingTable = flag(values["vip_routingtable"])
-    vip.routeCheck = KubeVIPRouteCheck.read(
-      container, pod: spec, version: Self.version(of: container))
-    vip.interface = facts.fact(values["vip_interface"], "vip_interface")
-    vip.kubeconfig = kubeconfig(of: spec)
-    // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
-    vip.isSinglePod =
-      isOneMachine && ["k3s", "rke2"].contains { path.hasSubstring("\($0)/server/manifests/") }
-    vip.leaseServer =
-      KubeVIPLease(
-        container: container, pod: spec, environment: values, version: Self.version(of: container)
-      ).server
-    var fact = LoadBalancerFact(.kubeVIP, isOneMachine ? "" : "kube-vip", at: place.valueSpan)
-    fact.vip = facts.fact(address, "address")
-    if let vip = fact.vip {
-      let port = values["port"].map(\.text).flatMap { Int($0) } ?? StandardPort.apiServer
-      fact.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
-      let isKnown = values["lb_port"] == nil && values["port"].map { Int($0.text) != nil } != false
-      fact.directPort = isKnown ? port : nil
-    }
-    fact.kubeVIP = vip
-    let ready = pod["status"]?["conditions"]?.children.first { $0["type"]?.text == "Ready" }
-    fact.isRunning[.kubeVIP] = ready.map { $0["status"]?.text == "True" }
-    fact.placement = isOneMachine ? nil : NodeSelection(podSpec: spec)
-    var part = ClusterFragment(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
-    part.balancers = holds ? [fact] : []
-    if isOneMachine {
-      part.machineHint = facts.fact(spec["nodeName"] ?? pod["status"]?["hostIP"], "nodeName")
+
+    var balancer = Self.balancer(for: workload, at: anchor)
+    balancer.kubeVIP = settings(of: container, in: workload, variables: variables, at: anchor)
+    balancer.vip = facts.fact(address, "address")
+    Self.addPorts(from: variables, to: &balancer)
+
+    var part = ClusterFragment(format: .kubeVIP, anchor: anchor, isWhole: false)
+    part.balancers = servesVIP ? [balancer] : []
+    if workload.isPod {
+      part.machineHint = facts.fact(
+        workload.spec["nodeName"] ?? workload.status?["hostIP"], "nodeName")
     }
     facts.moveMarksAndMissingFacts(to: &part)
     return part
+  }
+
+  /// Returns the value of `cp_enable`. A value that does not parse, such as a placeholder, is assumed
+  /// to be true. Without the variable, any address is assumed to be the control plane's.
+  private static func servesControlPlane(_ variables: [String: DataNode], hasAddress: Bool) -> Bool
+  {
+    guard let setting = variables["cp_enable"] else { return hasAddress }
+    return GoBool.parse(setting.text) ?? true
+  }
+
+  /// Returns a load balancer with the workload's readiness and node selection.
+  private static func balancer(for workload: Workload, at anchor: Span) -> LoadBalancerFact {
+    var balancer = LoadBalancerFact(.kubeVIP, workload.isPod ? "" : "kube-vip", at: anchor)
+    let ready = workload.status?["conditions"]?.children.first { $0["type"]?.text == "Ready" }
+    balancer.isRunning[.kubeVIP] = ready.map { $0["status"]?.text == "True" }
+    balancer.placement = workload.isPod ? nil : NodeSelection(podSpec: workload.spec)
+    return balancer
+  }
+
+  /// Adds the VIP's port, which is also the API server's unless `lb_port` is set.
+  private static func addPorts(
+    from variables: [String: DataNode], to balancer: inout LoadBalancerFact
+  ) {
+    guard let vip = balancer.vip else { return }
+
+    let statedPort = variables["port"].flatMap { Int($0.text) }
+    let port = statedPort ?? StandardPort.apiServer
+    balancer.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
+
+    let isPortKnown = variables["port"] == nil || statedPort != nil
+    if isPortKnown, variables["lb_port"] == nil { balancer.directPort = port }
+  }
+
+  /// Returns the settings that determine how the VIP fails over.
+  private func settings(
+    of container: DataNode, in workload: Workload, variables: [String: DataNode], at anchor: Span
+  ) -> KubeVIPFact {
+    var vip = KubeVIPFact(span: anchor)
+    let defaults = Self.standard(of: container)
+    vip.lease = seconds(variables["vip_leaseduration"], default: defaults?.lease)
+    vip.renewDeadline = seconds(variables["vip_renewdeadline"], default: defaults?.renewDeadline)
+    vip.retryPeriod = seconds(variables["vip_retryperiod"], default: defaults?.retryPeriod)
+    addModes(from: variables, to: &vip)
+
+    let version = Self.version(of: container)
+    vip.routeCheck = KubeVIPRouteCheck.read(container, pod: workload.spec, version: version)
+    vip.interface = facts.fact(variables["vip_interface"], "vip_interface")
+    vip.kubeconfig = kubeconfig(of: workload.spec)
+    let lease = KubeVIPLease(
+      container: container, pod: workload.spec, environment: variables, version: version)
+    vip.leaseServer = lease.server
+
+    // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
+    vip.isSinglePod =
+      workload.isPod && ["k3s", "rke2"].contains { path.hasSubstring("\($0)/server/manifests/") }
+    return vip
+  }
+
+  /// Adds whether kube-vip elects a leader, forwards connections and advertises routes.
+  private func addModes(from variables: [String: DataNode], to vip: inout KubeVIPFact) {
+    // In ARP mode, kube-vip always elects a leader.
+    let usesARP =
+      flag(variables["vip_arp"]).value == true && flag(variables["bgp_enable"]).value == false
+    let election = flag(variables["vip_leaderelection"])
+    vip.electsLeader = usesARP && election.value != true ? .defaulted(true) : election
+
+    let method = variables["lb_fwdmethod"]?.text ?? ""
+    if Placeholder.isUnknown(method) {
+      vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
+    } else if KubeVIPFact.forwardingMethods.contains(method.inLowercase) {
+      vip.forwardsToOtherNodes = flag(variables["lb_enable"])
+    }
+
+    vip.usesBGP = flag(variables["bgp_enable"])
+    vip.usesRoutingTable = flag(variables["vip_routingtable"])
   }
 
   /// The environment variables that kube-vip reads (pkg/kubevip/config_envvar.go).

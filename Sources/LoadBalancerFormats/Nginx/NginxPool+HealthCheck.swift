@@ -1,0 +1,120 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import Syntax
+
+extension NginxPool {
+  /// Returns a server's health check. By default, nginx only counts failed client connections:
+  /// `max_fails` (1) within `fail_timeout` (10 s), each taking up to `proxy_connect_timeout` (60 s).
+  /// See ngx_stream_upstream_module and ngx_stream_proxy_module.
+  func healthCheck(of server: NginxServer) -> HealthCheck {
+    if let activeHealthCheck = settings.activeHealthCheck { return check(activeHealthCheck) }
+    let fall: Fact<Int> =
+      server.parameters["max_fails"].map { parameter in
+        Int(parameter.value).map { .stated($0, parameter.span) } ?? .unknown("`\(parameter.value)`")
+      } ?? .defaulted(1)
+    let kind: Fact<HealthCheck.Kind> =
+      switch fall {
+      case .stated(0, let span): .stated(.none, span)
+      case .stated(_, let span): .stated(.passive, span)
+      case .defaulted: .defaulted(.passive)
+      case .unknown(let reason): .unknown(reason)
+      }
+    var check = HealthCheck(
+      kind: kind, interval: time("proxy_connect_timeout", default: 60_000), fall: fall,
+      rise: .defaulted(1), span: server.directive.span)
+    check.fastestDetectionSettings = "proxy_connect_timeout 2s"
+    return check
+  }
+
+  func time(_ name: String, default standard: Int64) -> Fact<Int64> {
+    settings.values[name].map { $0.fact(NginxTime.milliseconds) } ?? .defaulted(standard)
+  }
+
+  /// Reads an active check. NGINX Plus and the upstream check module each have their own directive.
+  private func check(_ activeHealthCheck: BlockConfig.Directive) -> HealthCheck {
+    let parameters = CheckParameters(activeHealthCheck)
+    let isCheckModule = activeHealthCheck.name == "check"
+    var check = isCheckModule ? moduleCheck(parameters) : nginxPlusCheck(parameters)
+
+    if check.kind.value == .http || check.kind.value == .https {
+      check.path = parameters.fact("uri", default: "/") { $0 }
+    }
+    if isCheckModule { addModuleRequest(to: &check) }
+    if parameters["port"] != nil { check.port = parameters.integer("port", default: 0) }
+    check.isAnonymous = settings.values["proxy_ssl_certificate"] == nil
+
+    let hasCustomExpectation =
+      parameters["match"] != nil || settings.values["check_http_expect_alive"] != nil
+    if hasCustomExpectation { check.expectation = .unknown }
+    return check
+  }
+
+  /// Reads `health_check interval=5 fails=1 passes=1` (ngx_stream_upstream_hc_module).
+  private func nginxPlusCheck(_ parameters: CheckParameters) -> HealthCheck {
+    var check = HealthCheck(
+      kind: .stated(kind(of: parameters), parameters.span),
+      interval: parameters.fact("interval", default: 5000, parse: NginxTime.milliseconds),
+      fall: parameters.integer("fails", default: 1),
+      rise: parameters.integer("passes", default: 1),
+      span: parameters.span)
+    check.timeout = time("health_check_timeout", default: 5000)
+    check.fastestDetectionSettings = "interval=1s fails=3"
+    return check
+  }
+
+  /// Reads `check interval=3000 fall=5 rise=2 timeout=1000 type=tcp`, with times in milliseconds.
+  private func moduleCheck(_ parameters: CheckParameters) -> HealthCheck {
+    var check = HealthCheck(
+      kind: .stated(kind(of: parameters), parameters.span),
+      interval: parameters.integer("interval", default: 30_000),
+      fall: parameters.integer("fall", default: 5),
+      rise: parameters.integer("rise", default: 2),
+      span: parameters.span)
+    check.timeout = parameters.integer("timeout", default: 1000)
+    check.fastestDetectionSettings = "interval=1000 fall=3 timeout=2000"
+    return check
+  }
+
+  private func kind(of parameters: CheckParameters) -> HealthCheck.Kind {
+    if parameters["type"] == "http" { return .http }
+    if parameters["type"] == "ssl_hello" { return .tls }
+    guard parameters["uri"] != nil else { return .tcp }
+    return isTLS ? .https : .http
+  }
+
+  /// Adds the method and path of `check_http_send "GET /readyz HTTP/1.0\r\n\r\n"`.
+  private func addModuleRequest(to check: inout HealthCheck) {
+    guard let request = settings.values["check_http_send"] else { return }
+
+    let words = request.text.split(separator: " ").map(String.init)
+    let span = request.located.span
+    check.method =
+      words.first.map { .stated($0, span) } ?? .unknown("the health check has no request")
+    check.path =
+      words.count > 1 ? .stated(words[1], span) : .unknown("the health check has no path")
+  }
+}
+
+/// The `name=value` parameters of an active health check. The last duplicate wins.
+private struct CheckParameters {
+  let span: Span
+  private var values: [String: Located<String>] = [:]
+
+  init(_ directive: BlockConfig.Directive) {
+    span = directive.span
+    for (name, value) in directive.arguments.compactMap(\.assignment) { values[name] = value }
+  }
+
+  subscript(name: String) -> String? { values[name]?.value }
+
+  func fact<Value>(_ name: String, default standard: Value, parse: (String) -> Value?) -> Fact<
+    Value
+  > {
+    guard let text = values[name] else { return .defaulted(standard) }
+    return parse(text.value).map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
+  }
+
+  func integer<Value: FixedWidthInteger>(_ name: String, default standard: Value) -> Fact<Value> {
+    fact(name, default: standard) { Value($0) }
+  }
+}
