@@ -142,48 +142,103 @@ struct OverlayChanges {
     }
   }
 
+  /// One document of a patch entry: a strategic merge patch, or a list of JSON patch operations.
+  private struct Patch {
+    let root: DataNode
+    let target: DataNode?
+    /// The patch's file, or `nil` if the patch is inline.
+    let path: String?
+
+    var isMergePatch: Bool { root.kind == .mapping }
+
+    /// The JSON patch operations that change something.
+    var operations: [DataNode] { root.children.filter { $0["op"]?.text != "test" } }
+
+    /// Whether the target has a `labelSelector` or an `annotationSelector`.
+    var usesSelector: Bool {
+      target?.entries.contains { $0.key.text.hasSuffix("Selector") } == true
+    }
+  }
+
+  /// Adds a change for each document of a patch entry that could affect the control plane.
   private mutating func addPatch(_ item: DataNode, of overlay: Overlay) {
     let (roots, path) = documents(of: item, in: overlay)
-    let target = item["target"]
-    for patch in roots {
-      let selected = selected(by: target ?? patch)
-      let operations = patch.children.filter { $0["op"]?.text != "test" }
-      let steps = operations.map { ($0["path"]?.text ?? "").fields(at: "/").map { String($0) } }
-      let keys = Set(
-        steps.joined()
-          + (operations.compactMap { $0["value"] } + [patch["spec"]].compactMap(\.self)).flatMap(
-            Self.keys)
-      )
-      .union(patch.entries.map(\.key.text))
-      let isAboutVIP = patch.flowText.hasSubstring("kube-vip")
-      var change = Change(span: (item["path"] ?? item).span, objects: selected)
-      change.fields = keys.intersection(Self.evaluatedFields)
-      let isPlain =
-        selected.allSatisfy(\.isClusterAPI) && keys.isDisjoint(with: Self.otherFields)
-        && !isAboutVIP
-      if isPlain, change.fields.isEmpty { continue }
-      let isByName = target?.entries.allSatisfy { !$0.key.text.hasSuffix("Selector") } != false
-      if patch.kind == .mapping {
-        let isOwnName =
-          target == nil || selected.contains { $0.name == patch["metadata"]?["name"]?.text }
-        change.directory = PathName.directory(of: path ?? overlay.path(of: overlay.file.name))
-        // `Overlay.containing` finds the kustomization from the patch's directory or the one above.
-        let own = PathName.directory(of: overlay.path(of: overlay.file.name))
-        let isFound =
-          change.directory == own || change.directory.map(PathName.directory) == .some(own)
-        change.isEvaluated = isPlain && isByName && isOwnName && isFound && !Self.hasNull(patch)
-      } else {
-        let areAssignments = zip(operations, steps).allSatisfy { operation, steps in
-          Self.evaluatedFields.isDisjoint(with: steps)
-            || ["add", "replace"].contains(operation["op"]?.text)
-              && !steps.contains { $0 == "-" || Int($0) != nil }
-        }
-        change.directory = PathName.directory(of: overlay.path(of: overlay.file.name))
-        change.isEvaluated =
-          isPlain && isByName && areAssignments && path == nil
-          && target?["kind"]?.text.hasSuffix("ControlPlane") == true
-      }
-      append(change)
+    let span = (item["path"] ?? item).span
+
+    for root in roots {
+      let patch = Patch(root: root, target: item["target"], path: path)
+      if let change = change(by: patch, of: overlay, at: span) { append(change) }
+    }
+  }
+
+  /// Returns the change that a patch makes, or `nil` if it touches nothing that haplan reads.
+  private func change(by patch: Patch, of overlay: Overlay, at span: Span) -> Change? {
+    let keys = Self.touchedKeys(of: patch)
+    var change = Change(span: span, objects: selected(by: patch.target ?? patch.root))
+    change.fields = keys.intersection(Self.evaluatedFields)
+
+    let hasUnsupportedContent =
+      !change.objects.allSatisfy(\.isClusterAPI) || !keys.isDisjoint(with: Self.otherFields)
+      || patch.root.flowText.hasSubstring("kube-vip")
+    guard hasUnsupportedContent || !change.fields.isEmpty else { return nil }
+
+    let kustomizationPath = overlay.path(of: overlay.file.name)
+    let mergePatchPath = patch.isMergePatch ? patch.path : nil
+    change.directory = PathName.directory(of: mergePatchPath ?? kustomizationPath)
+
+    if hasUnsupportedContent || patch.usesSelector {
+      change.isEvaluated = false
+    } else if patch.isMergePatch {
+      change.isEvaluated =
+        Self.canFindKustomization(at: kustomizationPath, from: change.directory)
+        && Self.canEvaluate(mergePatch: patch, on: change.objects)
+    } else {
+      change.isEvaluated = Self.canEvaluate(jsonPatch: patch)
+    }
+    return change
+  }
+
+  /// Returns the keys that a patch may set or remove, at any depth.
+  private static func touchedKeys(of patch: Patch) -> Set<String> {
+    var touched = Set(patch.root.entries.map(\.key.text))
+    if let spec = patch.root["spec"] { touched.formUnion(keys(below: spec)) }
+
+    for operation in patch.operations {
+      touched.formUnion(pathSegments(of: operation))
+      if let value = operation["value"] { touched.formUnion(keys(below: value)) }
+    }
+    return touched
+  }
+
+  private static func pathSegments(of operation: DataNode) -> [String] {
+    (operation["path"]?.text ?? "").fields(at: "/").map { String($0) }
+  }
+
+  /// `Overlay.containing` finds the kustomization from the patch's directory or the one above.
+  private static func canFindKustomization(at path: String, from patchDirectory: String?) -> Bool {
+    let directory = PathName.directory(of: path)
+    return patchDirectory == directory || patchDirectory.flatMap(PathName.directory) == directory
+  }
+
+  /// A merge patch is evaluated if it has the name of its target and deletes nothing.
+  private static func canEvaluate(mergePatch patch: Patch, on objects: [Object]) -> Bool {
+    let name = patch.root["metadata"]?["name"]?.text
+    let namesItsTarget = patch.target == nil || objects.contains { $0.name == name }
+    return namesItsTarget && !hasNull(patch.root)
+  }
+
+  /// A JSON patch is evaluated if it is inline, targets a control plane, and changes the evaluated
+  /// fields only by assignment, as in `{op: replace, path: /spec/replicas, value: 3}`.
+  private static func canEvaluate(jsonPatch patch: Patch) -> Bool {
+    let targetsControlPlane = patch.target?["kind"]?.text.hasSuffix("ControlPlane") == true
+    guard patch.path == nil, targetsControlPlane else { return false }
+
+    return patch.operations.allSatisfy { operation in
+      let segments = pathSegments(of: operation)
+      if evaluatedFields.isDisjoint(with: segments) { return true }
+
+      let editsListItem = segments.contains { $0 == "-" || Int($0) != nil }
+      return ["add", "replace"].contains(operation["op"]?.text) && !editsListItem
     }
   }
 

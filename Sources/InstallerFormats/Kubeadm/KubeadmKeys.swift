@@ -138,40 +138,94 @@ struct KubeadmKeys {
     check(node, path, keys: Self.documentKeys[path] ?? Self.keys(at: path), isItem: false)
   }
 
+  /// Checks a mapping, or each mapping in a list. `keys` are the valid keys at `path`, if known.
   private func check(_ node: DataNode, _ path: String, keys: [Key]?, isItem: Bool) {
     for item in node.items { check(item, path, keys: keys, isItem: true) }
     guard node.kind == .mapping else { return }
-    let own = isItem ? path.fields(at: ".").last.flatMap { Self.listItemKeys[String($0)] } : nil
-    guard let keys = own ?? keys else { return }
+
+    if isItem, let itemKeys = Self.itemKeys(ofListAt: path) {
+      checkListItem(node, keys: itemKeys)
+    } else if let keys {
+      checkSection(node, at: path, keys: keys)
+    }
+  }
+
+  private static func itemKeys(ofListAt path: String) -> [Key]? {
+    path.fields(at: ".").last.flatMap { listItemKeys[String($0)] }
+  }
+
+  /// Checks the keys and values of a mapping such as `ClusterConfiguration.etcd`.
+  private func checkSection(_ node: DataNode, at path: String, keys: [Key]) {
     if isReadByKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
     if isReadByKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
+
     for entry in node.entries where entry.key.kind == .scalar {
-      let known = keys.first { entry.key.textEquals($0.name) }
-      let key = known?.name ?? entry.key.text
-      let place = Located(key, entry.key.valueSpan)
-      if let (since, new) = known == nil ? Self.movedKeys[key] : known?.move, version >= since {
-        facts.mark(place, .ignoredKey(meant: [new]))
-      } else if let known {
-        if isReadByKubeadm, let since = known.since, version < since {
-          facts.mark(place, .keyOfOtherVersion(since: since.rawValue))
-        } else if known.isRemoved, version >= .v1beta3 {
-          facts.mark(place, .keyOfOtherVersion(since: nil))
-        }
-        if own == nil { checkValue(entry, known) }
+      switch lookUp(entry.key, among: keys) {
+      case .moved(let newPath): markMoved(entry.key, to: newPath)
+      case .unknown: markUnknown(entry.key, in: node, validKeys: keys)
+      case .known(let key):
+        checkVersion(of: key, at: entry.key.valueSpan)
+        checkValue(entry, key)
         guard entry.value.kind != .scalar else { continue }
-        let below = own == nil ? known.path : "\(path).\(key)"
-        check(entry.value, below, keys: known.children, isItem: false)
-      } else {
-        let meant = suggestions(of: key, among: keys.map(\.name))
-        if own != nil, node[keys[0].name] == nil { continue }
-        // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
-        let isOdd = isReadByKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
-        if !meant.isEmpty || isOdd {
-          let isThere = meant.contains { node[$0] != nil }
-          facts.mark(place, .ignoredKey(meant: meant, isThere: isThere))
-        }
+        check(entry.value, key.path, keys: key.children, isItem: false)
       }
     }
+  }
+
+  /// Checks the keys of an item of a list such as `extraArgs`: `{name: v, value: "2"}`.
+  private func checkListItem(_ item: DataNode, keys: [Key]) {
+    for entry in item.entries where entry.key.kind == .scalar {
+      switch lookUp(entry.key, among: keys) {
+      case .moved(let newPath): markMoved(entry.key, to: newPath)
+      case .unknown:
+        // An item without its `name` or `key`, such as `{v: "2"}`, is malformed as a whole.
+        let hasIdentifyingKey = item[keys[0].name] != nil
+        if hasIdentifyingKey { markUnknown(entry.key, in: item, validKeys: keys) }
+      case .known(let key): checkVersion(of: key, at: entry.key.valueSpan)
+      }
+    }
+  }
+
+  private enum KeyStatus {
+    case known(Key)
+    /// This API version has the key at another path.
+    case moved(to: String)
+    case unknown
+  }
+
+  private func lookUp(_ name: DataNode, among keys: [Key]) -> KeyStatus {
+    let key = keys.first { name.textEquals($0.name) }
+    let move = if let key { key.move } else { Self.movedKeys[name.text] }
+
+    if let move, version >= move.since { return .moved(to: move.place) }
+    return key.map(KeyStatus.known) ?? .unknown
+  }
+
+  /// Marks a key that this API version does not have yet, or no longer has.
+  private func checkVersion(of key: Key, at span: Span) {
+    if isReadByKubeadm, let since = key.since, version < since {
+      facts.mark(Located(key.name, span), .keyOfOtherVersion(since: since.rawValue))
+    } else if key.isRemoved, version >= .v1beta3 {
+      facts.mark(Located(key.name, span), .keyOfOtherVersion(since: nil))
+    }
+  }
+
+  private func markMoved(_ key: DataNode, to newPath: String) {
+    facts.mark(Located(key.text, key.valueSpan), .ignoredKey(meant: [newPath]))
+  }
+
+  /// Marks an unknown key, with the keys that may have been intended.
+  private func markUnknown(_ key: DataNode, in mapping: DataNode, validKeys: [Key]) {
+    let name = key.text
+    let intendedKeys = suggestions(of: name, among: validKeys.map(\.name))
+    // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
+    let isAlwaysReported =
+      isReadByKubeadm && name != "metadata" && name.utf8.allSatisfy(\.isNamePart)
+    guard isAlwaysReported || !intendedKeys.isEmpty else { return }
+
+    let hasIntendedKey = intendedKeys.contains { mapping[$0] != nil }
+    facts.mark(
+      Located(name, key.valueSpan), .ignoredKey(meant: intendedKeys, isThere: hasIntendedKey))
   }
 
   /// Requires a single discovery method, and a CA hash or opt-out for a token (ValidateDiscovery).

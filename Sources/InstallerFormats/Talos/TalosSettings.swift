@@ -46,30 +46,46 @@ package struct TalosSettings {
   mutating func apply(_ root: DataNode) {
     let kind = root["kind"]?.text ?? ""
     let isDeleted = root["$patch"]?.text == "delete"
+
     switch kind {
-    case "":
-      let machine = root["machine"]
-      hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
-      override(HostEntry.domains(machine?["nodeLabels"]))
-      let interfaces = machine?["network"]?["interfaces"]?.children ?? []
-      vip = interfaces.firstResult(Self.vip) ?? vip
-      for (_, key, component) in Self.leaderElectedComponents {
-        guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
-        isEnabled[component] = !isOff
-      }
+    case "": applyMachineSection(root["machine"])
     case "Layer2VIPConfig", "HCloudVIPConfig": vip = isDeleted ? nil : root.known("name")
     case "KubePrismConfig": hasKubePrism = !isDeleted
     case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
     case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
-    case "KubeAuthenticationConfig":
-      explicitHealthAccess =
-        isDeleted ? .unknown : root["configuration"].map(Self.access) ?? explicitHealthAccess
-    default:
-      guard let elector = Self.leaderElectedComponents.first(where: { $0.kind == kind }),
-        let isOn = root["enabled"]?.bool()
-      else { return }
-      isEnabled[elector.component] = isOn
+    case "KubeAuthenticationConfig": applyAuthentication(root, isDeleted: isDeleted)
+    default: applyComponentDocument(root, kind: kind)
     }
+  }
+
+  /// Applies the `machine` section of the main (v1alpha1) document, which has no `kind`.
+  private mutating func applyMachineSection(_ machine: DataNode?) {
+    hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
+    override(HostEntry.domains(machine?["nodeLabels"]))
+
+    let interfaces = machine?["network"]?["interfaces"]?.children ?? []
+    vip = interfaces.firstResult(Self.vip) ?? vip
+
+    for entry in Self.leaderElectedComponents {
+      guard let isOff = machine?["controlPlane"]?[entry.key]?["disabled"]?.bool() else { continue }
+      isEnabled[entry.component] = !isOff
+    }
+  }
+
+  private mutating func applyAuthentication(_ root: DataNode, isDeleted: Bool) {
+    if isDeleted {
+      explicitHealthAccess = .unknown
+    } else if let configuration = root["configuration"] {
+      explicitHealthAccess = Self.access(configuration)
+    }
+  }
+
+  /// Applies `enabled` in the scheduler's or controller manager's document. Ignores other kinds.
+  private mutating func applyComponentDocument(_ root: DataNode, kind: String) {
+    guard let entry = Self.leaderElectedComponents.first(where: { $0.kind == kind }),
+      let isOn = root["enabled"]?.bool()
+    else { return }
+    isEnabled[entry.component] = isOn
   }
 
   /// Returns the VIP of an interface or of one of its VLANs.

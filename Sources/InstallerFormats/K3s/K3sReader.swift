@@ -1,0 +1,335 @@
+package import ClusterModel
+internal import ComponentFormats
+internal import FormatSupport
+package import Syntax
+
+/// Reads the settings of one k3s or RKE2 server.
+package struct K3sReader {
+  private let file: SourceFile
+  private let layers: K3sLayers
+  private let keys: Set<String>
+  /// The span of the command that starts the server, or `nil` if there is only a config file.
+  private let server: Span?
+  private let isKnownRKE2: Bool
+  /// Whether settings that are not in the input may name a server to join.
+  private let mayJoin: Bool
+  /// One reader per file, because spans in a drop-in refer to that file.
+  private var readers: [FileID: FactReader] = [:]
+
+  package init(
+    file: SourceFile, layers: K3sLayers, server: Span? = nil, isRKE2: Bool = false,
+    mayJoin: Bool = false
+  ) {
+    self.file = file
+    self.mayJoin = mayJoin
+    self.server = server
+    isKnownRKE2 = isRKE2
+    self.layers = layers
+    keys = layers.keys
+    for file in [file] + layers.layers.map(\.file) where readers[file.id] == nil {
+      readers[file.id] = FactReader(FormatInput(parsing: file), isRunnable: true)
+    }
+  }
+
+  /// The problems in this file. A drop-in reports its own when it is read separately.
+  var problems: [InputProblem] { readers[file.id]?.problems ?? [] }
+
+  /// Returns the fragment for a server, or for an agent that connects to a single server. Returns
+  /// `nil` if the file may belong to any other agent.
+  package mutating func part() -> ClusterFragment? {
+    guard isServer, let anchor = server ?? firstKeySpan else { return agentPart() }
+
+    var part = ClusterFragment(format: .k3s, anchor: anchor, isWhole: false)
+    let node = readNode(into: &part)
+    part.includedFiles = layers.layers.map(\.file.id).filter { $0 != file.id }
+    // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
+    part.stated.kubeletPath = Located(.everyServer, anchor)
+    part.stated.joined = joined()
+    part.stated.management = tool.map { Management($0, evidence: .config) }
+    part.stated.setups[MachineSetup.unnamed] = setup
+
+    readDatastore(into: &part)
+    readComponentArguments(into: &part)
+    validateDisableEtcd()
+    removeDisabled(from: &part, node)
+    addAPIAddresses(to: &part)
+    part.stated.maintenance.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
+
+    for layer in layers.layers { readers[layer.file.id]?.moveMarksAndMissingFacts(to: &part) }
+    return part
+  }
+
+  /// Whether the settings are a server's rather than an agent's.
+  private var isServer: Bool {
+    if hasServerCommand || !keys.isDisjoint(with: K3sKeys.server) { return true }
+    // Agents also name a `server` to join.
+    if keys.contains("server") { return false }
+
+    // If the keys are inconclusive, a file name such as `k3s_agent.yml` decides.
+    let name = PathName.base(file.path).inLowercase
+    return !["agent", "worker"].contains(where: name.hasSubstring)
+  }
+
+  private var hasServerCommand: Bool { server != nil }
+
+  private var firstKeySpan: Span? {
+    let layer = layers.layers.first { $0.file.id == file.id } ?? layers.layers.first
+    return layer?.document.entries.first { _ in true }?.key.span
+  }
+
+  /// Returns a fragment only for an agent that turns off its built-in load balancer.
+  private func agentPart() -> ClusterFragment? {
+    guard layers.isOn("disable-apiserver-lb") == true else { return nil }
+    return fact("server").map { .kubeletFragment(asking: $0, .k3s) }
+  }
+
+  /// Returns the server's node. The fragment lists it only if it adds detail to the machine hint.
+  private func readNode(into part: inout ClusterFragment) -> NodeFact {
+    let name = fact("node-name")
+    let addresses = ownAddressKeys.compactMap { fact($0) }
+    // A dual-stack value has one address per family. Use the first.
+    part.machineHint = name ?? addresses.first?.map { text in String(text.prefix { $0 != "," }) }
+
+    var node = NodeFact(name: "", span: part.anchor)
+    node.address = addresses.first
+    node.otherAddresses = Array(addresses.dropFirst())
+    node.domains = layers.entries("node-label").flatMap { HostEntry.domains($0.value) }
+
+    let hasNameAndAddress = name != nil && !addresses.isEmpty
+    if hasNameAndAddress || addresses.count > 1 || !node.domains.isEmpty { part.nodes = [node] }
+    return node
+  }
+
+  /// Reads the flags that keys such as `kube-apiserver-arg` pass to the components.
+  private func readComponentArguments(into part: inout ClusterFragment) {
+    for (key, component) in K3sKeys.arguments {
+      for entry in layers.entries(key) {
+        guard let facts = readers[entry.file.id] else { continue }
+        part.add(assignments: (entry.key, entry.value), key, of: component, facts)
+      }
+    }
+
+    for entry in layers.entries("kubelet-arg") {
+      readers[entry.file.id]?.markKubelet(flags: entry.value)
+    }
+  }
+
+  /// Reports `disable-etcd` unless the server can use the embedded etcd of a server that it joins.
+  private func validateDisableEtcd() {
+    guard let entry = layers.entry("disable-etcd"), layers.isOn("disable-etcd") == true else {
+      return
+    }
+    let joins = layers.has("server") || mayJoin
+    guard !joins || layers.has("datastore-endpoint") else { return }
+
+    let reason =
+      layers.has("server") ? "together with `datastore-endpoint`" : "without a `server` to join"
+    readers[entry.file.id]?.report("k3s/RKE2 rejects `disable-etcd` \(reason)", entry.key.valueSpan)
+  }
+
+  /// The keys whose values are this machine's own addresses, the preferred one first.
+  private var ownAddressKeys: [String] {
+    (layers.advertisesSharedAddress ? [] : ["advertise-address"]) + ["node-ip", "node-external-ip"]
+  }
+
+  /// Records the address that the API server advertises and the hosts in its certificate.
+  private func addAPIAddresses(to part: inout ClusterFragment) {
+    guard part.flagSets.contains(where: { $0.component == .apiServer }) else { return }
+    // Documentation may show only part of a config, and k3sup adds the host that it connects to.
+    let isComplete =
+      !mayJoin && !PathName.isPage(file.path) && !ByteSearch.contains("k3sup", in: file.bytes)
+    part.stated.servingNames = [
+      layers.servingNames(isRKE2: isRKE2, isComplete: isComplete, at: part.anchor)
+    ]
+    guard let address = layers.entry("advertise-address")?.value.located,
+      IPAddress.parse(address.value) != nil
+    else { return }
+    let flag = Flag("advertise-address", .text(address.value), at: address.span)
+    part.flagSets.insert(
+      FlagSet(
+        component: .apiServer, flags: [flag], style: .derived, anchor: part.anchor, format: .k3s),
+      at: 0)
+  }
+
+  private func fact(_ key: String) -> Located<String>? {
+    guard let entry = layers.entry(key) else { return nil }
+    // If the value is a list, use the first item.
+    let node = entry.value.kind == .sequence ? entry.value.item(0) : entry.value
+    return readers[entry.file.id]?.fact(node, key)
+  }
+
+  /// Returns the server to join, unless it is a shared address listed in `tls-san`.
+  private func joined() -> Located<String>? {
+    guard let server = fact("server"), let host = EndpointURL.parse(server.value)?.host else {
+      return nil
+    }
+    let shared = layers.entries("tls-san").flatMap(\.value.texts)
+    return shared.contains { $0.value.hasSubstring(host) } ? nil : server
+  }
+
+  /// Returns how the server bootstraps or joins, located at the deciding key or else at `anchor`.
+  private func start(or anchor: Span) -> Located<ServerStart>? {
+    guard layers.has("server") else { return bootstrap(or: anchor) }
+    guard let written = fact("server") else { return nil }
+
+    let rules = K3sJoinURLRules(isK3s: isKnownK3s, isRKE2: isRKE2, isFromCommand: hasServerCommand)
+    let completeURL = rules.completing(written.value)
+    if let host = EndpointURL.parse(completeURL)?.host, isOwnHost(host) {
+      // A server cannot join itself, and there is no URL to suggest instead.
+      return Located(.joinAddressUnreachable(right: nil), written.span)
+    }
+
+    let correctURL = rules.correctingPort(of: completeURL)
+    guard written.value == correctURL else {
+      return Located(.joinAddressUnreachable(right: correctURL), written.span)
+    }
+    return Located(.joins(port: EndpointURL.parse(correctURL)?.port), written.span)
+  }
+
+  /// Returns how a server starts without a `server` key, or `nil` if the key may be set elsewhere.
+  private func bootstrap(or anchor: Span) -> Located<ServerStart>? {
+    if let bootstrapKey, let entry = layers.entry(bootstrapKey) {
+      return Located(.startsNewCluster, entry.key.span)
+    }
+
+    // Documentation may show only part of a config.
+    let mayBeExcerpt = !hasServerCommand && PathName.isPage(file.path)
+    if mayJoin || mayBeExcerpt { return nil }
+
+    // RKE2 runs etcd by default, but k3s needs `cluster-init`.
+    if isRKE2 { return Located(.startsNewCluster, anchor) }
+    return Located(.lacks("cluster-init", isInferred: !isKnownK3s && !layers.identifiesK3s), anchor)
+  }
+
+  /// The enabled key that starts embedded etcd. `disable-apiserver` makes a dedicated etcd node.
+  private var bootstrapKey: String? {
+    ["cluster-init", "disable-apiserver"].first { layers.isOn($0) == true }
+  }
+
+  /// Whether the path or the command identifies k3s.
+  private var isKnownK3s: Bool {
+    file.path.hasSubstring("k3s") || (hasServerCommand && !isKnownRKE2)
+  }
+
+  private func isOwnHost(_ host: String) -> Bool {
+    (ownAddressKeys + ["node-name"]).contains { fact($0)?.value == host }
+  }
+
+  /// The program that reads the config; `nil` if it fits both.
+  private var tool: ManagingTool? {
+    let isK3s =
+      server != nil || file.path.hasSubstring("k3s") || layers.identifiesK3s
+      || layers.has("cluster-init")
+      || layers.entry("server")?.value.text.hasSuffix(":6443") == true
+    return isRKE2 ? .rke2 : isK3s ? .k3s : nil
+  }
+
+  /// A reset reads the config file, but not the unit's flags, and these select the peer URL.
+  private var setup: MachineSetup {
+    func value(_ key: String) -> String? {
+      layers.entry(key)?.value.located.flatMap { Placeholder.isUnknown($0.value) ? nil : $0.value }
+    }
+    let keys =
+      server == nil
+      ? [] : ["node-name", "node-ip", "advertise-address", "flannel-iface", "token-file"]
+    return MachineSetup(
+      dataDirectory: value("data-dir"),
+      flags: keys.compactMap { key in value(key).map { "--\(key)=\($0)" } })
+  }
+
+  private var isRKE2: Bool {
+    let server = layers.entry("server")?.value.text ?? ""
+    return isKnownRKE2 || file.path.hasSubstring("rke2") || server.hasSuffix(":9345")
+      || !keys.isDisjoint(with: K3sKeys.rke2)
+  }
+
+  private mutating func readDatastore(into part: inout ClusterFragment) {
+    let place = layers.entry("cluster-init")?.key.span ?? part.anchor
+    // A full token has the CA hash before the secret: K10…::server:secret.
+    if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
+      part.stated.mustMatchSettings["token"] = token.map {
+        String($0.split(separator: ":").last ?? "")
+      }
+    }
+    if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
+    let joins = layers.has("server") || mayJoin
+    part.stated.start = start(or: part.anchor)
+    let settings = K3sCriticalValues(
+      layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
+    part.stated.mustMatchSettings.merge(settings.values) { token, _ in token }
+    if isRKE2 || joins || bootstrapKey != nil {
+      part.topology = Located(.stacked, place)
+      part.etcdAnchor = place
+      part.memberList = .onEachNode
+      // Documentation may show only part of a config.
+      for (setting, span) in PathName.isPage(file.path) ? [] : settings.doubtfulSettings {
+        part.stated.marks.append(
+          TextMark(kind: .serverSetting(setting), span: span, text: "", isInUnitOrManifest: true))
+      }
+      part.flagSets = K3sDefaults.embedded(at: place, startsNewCluster: !joins)
+    } else {
+      // A single k3s server uses SQLite (k3s pkg/cluster/storage.go).
+      part.flagSets = K3sDefaults.elsewhere(
+        at: place, "k3s uses SQLite as its datastore", isTold: false)
+      part.endpointPolicy = Located(.local, place)
+      addMissingFact(
+        "the datastore is SQLite if this is a k3s server that no other server joins", place)
+    }
+  }
+
+  /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.
+  private mutating func readEndpoint(into part: inout ClusterFragment) {
+    guard let text = fact("datastore-endpoint") else {
+      part.flagSets = K3sDefaults.elsewhere(
+        at: part.anchor, "the datastore endpoint is unknown")
+      return
+    }
+    if text.value.hasPrefix("http://") || text.value.hasPrefix("https://") {
+      part.topology = Located(.external, text.span)
+      part.etcdAnchor = text.span
+      part.flagSets = K3sDefaults.elsewhere(
+        at: text.span, "k3s derives the etcd flags from its datastore settings",
+        endpoints: text.value)
+      return
+    }
+    let place = text.value.split(separator: "@").last?.prefix { $0 != "/" } ?? ""
+    if text.value.hasPrefix("mysql://"), place.hasSubstring(":"), !place.hasSubstring("(") {
+      readers[file.id]?.report(
+        "k3s will not start: the MySQL driver requires the address as `tcp(\(place.prefix(60)))`",
+        text.span)
+    }
+    let database = text.value.split(separator: ":").first.map(String.init) ?? text.value
+    let name = text.value.hasSubstring("://") ? database : "a database"
+    part.flagSets = K3sDefaults.elsewhere(at: text.span, "the datastore is \(name), not etcd")
+    part.stated.otherDatastore = Located(name, text.span)
+    addMissingFact("the datastore is \(name); its fault tolerance is unknown", text.span)
+  }
+
+  private mutating func addMissingFact(_ message: String, _ span: Span) {
+    readers[file.id]?.addMissingFact(.datastore, message, span)
+  }
+
+  /// Removes disabled components, for dedicated etcd nodes and for servers without etcd.
+  private func removeDisabled(from part: inout ClusterFragment, _ node: NodeFact) {
+    let switches: [(String, Component)] = [
+      ("disable-etcd", .etcd), ("disable-apiserver", .apiServer),
+      ("disable-controller-manager", .controllerManager), ("disable-scheduler", .scheduler),
+    ]
+    var node = node
+    for (key, component) in switches where layers.isOn(key) == true {
+      part.flagSets.removeAll { $0.component == component }
+      node.components.remove(component)
+    }
+    guard node.components != Component.all else { return }
+    if node.runsOnlyEtcd || !node.components.contains(.etcd) { part.topology = nil }
+    if !node.components.contains(.etcd), part.memberList == .onEachNode {
+      // The API server reaches all members through a local proxy (k3s pkg/etcd/etcdproxy.go).
+      node.endpointPolicy = Located(.all, node.span)
+      part.flagSets = part.flagSets.map { set in
+        set.component == .apiServer && set.style == .derived
+          ? K3sDefaults.withoutMember(at: node.span) : set
+      }
+    }
+    part.nodes = [node]
+  }
+}
