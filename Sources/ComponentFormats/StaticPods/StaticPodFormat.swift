@@ -75,68 +75,106 @@ enum StaticPodReader {
   /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
   /// `apiVersion` are optional because some tools omit them.
   static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
-    guard isAbsentOrEqual(pod["apiVersion"], "v1"), isAbsentOrEqual(pod["kind"], "Pod"),
-      !HostedControlPlane.isWorkload(pod)
-    else {
-      return nil
+    let isPod = isAbsentOrEqual(pod["apiVersion"], "v1") && isAbsentOrEqual(pod["kind"], "Pod")
+    guard isPod, !HostedControlPlane.isWorkload(pod) else { return nil }
+
+    let containers = readContainers(of: pod, facts: facts)
+    guard var part = containers.part else {
+      // A broken component manifest is still recognized, so that its problems are reported.
+      facts.add(containers.problems)
+      return containers.problems.isEmpty ? nil : []
     }
-    var part: ClusterFragment?
-    var faults: [InputProblem] = []
-    let containers = pod["spec"].flatMap { podKeywords.value(of: "containers", in: $0) }
-    for container in containers?.children ?? [] {
-      // Use a separate reader so that problems in unrelated containers are not reported.
-      let own = FactReader(facts.input, isRunnable: true)
-      let reader = ContainerReader(container: container, facts: own)
-      guard var set = reader.read() else {
-        if Component(rawValue: container["name"]?.text ?? "") != nil {
-          faults += own.problems + keys.problems(inKeysOf: container)
-        }
-        continue
-      }
-      // A file that ends inside the command, before `name` and `image`, is truncated.
-      if container["name"] == nil, container["image"] == nil,
-        let last = set.flags.last?.entrySpan, Int(last.end) == facts.input.file.bytes.count,
-        let rest = TruncatedCommand.reliableFlags(of: set)
-      {
-        set = rest
-        facts.report("the file appears to be truncated here", last)
-      }
-      let layers = CommandLayers(set, environment: reader.environment(besides: set), facts: own)
-      guard layers.isPrimaryComponent else { continue }
-      var current = part ?? ClusterFragment(format: .staticPod, anchor: set.anchor, isWhole: false)
-      ComponentFacts.add(layers, to: &current)
-      if set.component == .etcd, let directory = set.flag("data-dir")?.text,
-        let path = hostPath(of: directory, in: container, pod: pod)
-      {
-        current.stated.ownSetup.dataDirectory = path
-      }
-      for mount in container["volumeMounts"]?.children ?? [] {
-        guard let path = mount.known("mountPath")?.value else { continue }
-        current.stated.ownSetup.hostPaths[path] = hostPath(of: path, in: container, pod: pod)
-      }
-      own.moveMarksAndMissingFacts(to: &current)
-      facts.add(own.problems)
-      part = current
-    }
-    if part != nil { facts.add(podKeywords.problems(inKeysOf: pod["spec"])) }
-    guard var part else {
-      facts.add(faults)
-      return faults.isEmpty ? nil : []
-    }
-    let name = pod["metadata"]?["name"]?.text ?? ""
-    if part.roles == [Component.scheduler.program], name.hasSuffix("-scheduler"),
-      !name.hasSubstring(Component.scheduler.program)
-    {
+
+    facts.add(podKeywords.problems(inKeysOf: pod["spec"]))
+    if isAdditionalScheduler(pod, part: part) {
       return facts.skipDocument("this is an additional scheduler, not the default one")
     }
+
     // Only a running pod names its node. For a manifest, the node is inferred from the flags.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint
     part.explicitMachine = facts.fact(pod["spec"]?["nodeName"], "nodeName")
-    let isReady = pod["status"]?["conditions"]?.children.contains {
-      $0["type"]?.text == "Ready" && $0["status"]?.text == "True"
-    }
-    if isReady == true { part.flagSets = part.flagSets.map(\.running) }
+    if isReady(pod) { part.flagSets = part.flagSets.map(\.running) }
     return [part]
+  }
+
+  /// Returns one fragment for all containers that run a component, and the problems of the containers
+  /// that are named after a component but have no readable command.
+  private static func readContainers(
+    of pod: DataNode, facts: FactReader
+  ) -> (part: ClusterFragment?, problems: [InputProblem]) {
+    var part: ClusterFragment?
+    var problems: [InputProblem] = []
+
+    let containers = pod["spec"].flatMap { podKeywords.value(of: "containers", in: $0) }
+    for container in containers?.children ?? [] {
+      // Use a separate reader so that problems in unrelated containers are not reported.
+      let containerFacts = FactReader(facts.input, isRunnable: true)
+      let reader = ContainerReader(container: container, facts: containerFacts)
+      guard var flags = reader.read() else {
+        let hasComponentName = Component(rawValue: container["name"]?.text ?? "") != nil
+        if hasComponentName {
+          problems += containerFacts.problems + keys.problems(inKeysOf: container)
+        }
+        continue
+      }
+
+      trimIfTruncated(&flags, of: container, facts: facts)
+      let layers = CommandLayers(
+        flags, environment: reader.environment(besides: flags), facts: containerFacts)
+      guard layers.isPrimaryComponent else { continue }
+
+      var updated =
+        part ?? ClusterFragment(format: .staticPod, anchor: flags.anchor, isWhole: false)
+      ComponentFacts.add(layers, to: &updated)
+      addHostPaths(of: container, in: pod, flags: flags, to: &updated)
+      containerFacts.moveMarksAndMissingFacts(to: &updated)
+      facts.add(containerFacts.problems)
+      part = updated
+    }
+    return (part, problems)
+  }
+
+  /// Reports a file that ends inside the command, before `name` and `image`, and keeps only the flags
+  /// that are still reliable.
+  private static func trimIfTruncated(
+    _ set: inout FlagSet, of container: DataNode, facts: FactReader
+  ) {
+    guard container["name"] == nil, container["image"] == nil else { return }
+    guard let lastFlag = set.flags.last?.entrySpan else { return }
+
+    let isAtEndOfFile = Int(lastFlag.end) == facts.input.file.bytes.count
+    guard isAtEndOfFile, let reliable = TruncatedCommand.reliableFlags(of: set) else { return }
+
+    set = reliable
+    facts.report("the file appears to be truncated here", lastFlag)
+  }
+
+  /// Records where etcd's data directory and the container's mounts are on the host.
+  private static func addHostPaths(
+    of container: DataNode, in pod: DataNode, flags: FlagSet, to part: inout ClusterFragment
+  ) {
+    if flags.component == .etcd, let directory = flags.flag("data-dir")?.text,
+      let path = hostPath(of: directory, in: container, pod: pod)
+    {
+      part.stated.ownSetup.dataDirectory = path
+    }
+
+    for mount in container["volumeMounts"]?.children ?? [] {
+      guard let path = mount.known("mountPath")?.value else { continue }
+      part.stated.ownSetup.hostPaths[path] = hostPath(of: path, in: container, pod: pod)
+    }
+  }
+
+  /// Whether the pod runs only kube-scheduler, under a name such as `my-scheduler`.
+  private static func isAdditionalScheduler(_ pod: DataNode, part: ClusterFragment) -> Bool {
+    let name = pod["metadata"]?["name"]?.text ?? ""
+    let program = Component.scheduler.program
+    return part.roles == [program] && name.hasSuffix("-scheduler") && !name.hasSubstring(program)
+  }
+
+  private static func isReady(_ pod: DataNode) -> Bool {
+    let conditions = pod["status"]?["conditions"]?.children ?? []
+    return conditions.contains { $0["type"]?.text == "Ready" && $0["status"]?.text == "True" }
   }
 
   /// Returns the path on the host that the innermost mount gives a path in a container.
