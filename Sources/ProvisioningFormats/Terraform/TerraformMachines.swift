@@ -255,39 +255,80 @@ package struct TerraformMachines {
 
   /// Returns a setting's machines for a role and whether the list is complete, or `nil` if none.
   private func list(_ setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
-    let isNamed = isNamed(setting, for: role)
+    let isNamedAfterRole = isNamed(setting, for: role)
+    let items = Self.machines(setting.value)
     var list = HostList(field: setting.key.value)
     var isComplete = true
-    let machines = Self.machines(setting.value)
-    for (index, machine) in machines.enumerated() {
-      var fields: [Setting] = []
-      if case .object(let entries, _) = machine.value { fields = entries }
-      guard isNamed || role == .controlPlane && fields.contains(where: marksControlPlane) else {
-        continue
-      }
-      let place = machine.value.span
-      let nameKeys = ["name", "hostname"] + (isHypervisorNodeName(fields) ? [] : ["node_name"])
-      let name = fields.last { nameKeys.contains($0.key.value) }
-      let number = machines.count > 1 ? "-\(index + 1)" : ""
-      let kind = role == .controlPlane ? "control-plane" : role == .etcd ? "etcd" : "lb"
-      let label = (name?.value.text ?? machine.key)?.value ?? "\(kind)\(number)"
-      let row = row(fields, name: Located(label, place), at: place)
-      list.rows.append(row)
-      guard row.outOfService == nil else { continue }
-      let pool = fields.last(where: Self.isPoolSizeField)?.value
-      let count = pool.map { $0.int?.value } ?? machine.value.int?.value ?? 1
-      let isKnown = list.add(count.map { Located($0, place) }, named: label) { entry in
-        if count == 1, name != nil || machine.key != nil || machines.count > 1 {
-          entry.label = Located(label, place)
-        }
-        entry.domains = row.domains
-        if count == 1, let address = Self.address(of: machine.value, fields) {
-          entry.addresses = [address]
-        }
-      }
-      isComplete = isComplete && isKnown
+
+    for (index, item) in items.enumerated() {
+      let pool = Pool(key: item.key, value: item.value, number: items.count > 1 ? index + 1 : nil)
+      // All items of `master_nodes` have the role. An item of `nodes` needs `role = "master"`.
+      let hasRole =
+        isNamedAfterRole
+        || (role == .controlPlane && pool.fields.contains(where: marksControlPlane))
+      guard hasRole else { continue }
+
+      let addedAll = add(pool, as: role, to: &list)
+      if !addedAll { isComplete = false }
     }
     return list.entries.isEmpty ? nil : (list, isComplete)
+  }
+
+  /// One item of a machine list: a node pool, a bare count, or a single machine as a pool of one.
+  private struct Pool {
+    /// The item's key, if the list is a map.
+    let key: Located<String>?
+    let value: HCLValue
+    /// The item's position from 1, or `nil` if it is the only item.
+    let number: Int?
+
+    var fields: [Setting] {
+      if case .object(let fields, _) = value { fields } else { [] }
+    }
+
+    /// The number of machines, or `nil` if it cannot be evaluated.
+    var size: Int? {
+      if let field = fields.last(where: isPoolSizeField) { return field.value.int?.value }
+      return value.int?.value ?? 1
+    }
+
+    /// Returns the key, or else a generated name such as `etcd-2`.
+    func defaultName(for role: Role) -> String {
+      if let key { return key.value }
+
+      let prefix =
+        switch role {
+        case .controlPlane: "control-plane"
+        case .etcd: "etcd"
+        case .balancer: "lb"
+        }
+      return number.map { "\(prefix)-\($0)" } ?? prefix
+    }
+  }
+
+  /// Adds a pool's machines unless it is out of service. Returns false if machines are missing
+  /// because the pool's size is unknown or out of range.
+  private func add(_ pool: Pool, as role: Role, to list: inout HostList) -> Bool {
+    let fields = pool.fields
+    let place = pool.value.span
+    let nameKeys = ["name", "hostname"] + (isHypervisorNodeName(fields) ? [] : ["node_name"])
+    let nameField = fields.last { nameKeys.contains($0.key.value) }
+    let name = Located(nameField?.value.text?.value ?? pool.defaultName(for: role), place)
+
+    let row = row(fields, name: name, at: place)
+    list.rows.append(row)
+    guard row.outOfService == nil else { return true }
+    guard let size = pool.size else { return false }
+
+    let hasDistinctName = nameField != nil || pool.key != nil || pool.number != nil
+    return list.add(Located(size, place), named: name.value) { entry in
+      entry.domains = row.domains
+      guard size == 1 else { return }
+
+      // A single machine takes the pool's address, and its name without a `-1` suffix.
+      if hasDistinctName { entry.label = name }
+      if let address = Self.address(of: pool.value, fields) { entry.addresses = [address] }
+    }
   }
 
   /// Whether a field gives the size of a pool.

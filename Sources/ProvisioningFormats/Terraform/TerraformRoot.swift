@@ -27,35 +27,48 @@ final class TerraformRoot {
 
   /// Returns the clusters: one for each `-var-file` that changes them, or else the root's own.
   func clusters() -> [ClusterFragment] {
-    func parts(_ extra: [HCLBody.Attribute]) -> [ClusterFragment] {
-      self.parts(
-        of: module, arguments: module.assignments + extra, usesDefaults: usesDefaults, label: nil,
-        callers: [])
-    }
-    func shape(_ parts: [ClusterFragment]) -> [Span?] {
-      parts.flatMap { $0.nodes.map(\.span) + $0.members.map(\.span) }
-    }
-    let own = parts([])
-    let environments = module.environments.map { (file: $0.file, parts: parts($0.assignments)) }
-      .filter { shape($0.parts) != shape(own) }
-    let named = environments.filter { inputs.contains($0.file.id) }
-    guard !environments.isEmpty else { return own }
+    let rootClusters = clusters(overriding: [])
+    let environments = environments(differingFrom: rootClusters)
+    guard !environments.isEmpty else { return rootClusters }
+
+    // `haplan check prod.tfvars` checks only that environment.
+    let requested = environments.filter { inputs.contains($0.file) }
+    let areAllInputsEnvironments = !requested.isEmpty && requested.count == inputs.count
+    if areAllInputsEnvironments { return requested.flatMap(\.clusters) }
+
     // Values from terraform.tfvars are a deployment of their own; bare defaults are not.
-    let assigned = Set(module.assignments.map(\.name.span.file))
-    let isDeployed = shape(own).contains { $0.map { assigned.contains($0.file) } == true }
-    let isOnlyEnvironments = !named.isEmpty && named.count == inputs.count
-    return (isDeployed && !isOnlyEnvironments ? own : [])
-      + (isOnlyEnvironments ? named : environments).flatMap { file, parts in
-        parts.map { part in
-          var part = part
-          // The anchor decides which file a cluster is attributed to and named after.
-          let spans = shape([part]).compactMap(\.self)
-          if part.anchor.file != file.id, let span = spans.first(where: { $0.file == file.id }) {
-            part.anchor = span
-          }
-          return part
-        }
+    let deployed = usesAutoLoadedValues(rootClusters) ? rootClusters : []
+    return deployed + environments.flatMap(\.clusters)
+  }
+
+  /// A `-var-file`, and the clusters that the root creates with it.
+  private struct Environment {
+    let file: FileID
+    let clusters: [ClusterFragment]
+  }
+
+  private func clusters(overriding assignments: [HCLBody.Attribute]) -> [ClusterFragment] {
+    parts(
+      of: module, arguments: module.assignments + assignments, usesDefaults: usesDefaults,
+      label: nil, callers: [])
+  }
+
+  /// Evaluates each `-var-file`, and skips those that leave the machines as they are.
+  private func environments(differingFrom rootClusters: [ClusterFragment]) -> [Environment] {
+    module.environments.compactMap { file, assignments in
+      let clusters = clusters(overriding: assignments)
+      guard clusters.flatMap(\.machineSpans) != rootClusters.flatMap(\.machineSpans) else {
+        return nil
       }
+      return Environment(file: file.id, clusters: clusters.map { $0.anchored(in: file.id) })
+    }
+  }
+
+  /// Returns whether any machine comes from a variable file that Terraform loads automatically.
+  private func usesAutoLoadedValues(_ clusters: [ClusterFragment]) -> Bool {
+    let autoLoadedFiles = Set(module.assignments.map(\.name.span.file))
+    let machineFiles = clusters.flatMap(\.machineSpans).compactMap { $0?.file }
+    return !autoLoadedFiles.isDisjoint(with: machineFiles)
   }
 
   /// Returns the resources that exist, with the root's variables filled in.
@@ -199,6 +212,19 @@ extension ClusterFragment {
 
   /// Whether the number of control-plane machines is only the default of a variable.
   var hasDefaultCount: Bool { stated.countSource?.caveats.contains(.defaultValue) == true }
+
+  /// The locations of the values that define the nodes and etcd members.
+  fileprivate var machineSpans: [Span?] { nodes.map(\.span) + members.map(\.span) }
+
+  /// Returns the part, anchored in `file` if a machine is defined there. The anchor decides which
+  /// file a cluster is attributed to and named after.
+  fileprivate func anchored(in file: FileID) -> ClusterFragment {
+    guard anchor.file != file else { return self }
+
+    var part = self
+    part.anchor = machineSpans.compactMap(\.self).first { $0.file == file } ?? anchor
+    return part
+  }
 
   /// Returns the part, marked if its count is the default of one of the module's variables.
   fileprivate func markingDefaultCount(in module: TerraformModule) -> ClusterFragment {

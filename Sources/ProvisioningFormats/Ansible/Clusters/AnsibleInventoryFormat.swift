@@ -101,63 +101,102 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Reads an inventory. The `declared` groups replace those that would be detected by name.
   package static func read(_ input: FormatInput, groups declared: DeclaredGroups?) -> ReadResult {
-    var result = ReadResult()
     if isDynamicInventory(input) {
-      result.notes = [
-        "this is a dynamic inventory; to check its hosts, run `\(listingCommand(for: input.file.path))`"
-      ]
-      return result
+      let command = listingCommand(for: input.file.path)
+      return skipped(note: "this is a dynamic inventory; to check its hosts, run `\(command)`")
     }
-    var inventory: Inventory
-    var places: [Span] = []
-    if hasClusterSection(input.file)
-      || (declared != nil || hasDistributionMarkers(input)) && isINI(input.file)
-    {
-      let reader = INIInventoryReader.read(input.file)
-      inventory = reader.inventory
-      result.problems = reader.problems
-    } else {
-      guard let root = input.documents.documents.first?.root, root.kind == .mapping,
-        root["apiVersion"] == nil
-      else {
-        return syntaxErrorResult(input)
-      }
-      let reader = YAMLInventoryReader.read(root)
-      inventory = reader.inventory
-      result.problems = reader.problems
-      places = [root.span]
+    guard let parsed = parse(input, hasDeclaredGroups: declared != nil) else {
+      return syntaxErrorResult(input)
     }
-    let others = InventoryDirectory.others(beside: input)
-    let isOneInventory =
-      others.contains(where: \.hasControlPlane) && InventoryDirectory.isConfigured(around: input)
-    if inventory.hasControlPlane
-      && (!isOneInventory || InventoryDirectory.isFirstWithControlPlane(input))
-      || declared?.controlPlane.contains(where: inventory.has) == true
-    {
-      // Otherwise an inventory with its own control plane describes another cluster.
-      for other in others where isOneInventory || !other.hasControlPlane { inventory.merge(other) }
-    } else if others.contains(where: \.hasControlPlane) {
-      result = ReadResult()
-      result.notes = ["read together with its inventory"]
-      return result
+    guard var inventory = mergingSiblings(of: input, into: parsed.inventory, declared: declared)
+    else {
+      return skipped(note: "read together with its inventory")
     }
-    let misspelt = declared == nil ? inventory.fixMisspelledGroups() : []
-    if result.problems.isEmpty { result.problems = misspelt }
+
+    let misspellings = declared == nil ? inventory.fixMisspelledGroups() : []
     let files = VariableFiles(input)
     if input.matches(Inventory.roleSignature) { inventory.addGroups(byRolesIn: files) }
     guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
-      return places.isEmpty ? ReadResult() : syntaxErrorResult(input)
+      return parsed.yamlDocument == nil ? ReadResult() : syntaxErrorResult(input)
     }
+
+    var result = ReadResult()
     result.isRecognized = true
+    result.problems = parsed.problems.isEmpty ? misspellings : parsed.problems
     addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
-    if places.isEmpty {
-      result.template = controlFlow(outsideValuesOf: input)
-    } else {
-      result.addSyntaxProblems(of: input, detect: .certain, documents: places)
-      result.problems.removeAll { isRepeatedHost($0, inventory) }
-    }
-    if result.template != nil { result.problems = [] }
+    checkSyntax(of: input, yamlDocument: parsed.yamlDocument, inventory: inventory, result: &result)
     return result
+  }
+
+  private static func skipped(note: String) -> ReadResult {
+    var result = ReadResult()
+    result.notes = [note]
+    return result
+  }
+
+  private struct ParsedFile {
+    let inventory: Inventory
+    let problems: [InputProblem]
+    /// The span of the YAML document, or `nil` for an INI file.
+    let yamlDocument: Span?
+  }
+
+  /// Parses the file as INI or YAML. Returns `nil` for YAML that cannot be an inventory.
+  private static func parse(_ input: FormatInput, hasDeclaredGroups: Bool) -> ParsedFile? {
+    if isINIInventory(input, hasDeclaredGroups: hasDeclaredGroups) {
+      let reader = INIInventoryReader.read(input.file)
+      return ParsedFile(inventory: reader.inventory, problems: reader.problems, yamlDocument: nil)
+    }
+
+    guard let root = input.documents.documents.first?.root, root.kind == .mapping,
+      root["apiVersion"] == nil
+    else { return nil }
+    let reader = YAMLInventoryReader.read(root)
+    return ParsedFile(
+      inventory: reader.inventory, problems: reader.problems, yamlDocument: root.span)
+  }
+
+  private static func isINIInventory(_ input: FormatInput, hasDeclaredGroups: Bool) -> Bool {
+    if hasClusterSection(input.file) { return true }
+    return (hasDeclaredGroups || hasDistributionMarkers(input)) && isINI(input.file)
+  }
+
+  /// Merges the other files of an inventory directory into its main file, the one that lists the
+  /// control plane. Returns `nil` if a sibling is the main file, so that a cluster is read only once.
+  private static func mergingSiblings(
+    of input: FormatInput, into inventory: Inventory, declared: DeclaredGroups?
+  ) -> Inventory? {
+    let siblings = InventoryDirectory.others(beside: input)
+    let siblingHasControlPlane = siblings.contains(where: \.hasControlPlane)
+    // Files with a control plane each describe separate clusters, unless ansible.cfg combines them.
+    let isCombined = siblingHasControlPlane && InventoryDirectory.isConfigured(around: input)
+
+    let isMainFile =
+      inventory.hasControlPlane
+      && (!isCombined || InventoryDirectory.isFirstWithControlPlane(input))
+    let hasDeclaredControlPlane = declared?.controlPlane.contains(where: inventory.has) == true
+    guard isMainFile || hasDeclaredControlPlane else {
+      return siblingHasControlPlane ? nil : inventory
+    }
+
+    var merged = inventory
+    for sibling in siblings where isCombined || !sibling.hasControlPlane { merged.merge(sibling) }
+    return merged
+  }
+
+  /// Adds YAML syntax problems and detects templates. A template's problems are dropped, because
+  /// rendering may fix them.
+  private static func checkSyntax(
+    of input: FormatInput, yamlDocument: Span?, inventory: Inventory, result: inout ReadResult
+  ) {
+    if let yamlDocument {
+      result.addSyntaxProblems(of: input, detect: .certain, documents: [yamlDocument])
+      result.problems.removeAll { isRepeatedHost($0, inventory) }
+    } else {
+      result.template = controlFlow(outsideValuesOf: input)
+    }
+
+    if result.template != nil { result.problems = [] }
   }
 
   /// Returns the first control flow of an INI file that is not in a value, where Ansible evaluates it.

@@ -149,17 +149,44 @@ struct TemplateRendering {
 
   /// Opens `for NAME in LIST`, with an optional `if CONDITION`.
   private mutating func openLoop(_ code: Substring, at range: Range<Int>) {
-    guard current.isUsed else { return blocks.append(Block(isUsed: false)) }
-    let sides = code.split(separator: " in ", maxSplits: 1)
-    let names = (sides.first ?? "").split(separator: ",").map { String($0.trimmed) }
-    let items = names.count == 1 && sides.count == 2 ? items(names[0], in: sides[1]) : nil
-    guard items?.isEmpty != true else { return blocks.append(Block(isUsed: false, isOpen: true)) }
-    let loop = Loop(
-      name: names.first ?? "", items: items ?? [], body: next, outerLocals: variables.locals)
-    blocks.append(Block(isUsed: true, isUncertain: current.isUncertain, loop: loop))
-    guard items == nil else { return bind(loop) }
+    guard current.isUsed else {
+      blocks.append(Block(isUsed: false))
+      return
+    }
+
+    let namesAndList = code.split(separator: " in ", maxSplits: 1)
+    let names = (namesAndList.first ?? "").split(separator: ",").map { String($0.trimmed) }
+    // Unpacking, as in `for key, value in …`, is not evaluated.
+    let isSupported = names.count == 1 && namesAndList.count == 2
+    guard isSupported, let items = items(names[0], in: namesAndList[1]) else {
+      openUnknownLoop(names: names, at: range)
+      return
+    }
+
+    if items.isEmpty {
+      // Skip the body, but allow an `else` branch.
+      blocks.append(Block(isUsed: false, isOpen: true))
+    } else {
+      let loop = pushLoop(name: names[0], items: items)
+      bind(loop)
+    }
+  }
+
+  /// Opens a loop over an unknown list. Its body is rendered once, with the loop variables unknown.
+  private mutating func openUnknownLoop(names: [String], at range: Range<Int>) {
+    pushLoop(name: names.first ?? "", items: [])
     unknownBlock = unknownBlock ?? template.source.span(of: range)
+
+    // `.some(nil)` stores an unknown value, which hides any outer variable of the same name.
     for name in names + ["loop"] { variables.locals[name] = .some(nil) }
+  }
+
+  /// Opens the block of a loop whose body starts at the next piece.
+  @discardableResult
+  private mutating func pushLoop(name: String, items: [TemplateValue]) -> Loop {
+    let loop = Loop(name: name, items: items, body: next, outerLocals: variables.locals)
+    blocks.append(Block(isUsed: true, isUncertain: current.isUncertain, loop: loop))
+    return loop
   }
 
   private mutating func items(_ name: String, in code: Substring) -> [TemplateValue]? {
