@@ -199,16 +199,14 @@ enum NginxFixtures {
   static let broken = [
     "stream { upstream api { server 10.0.0.1:6443; ": "problem 1:1",
     "stream { upstream api { server 10.0.0.1:6443; } } }": "problem 1:51",
-    "stream { upstream api { server '10.0.0.1:6443; } }": "",
+    "stream { upstream api { server '10.0.0.1:6443; } }": "problem 1:32",
   ]
 
   @Test(arguments: broken.keys.sorted())
   func `syntax errors have locations`(_ text: String) throws {
     let read = Rendering(text, path: "nginx.conf")
     let expected = try #require(Self.broken[text])
-    if !expected.isEmpty {
-      #expect(read.lines.contains { $0.hasPrefix(expected) }, "\(read.lines)")
-    }
+    #expect(read.lines.contains { $0.hasPrefix(expected) }, "\(read.lines)")
   }
 
   @Test func `deep or truncated input does not crash`() {
