@@ -69,10 +69,8 @@ package enum Formats: FormatCatalog {
   /// Returns the formats that apply to this kind of file and detect it.
   package static func detected(in input: FormatInput) -> [any Format.Type] {
     if input.hasOnlySpecs { return [HaplanFormat.self] }
-    return all.compactMap { format, category in
-      category.includes(input) && input.mayBe(format)
-        ? format : nil
-    }
+
+    return all.filter { $0.category.includes(input) && input.mayBe($0.format) }.map(\.format)
   }
 
   /// Returns whether a format with this trait detects the file.

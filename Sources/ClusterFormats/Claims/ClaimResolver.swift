@@ -22,6 +22,9 @@ struct ClaimResolver {
   private var isContested: Bool { isClaimedByFormat && !input.hasObjects }
   /// Whether the user has said that the file is for haplan.
   private var isTrusted: Bool { input.isNamed || input.hasOurHeader }
+  /// Whether the user, or a file name such as `cluster.yaml`, suggests that the file describes a cluster.
+  private var expectsDescription: Bool { isTrusted || input.isNamedCluster }
+  private var allDocuments: [DataNode] { input.documents.documents.map(\.root) }
 
   /// The facts of the winning claims, and the outcome of each document that may describe a cluster.
   var result: ReadResult {
@@ -29,20 +32,31 @@ struct ClaimResolver {
     result.isOwnFormat = HaplanFormat.hasSpec(input)
     guard mayHaveDescription else { return result }
     guard input.documents.problems.isEmpty else {
-      return isClaimedByFormat || input.isNamed ? result : brokenResult
+      return isClaimedByFormat || input.isNamed ? result : resultForSyntaxError
     }
 
-    let documents = input.documents.documents.map(\.root).filter(isOpen)
-    let isExpected = isTrusted || input.isNamedCluster
-    guard isExpected || mentionsCluster(documents) else { return result }
+    let documents = allDocuments.filter(isAvailable)
+    guard expectsDescription || mentionsCluster(documents) else { return result }
 
     let owner = owner(of: documents)
-    result.outcomes = documents.prefix(1).compactMap { root in
-      owner.map { DocumentOutcome(kind: .unrelated, evidence: $0.rawValue, span: root.span) }
-    }
-    if owner == .playbook || owner == .certificateRequest { return result }
-    if !isExpected, DescriptionFormat.hasOnlyUnknownKeys(input) { return result }
+    result.outcomes = unrelatedOutcomes(for: documents, ownedBy: owner)
+    guard isWorthReading(ownedBy: owner) else { return result }
+
     return addingDescriptions(in: documents, owner: owner, to: result)
+  }
+
+  /// Returns the outcome that applies unless a description is found: the file belongs to another tool.
+  private func unrelatedOutcomes(for documents: [DataNode], ownedBy owner: DocumentOwner?)
+    -> [DocumentOutcome]
+  {
+    guard let owner, let first = documents.first else { return [] }
+    return [DocumentOutcome(kind: .unrelated, evidence: owner.rawValue, span: first.span)]
+  }
+
+  private func isWorthReading(ownedBy owner: DocumentOwner?) -> Bool {
+    // Both list `hosts`, but never describe a cluster.
+    if owner == .playbook || owner == .certificateRequest { return false }
+    return expectsDescription || !DescriptionFormat.hasOnlyUnknownKeys(input)
   }
 
   private func mentionsCluster(_ documents: [DataNode]) -> Bool {
@@ -59,90 +73,136 @@ struct ClaimResolver {
     let finder = DescriptionFinder(input, documents: documents)
     var used: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
-    for descriptions in finder.groups {
-      guard let first = descriptions.first else { continue }
-      let hasStatements = descriptions.contains {
-        $0.mayBeCluster || ($0.namesKubernetes && !input.hasObjects)
-      }
-      let group = hasStatements ? descriptions.map { DescriptionReading($0, in: input) } : []
+
+    for siblings in finder.groups {
+      guard let first = siblings.first else { continue }
+      let group = readings(of: siblings)
       let outcome = outcome(of: group, first: first, owner: owner ?? self.owner(of: [first.root]))
       if outcome?.kind == .used {
         used += group
       } else if result.isOwnFormat, first.header.hasPrefix("haplan.dev/") {
-        result.isRecognized = true
-        result.problems.report(
-          "this document describes no control plane; add keys such as `controlPlane: {count: 3}` and `etcd: stacked`",
-          first.root["apiVersion"]?.span ?? first.anchor)
+        reportMissingControlPlane(in: first, to: &result)
         continue
       }
-      outcomes += [outcome].compactMap(\.self)
+      if let outcome { outcomes.append(outcome) }
     }
 
+    // The descriptions and the format cannot both have the whole file.
     if isContested {
       guard accountsForMore(used) else { return result }
       result = ReadResult()
     }
+
     if !used.isEmpty {
-      result.isOwnFormat = result.isOwnFormat || !result.isRecognized
+      if !result.isRecognized { result.isOwnFormat = true }
       result.merge(DescriptionFormat.result(of: used, excess: finder.excess, in: input))
     }
     if !outcomes.isEmpty { result.outcomes = outcomes }
     return result
   }
 
-  /// Whether it is worth parsing the file for a description.
-  private var mayHaveDescription: Bool {
-    if isClaimedByFormat, input.hasObjects {
-      let isSpecFile = HaplanFormat.hasSpec(input)
-      guard input.outline.contains(where: { isSpecFile ? !$0.has("spec") : !$0.isObject }) else {
-        return false
-      }
+  /// Reads sibling descriptions in full, unless none of them resembles a cluster.
+  private func readings(of siblings: [Description]) -> [DescriptionReading] {
+    let resemblesCluster = siblings.contains {
+      $0.mayBeCluster || ($0.namesKubernetes && !input.hasObjects)
     }
-    let isDetected =
-      input.isNamed ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
-    return isDetected && (isTrusted || input.isData) && formats.template == nil
-      && !formats.exceedsLimit && !(isContested && isFormatCertain)
+    return resemblesCluster ? siblings.map { DescriptionReading($0, in: input) } : []
   }
 
-  /// Returns whether no format has taken a document.
-  private func isOpen(_ root: DataNode) -> Bool {
+  private func reportMissingControlPlane(in description: Description, to result: inout ReadResult) {
+    result.isRecognized = true
+    result.problems.report(
+      "this document describes no control plane; add keys such as `controlPlane: {count: 3}` and `etcd: stacked`",
+      description.root["apiVersion"]?.span ?? description.anchor)
+  }
+
+  /// Whether it is worth parsing the file for a description.
+  private var mayHaveDescription: Bool {
+    if isClaimedByFormat, input.hasObjects, !hasFreeFormDocument { return false }
+
+    let isDetected =
+      input.isNamed ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
+    guard isDetected, isTrusted || input.isData else { return false }
+    guard formats.template == nil, !formats.exceedsLimit else { return false }
+
+    return !(isContested && isFormatCertain)
+  }
+
+  /// Whether a document is not an object or, in a file of specs, has no `spec` key.
+  private var hasFreeFormDocument: Bool {
+    if HaplanFormat.hasSpec(input) { return input.outline.contains { !$0.has("spec") } }
+    return input.outline.contains { !$0.isObject }
+  }
+
+  /// Returns whether a document may be read as a description, because no other format has taken it.
+  private func isAvailable(_ root: DataNode) -> Bool {
     guard input.hasObjects, isClaimedByFormat || HaplanFormat.hasSpec(input) else { return true }
-    return root["apiVersion"].map { $0.text.hasPrefix("haplan.dev/") }
-      ?? !formats.parts.contains { $0.anchor.overlaps(root.span) }
+
+    if let apiVersion = root["apiVersion"] { return apiVersion.text.hasPrefix("haplan.dev/") }
+    return !formats.parts.contains { $0.anchor.overlaps(root.span) }
   }
 
   /// Returns the tool that owns all of these documents. haplan's header overrides every owner, and naming
   /// a file overrides its place and its kind.
   private func owner(of documents: [DataNode]) -> DocumentOwner? {
     guard !input.hasOurHeader else { return nil }
-    let owners = documents.map { DocumentOwner(of: $0) }
-    let owner = owners.contains(nil) ? nil : owners.first ?? nil
-    return input.isNamed ? owner == .object ? nil : owner : owner ?? DocumentOwner(ofFile: input)
+
+    let owners = documents.compactMap { DocumentOwner(of: $0) }
+    let owner = owners.count == documents.count ? owners.first : nil
+    guard input.isNamed else { return owner ?? DocumentOwner(ofFile: input) }
+    return owner == .object ? nil : owner
   }
 
   /// The weakest claim with which a description is checked.
   private var requiredStrength: Claim.Strength {
-    isTrusted || input.isNamedCluster && !input.hasObjects ? .plausible : .strong
+    if isTrusted { return .plausible }
+    return input.isNamedCluster && !input.hasObjects ? .plausible : .strong
   }
 
   /// The result for a scanned file with a syntax error, which must not make a cluster vanish.
-  private var brokenResult: ReadResult {
-    var result = formats
+  private var resultForSyntaxError: ReadResult {
     let strength = DescriptionFormat.claim(ofBroken: input)?.strength ?? .weak
-    guard
-      isTrusted
-        || strength >= requiredStrength && owner(of: input.documents.documents.map(\.root)) == nil
-    else { return result }
+    let isDescription =
+      isTrusted || (strength >= requiredStrength && owner(of: allDocuments) == nil)
+    guard isDescription else { return formats }
+
+    var result = formats
     result.addSyntaxProblems(of: input, detect: .certain, documents: [])
     result.isOwnFormat = true
     return result
   }
 
+  // MARK: Evaluating a description's claim
+
   /// Returns the outcome for sibling descriptions, or `nil` if they do not even resemble a cluster.
   private func outcome(of group: [DescriptionReading], first: Description, owner: DocumentOwner?)
     -> DocumentOutcome?
   {
+    func outcome(_ kind: DocumentOutcome.Kind, because evidence: String) -> DocumentOutcome {
+      DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
+    }
+    guard let claim = strongestClaim(of: group, first: first) else { return nil }
+
+    if let owner, !overrides(owner, with: claim, of: group) {
+      guard claim.strength == .certain else { return outcome(.unrelated, because: owner.rawValue) }
+      return outcome(.notChecked(step: "pass it by name"), because: owner.rawValue)
+    }
+
+    if claim.strength < requiredStrength {
+      if input.isNamed { return outcome(.unrelated, because: claim.evidence) }
+      return outcome(.notChecked(step: claim.step ?? stepToCheck), because: claim.evidence)
+    }
+
+    if !isTrusted, hasTemplateValues(group) {
+      return outcome(.notChecked(step: "render it"), because: "its values are templates")
+    }
+    return outcome(.used, because: claim.evidence)
+  }
+
+  /// Returns the best evidence that sibling descriptions are clusters, including that of near misses.
+  private func strongestClaim(of group: [DescriptionReading], first: Description) -> Claim? {
     var claims = group.compactMap(\.claim)
+
     // A format that found control-plane nodes has shown what the file is about.
     if isContested, formats.parts.contains(where: { !$0.nodes.isEmpty }),
       group.contains(where: \.hasNodes)
@@ -152,61 +212,56 @@ struct ClaimResolver {
     if first.header.inLowercase.hasSubstring("haplan") {
       claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
     }
+
     if claims.isEmpty, let key = DescriptionFinder.keyOfUnreadNodes(in: first.root) {
-      claims.append(
-        Claim(.weak, "`\(key)` has control-plane roles", step: "rename `\(key)` to `nodes`"))
+      return Claim(.weak, "`\(key)` has control-plane roles", step: "rename `\(key)` to `nodes`")
     }
-    guard let claim = claims.max(by: { $0.strength < $1.strength }) else { return nil }
-    func outcome(_ kind: DocumentOutcome.Kind, _ evidence: String) -> DocumentOutcome {
-      DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
-    }
-    // Ansible's variables may be the only list of the machines.
-    let isListInVariables =
-      [.ansibleDirectory, .play].contains(owner) && group.contains(where: \.listsMachinesByRole)
-    if let owner, !isListInVariables, !input.isNamed || claim.strength < .certain {
-      return outcome(
-        claim.strength == .certain ? .notChecked(step: "pass it by name") : .unrelated,
-        owner.rawValue)
-    }
-    guard claim.strength >= requiredStrength else {
-      return outcome(
-        input.isNamed ? .unrelated : .notChecked(step: claim.step ?? stepToCheck), claim.evidence)
-    }
-    let isTemplate = group.flatMap(\.doubts).compactMap(\.span).contains {
-      input.file.text($0).hasSubstring("{{")
-    }
-    return isTemplate && !isTrusted
-      ? outcome(.notChecked(step: "render it"), "its values are templates")
-      : outcome(.used, claim.evidence)
+    return claims.max { $0.strength < $1.strength }
   }
 
+  /// Returns whether descriptions count even though another tool owns their document.
+  private func overrides(_ owner: DocumentOwner, with claim: Claim, of group: [DescriptionReading])
+    -> Bool
+  {
+    // Ansible's variables may be the only list of the machines.
+    let isAnsibleVariables = owner == .ansibleDirectory || owner == .play
+    if isAnsibleVariables, group.contains(where: \.listsMachinesByRole) { return true }
+
+    return input.isNamed && claim.strength == .certain
+  }
+
+  /// Returns whether a value that could not be read is a template, as in `count: "{{ masters }}"`.
+  private func hasTemplateValues(_ group: [DescriptionReading]) -> Bool {
+    group.flatMap(\.doubts).compactMap(\.span).contains { input.file.text($0).hasSubstring("{{") }
+  }
+
+  /// The advice for a scanned file whose claim is too weak to be checked.
   private var stepToCheck: String {
-    func lacksHeader(_ root: DataNode) -> Bool {
-      root.kind == .mapping && root["spec"] == nil && root["apiVersion"] == nil
+    let header = "`apiVersion: \(ClusterSchema.apiVersion)`"
+    if input.hasOurHeader { return "set \(header)" }
+
+    let canTakeHeader = allDocuments.allSatisfy {
+      $0.kind == .mapping && $0["spec"] == nil && $0["apiVersion"] == nil
     }
-    let takesHeader =
-      input.hasOurHeader || input.documents.documents.map(\.root).allSatisfy(lacksHeader)
-    return takesHeader
-      ? "\(input.hasOurHeader ? "set" : "add") `apiVersion: \(ClusterSchema.apiVersion)`"
-      : "pass it by name"
+    return canTakeHeader ? "add \(header)" : "pass it by name"
   }
 
   // MARK: Competing with a format
 
   /// Whether the format has more evidence than a list of hosts with roles, which a description has too.
   var isFormatCertain: Bool {
-    guard !input.hasObjects, input.readWith.isEmpty,
-      input.detection(of: MachinePoolFormat.self) != .certain,
-      input.detection(of: EnvoyFormat.self) != .certain
-    else { return true }
-    lazy var keys = input.documents.documents.flatMap(\.root.entries)
+    if input.hasObjects || !input.readWith.isEmpty { return true }
+    if input.detection(of: MachinePoolFormat.self) == .certain { return true }
+    if input.detection(of: EnvoyFormat.self) == .certain { return true }
+
+    lazy var keys = allDocuments.flatMap(\.entries)
       .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.map(\.key.text)
     return formats.parts.contains { part in
+      let statesNodes = part.nodesStatedAt != nil && !part.nodes.isEmpty
       let isPlainList =
         (part.format.has(.listsHosts) || part.format == .rke) && part.stated.installer == nil
-      if part.isLive || part.nodesStatedAt != nil && !part.nodes.isEmpty && !isPlainList {
-        return true
-      }
+      if part.isLive || (statesNodes && !isPlainList) { return true }
+
       // These keys mean something only to Ansible or RKE.
       return switch part.format {
       case .ansibleInventory:
@@ -223,28 +278,35 @@ struct ClaimResolver {
   private func accountsForMore(_ found: [DescriptionReading]) -> Bool {
     guard found.contains(where: \.hasNodes) else { return false }
     if formats.parts.allSatisfy(\.nodes.isEmpty) { return true }
-    let entries = input.documents.documents.flatMap(\.root.entries)
-    func valueCount(_ parts: [ClusterFragment], besides others: [Span] = []) -> Int {
-      var machines = parts.flatMap { $0.nodes + $0.etcdHosts }.map(\.span)
-      machines += parts.flatMap(\.members).map(\.span) + parts.flatMap(\.balancers).map(\.span)
-      machines += parts.flatMap(\.stated.hosts).flatMap(\.addresses).map(\.span)
-      // A format may locate a machine at its whole entry, of which it has read only a part.
-      let starts = (parts.flatMap(\.factSpans) + machines + others).filter {
-        $0.file == input.file.id
-      }.map { Span($0.file, Int($0.start), Int($0.start) + 1) }
-      return Remainder(of: entries, used: starts).usedCount
-    }
+
     let decisions = found.flatMap {
       $0.cluster.description.topologies.map(\.span) + $0.cluster.uncounted.map(\.span)
     }
-    let lead = valueCount(found.map(\.part), besides: decisions) - valueCount(formats.parts)
+    let readByDescriptions = countValues(readInto: found.map(\.part), orAt: decisions)
+    let readByFormat = countValues(readInto: formats.parts)
+    if readByDescriptions == readByFormat { return found.contains(where: winsTie) }
+    return readByDescriptions > readByFormat
+  }
+
+  /// Counts the values of the file that became facts of these fragments, or are at `otherSpans`.
+  private func countValues(readInto parts: [ClusterFragment], orAt otherSpans: [Span] = []) -> Int {
+    var machines = parts.flatMap { $0.nodes + $0.etcdHosts }.map(\.span)
+    machines += parts.flatMap(\.members).map(\.span) + parts.flatMap(\.balancers).map(\.span)
+    machines += parts.flatMap(\.stated.hosts).flatMap(\.addresses).map(\.span)
+
+    // A format may locate a machine at its whole entry, of which it has read only a part.
+    let starts = (parts.flatMap(\.factSpans) + machines + otherSpans)
+      .filter { $0.file == input.file.id }
+      .map { Span($0.file, Int($0.start), Int($0.start) + 1) }
+    return Remainder(of: allDocuments.flatMap(\.entries), used: starts).usedCount
+  }
+
+  /// Returns whether a description is preferred to a format that has read as many values.
+  private func winsTie(_ reading: DescriptionReading) -> Bool {
+    if reading.cluster.description.hasSpecSections { return true }
+    guard formats.problems.isEmpty else { return false }
+
     // Only a description reports the keys that it has not read.
-    return lead > 0
-      || lead == 0
-        && found.contains {
-          $0.cluster.description.hasSpecSections
-            || formats.problems.isEmpty
-              && (!$0.doubts.isEmpty || $0.marks.contains { $0.kind != .unreadKey(nil) })
-        }
+    return !reading.doubts.isEmpty || reading.marks.contains { $0.kind != .unreadKey(nil) }
   }
 }

@@ -114,37 +114,63 @@ enum PasteCleanup {
   /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
   /// and unless the result improves on `whole`.
   static func readPastedTexts(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
+    // Each reply to an email adds a layer of `> ` quoting.
     var input = input
     for _ in 0..<maxLayers {
-      guard !input.file.bytes.starts(with: "#!".utf8), !input.isShellScript, input.hasSignature
-      else { return nil }
+      let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
+      guard !isScript, input.hasSignature else { return nil }
       guard let quoted = PastedText.quotedEmailText(in: input.file) else { break }
+
       input = input.with(quoted)
       let result = Formats.readWholeFile(input)
       if result.isValid { return result }
     }
-    // A template or a well-formed file is not a paste, and looking for prompts and titles is slow.
-    if input.isData, !input.isNamed, input.controlFlow != nil || isWellFormed(input.documents) {
-      return nil
-    }
+
+    if isOrdinaryDataFile(input) { return nil }
+    guard let result = splitAndRead(input, whole: whole), result.isRecognized else { return nil }
+
+    let isBetter = result.problems.count < whole.problems.count || !whole.isRecognized
+    return isBetter ? result : nil
+  }
+
+  /// Returns whether a YAML or JSON file is evidently not a paste, which saves the slow search for
+  /// prompts and titles.
+  private static func isOrdinaryDataFile(_ input: FormatInput) -> Bool {
+    guard input.isData else { return false }
+
     // A well-formed file that was passed by name is a paste only if other text surrounds a document.
-    if input.isData, isWellFormed(input.documents), PastedDocument.ranges(in: input.file).isEmpty {
-      return nil
+    if input.isNamed {
+      return isWellFormed(input.documents) && PastedDocument.ranges(in: input.file).isEmpty
     }
+    let isTemplate = input.controlFlow != nil
+    return isTemplate || isWellFormed(input.documents)
+  }
+
+  /// Reads each text of a paste, or else a document within it.
+  private static func splitAndRead(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
     var texts = PastedText.texts(of: input.file)
-    if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
+    if texts.isEmpty, input.isPage, let page = PastedText.page(input.file) { texts = [(page, nil)] }
+
+    if texts.isEmpty {
+      let isAlreadyRead = whole.isRecognized && isWellFormed(input.documents)
+      return isAlreadyRead ? nil : readDocument(in: input)
+    }
+    // In a well-formed file, a line that resembles a prompt or a title is part of the data.
+    if isWellFormed(input.documents) { return nil }
+
     var result = ReadResult()
-    if !texts.isEmpty || whole.isRecognized, isWellFormed(input.documents) { return nil }
-    if texts.isEmpty { result = readDocument(in: input) ?? result }
     for text in texts {
-      let text = input.with(text.file, printedBy: text.command)
-      var part = Formats.readWholeFile(text)
-      if !part.isValid { part = readDocument(in: text) ?? part }
-      if !part.isRecognized { part = readDescription(in: text) }
+      let part = readOneText(input.with(text.file, printedBy: text.command))
       if part.isRecognized { result.merge(part) }
     }
-    let isBetter = result.problems.count < whole.problems.count || !whole.isRecognized
-    return result.isRecognized && isBetter ? result : nil
+    return result
+  }
+
+  /// Reads one text of a paste as a whole, as a document within other text, or else as a description.
+  private static func readOneText(_ text: FormatInput) -> ReadResult {
+    var result = Formats.readWholeFile(text)
+    if !result.isValid, let document = readDocument(in: text) { result = document }
+    return result.isRecognized ? result : readDescription(in: text)
   }
 
   /// Reads a code block or a command's output as a description, with the evidence that a scan requires.
