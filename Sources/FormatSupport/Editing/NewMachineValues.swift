@@ -48,37 +48,23 @@ package struct NewMachineValues {
   /// Returns the new machine's value for a key, or `nil` if it does without the key. `others` has the
   /// value of each other sibling, or `nil` for one that lacks the key.
   package func value(like old: String, key: String, others: [String?]) -> String? {
-    let words = Set(KeyTerms.words(of: key).map(\.inLowercase))
-    if !words.isDisjoint(with: Self.secretWords) { return MadeUpValue.unknown.text }
-    if !others.isEmpty, others.allSatisfy({ $0 == old }) { return old }
-    if !words.isDisjoint(with: Self.noteWords) { return nil }
+    let field = Field(key: key, value: old, siblingValues: others)
+    if field.keyHasWord(in: Self.secretWords) { return MadeUpValue.unknown.text }
+    if field.isSameOnAllSiblings { return old }
+    if field.keyHasWord(in: Self.noteWords) { return nil }
+
     let renamed = renamed(old)
     if renamed != old { return renamed }
-    if others.contains(nil) { return nil }
-    if old == "true", !words.isDisjoint(with: Self.singularWords) { return "false" }
-    // Only one keepalived instance starts in the `MASTER` state.
-    if old == "MASTER", words.contains("state") { return "BACKUP" }
-    if others.contains(old) || YAMLText.words.contains(old.inLowercase) { return old }
-    // A new machine ranks below the others.
-    if words.contains("priority"),
-      let lowest = ([old] + others).compactMap({ $0.flatMap { Int($0) } }).min(),
-      lowest > 10
-    {
-      return String(lowest - 10)
-    }
-    let terms = KeyTerms(key)
-    let isAddress = IPAddress.parse(old) != nil
-    if isAddress, terms?.has(.vip) != true,
-      !others.isEmpty || !words.isDisjoint(with: Self.addressWords)
-    {
-      return MadeUpValue.unknown.text
-    }
-    // Sizes and flags may differ between machines without identifying one.
-    let isSetting = key.hasPrefix("-") || old.hasPrefix("-") || old.first?.isNumber == true
-    let isOwn =
-      !words.isDisjoint(with: Self.identifyingWords)
-      || !others.isEmpty && !isSetting && terms.map { $0.has(.name) || $0.has(.address) } != false
-    return isOwn ? renumbered(old) ?? MadeUpValue.unknown.text : old
+
+    if field.isOptional { return nil }
+    if let standbyValue = field.standbyValue { return standbyValue }
+    if field.canBeShared { return old }
+    if let priority = field.priorityBelowAll { return String(priority) }
+
+    // A value that belongs to the old machine alone must not be copied.
+    if field.isMachineAddress { return MadeUpValue.unknown.text }
+    if field.identifiesMachine { return renumbered(old) ?? MadeUpValue.unknown.text }
+    return old
   }
 
   /// Returns a text with the new machine's name and address. A list with commas names other machines
@@ -124,5 +110,70 @@ package struct NewMachineValues {
 
   private static func number(in name: String) -> Int? {
     Int(String(label(of: name).reversed().prefix(while: \.isNumber).reversed()))
+  }
+}
+
+extension NewMachineValues {
+  /// A key of the old machine, with its value there and on the sibling machines.
+  private struct Field {
+    private let key: String
+    private let keyWords: Set<String>
+    private let value: String
+    private let siblingValues: [String?]
+
+    init(key: String, value: String, siblingValues: [String?]) {
+      self.key = key
+      keyWords = Set(KeyTerms.words(of: key).map(\.inLowercase))
+      self.value = value
+      self.siblingValues = siblingValues
+    }
+
+    func keyHasWord(in words: Set<String>) -> Bool { !keyWords.isDisjoint(with: words) }
+
+    private var hasSiblings: Bool { !siblingValues.isEmpty }
+    var isSameOnAllSiblings: Bool { hasSiblings && siblingValues.allSatisfy { $0 == value } }
+    /// Whether a sibling does without the key.
+    var isOptional: Bool { siblingValues.contains(nil) }
+
+    /// Whether a sibling has the value too, or the value is a YAML keyword such as `true`.
+    var canBeShared: Bool {
+      siblingValues.contains(value) || YAMLText.words.contains(value.inLowercase)
+    }
+
+    /// The opposite of a value that only one machine can have, such as `primary: true` or
+    /// keepalived's `state: MASTER`.
+    var standbyValue: String? {
+      if value == "true", keyHasWord(in: singularWords) { return "false" }
+      if value == "MASTER", keyWords.contains("state") { return "BACKUP" }
+      return nil
+    }
+
+    /// For a priority, a positive number that ranks a new machine last: 80 after 100 and 90.
+    var priorityBelowAll: Int? {
+      guard keyWords.contains("priority") else { return nil }
+
+      let priorities = ([value] + siblingValues.compactMap(\.self)).compactMap { Int($0) }
+      guard let lowest = priorities.min(), lowest > 10 else { return nil }
+      return lowest - 10
+    }
+
+    /// Whether an unshared value is an IP address of the machine. Without siblings to compare, only
+    /// the key distinguishes it from an address such as the gateway's.
+    var isMachineAddress: Bool {
+      guard IPAddress.parse(value) != nil, KeyTerms(key)?.has(.vip) != true else { return false }
+      return hasSiblings || keyHasWord(in: addressWords)
+    }
+
+    /// Whether an unshared value is an identifier, as that of an unknown key is assumed to be.
+    var identifiesMachine: Bool {
+      if keyHasWord(in: identifyingWords) { return true }
+
+      // Sizes and flags may differ between machines without identifying one.
+      let isSetting = key.hasPrefix("-") || value.hasPrefix("-") || value.first?.isNumber == true
+      guard hasSiblings, !isSetting else { return false }
+
+      guard let terms = KeyTerms(key) else { return true }
+      return terms.has(.name) || terms.has(.address)
+    }
   }
 }

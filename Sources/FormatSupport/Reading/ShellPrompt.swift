@@ -9,34 +9,63 @@ package enum ShellPrompt {
 
   /// Returns the command on a line, with or without a prompt. A bare prompt returns an empty string.
   package static func command(in text: Substring) -> Substring? {
-    for mark in ["$", "%", "❯", "➜", "λ", "+", "++"] where text.hasPrefix(mark) {
-      let rest = text.dropFirst(mark.count)
+    if let command = commandAfterSymbol(in: text) { return command }
+    if let command = commandAfterLabeledPrompt(in: text) { return command }
+    return isPromptlessCommand(text) ? text : nil
+  }
+
+  /// Returns the command after a prompt that is only a symbol, as in `$ ls`. `set -x` prints `+ ls`.
+  private static func commandAfterSymbol(in text: Substring) -> Substring? {
+    for symbol in ["$", "%", "❯", "➜", "λ", "+", "++"] where text.hasPrefix(symbol) {
+      let rest = text.dropFirst(symbol.count)
       if rest.isEmpty || rest.hasPrefix(" ") { return rest.trimmed }
     }
-    if let end = text.utf8.firstIndex(where: "$#%>".utf8.contains), end > text.startIndex {
-      let head = text[..<end]
-      let rest = text[text.index(after: end)...]
-      let isOfWindows = head.dropFirst().hasPrefix(":\\")
-      let isPrompt =
-        head.hasSubstring("@") || head.hasPrefix("PS ") || head.hasPrefix("bash-")
-        || head.hasPrefix("sh-")
-        || head.trimmed.hasSuffix("~") || head == "/ " || isOfWindows
-        // Match the macOS prompt in `mini:lb jo$ cat nginx.conf`, with or without a command.
-        || text[end] == "$" && head.last?.isWhitespace == false && !head.hasSubstring("^")
-          && head.split(separator: " ").count == 2
-          && (rest.trimmed.isEmpty
-            || promptlessCommands.contains(String(rest.split(separator: " ").first ?? "")))
-      if isPrompt, !head.hasSubstring(": "), !head.hasSubstring("="),
-        rest.isEmpty || rest.hasPrefix(" ") || isOfWindows
-      {
-        return rest.trimmed
-      }
-    }
+    return nil
+  }
+
+  /// Returns the command after a prompt with a label before its symbol, as in `root@m1:~# ls`.
+  private static func commandAfterLabeledPrompt(in text: Substring) -> Substring? {
+    guard let symbolIndex = text.utf8.firstIndex(where: "$#%>".utf8.contains),
+      symbolIndex > text.startIndex
+    else { return nil }
+    let label = text[..<symbolIndex]
+    let rest = text[text.index(after: symbolIndex)...]
+
+    // In `owner: jo@example.com # on call`, the symbol is part of a line of config.
+    if label.hasSubstring(": ") || label.hasSubstring("=") { return nil }
+
+    // Only Windows has no space after the prompt: `C:\Users\jo>dir`.
+    if label.dropFirst().hasPrefix(":\\") { return rest.trimmed }
+    guard rest.isEmpty || rest.hasPrefix(" ") else { return nil }
+
+    let isPrompt =
+      isPromptLabel(label) || (text[symbolIndex] == "$" && isMacOSLabel(label, before: rest))
+    return isPrompt ? rest.trimmed : nil
+  }
+
+  /// Returns whether a label names a login (`jo@m1`), a shell (`bash-5.1`) or a directory (`~`).
+  private static func isPromptLabel(_ label: Substring) -> Bool {
+    if label.hasSubstring("@") { return true }
+    if ["PS ", "bash-", "sh-"].contains(where: { label.hasPrefix($0) }) { return true }
+    return label.trimmed.hasSuffix("~") || label == "/ "
+  }
+
+  /// Matches the label in `mini:lb jo$ cat nginx.conf`. Two words are weak evidence, so any command
+  /// after them must be a known one.
+  private static func isMacOSLabel(_ label: Substring, before command: Substring) -> Bool {
+    let isRegularExpression = label.hasSubstring("^")
+    guard !isRegularExpression, label.last?.isWhitespace == false,
+      label.split(separator: " ").count == 2
+    else { return false }
+
+    let program = command.split(separator: " ").first ?? ""
+    return command.trimmed.isEmpty || promptlessCommands.contains(String(program))
+  }
+
+  /// Returns whether a line runs a known program with arguments, as in `sudo crictl ps`.
+  private static func isPromptlessCommand(_ text: Substring) -> Bool {
     let words = text.split(separator: " ").drop { $0 == "sudo" || $0.hasPrefix("ETCDCTL_") }
-    guard words.count > 1, let program = words.first, promptlessCommands.contains(String(program))
-    else {
-      return nil
-    }
-    return text
+    guard words.count > 1, let program = words.first else { return false }
+    return promptlessCommands.contains(String(program))
   }
 }
