@@ -16,48 +16,69 @@ struct ComponentPod {
 
   /// Returns `nil` if the row is not a control-plane pod.
   init?(_ row: TextTable.Row) {
-    // `crictl ps` has a pod column. `docker ps` embeds the pod name in the container name, and also
-    // lists the sandbox container as `POD`.
-    let container = row["NAMES"].flatMap { name -> Located<String>? in
-      let parts = name.value.split(separator: "_")
-      return parts.count > 3 && parts[0] == "k8s" && parts[1] != "POD"
-        ? name.map { _ in String(parts[2]) } : nil
-    }
-    // `kubeadm upgrade plan`
-    if let program = row["COMPONENT"].flatMap({ Component(rawValue: $0.value) }),
+    // `kubeadm upgrade plan` lists the components of each node, without pod names or statuses.
+    if let component = row["COMPONENT"].flatMap({ Component(rawValue: $0.value) }),
       let node = row["NODE"]
     {
-      (component, machine, isRunning, hasStatus) = (program, node, true, false)
+      self.component = component
+      machine = node
+      isRunning = true
+      hasStatus = false
       return
     }
-    guard let name = row["POD"] ?? container ?? row["NAME"] else { return nil }
-    let bare = name.value.hasPrefix("pod/") ? String(name.value.dropFirst(4)) : name.value
-    guard let (component, rest, store) = Self.split(bare) else { return nil }
-    // Jobs, exporters and applications' own etcd pods can have similar names.
-    let space = row["NAMESPACE"]?.value ?? "kube-system"
-    guard space == "kube-system" || space.hasPrefix("openshift-"),
-      row["NODE"].map({ HostName.areEquivalent($0.value, rest) }) ?? true
+
+    guard let podName = Self.podName(in: row), let name = Self.split(podName.value),
+      Self.isStaticPod(row, onNode: name.node)
     else { return nil }
-    self.component = component
-    self.store = store
-    machine = row["NODE"] ?? name.map { _ in rest }
-    address = row["IP"].flatMap { IPAddress.parse($0.value) == nil ? nil : $0 }
+
+    component = name.component
+    store = name.store
+    machine = row["NODE"] ?? Located(name.node, podName.span)
+    if let ip = row["IP"], IPAddress.parse(ip.value) != nil { address = ip }
     hasStatus = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
-    let ready = (row["READY"]?.value ?? "1/1").split(separator: "/")
+    isRunning = Self.isRunning(row)
+  }
+
+  /// Returns the pod's name from the column of `crictl ps`, `docker ps` or `kubectl get`.
+  private static func podName(in row: TextTable.Row) -> Located<String>? {
+    let name = row["POD"] ?? row["NAMES"].flatMap(podName(ofContainer:)) ?? row["NAME"]
+    return name?.map { $0.hasPrefix("pod/") ? String($0.dropFirst("pod/".count)) : $0 }
+  }
+
+  /// Parses Docker's `k8s_<container>_<pod>_<namespace>_…`. The sandbox container, `POD`, is skipped.
+  private static func podName(ofContainer name: Located<String>) -> Located<String>? {
+    let parts = name.value.split(separator: "_")
+    guard parts.count > 3, parts[0] == "k8s", parts[1] != "POD" else { return nil }
+    return Located(String(parts[2]), name.span)
+  }
+
+  /// Returns whether the namespace and the node, where listed, fit a static pod. Jobs, exporters and
+  /// applications' own etcd pods can have similar names.
+  private static func isStaticPod(_ row: TextTable.Row, onNode node: String) -> Bool {
+    let namespace = row["NAMESPACE"]?.value ?? "kube-system"
+    guard namespace == "kube-system" || namespace.hasPrefix("openshift-") else { return false }
+
+    guard let listedNode = row["NODE"] else { return true }
+    return HostName.areEquivalent(listedNode.value, node)
+  }
+
+  /// Returns whether the pod is up with all its containers ready. A missing column counts as healthy.
+  private static func isRunning(_ row: TextTable.Row) -> Bool {
+    let readyAndTotal = (row["READY"]?.value ?? "1/1").split(separator: "/")
+    guard readyAndTotal.first == readyAndTotal.last else { return false }
+
     let status = (row["STATUS"] ?? row["STATE"])?.value ?? "Running"
-    isRunning =
-      ready.first == ready.last
-      && (["Running", "Ready"].contains(status) || status.hasPrefix("Up "))
+    return ["Running", "Ready"].contains(status) || status.hasPrefix("Up ")
   }
 
   /// Reads a static pod from its mirror Pod object.
   init?(_ object: DataNode) {
-    guard object["kind"]?.text == "Pod", let name = object["metadata"]?["name"]?.text,
+    guard object["kind"]?.text == "Pod", let podName = object["metadata"]?["name"]?.text,
       let machine = object["spec"]?.located("nodeName"), let status = object["status"],
-      let (component, rest, store) = Self.split(name), rest == machine.value
+      let name = Self.split(podName), name.node == machine.value
     else { return nil }
-    self.component = component
-    self.store = store
+    component = name.component
+    store = name.store
     self.machine = machine
     let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
     hasStatus = ready != nil || status["phase"] != nil
@@ -66,19 +87,28 @@ struct ComponentPod {
       && (status["phase"]?.text ?? "Running") == "Running"
   }
 
+  /// The parts of a static pod's name, such as `kube-apiserver-m1`.
+  private struct Name {
+    let component: Component
+    let node: String
+    var store: String?
+  }
+
   /// Splits a static pod's name into component and node name. kOps names etcd pods `etcd-manager-*`
   /// and runs secondary etcd clusters. OpenShift's guard pods are skipped.
-  private static func split(_ name: String) -> (Component, String, store: String?)? {
+  private static func split(_ name: String) -> Name? {
     for store in ["events", "leases"] where name.hasPrefix("etcd-manager-\(store)-") {
-      return (.etcd, String(name.dropFirst("etcd-manager-\(store)-".count)), store)
+      let node = String(name.dropFirst("etcd-manager-\(store)-".count))
+      return Name(component: .etcd, node: node, store: store)
     }
-    let names =
-      [("etcd-manager-main-", Component.etcd)]
-      + Component.allCases.map { ($0.program + "-", $0) }
-    guard let (prefix, component) = names.first(where: { name.hasPrefix($0.0) }) else { return nil }
-    let rest = String(name.dropFirst(prefix.count))
-    let isOther = ["manager-", "guard-"].contains(where: rest.hasPrefix)
-    return rest.isEmpty || isOther ? nil : (component, rest, nil)
+
+    let prefixes: [(text: String, component: Component)] =
+      [("etcd-manager-main-", .etcd)] + Component.allCases.map { ($0.program + "-", $0) }
+    guard let prefix = prefixes.first(where: { name.hasPrefix($0.text) }) else { return nil }
+
+    let node = String(name.dropFirst(prefix.text.count))
+    let isOtherPod = ["manager-", "guard-"].contains(where: node.hasPrefix)
+    return node.isEmpty || isOtherPod ? nil : Name(component: prefix.component, node: node)
   }
 
   /// The outage, if the pod is not running.

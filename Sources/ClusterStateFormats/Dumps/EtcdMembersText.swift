@@ -38,7 +38,10 @@ struct EtcdMembersText {
   /// The other outages that JSON output inside the text shows.
   private var embeddedJSONOutages: [Outage] = []
   private var embeddedJSONStatuses: [EtcdEndpointStatus] = []
+  /// Whether a prompt or a title has followed the last member row.
   private var isInterrupted = false
+  /// Whether the current line is output of `alarm disarm`, which prints the alarms that it cleared.
+  private var followsDisarm = false
   /// The fragments from earlier runs of the command in the same file.
   private var earlierRunFragments: [ClusterFragment] = []
   /// The member rows that could not be read. A skipped member may change the quorum.
@@ -49,62 +52,92 @@ struct EtcdMembersText {
   private let queriedAllMembers: Bool
 
   /// Reads a file. `queriedAllMembers` is true if all members were queried.
-  init(_ broken: SourceFile, queriedAllMembers: Bool) {
-    let file = WrappedLines.joined(broken) { line in
-      let bytes = broken.bytes[line].drop(while: \.isWhitespace)
-      return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
-        || Self.isMemberRow(Self.fields(line, broken))
-    }
+  init(_ wrappedFile: SourceFile, queriedAllMembers: Bool) {
     self.queriedAllMembers = queriedAllMembers
-    var isDisarmed = false
+
+    let file = Self.joiningWrappedRows(of: wrappedFile)
     for line in Self.lines(of: file) {
-      let text = Self.field(line, file)
-      if let found = EtcdWriteOutage.alarm(in: text) {
-        alarm = isDisarmed ? nil : found
-      } else {
-        // `alarm disarm` prints the alarms that it cleared.
-        isDisarmed = text.value.hasSuffix("alarm disarm")
-      }
-      if let answer = Self.json(line, file) {
-        members += answer.memberList.statedAt == nil ? [] : answer.members
-        topology = topology ?? answer.topology
-        management = management ?? answer.stated.management
-        statuses += answer.memberList.statedAt == nil ? answer.members : []
-        let outages = answer.stated.outages ?? []
-        silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
-        embeddedJSONOutages += outages.filter { $0.cause != .silent }
-        embeddedJSONStatuses += answer.stated.memberStatuses
-        versions += answer.stated.versions
-        leader = leader ?? answer.stated.leader
-      } else if let endpoint = Self.unresponsiveEndpoint(line, file) {
-        // Failures are printed before the statuses, so this line starts a new run.
-        if !statuses.isEmpty { begin() }
-        silent.append(endpoint)
-      } else if let (told, isHealthy) = Self.health(line, file) {
-        let endpoint = RedactedName.told(told, healthCheckedEndpoints.count + 1)
-        if healthCheckedEndpoints.contains(endpoint.value), !EtcdMembersReader.isLocal(endpoint) {
-          begin()
-        }
-        healthCheckedEndpoints.insert(endpoint.value)
-        if isHealthy { healthy.append(endpoint) } else { silent.append(endpoint) }
-      } else if Self.isComment(line, file) {
-        continue
-      } else if let (key, value) = Self.entry(line, file) {
-        let isRepeated = ["ID", "Endpoint"].contains(key) && record[key] != nil
-        if key == "ClusterID" || isRepeated { flushRecord() }
-        if !value.value.isEmpty { record[key, default: []].append(value) }
-      } else {
-        read(Self.fields(line, file))
-      }
+      trackAlarm(in: Self.field(line, file))
+      read(line: line, in: file)
     }
     flushRecord()
   }
 
-  private mutating func begin() {
+  /// Rejoins the rows that a narrow terminal has wrapped.
+  private static func joiningWrappedRows(of file: SourceFile) -> SourceFile {
+    WrappedLines.joined(file) { line in
+      let bytes = file.bytes[line].drop(while: \.isWhitespace)
+      return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
+        || isMemberRow(fields(line, file))
+    }
+  }
+
+  private mutating func trackAlarm(in line: Located<String>) {
+    if let printedAlarm = EtcdWriteOutage.alarm(in: line) {
+      alarm = followsDisarm ? nil : printedAlarm
+    } else {
+      followsDisarm = line.value.hasSuffix("alarm disarm")
+    }
+  }
+
+  /// Reads a line in any output format, since a paste can mix the output of several commands.
+  private mutating func read(line: Range<Int>, in file: SourceFile) {
+    if let fragment = Self.json(line, file) {
+      addJSONOutput(fragment)
+    } else if let endpoint = Self.unresponsiveEndpoint(line, file) {
+      // Failures are printed before the statuses, so this line starts a new run.
+      if !statuses.isEmpty { startNewRun() }
+      silent.append(endpoint)
+    } else if let (endpoint, isHealthy) = Self.health(line, file) {
+      addHealthCheck(of: endpoint, isHealthy: isHealthy)
+    } else if let (key, value) = Self.entry(line, file) {
+      addToRecord(key: key, value: value)
+    } else if !Self.isComment(line, file) {
+      read(Self.fields(line, file))
+    }
+  }
+
+  private mutating func addJSONOutput(_ fragment: ClusterFragment) {
+    let isMemberList = fragment.memberList.statedAt != nil
+    if isMemberList { members += fragment.members } else { statuses += fragment.members }
+
+    topology = topology ?? fragment.topology
+    management = management ?? fragment.stated.management
+    leader = leader ?? fragment.stated.leader
+    versions += fragment.stated.versions
+    embeddedJSONStatuses += fragment.stated.memberStatuses
+
+    let outages = fragment.stated.outages ?? []
+    silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
+    embeddedJSONOutages += outages.filter { $0.cause != .silent }
+  }
+
+  private mutating func addHealthCheck(of printedEndpoint: Located<String>, isHealthy: Bool) {
+    let endpoint = RedactedName.told(printedEndpoint, healthCheckedEndpoints.count + 1)
+    // Each node may have been queried at the same local address.
+    let isRepeated =
+      healthCheckedEndpoints.contains(endpoint.value) && !EtcdMembersReader.isLocal(endpoint)
+    if isRepeated { startNewRun() }
+
+    healthCheckedEndpoints.insert(endpoint.value)
+    if isHealthy { healthy.append(endpoint) } else { silent.append(endpoint) }
+  }
+
+  /// Sets the output so far aside, so that two runs of etcdctl do not add up to one larger cluster.
+  private mutating func startNewRun() {
     earlierRunFragments = parts
+
+    members = []
+    statuses = []
+    answers = []
+    versions = []
+    leader = nil
+    healthy = []
+    silent = []
+    healthCheckedEndpoints = []
+    alarm = nil
+    embeddedJSONOutages = []
     embeddedJSONStatuses = []
-    (members, statuses, versions, leader, embeddedJSONOutages) = ([], [], [], nil, [])
-    (healthy, silent, healthCheckedEndpoints, alarm, answers) = ([], [], [], nil, [])
   }
 
   /// Returns whether one of the first lines is etcdctl output.
@@ -155,139 +188,90 @@ struct EtcdMembersText {
     return earlierRunFragments + [list, answers].compactMap(\.self)
   }
 
-  /// Reads a line of JSON output, which can follow a log line.
-  private static func json(_ line: Range<Int>, _ file: SourceFile) -> ClusterFragment? {
-    guard "[{".utf8.contains(file.bytes[line.lowerBound]),
-      ["\"Endpoint\"", "\"endpoint\"", "\"members\""].contains(where: {
-        ByteSearch.contains($0, in: Array(file.bytes[line]))
-      }), let root = JSONParser.parse(file.excerpt(line)).documents.first?.root
-    else { return nil }
-    return EtcdMembersReader(queriedAllMembers: false).read(root)
-  }
-
-  /// `Failed to get the status of endpoint https://10.0.0.3:2379 (context deadline exceeded)`.
-  private static func unresponsiveEndpoint(_ line: Range<Int>, _ file: SourceFile) -> Located<
-    String
-  >? {
-    let head = Array("Failed to get the status of endpoint ".utf8)
-    guard file.bytes[line].starts(with: head) else { return nil }
-    let start = line.lowerBound + head.count
-    let end = file.bytes[start..<line.upperBound].firstIndex(of: 0x20) ?? line.upperBound
-    return file.located(start..<end)
-  }
-
-  /// Reads `https://10.0.0.3:2379 is unhealthy: …`, with or without the scheme, or a table row of
-  /// endpoint, health and duration.
-  private static func health(
-    _ line: Range<Int>, _ file: SourceFile
-  ) -> (endpoint: Located<String>, isHealthy: Bool)? {
-    let bytes = file.bytes[line]
-    if let end = bytes.firstIndex(of: 0x20), bytes[..<end].contains(UInt8(ascii: ":")) {
-      let rest = bytes[end...]
-      let isHealthy = rest.starts(with: " is healthy: ".utf8)
-      guard isHealthy || rest.starts(with: " is unhealthy: ".utf8) else { return nil }
-      return (field(line.lowerBound..<end, file), isHealthy)
-    }
-    guard columnSeparators.contains(where: { bytes.starts(with: $0) }) else { return nil }
-    let fields = fields(line, file)
-    guard (3...5).contains(fields.count), fields[0].value.hasSubstring(":"), isBoolean(fields[1])
-    else {
-      return nil
-    }
-    return (fields[0], fields[1].value == "true")
-  }
-
-  /// Returns whether a line is a comment within the output: it follows no empty line and contains
-  /// no command.
-  private static func isComment(_ line: Range<Int>, _ file: SourceFile) -> Bool {
-    file.bytes[line.lowerBound] == UInt8(ascii: "#")
-      && file.bytes[safe: line.lowerBound - 2] != 0x0A
-      && !ByteSearch.contains("etcdctl", in: Array(file.bytes[line]))
-  }
-
   // MARK: One line per member
 
+  /// Reads a row of `member list` or `endpoint status`, or a line between such rows.
   private mutating func read(_ fields: [Located<String>]) {
     // A second header starts a new table, possibly of another cluster.
-    let isNewList = fields.count > 4 && fields[0].value == "ID" && !members.isEmpty
-    let isNewStatus = fields.count > 5 && fields[0].value == "ENDPOINT" && !statuses.isEmpty
-    if isNewList || isNewStatus { begin() }
-    // A prompt or a title separates two lists. A wrapped line's remainder has no space or final
-    // colon.
-    let isText =
-      fields.count == 1 && (fields[0].value.hasSubstring(" ") || fields[0].value.last == ":")
-    defer { isInterrupted = isText || isInterrupted && !Self.isMemberRow(fields) }
+    if isRepeatedHeader(fields) { startNewRun() }
+
     if Self.isMemberRow(fields) {
-      let isRepeated = members.contains { $0.id == fields[0].value }
-      if isRepeated || isInterrupted && !members.isEmpty { begin() }
-      let name = fields[2].value.isEmpty ? nil : fields[2]
-      members.append(
-        MemberFact(
-          // If the row is truncated, its last field is incomplete.
-          id: fields[0].value, name: name, peers: fields.count > 4 ? fields[3].pieces : [],
-          clients: fields.count > 4 ? fields[4].pieces : [],
-          isLearner: fields.count > 5 && fields[5].value.prefix { $0 != " " } == "true",
-          isStarted: fields[1].value == "started", at: (name ?? fields[0]).span))
+      readMemberRow(fields)
     } else if Self.isStatusRow(fields) {
-      // Compare IDs too, because each node may have been queried at the same local address.
-      let isRepeated = statuses.contains {
-        $0.clientURLs.first?.value == fields[0].value && $0.id == fields[1].value
-      }
-      if isRepeated { begin() }
-      let endpoint = RedactedName.told(fields[0], statuses.count + 1)
-      let hasLeader = !fields.contains(where: EtcdWriteOutage.isLeaderless)
-      if hasLeader, fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
-        silent.append(endpoint)
-      }
-      // The Boolean columns are IS LEADER and, since 3.4, IS LEARNER.
-      let truths = fields.drop { !Self.isBoolean($0) }.map(\.value)
-      let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
-      readRow(
-        EtcdEndpointStatus(
-          endpoint: endpoint, isRaftLeader: truths.first == "true",
-          hasLeader: hasLeader,
-          term: numbers.first ?? nil,
-          index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
-          id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
-        fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
-    } else if let odd = Self.malformedID(in: fields) {
+      readStatusRow(fields)
+    } else if Self.isPromptOrTitle(fields) {
+      isInterrupted = true
+    } else if let id = Self.malformedID(in: fields) {
       problems.report(
-        "`\(odd.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", odd.span
-      )
+        "`\(id.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", id.span)
     }
   }
 
-  /// Returns whether the fields are `ID, started, name, peer URLs, client URLs, learner`.
-  private static func isMemberRow(_ fields: [Located<String>]) -> Bool {
-    fields.count >= 4 && isNumber(fields[0].value)
-      && (fields[1].value == "started" || fields[1].value == "unstarted")
+  private func isRepeatedHeader(_ fields: [Located<String>]) -> Bool {
+    let isMemberHeader = fields.count > 4 && fields[0].value == "ID"
+    let isStatusHeader = fields.count > 5 && fields[0].value == "ENDPOINT"
+    return (isMemberHeader && !members.isEmpty) || (isStatusHeader && !statuses.isEmpty)
   }
 
-  /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
-  private static func isStatusRow(_ fields: [Located<String>]) -> Bool {
-    fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.hasSubstring(":")
-      && fields[3...].contains(where: isBoolean)
+  /// Unlike the remainder of a wrapped row, a prompt or a title has a space or a final colon.
+  private static func isPromptOrTitle(_ fields: [Located<String>]) -> Bool {
+    fields.count == 1 && (fields[0].value.hasSubstring(" ") || fields[0].value.last == ":")
   }
 
-  /// Returns the malformed member ID in an otherwise valid row.
-  private static func malformedID(in fields: [Located<String>]) -> Located<String>? {
-    if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
-    let matches =
-      fields.count >= 6 && fields[0].value.hasSubstring("://")
-      && fields[3...].contains(where: isBoolean)
-    return matches ? fields[1] : nil
+  /// Reads `ID, started, name, peer URLs, client URLs, learner`.
+  private mutating func readMemberRow(_ fields: [Located<String>]) {
+    let id = fields[0]
+    let isRepeated = members.contains { $0.id == id.value }
+    if isRepeated || (isInterrupted && !members.isEmpty) { startNewRun() }
+    isInterrupted = false
+
+    let name = fields[2].value.isEmpty ? nil : fields[2]
+    // If the row ends at the peer URLs, they may be incomplete.
+    let isTruncated = fields.count <= 4
+    let isLearner = fields.count > 5 && fields[5].value.prefix { $0 != " " } == "true"
+    members.append(
+      MemberFact(
+        id: id.value, name: name, peers: isTruncated ? [] : fields[3].pieces,
+        clients: isTruncated ? [] : fields[4].pieces, isLearner: isLearner,
+        isStarted: fields[1].value == "started", at: (name ?? id).span))
   }
 
-  private static func isBoolean(_ field: Located<String>) -> Bool {
-    field.value == "true" || field.value == "false"
-  }
+  /// Reads `endpoint, ID, version, …, is leader, is learner, term, index, applied index, errors`.
+  private mutating func readStatusRow(_ fields: [Located<String>]) {
+    let id = fields[1].value
+    // Compare IDs too, because each node may have been queried at the same local address.
+    let isRepeated = statuses.contains {
+      $0.clientURLs.first?.value == fields[0].value && $0.id == id
+    }
+    if isRepeated { startNewRun() }
 
-  private static func isNumber(_ text: String) -> Bool {
-    (1...16).contains(text.utf8.count)
-      && text.allSatisfy { $0.isASCII && $0.isHexDigit }
+    let endpoint = RedactedName.told(fields[0], statuses.count + 1)
+    let hasLeader = !fields.contains(where: EtcdWriteOutage.isLeaderless)
+    let hasOtherError = hasLeader && fields.contains { $0.value.hasPrefix("etcdserver:") }
+    if hasOtherError { silent.append(endpoint) }
+
+    // The columns vary by version, so count from the Boolean ones: IS LEADER and, since 3.4, IS LEARNER.
+    let raftFields = fields.drop { !Self.isBoolean($0) }
+    let booleans = raftFields.prefix(while: Self.isBoolean).map(\.value)
+    let numbers = raftFields.drop(while: Self.isBoolean).map(\.value)
+    func number(at index: Int) -> Int? { numbers.dropFirst(index).first.flatMap { Int($0) } }
+
+    let status = EtcdEndpointStatus(
+      endpoint: endpoint, isRaftLeader: booleans.first == "true", hasLeader: hasLeader,
+      term: number(at: 0), index: number(at: 1), isLearner: booleans.dropFirst().first == "true",
+      id: id, appliedIndex: number(at: 2))
+    addStatus(status, version: fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
   }
 
   // MARK: One line per value
+
+  /// Adds a line of `-w fields` output, in which only the keys show where the next record starts.
+  private mutating func addToRecord(key: String, value: Located<String>) {
+    let isRepeated = ["ID", "Endpoint"].contains(key) && record[key] != nil
+    if key == "ClusterID" || isRepeated { flushRecord() }
+
+    if !value.value.isEmpty { record[key, default: []].append(value) }
+  }
 
   /// Adds the member or endpoint status in the current record, and clears the record.
   private mutating func flushRecord() {
@@ -304,7 +288,7 @@ struct EtcdMembersText {
     } else if let endpoint = values["Endpoint"], let health = values["Health"] {
       if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
     } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
-      readRow(
+      addStatus(
         EtcdEndpointStatus(
           endpoint: endpoint, isRaftLeader: values["Leader"]?.value == id.value,
           hasLeader: values["Leader"]?.value != "0"
@@ -313,12 +297,12 @@ struct EtcdMembersText {
           index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
           id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,
           appliedIndex: values["RaftAppliedIndex"].flatMap { Int($0.value) }),
-        values["Version"])
+        version: values["Version"])
     }
     record = [:]
   }
 
-  private mutating func readRow(_ answer: EtcdEndpointStatus, _ version: Located<String>?) {
+  private mutating func addStatus(_ answer: EtcdEndpointStatus, version: Located<String>?) {
     let endpoint = answer.endpoint
     answers.append(answer)
     if answer.isRaftLeader { leader = endpoint }
@@ -326,19 +310,5 @@ struct EtcdMembersText {
       MemberFact(id: answer.id, clients: [endpoint], isLearner: answer.isLearner, at: endpoint.span)
     )
     versions += [version.map { RunningVersion(.etcd, of: endpoint.value, $0) }].compactMap(\.self)
-  }
-
-  /// Parses `"Key" : value`, and removes the quotes around a string value.
-  private static func entry(_ line: Range<Int>, _ file: SourceFile) -> (String, Located<String>)? {
-    let bytes = file.bytes
-    guard bytes[line.lowerBound] == UInt8(ascii: "\""),
-      let close = bytes[(line.lowerBound + 1)..<line.upperBound].firstIndex(of: UInt8(ascii: "\"")),
-      bytes[(close + 1)..<line.upperBound].starts(with: " : ".utf8)
-    else { return nil }
-    var value = close + 4..<max(line.upperBound, close + 4)
-    if value.count >= 2, bytes[value.lowerBound].isQuote, bytes[value.upperBound - 1].isQuote {
-      value = value.lowerBound + 1..<value.upperBound - 1
-    }
-    return (file.text(line.lowerBound + 1..<close), field(value, file))
   }
 }
