@@ -1,6 +1,5 @@
 package import ClusterModel
 package import FormatSupport
-internal import ProvisioningFormats
 package import Syntax
 
 /// Machines whose roles `plan` chooses, from a description, a bare list, a spreadsheet or an inventory.
@@ -42,163 +41,95 @@ package struct ServerList {
     guard var description = Self.description(in: input, isOtherConfig: isOtherConfig) else {
       return nil
     }
+
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
-    problems = description.problems + Self.problems(inRows: description.rows)
-    if let other = description.clusterNames.last {
-      let names = Words.few(description.clusterNames.map(\.value))
-      problems.report(
-        "this list has several clusters (\(names)); pass the servers of one", other.span)
-    }
+    problems = Self.problems(in: description)
     guard problems.isEmpty else { return }
-    var (servers, statedRoles) = Self.assigned(in: description)
-    let assigned = servers
-    let rows = Set(description.rows.map(\.machine.span))
-    let otherWorkers = description.namedWorkers.filter { !rows.contains($0.span) }
-    for machine in description.unassigned.uniqued(by: \.label?.value) {
-      if let index = assigned.firstIndex(ofSame: machine) {
-        servers[index].absorb(machine)
-      } else if otherWorkers.firstIndex(ofSame: machine) == nil {
-        servers.append(machine)
-        statedRoles.append([])
-      }
-    }
-    guard !servers.isEmpty else {
+
+    let assigned = Servers(withRolesIn: description)
+    let usable = assigned.addingUnassigned(in: description)
+    guard !usable.machines.isEmpty else {
       problems.report(
         "no listed server is active and free to run the control plane",
         description.rows.first?.machine.span ?? part.anchor)
       return
     }
-    let hasHosts = servers.contains { $0.domains.contains { $0.level == "host" } }
-    for (index, server) in servers.enumerated() {
-      guard let name = server.label else { continue }
-      if hasHosts, server.isOwnHost { servers[index].domains.append(FailureDomain("host", name)) }
-      let lacks = [
-        server.cpus.flatMap { $0 < Self.minCPUs ? Words.counted($0, "CPU") : nil },
-        server.megabytes.flatMap { $0 < Self.minMegabytes ? "\($0) MB" : nil },
-      ].compactMap(\.self)
-      sizes[name.value] = [server.cpus ?? .max, server.megabytes ?? .max]
-      if !lacks.isEmpty { undersized[name.value] = Words.listed(lacks) }
-    }
-    addresses = (description.rows.map(\.machine) + description.namedWorkers + assigned).compactMap {
-      machine in
-      machine.host.map { (machine.label?.value ?? $0.value, $0) }
-    }
+
+    roles = usable.rolesByName
+    workers = description.namedWorkers.compactMap(\.label?.value)
+    topology = description.topologies.first?.value
+    recordSizes(of: usable.machines)
+    recordAddresses(
+      of: description.rows.map(\.machine) + description.namedWorkers + assigned.machines)
+
     description.readPlanSettings(
       hasBalancerMachines: description.lists.contains { $0.role == .balancers })
-    for (server, own) in zip(servers, statedRoles) { roles[server.label?.value ?? ""] = own }
+    recordCounts(in: &description)
+    readAsCluster(description, nodes: usable.machinesWithHostDomains, in: input)
+  }
+
+  private mutating func recordSizes(of servers: [MachineRow]) {
+    for server in servers {
+      guard let name = server.label?.value else { continue }
+      let cpus = server.cpus ?? .max
+      let megabytes = server.megabytes ?? .max
+      sizes[name] = [cpus, megabytes]
+
+      var belowMinimum: [String] = []
+      if cpus < Self.minCPUs { belowMinimum.append(Words.counted(cpus, "CPU")) }
+      if megabytes < Self.minMegabytes { belowMinimum.append("\(megabytes) MB") }
+      if !belowMinimum.isEmpty { undersized[name] = Words.listed(belowMinimum) }
+    }
+  }
+
+  private mutating func recordAddresses(of machines: [MachineRow]) {
+    for machine in machines {
+      guard let address = machine.host else { continue }
+      addresses.append((name: machine.label?.value ?? address.value, address: address))
+    }
+  }
+
+  /// Records counts such as `controlPlane: 3`, and marks their text as read.
+  private mutating func recordCounts(in description: inout Description) {
     for list in description.lists where !list.isGuess {
       let unnamed = list.machines.filter { $0.label == nil && $0.domains.isEmpty }
       if !unnamed.isEmpty { counts[list.role] = list.machines.count }
       description.inert += unnamed.flatMap(\.evidence)
     }
-    workers = description.namedWorkers.compactMap(\.label?.value)
-    topology = description.topologies.first?.value
+  }
 
-    description.inert += description.topologies.map(\.span)
-    description.topologies = [Located(.stacked, servers[0].span)]
-    description.witnesses = []
-    description.balancer = servers.reduce(description.balancer) { $0.completed(by: $1.balancer) }
-    servers.sort { $0.span < $1.span }
-    description.lists = [
-      .init(role: .nodes, key: "servers", span: servers[0].span, machines: servers)
+  /// Builds `part` by replacing the stated roles and topology with a stacked cluster of `nodes`, which
+  /// must not be empty.
+  private mutating func readAsCluster(
+    _ description: Description, nodes: [MachineRow], in input: FormatInput
+  ) {
+    var cluster = description
+    cluster.inert += cluster.topologies.map(\.span)
+    cluster.topologies = [Located(.stacked, nodes[0].span)]
+    cluster.witnesses = []
+    cluster.balancer = nodes.reduce(cluster.balancer) { $0.completed(by: $1.balancer) }
+
+    let inFileOrder = nodes.sorted { $0.span < $1.span }
+    cluster.lists = [
+      .init(role: .nodes, key: "servers", span: inFileOrder[0].span, machines: inFileOrder)
     ]
-    let reading = DescriptionReading(description, in: input)
+
+    let reading = DescriptionReading(cluster, in: input)
     part = reading.part
-    unreadKeys = (reading.marks.map(\.text) + description.unusedColumns.map(\.key.text)).uniqued
+    unreadKeys = (reading.marks.map(\.text) + cluster.unusedColumns.map(\.key.text)).uniqued
     problems = reading.doubts + reading.otherProblems
   }
 
-  /// Reads the file as a description with rows.
-  private static func description(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
-    -> Description?
-  {
-    func read(_ rows: [DataTree.Row], list: DataNode? = nil, problems: [InputProblem] = [])
-      -> Description?
-    {
-      var description = Description(rows: rows, list: list, in: input, for: .plan)
-      description?.problems += problems
-      return description
+  /// Returns the problems that make the list unusable for a plan.
+  private static func problems(in description: Description) -> [InputProblem] {
+    var problems = description.problems + Self.problems(inRows: description.rows)
+    if let lastName = description.clusterNames.last {
+      let names = Words.few(description.clusterNames.map(\.value))
+      problems.report(
+        "this list has several clusters (\(names)); pass the servers of one", lastName.span)
     }
-    func readTable() -> Description? {
-      ServerTable.tables(in: input, needsRoles: false).firstResult {
-        read($0.rows, problems: $0.problems)
-      }
-    }
-    if input.isPage { return input.looksLikeScript ? nil : readTable() }
-    if input.isSpreadsheet { return readTable() }
-    if input.ending == "tfvars" {
-      return input.formats.read(input).parts.isEmpty
-        ? read(ServerRows.of(HCLFile(input.file).body)) : nil
-    }
-    guard
-      !HaplanFormat.hasSpec(input) || input.outline.contains(where: { !$0.has("spec") })
-    else { return nil }
-    let roots = input.documents.problems.isEmpty ? input.documents.documents.map(\.root) : []
-    let root = roots.first.flatMap { $0.kind == .scalar ? nil : $0 }
-    if root == nil, !input.isData, let table = readTable() { return table }
-    if root == nil && !input.isData
-      && (AnsibleInventoryFormat.isINI(input.file) || input.contains("ansible_host="))
-      || root?["all"]?.kind == .mapping
-      || root != nil && input.contains("ansible_host:")
-        && root?.entries.allSatisfy({ $0.value["hosts"] != nil }) == true
-    {
-      guard
-        input.formats.read(input).parts.allSatisfy({
-          $0.format == .ansibleInventory && $0.nodes.isEmpty
-        })
-      else { return nil }
-      let (inventory, problems) =
-        root.map { YAMLInventoryReader.read($0) }.map { ($0.inventory, $0.problems) }
-        ?? { ($0.inventory, $0.problems) }(INIInventoryReader.read(input.file))
-      return read(ServerRows.of(inventory, in: input), problems: problems)
-    }
-    guard let root, DocumentOwner(of: root) != .playbook else { return nil }
-    if let list = root.bareList {
-      let isOther = input.formats.read(input).parts.contains {
-        $0.stated.isDescription && $0.anchor != list.span || $0.isLive
-      }
-      return isOther ? nil : read([], list: list)
-    }
-    input.serverListUse = .plan
-    let found = DescriptionFinder(input, documents: roots).groups.flatMap(\.self)
-    guard found.count == 1, let description = found.first else { return nil }
-    let isComplete = description.lists.contains {
-      $0.role == .nodes && ["servers", "vms"].contains($0.key) && $0.machines.count > 2
-    }
-    guard
-      !description.unassigned.isEmpty || description.excess != nil
-        || !description.rows.isEmpty && (isComplete || !description.statesNodes),
-      // Next to its agents or its etcd, a k3s server is a control-plane node.
-      description.distribution == nil || description.workers == nil && !description.statesEtcd
-    else { return nil }
-    input.serverListUse = nil
-    return isOtherConfig(input) ? nil : description
-  }
-
-  /// Returns the named machines that have a role, each once, and their roles.
-  private static func assigned(in description: Description) -> (
-    [MachineRow], [[MachineEdit.List]]
-  ) {
-    var machines: [MachineRow] = []
-    var roles: [[MachineEdit.List]] = []
-    for role in MachineEdit.List.allCases {
-      let listed =
-        (description.lists + description.endpointLists.map(\.list)).filter { $0.role == role }
-        .flatMap(\.machines)
-        + (role == .members ? description.witnesses : [])
-      for machine in listed.prefix(MachineLimit.most + 1)
-      where machine.label != nil {
-        if let index = machines.firstIndex(ofSame: machine) {
-          machines[index].absorb(machine)
-          roles[index].append(role)
-        } else {
-          machines.append(machine)
-          roles.append([role])
-        }
-      }
-    }
-    return (machines, roles)
+    return problems
   }
 
   static func problem(ofUnnamedAt span: Span) -> InputProblem {
@@ -239,6 +170,67 @@ package struct ServerList {
           ])
       }
       return nil
+    }
+  }
+}
+
+/// Machines and their stated roles. The entries for the same machine are merged.
+private struct Servers {
+  private(set) var machines: [MachineRow] = []
+  /// The roles of the machine at the same index.
+  private var roles: [[MachineEdit.List]] = []
+
+  /// Collects the named machines that have a role.
+  init(withRolesIn description: Description) {
+    let lists = description.lists + description.endpointLists.map(\.list)
+    for role in MachineEdit.List.allCases {
+      var listed = lists.filter { $0.role == role }.flatMap(\.machines)
+      if role == .members { listed += description.witnesses }
+
+      for machine in listed.prefix(MachineLimit.most + 1) where machine.label != nil {
+        if let index = machines.firstIndex(ofSame: machine) {
+          machines[index].absorb(machine)
+          roles[index].append(role)
+        } else {
+          machines.append(machine)
+          roles.append([role])
+        }
+      }
+    }
+  }
+
+  /// Adds the machines that can take any role, except those that another key lists as workers.
+  func addingUnassigned(in description: Description) -> Servers {
+    let rowSpans = Set(description.rows.map(\.machine.span))
+    let workersListedElsewhere = description.namedWorkers.filter { !rowSpans.contains($0.span) }
+
+    var result = self
+    for machine in description.unassigned.uniqued(by: \.label?.value) {
+      if let index = machines.firstIndex(ofSame: machine) {
+        result.machines[index].absorb(machine)
+      } else if workersListedElsewhere.firstIndex(ofSame: machine) == nil {
+        result.machines.append(machine)
+        result.roles.append([])
+      }
+    }
+    return result
+  }
+
+  var rolesByName: [String: [MachineEdit.List]] {
+    let names = machines.map { $0.label?.value ?? "" }
+    return Dictionary(zip(names, roles), uniquingKeysWith: { _, last in last })
+  }
+
+  /// The machines, with each physical one in a `host` failure domain of its own if any VM names its host.
+  var machinesWithHostDomains: [MachineRow] {
+    let hasHosts = machines.contains { $0.domains.contains { $0.level == "host" } }
+    guard hasHosts else { return machines }
+
+    return machines.map { machine in
+      guard machine.isOwnHost, let name = machine.label else { return machine }
+      var physical = machine
+      physical.domains.append(FailureDomain("host", name))
+      return physical
     }
   }
 }

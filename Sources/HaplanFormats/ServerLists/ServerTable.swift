@@ -26,62 +26,22 @@ struct ServerTable {
 
   /// Returns the tables of a file. The rows of a spreadsheet are one table, whatever is between them.
   static func tables(in input: FormatInput, needsRoles: Bool) -> [ServerTable] {
-    let file = input.file
-    let isOneList = input.isSpreadsheet || !needsRoles && !input.isPage
-    var tables: [ServerTable] = []
-    var isOpen = false
-    var followsGap = false
-    var linesLeft = needsRoles || input.isPage ? maxLinesAbove : maxTitleLines
-    var place = file.byteOrderMarkLength
-    var title: Located<String>?
-    while place < file.bytes.count, linesLeft > 0 {
-      let end = file.bytes[place...].firstIndex(where: DelimitedRecord.isLineBreak)
-      let line = place..<(end ?? file.bytes.count)
-      place = nextLine(after: line.upperBound, in: file)
-      if !input.isSpreadsheet, file.bytes[line].first == UInt8(ascii: "#") {
-        title = file.located(line).map { String($0.drop { $0 == "#" }.trimmed) }
-      }
-      // A title such as `Address,1 Mill Lane` resembles headings with one known column.
-      let mayBeTitle =
-        tables.last.map { $0.knownCount == 1 && $0.rows.count < maxTitleLines } == true
-      if !isOpen || followsGap || mayBeTitle,
-        var table = ServerTable(headings: line, in: input, needsRoles: needsRoles),
-        !isOpen || table.knownCount > 1
-      {
-        if isOpen, mayBeTitle { tables.removeLast() }
-        place = max(place, nextLine(after: table.headingsEnd, in: file))
-        table.section = title
-        tables.append(table)
-        isOpen = true
-        followsGap = false
-      } else if isOpen {
-        let last = tables.count - 1
-        let record = record(
-          at: line, upTo: file.bytes.count, in: file, separator: tables[last].separator)
-        let isGap = isGap(record.cells, hasSeparator: tables[last].separator != nil)
-        isOpen =
-          isOneList || tables[last].continues(with: record.cells, afterGap: followsGap, isGap)
-        followsGap = isGap
-        guard isOpen else { continue }
-        place = nextLine(after: record.end, in: file)
-        if let quote = record.unclosedQuote {
-          tables[last].problems.report("this quote is never closed", quote)
-          break
-        }
-        if !isGap { tables[last].add(record.cells, at: file.span(line.lowerBound..<record.end)) }
-        if tables[last].rows.count > HostList.maxHosts { break }
-      } else {
-        linesLeft -= 1
-      }
-    }
+    let isOneList = input.isSpreadsheet || (!needsRoles && !input.isPage)
+    var scanner = Scanner(input, needsRoles: needsRoles, isOneList: isOneList)
+    var tables = scanner.scan()
+    // On a documentation page, one known column such as `Name` does not show that the rows are machines.
     if input.isPage { tables.removeAll { $0.knownCount == 1 } }
-    // Headings such as `etcd` or `Contacts` name neither a place nor a cluster.
-    let peers = needsRoles ? tables.filter(\.listsControlPlane) : tables
-    let hasSections = Set(peers.compactMap(\.section?.value)).count > 1
-    guard isOneList || !needsRoles || hasSections, var all = tables.first else { return tables }
-    all.rows = tables.flatMap { hasSections ? $0.rowsWithSection : $0.rows }
-    all.problems = tables.flatMap(\.problems)
-    return [all]
+
+    // Sections such as `Site A` and `Site B` group the machines of one list. Those without
+    // control-plane nodes, such as `etcd` or `Contacts`, name neither a place nor a cluster.
+    let nodeTables = needsRoles ? tables.filter(\.listsControlPlane) : tables
+    let hasSections = Set(nodeTables.compactMap(\.section?.value)).count > 1
+
+    let belongTogether = isOneList || !needsRoles || hasSections
+    guard belongTogether, var merged = tables.first else { return tables }
+    merged.rows = tables.flatMap { hasSections ? $0.rowsWithSection : $0.rows }
+    merged.problems = tables.flatMap(\.problems)
+    return [merged]
   }
 
   /// Whether a column of roles names a control-plane node.
@@ -98,10 +58,6 @@ struct ServerTable {
     let type = KeyTerms.words(of: section.value).firstResult { DomainType.stated(by: $0).first }
     let cell = (key: section.map { _ in type?.name ?? "cluster" }, value: section)
     return rows.map { ($0.span, ($0.cells + [cell]).uniqued(by: \.key.value.inLowercase)) }
-  }
-
-  private static func nextLine(after end: Int, in file: SourceFile) -> Int {
-    end + (file.bytes[end...].starts(with: "\r\n".utf8) ? 2 : 1)
   }
 
   // MARK: Headings
@@ -164,20 +120,26 @@ struct ServerTable {
   private static func isGap(_ cells: [Located<String>], hasSeparator: Bool) -> Bool {
     let texts = cells.map(\.value).filter { !$0.isEmpty }
     guard let first = texts.first else { return true }
-    return cells[0].value.hasPrefix("#") && !MachineRow.isUnknown(first)
-      && first.dropFirst().first?.isNumber != true
-      || hasSeparator && texts.count == 1 && first.hasSubstring(" ")
+
+    let isRowNumber = first.dropFirst().first?.isNumber == true
+    let isComment = cells[0].value.hasPrefix("#") && !MachineRow.isUnknown(first) && !isRowNumber
+    let isCaption = hasSeparator && texts.count == 1 && first.hasSubstring(" ")
+    return isComment || isCaption
   }
 
   /// Returns whether a table that is part of a longer text goes on in this line.
-  private func continues(with cells: [Located<String>], afterGap: Bool, _ isGap: Bool) -> Bool {
-    guard afterGap, !isGap else { return isGap || cells.count > 1 || separator == nil }
+  private func continues(with cells: [Located<String>], afterGap: Bool) -> Bool {
+    guard afterGap else { return cells.count > 1 || separator == nil }
+
     // After an empty line, a text may have a paragraph or an unrelated table.
-    return cells.count == headings.count
-      && zip(columns, cells).contains {
-        $0 == .role && !RoleWords.roles(inCell: $1.value, skipsOtherWords: false).isEmpty
-          || $0 == .address && IPAddress.parse($1.value) != nil
+    guard cells.count == headings.count else { return false }
+    return zip(columns, cells).contains { column, cell in
+      switch column {
+      case .role: !RoleWords.roles(inCell: cell.value, skipsOtherWords: false).isEmpty
+      case .address: IPAddress.parse(cell.value) != nil
+      default: false
       }
+    }
   }
 
   private mutating func add(_ cells: [Located<String>], at span: Span) {
@@ -238,6 +200,118 @@ struct ServerTable {
     let base = name?.value ?? KeyTerms.words(of: role.value).joined(separator: "-").inLowercase
     return (0..<min(max(0, count), NodeTableFormat.maxReplicas)).map { number in
       cell.map { _ in "\(base)-\(number + 1)" }
+    }
+  }
+}
+
+extension ServerTable {
+  /// Splits a file into tables, line by line.
+  private struct Scanner {
+    private let input: FormatInput
+    private let file: SourceFile
+    private let needsRoles: Bool
+    /// Whether the file has nothing but machines, so that only new headings end a table.
+    private let isOneList: Bool
+
+    private var tables: [ServerTable] = []
+    private var nextLineStart: Int
+    /// Whether the last table may have more rows.
+    private var isInTable = false
+    private var followsGap = false
+    /// Whether an unclosed quote or too many rows have ended the scan.
+    private var isAborted = false
+
+    init(_ input: FormatInput, needsRoles: Bool, isOneList: Bool) {
+      self.input = input
+      file = input.file
+      self.needsRoles = needsRoles
+      self.isOneList = isOneList
+      nextLineStart = file.byteOrderMarkLength
+    }
+
+    mutating func scan() -> [ServerTable] {
+      var skippableLines = needsRoles || input.isPage ? maxLinesAbove : maxTitleLines
+      var section: Located<String>?
+
+      while !isAborted, skippableLines > 0, let line = nextLine() {
+        if let heading = markdownHeading(at: line) { section = heading }
+
+        if var table = newTable(at: line) {
+          table.section = section
+          start(table)
+        } else if isInTable {
+          readRow(at: line)
+        } else {
+          skippableLines -= 1
+        }
+      }
+      return tables
+    }
+
+    private mutating func nextLine() -> Range<Int>? {
+      guard nextLineStart < file.bytes.count else { return nil }
+
+      let lineBreak = file.bytes[nextLineStart...].firstIndex(where: DelimitedRecord.isLineBreak)
+      let line = nextLineStart..<(lineBreak ?? file.bytes.count)
+      nextLineStart = startOfLine(after: line.upperBound)
+      return line
+    }
+
+    private func startOfLine(after end: Int) -> Int {
+      end + (file.bytes[end...].starts(with: "\r\n".utf8) ? 2 : 1)
+    }
+
+    private func markdownHeading(at line: Range<Int>) -> Located<String>? {
+      guard !input.isSpreadsheet, file.bytes[line].first == UInt8(ascii: "#") else { return nil }
+      return file.located(line).map { String($0.drop { $0 == "#" }.trimmed) }
+    }
+
+    /// A title such as `Address,1 Mill Lane` resembles headings with one known column.
+    private var currentTableMayBeTitle: Bool {
+      guard isInTable, let table = tables.last else { return false }
+      return table.knownCount == 1 && table.rows.count < maxTitleLines
+    }
+
+    /// Returns an empty table if the line has headings. Within a table, a row could pass for headings,
+    /// so they must follow a gap or a title, and have several known columns.
+    private func newTable(at line: Range<Int>) -> ServerTable? {
+      guard !isInTable || followsGap || currentTableMayBeTitle,
+        let table = ServerTable(headings: line, in: input, needsRoles: needsRoles)
+      else { return nil }
+      return !isInTable || table.knownCount > 1 ? table : nil
+    }
+
+    private mutating func start(_ table: ServerTable) {
+      if currentTableMayBeTitle { tables.removeLast() }
+
+      tables.append(table)
+      nextLineStart = max(nextLineStart, startOfLine(after: table.headingsEnd))
+      isInTable = true
+      followsGap = false
+    }
+
+    /// Adds a row to the current table, or ends the table if the line is other text.
+    private mutating func readRow(at line: Range<Int>) {
+      let current = tables.count - 1
+      let separator = tables[current].separator
+      let row = record(at: line, upTo: file.bytes.count, in: file, separator: separator)
+      let isGap = isGap(row.cells, hasSeparator: separator != nil)
+
+      isInTable =
+        isOneList || isGap || tables[current].continues(with: row.cells, afterGap: followsGap)
+      followsGap = isGap
+      guard isInTable else { return }
+
+      // A quoted cell can span several lines.
+      nextLineStart = startOfLine(after: row.end)
+      if let quote = row.unclosedQuote {
+        tables[current].problems.report("this quote is never closed", quote)
+        isAborted = true
+        return
+      }
+
+      if !isGap { tables[current].add(row.cells, at: file.span(line.lowerBound..<row.end)) }
+      isAborted = tables[current].rows.count > HostList.maxHosts
     }
   }
 }

@@ -1,0 +1,126 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import ProvisioningFormats
+internal import Syntax
+
+// Detects the notation of a server list, and reads its rows.
+extension ServerList {
+  /// Reads a table, Terraform variables, an Ansible inventory, YAML or JSON as a description with a row
+  /// for each server. Returns `nil` if the file is not a server list.
+  static func description(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
+    -> Description?
+  {
+    if input.isPage { return input.looksLikeScript ? nil : readTable(in: input) }
+    if input.isSpreadsheet { return readTable(in: input) }
+    if input.ending == "tfvars" { return readTerraformVariables(in: input) }
+
+    let isSpecFile = HaplanFormat.hasSpec(input) && !input.outline.contains { !$0.has("spec") }
+    if isSpecFile { return nil }
+
+    guard let root = structuredRoot(of: input) else {
+      return input.isData ? nil : readPlainText(in: input)
+    }
+
+    if isYAMLInventory(root, in: input) { return readYAMLInventory(root, in: input) }
+    if DocumentOwner(of: root) == .playbook { return nil }
+    if let list = root.bareList { return readBareList(list, in: input) }
+    return readMapping(in: input, isOtherConfig: isOtherConfig)
+  }
+
+  /// Returns the first document of valid YAML or JSON, unless it is a scalar, as most plain text is.
+  private static func structuredRoot(of input: FormatInput) -> DataNode? {
+    guard input.documents.problems.isEmpty, let root = input.documents.documents.first?.root else {
+      return nil
+    }
+    return root.kind == .scalar ? nil : root
+  }
+
+  private static func readRows(
+    _ rows: [DataTree.Row], problems: [InputProblem] = [], in input: FormatInput
+  ) -> Description? {
+    var description = Description(rows: rows, in: input, for: .plan)
+    description?.problems += problems
+    return description
+  }
+
+  private static func readTable(in input: FormatInput) -> Description? {
+    ServerTable.tables(in: input, needsRoles: false).firstResult {
+      readRows($0.rows, problems: $0.problems, in: input)
+    }
+  }
+
+  private static func readTerraformVariables(in input: FormatInput) -> Description? {
+    let describesCluster = !input.formats.read(input).parts.isEmpty
+    return describesCluster ? nil : readRows(ServerRows.of(HCLFile(input.file).body), in: input)
+  }
+
+  /// Reads a table, or else an Ansible inventory in INI syntax.
+  private static func readPlainText(in input: FormatInput) -> Description? {
+    if let table = readTable(in: input) { return table }
+
+    let isInventory = AnsibleInventoryFormat.isINI(input.file) || input.contains("ansible_host=")
+    guard isInventory, !inventoryDescribesCluster(input) else { return nil }
+
+    let ini = INIInventoryReader.read(input.file)
+    return readRows(ServerRows.of(ini.inventory, in: input), problems: ini.problems, in: input)
+  }
+
+  /// Returns whether a document has Ansible's `all` group, or consists of groups with `hosts`.
+  private static func isYAMLInventory(_ root: DataNode, in input: FormatInput) -> Bool {
+    if root["all"]?.kind == .mapping { return true }
+    return input.contains("ansible_host:") && root.entries.allSatisfy { $0.value["hosts"] != nil }
+  }
+
+  private static func readYAMLInventory(_ root: DataNode, in input: FormatInput) -> Description? {
+    guard !inventoryDescribesCluster(input) else { return nil }
+
+    let yaml = YAMLInventoryReader.read(root)
+    return readRows(ServerRows.of(yaml.inventory, in: input), problems: yaml.problems, in: input)
+  }
+
+  /// Returns whether an inventory already has control-plane nodes, or facts that another format reads.
+  private static func inventoryDescribesCluster(_ input: FormatInput) -> Bool {
+    input.formats.read(input).parts.contains { $0.format != .ansibleInventory || !$0.nodes.isEmpty }
+  }
+
+  /// Reads a top-level list, unless its items are whole clusters or the output of a running one.
+  private static func readBareList(_ list: DataNode, in input: FormatInput) -> Description? {
+    let isOtherList = input.formats.read(input).parts.contains { part in
+      let isClusterInList = part.stated.isDescription && part.anchor != list.span
+      return isClusterInList || part.isLive
+    }
+    return isOtherList ? nil : Description(rows: [], list: list, in: input, for: .plan)
+  }
+
+  /// Reads a single description that lists its machines under a key such as `servers`.
+  private static func readMapping(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
+    -> Description?
+  {
+    input.serverListUse = .plan
+    let documents = input.documents.documents.map(\.root)
+    let found = DescriptionFinder(input, documents: documents).groups.flatMap(\.self)
+    guard found.count == 1, let description = found.first, isServerList(description) else {
+      return nil
+    }
+
+    // The other formats must read the file as they would outside a plan.
+    input.serverListUse = nil
+    return isOtherConfig(input) ? nil : description
+  }
+
+  /// Returns whether a description lists servers to choose from, rather than a finished cluster.
+  private static func isServerList(_ description: Description) -> Bool {
+    // Next to its agents or its etcd, a k3s server is a control-plane node.
+    let hasOtherRoles = description.workers != nil || description.statesEtcd
+    if description.distribution != nil, hasOtherRoles { return false }
+
+    let isTooLongToRead = description.excess != nil
+    if isTooLongToRead || !description.unassigned.isEmpty { return true }
+    if description.rows.isEmpty { return false }
+
+    let hasNodesAmongServers = description.lists.contains {
+      $0.role == .nodes && ["servers", "vms"].contains($0.key) && $0.machines.count > 2
+    }
+    return hasNodesAmongServers || !description.statesNodes
+  }
+}
