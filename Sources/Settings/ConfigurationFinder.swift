@@ -4,7 +4,7 @@ internal import SystemCalls
 /// Finds the `.haplan.yaml` for each input, and reads each such file only once.
 package struct ConfigurationFinder {
   /// A config file that is unreadable or invalid.
-  package struct Fault: Sendable {
+  package struct Fault: Error {
     package let file: SourceFile
     package let problems: [InputProblem]
 

@@ -10,20 +10,20 @@ enum CheckFastPath {
     guard arguments.first == "check", System.environment("HAPLAN_PROFILE") == nil,
       System.environment("HAPLAN_CONFIG") == nil
     else { return nil }
+
     var request = CheckRequest()
     var rest = arguments.dropFirst()
     while let word = rest.popFirst() {
-      if word == "-o" || word == "--output" {
-        guard let name = rest.popFirst(), let format = CheckFormat(rawValue: name) else {
-          return nil
-        }
+      switch word {
+      case "-o", "--output":
+        guard let format = rest.popFirst().flatMap(CheckFormat.init(rawValue:)) else { return nil }
         request.output = format
-      } else if word == "-j" || word == "--jobs" {
+      case "-j", "--jobs":
         guard let jobs = rest.popFirst().flatMap({ Int($0) }), jobs >= 1 else { return nil }
         request.input.options.jobs = jobs
-      } else if word.hasPrefix("-"), word != "-" {
-        return nil
-      } else {
+      default:
+        let isFlag = word.hasPrefix("-") && word != "-"
+        if isFlag { return nil }
         request.input.options.paths.append(word)
       }
     }

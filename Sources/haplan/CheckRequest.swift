@@ -27,6 +27,8 @@ struct CheckRequest {
   var fix: FixRequest?
   /// Whether fixes were written, so that the report is about what is left.
   private(set) var isEdited = false
+  /// Whether a file that needs a fix could not be edited, which causes exit status 2.
+  private(set) var hasUnwrittenFixes = false
 
   /// Runs the check, prints the report and exits. Memory is deliberately not freed first, which
   /// would be slow with thousands of clusters.
@@ -42,78 +44,95 @@ struct CheckRequest {
   private mutating func applyConfiguration() throws(ExitStatus) {
     let configuration = Configuration.ofRun(input.options)
     failOn = failOn ?? configuration?.failOn.flatMap(FailOn.init)
+
     let configured = newBaseline == nil ? configuration?.baseline : nil
     guard let path = input.options.baselinePath ?? configured else { return }
-    let (known, fault) = Baseline.read(path)
-    if let fault { throw Output.printDiagnostics([fault]) }
-    input.options.baseline = known
+    input.options.baseline = try Baseline.readOrExit(path)
     Output.protect(SourceFile(id: FileID(0), path: path, bytes: []))
   }
 
-  private func check() throws(ExitStatus) -> Never {
+  private mutating func check() throws(ExitStatus) -> Never {
     if isWatching { try watch() }
+
     let list = Reading.gather(input.options)
     let reading = Reading.read(list, options: input.options)
     try input.requireInputs(reading)
-    guard let fix else { try finish(list, reading, isWhole: true, isEdited: false) }
+
+    if let fix { try applyAndExit(fix, to: list, reading: reading) }
+    try reportAndExit(on: list, reading: reading)
+  }
+
+  /// Writes the fixes and reports the remaining findings. With `--diff`, only prints the patch.
+  private mutating func applyAndExit(_ fix: FixRequest, to list: InputList, reading: Reading)
+    throws(ExitStatus) -> Never
+  {
     let (result, failures) = try fix.run(on: list, reading: reading, input)
-    guard !fix.isDiff else {
+    if fix.isDiff {
       Output.printDiagnostics(result.report.problems)
-      let hasProblems = !result.report.problems.isEmpty
-      Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
+      guard result.report.problems.isEmpty else { Output.exit(.impossible) }
+      Output.exit(result.changes.isEmpty ? .done : .found)
     }
-    let left =
+
+    let written = result.withoutFiles(failures)
+    isEdited = fix.listsEdits && !written.changes.isEmpty
+    hasUnwrittenFixes = !failures.isEmpty || result.obstacles.contains(where: \.isRefusal)
+
+    // The result's own reading assumes that every file was written.
+    let fixedReading =
       failures.isEmpty
       ? result.reading
       : FixedFiles.reading(list, options: input.options, after: result, failures: failures)
-    try finish(
-      list.with(result.withoutFiles(failures).texts), left,
-      isWhole: failures.isEmpty && !result.obstacles.contains(where: \.isRefusal),
-      isEdited: fix.listsEdits && !result.withoutFiles(failures).changes.isEmpty)
+    try reportAndExit(on: list.with(written.texts), reading: fixedReading)
   }
 
   /// The lowest severity that causes exit status 1, or `nil` for `never`.
   private var failingSeverity: Severity? { (failOn ?? .error).severity }
 
-  private func finish(_ list: InputList, _ reading: Reading, isWhole: Bool, isEdited: Bool)
-    throws(ExitStatus) -> Never
-  {
-    let report = Checking.report(of: reading, options: input.options)
-    var request = self
-    request.isEdited = isEdited
-    let status = try request.printDiagnostics(report, of: reading, list, isWhole: isWhole)
-    withExtendedLifetime((list, reading, report)) { Output.exit(status) }
+  private func failsRun(_ finding: Finding) -> Bool {
+    failingSeverity.map { finding.severity >= $0 } ?? false
   }
 
-  /// Prints the report and returns the exit status.
-  private func printDiagnostics(
-    _ report: CheckReport, of reading: Reading, _ list: InputList, isWhole: Bool
-  )
-    throws(ExitStatus) -> ExitStatus
+  private func reportAndExit(on list: InputList, reading: Reading) throws(ExitStatus) -> Never {
+    let report = try checkAndReport(list, reading: reading)
+    withExtendedLifetime((list, reading, report)) { Output.exit(exitStatus(for: report)) }
+  }
+
+  /// Runs the rules, writes the report to every requested output, and returns it.
+  private func checkAndReport(_ list: InputList, reading: Reading) throws(ExitStatus) -> CheckReport
   {
-    var report = report
+    var report = Checking.report(of: reading, options: input.options)
     for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
+
+    // To recommend a command, `FixAdvice` applies its fixes in memory and checks the result.
+    let advice = FixAdvice(list, reading: reading, options: input.options)
+    report = advice.added(to: report, isTopologyOnly: !hasHumanReadableOutput)
+
+    if input.isQuiet { report.findings.removeAll { !failsRun($0) } }
+    try deliver(report)
+    return report
+  }
+
+  private var hasHumanReadableOutput: Bool {
     let formats = Set([output] + reports.map(\.format))
-    let isForPeople = !formats.isDisjoint(with: [.text, .markdown, .html]) && !showsStatistics
-    report = FixAdvice(list, reading: reading, options: input.options)
-      .added(to: report, isTopologyOnly: !isForPeople)
-    let failingSeverity = failingSeverity
-    let isFailing = failingSeverity.map { threshold in
-      report.findings.contains { $0.severity >= threshold }
-    }
-    if input.isQuiet {
-      report.findings.removeAll { finding in failingSeverity.map { finding.severity < $0 } ?? true }
-    }
+    return !formats.isDisjoint(with: [.text, .markdown, .html]) && !showsStatistics
+  }
+
+  /// Writes the additional reports, and then the main one.
+  private func deliver(_ report: CheckReport) throws(ExitStatus) {
     for extra in reports { try Output.deliver(render(report, extra.format), to: extra.path) }
+
     // When fixing standard input, standard output carries the fixed text.
     if fix != nil, input.standardInputPath != nil, input.outputFile == nil {
       Output.printToStandardError(render(report, output))
     } else {
       try Output.deliver(render(report, output), to: input.outputFile)
     }
-    let isDone = report.problems.isEmpty && isWhole
-    return !isDone ? .impossible : isFailing == true ? .found : .done
+  }
+
+  private func exitStatus(for report: CheckReport) -> ExitStatus {
+    guard report.problems.isEmpty, !hasUnwrittenFixes else { return .impossible }
+    return report.findings.contains(where: failsRun) ? .found : .done
   }
 
   /// Checks the inputs now and whenever one changes, until interrupted.
@@ -127,8 +146,7 @@ struct CheckRequest {
         last = texts
         if System.isTerminal(1) { try Output.print("\u{1B}[2J\u{1B}[H") }
         if (try? input.requireInputs(reading)) != nil {
-          _ = try printDiagnostics(
-            Checking.report(of: reading, options: input.options), of: reading, list, isWhole: true)
+          _ = try checkAndReport(list, reading: reading)
         }
         Output.notice("watching for changes; press Ctrl-C to stop")
       }
@@ -138,18 +156,14 @@ struct CheckRequest {
 
   /// Writes the findings as a baseline, keeping the details of existing entries.
   private func writeBaselineFile(_ report: inout CheckReport, in path: String) throws(ExitStatus) {
-    var known = Baseline()
-    if System.kind(of: path) == .file {
-      let (baseline, fault) = Baseline.read(path)
-      if let fault { throw Output.printDiagnostics([fault]) }
-      known = baseline ?? known
-    }
+    let known = try System.kind(of: path) == .file ? Baseline.readOrExit(path) : Baseline()
     let count = Words.counted(report.findings.count, "finding")
     let text = known.updated(with: report).write()
     guard text.count <= Baseline.maxBytes else {
       Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
     }
+
     try Output.deliver(text, to: path, from: known.text)
     Output.notice("wrote \(count) to the baseline \(path)")
     report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }

@@ -71,7 +71,7 @@ extension Options {
   package var withConfiguredBaseline: Options {
     var options = self
     options.baseline =
-      baseline ?? Configuration.ofRun(self)?.baseline.flatMap { Baseline.read($0).baseline }
+      baseline ?? Configuration.ofRun(self)?.baseline.flatMap { try? Baseline.read($0) }
     return options
   }
 }

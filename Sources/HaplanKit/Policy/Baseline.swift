@@ -54,53 +54,62 @@ package struct Baseline: Sendable, Equatable {
 
   // MARK: Reading
 
-  /// Reads a baseline file, and returns either the baseline or its problems. `bytes` replaces the
-  /// contents on disk.
-  package static func read(
-    _ path: String, bytes: [UInt8]? = nil
-  ) -> (baseline: Baseline?, fault: ConfigurationFinder.Fault?) {
-    var file = SourceFile(id: FileID(0), path: path, bytes: [])
-    var problems: [InputProblem] = []
-    do throws(System.Failure) {
-      let bytes = if let bytes { bytes } else { try System.read(path, limit: maxBytes) }
-      file = SourceFile(id: FileID(0), path: path, bytes: bytes)
-      let parsed = YAMLParser.parse(file)
-      problems = parsed.problems
-      if let root = parsed.documents.first?.root, problems.isEmpty {
-        problems = ShapeCheck.problems(of: root, shape: shape, name: "")
-        if problems.isEmpty {
-          var (baseline, faults) = read(root)
-          baseline.text = bytes
-          if faults.isEmpty { return (baseline, nil) }
-          problems = faults
-        }
-      } else if problems.isEmpty {
-        problems = [InputProblem("the file is empty", nil)]
-      }
-    } catch {
-      problems = [InputProblem(error.message, nil)]
-    }
-    return (nil, .init(file: file, problems: problems))
+  /// Reads a baseline file. `bytes` replaces the contents on disk.
+  package static func read(_ path: String, bytes: [UInt8]? = nil) throws(ConfigurationFinder.Fault)
+    -> Baseline
+  {
+    let bytes = if let bytes { bytes } else { try contents(of: path) }
+    let file = SourceFile(id: FileID(0), path: path, bytes: bytes)
+    let items = try validatedRoot(of: file)["accepted"].map { Array($0.items) } ?? []
+
+    let dateProblems = items.compactMap(expiryProblem)
+    guard dateProblems.isEmpty else { throw .init(file: file, problems: dateProblems) }
+
+    var baseline = Baseline()
+    baseline.entries = items.map(readEntry)
+    baseline.text = bytes
+    return baseline
   }
 
-  private static func read(_ root: DataNode) -> (Baseline, [InputProblem]) {
-    var baseline = Baseline()
-    var faults: [InputProblem] = []
-    for item in root["accepted"].map({ Array($0.items) }) ?? [] {
-      func text(_ key: String) -> String? {
-        item[key].flatMap { $0.isNull ? nil : $0.text }
-      }
-      if let expires = item["expires"], !expires.isNull, CalendarDay(expires.text) == nil {
-        faults.append(
-          InputProblem("`\(expires.text)` is not a date such as 2027-01-31", expires.span))
-      }
-      baseline.entries.append(
-        Entry(
-          rule: text("rule") ?? "", path: text("path") ?? "", message: text("message") ?? "",
-          fingerprint: text("fingerprint") ?? "", owner: text("owner"),
-          expires: text("expires"), reason: text("reason")))
+  private static func contents(of path: String) throws(ConfigurationFinder.Fault) -> [UInt8] {
+    do throws(System.Failure) {
+      return try System.read(path, limit: maxBytes)
+    } catch {
+      let file = SourceFile(id: FileID(0), path: path, bytes: [])
+      throw .init(file: file, problems: [InputProblem(error.message, nil)])
     }
-    return (baseline, faults)
+  }
+
+  /// Parses a file, and throws unless it has the `shape` of a baseline.
+  private static func validatedRoot(of file: SourceFile) throws(ConfigurationFinder.Fault)
+    -> DataNode
+  {
+    let parsed = YAMLParser.parse(file)
+    guard parsed.problems.isEmpty else { throw .init(file: file, problems: parsed.problems) }
+    guard let root = parsed.documents.first?.root else {
+      throw .init(file: file, problems: [InputProblem("the file is empty", nil)])
+    }
+
+    let problems = ShapeCheck.problems(of: root, shape: shape, name: "")
+    guard problems.isEmpty else { throw .init(file: file, problems: problems) }
+    return root
+  }
+
+  private static func expiryProblem(in item: DataNode) -> InputProblem? {
+    guard let expires = item["expires"], !expires.isNull, CalendarDay(expires.text) == nil else {
+      return nil
+    }
+    return InputProblem("`\(expires.text)` is not a date such as 2027-01-31", expires.span)
+  }
+
+  private static func readEntry(_ item: DataNode) -> Entry {
+    func text(_ key: String) -> String? {
+      item[key].flatMap { $0.isNull ? nil : $0.text }
+    }
+    return Entry(
+      rule: text("rule") ?? "", path: text("path") ?? "", message: text("message") ?? "",
+      fingerprint: text("fingerprint") ?? "", owner: text("owner"),
+      expires: text("expires"), reason: text("reason"))
   }
 
   // MARK: Applying

@@ -141,22 +141,20 @@ struct Diff: ClusterCommand {
   private func oldBaseline(at commit: String?, _ options: Options) -> Baseline? {
     guard let path = Configuration.ofRun(options)?.baseline else { return nil }
     if let commit {
-      return Revision.file(path, of: commit).flatMap { Baseline.read(path, bytes: $0).baseline }
+      return Revision.file(path, of: commit).flatMap { try? Baseline.read(path, bytes: $0) }
     }
     var head = options
     head.paths = Array(options.paths.dropFirst())
     let isShared =
       Configuration.ofRun(head)?.baseline.flatMap(System.realPath) == System.realPath(path)
-    return isShared ? nil : Baseline.read(path).baseline
+    return isShared ? nil : try? Baseline.read(path)
   }
 
   /// Adds the baseline that the config in the working tree names, as `check` does.
   private func withBaseline(_ options: Options) throws(ExitStatus) -> Options {
     guard let path = Configuration.ofRun(options)?.baseline else { return options }
-    let (baseline, fault) = Baseline.read(path)
-    if let fault { throw Output.printDiagnostics([fault]) }
     var options = options
-    options.baseline = baseline
+    options.baseline = try Baseline.readOrExit(path)
     return options
   }
 }
