@@ -35,9 +35,10 @@ package struct FixAdvice {
   /// Returns the report with the command, and with its part in the fix of each finding. With
   /// `isTopologyOnly`, no command is recommended for other fixes, which saves time.
   package func added(to report: CheckReport, isTopologyOnly: Bool = false) -> CheckReport {
-    guard options.isRepeatable, report.problems.isEmpty,
-      let run = improvement(of: report) ?? (isTopologyOnly ? nil : fixes(of: report))
-    else { return report }
+    guard options.isRepeatable, report.problems.isEmpty else { return report }
+
+    let run = improvement(of: report) ?? (isTopologyOnly ? nil : fixes(of: report))
+    guard let run else { return report }
     let count = fixedCount(report, after: run)
     guard count > 0 else { return report }
 
@@ -77,28 +78,35 @@ package struct FixAdvice {
 
   /// Runs `improve --write`, if a spec, a description or an inventory needs another topology.
   private func improvement(of report: CheckReport) -> Run? {
-    let faulty = Set(
-      report.findings.filter {
-        $0.callsForOtherTopology && $0.severity > .note
-      }
-      .compactMap(\.cluster))
+    let topologyFindings = report.findings.filter {
+      $0.callsForOtherTopology && $0.severity > .note
+    }
+    let faulty = Set(topologyFindings.compactMap(\.cluster))
     let candidates = editableClusters(of: report, among: faulty)
     if candidates.isEmpty { return nil }
+
     let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
     let files = candidates.map(\.cluster.anchor.file).uniqued.filter {
       clustersByFile[$0, default: []].count <= CheckReport.maxFixes && !reading.isRepeated(path($0))
     }
     if files.isEmpty { return nil }
-    let fixable = report.findings.filter(\.hasApplicableFix).map(\.span.file)
+
     // The run's own paths are shorter than several files, and cover the fixes in other files.
-    let coversRun =
-      Set(files + fixable).count > 1 && report.clusters.count <= CheckReport.maxFixes
+    let fixableFiles = report.findings.filter(\.hasApplicableFix).map(\.span.file)
+    if Set(files + fixableFiles).count > 1, canImproveAllInputs(of: report) {
+      let paths = options.paths.isEmpty ? ["."] : options.paths
+      return improve(report.clusters, at: paths, changingOnly: faulty, of: report)
+    }
+
+    let clusters = files.flatMap { clustersByFile[$0] ?? [] }
+    return improve(clusters, at: files.map(path), changingOnly: faulty, of: report)
+  }
+
+  /// Returns whether the clusters are few and fully known, and all files are local and have no copy.
+  private func canImproveAllInputs(of report: CheckReport) -> Bool {
+    report.clusters.count <= CheckReport.maxFixes
       && report.clusters.allSatisfy { $0.cluster.isControlPlaneComplete && !$0.cluster.hasSupposed }
       && reading.files.allSatisfy { !reading.isRepeated($0.path) && isLocal($0.path) }
-    return improve(
-      coversRun ? (options.paths.isEmpty ? ["."] : options.paths) : files.map(path),
-      coversRun ? report.clusters : files.flatMap { clustersByFile[$0] ?? [] },
-      changingOnly: faulty, of: report)
   }
 
   /// Returns the first faulty clusters that are in a file which `improve` may write.
@@ -109,6 +117,7 @@ package struct FixAdvice {
       faulty.contains($0.name) && $0.cluster.hasEditableFormat && $0.cluster.stated.outages == nil
     }
     if clusters.isEmpty { return [] }
+
     let scope = WriteScope(list)
     let fixable = Set(report.findings.filter(\.hasApplicableFix).map(\.cluster))
     return clusters.prefix(CheckReport.maxFixes).filter { cluster in
@@ -116,44 +125,48 @@ package struct FixAdvice {
       // `improve` would repeat a search that has failed, unless `--survive` or a fix changes its outcome.
       let isHopeless =
         cluster.isSearchExhausted && options.survive.isEmpty && !fixable.contains(cluster.name)
-      return !isHopeless && isLocal(path) && scope.refusal(of: path) == nil
-        && System.kind(of: path) == .file
+      if isHopeless { return false }
+      return isLocal(path) && scope.refusal(of: path) == nil && System.kind(of: path) == .file
     }
   }
 
-  /// Returns `nil` unless the command sees these clusters as `check` does, and changes only faulty ones.
+  /// Runs `improve --write` on `paths` in memory. Returns `nil` unless the command sees these clusters
+  /// as `check` does, and changes only faulty ones.
   private func improve(
-    _ paths: [String], _ clusters: [ClusterReport], changingOnly faulty: Set<String>,
+    _ clusters: [ClusterReport], at paths: [String], changingOnly faulty: Set<String>,
     of report: CheckReport
   ) -> Run? {
-    var own = options.withoutCheckOptions
-    own.paths = paths
-    let configured = own.withConfiguredBaseline
+    var improveOptions = options.withoutCheckOptions
+    improveOptions.paths = paths
+    let configured = improveOptions.withConfiguredBaseline
     let isSameRun = configured == options
-    let ownList = isSameRun ? list : Reading.gather(own)
-    let ownReading = isSameRun ? reading : Reading.read(ownList, options: own)
-    guard ownReading.problems.isEmpty,
-      (try? Improving.validate(options.survive, for: ownReading)) != nil,
-      ownReading.clusters.elementsEqual(clusters, by: { $0 === $1.cluster })
-        || Set(ownReading.clusters.map { [$0.name] + $0.machineOutline })
-          == Set(clusters.map { [$0.name] + $0.cluster.machineOutline })
-    else { return nil }
-    let result = Fixer.fix(
-      ownList, reading: ownReading, options: configured,
-      way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
-      refusal: FixedFiles.refusal(for: ownList, standardInput: nil))
-    let changed = result.topologyChanges.map(\.cluster)
-    guard !changed.isEmpty, faulty.isSuperset(of: changed),
-      !result.obstacles.contains(where: \.isRefusal),
-      !result.answers.contains(where: { if case .unknown = $0.answer { true } else { false } })
-    else { return nil }
-    own.survive = options.survive
-    let command = own.command(["improve", "--write"] + result.unsafeFlag)
-    if isSameRun {
-      return Run(
-        command: command, result: result, after: result.report,
-        clusters: result.reading.describedClusters)
+    let improveList = isSameRun ? list : Reading.gather(improveOptions)
+    let improveReading = isSameRun ? reading : Reading.read(improveList, options: improveOptions)
+    guard isValidForImprove(improveReading), improveReading.hasSameClusters(as: clusters) else {
+      return nil
     }
+
+    let result = Fixer.fix(
+      improveList, reading: improveReading, options: configured,
+      way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
+      refusal: FixedFiles.refusal(for: improveList, standardInput: nil))
+    let changed = result.topologyChanges.map(\.cluster)
+    guard !changed.isEmpty, faulty.isSuperset(of: changed), result.isConclusive else { return nil }
+
+    improveOptions.survive = options.survive
+    let command = improveOptions.command(["improve", "--write"] + result.unsafeFlag)
+    guard isSameRun else { return recheck(after: command, result: result) }
+    return Run(
+      command: command, result: result, after: result.report,
+      clusters: result.reading.describedClusters)
+  }
+
+  private func isValidForImprove(_ reading: Reading) -> Bool {
+    reading.problems.isEmpty && (try? Improving.validate(options.survive, for: reading)) != nil
+  }
+
+  /// Checks the original inputs again, with the edits of a command that had other paths or options.
+  private func recheck(after command: SuggestedCommand, result: FixResult) -> Run {
     let unaffected = options.usesShortcuts ? standaloneSpecs.subtracting(result.texts.keys) : []
     let after = FixState(list.without(unaffected), options: options, texts: result.texts)
     return Run(
@@ -197,14 +210,30 @@ package struct FixAdvice {
       }
       return Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)
     }
-    let left = counts(run.after, of: run.clusters)
-    return counts(before, of: before.clusters.map(\.cluster)).reduce(0) {
-      $0 + max(0, $1.value - left[$1.key, default: 0])
-    }
+
+    let remaining = counts(run.after, of: run.clusters)
+    return counts(before, of: before.clusters.map(\.cluster))
+      .map { key, count in max(0, count - remaining[key, default: 0]) }
+      .reduce(0, +)
+  }
+}
+
+extension Reading {
+  /// Returns whether the clusters have the same names and machines as those in the reports.
+  fileprivate func hasSameClusters(as reports: [ClusterReport]) -> Bool {
+    if clusters.elementsEqual(reports, by: { $0 === $1.cluster }) { return true }
+    return Set(clusters.map { [$0.name] + $0.machineOutline })
+      == Set(reports.map { [$0.name] + $0.cluster.machineOutline })
   }
 }
 
 extension FixResult {
+  /// Whether every file could be edited, and every cluster could be evaluated.
+  fileprivate var isConclusive: Bool {
+    !obstacles.contains(where: \.isRefusal)
+      && !answers.contains { if case .unknown = $0.answer { true } else { false } }
+  }
+
   /// The flag that the run needs for the fixes that it applied.
   fileprivate var unsafeFlag: [String] {
     applied.contains(where: \.isUnsafe) ? ["--unsafe-fixes"] : []

@@ -1,6 +1,5 @@
 package import ClusterModel
 internal import Discovery
-internal import FaultTolerance
 package import Reporting
 package import Rules
 internal import Settings
@@ -18,93 +17,86 @@ package enum Checking {
     case errors
   }
 
-  /// Returns the report for `check`.
+  /// Returns the report for `check`: runs the rules, and then applies suppressions and the baseline.
   package static func report(of reading: Reading, options: Options, detail: Detail = .complete)
     -> CheckReport
   {
     let settings = RuleSettings(options, reading)
-    let isComplete = detail == .complete
-    let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
-    let verifying = isComplete ? reading.ruleCheck(settings) : nil
-    let rules =
-      settings.isUniform && !settings.runsAllRules
-      ? catalog.filter { settings.isEnabled($0.about) } : catalog
-    @Sendable func without(_ silent: [any Rule.Type]) -> [any Rule.Type] {
-      rules.filter { rule in !silent.contains { $0 == rule } }
-    }
-    // Templates are not linted, but their verdict must meet the requirements.
-    let others =
-      reading.isUnrendered
-      ? rules.filter { $0.about.category == .requirements } : without(StartupFailures.rules)
-    let models = reading.models
-    let illustrative = reading.examples
-    @Sendable func check(_ index: Int, findsFix: Bool) -> CheckedCluster {
-      let silent = reading.silentRules[index]
-      let own =
-        silent.count == StartupFailures.rules.count
-        ? others : silent.isEmpty ? rules : without(silent)
-      return checkCluster(
-        models[index], own, silent: silent,
-        hasSummary: isComplete && index < reading.describedClusters.count, findsFix: findsFix,
-        verifying: verifying, of: reading, settings, illustrative: illustrative)
-    }
-    // Only the first failing clusters get a fix. Which of the later ones qualify is not known yet.
-    var judged = Parallel.map(count: models.count, jobs: options.jobs) { index in
-      check(index, findsFix: index < CheckReport.maxFixes)
-    }
-    let failing = judged.indices.filter { judged[$0].report?.needsFix == true }
-    for index in failing.prefix(CheckReport.maxFixes) where index >= CheckReport.maxFixes {
-      judged[index] = check(index, findsFix: true)
-    }
-    let misread = reading.problems.compactMap(\.problem.misread)
-    var findings = zip(models, judged).flatMap { cluster, judged in
-      removingUnreliable(judged.findings, misread.filter { cluster.files.contains($0.file) })
-    }
-    let hidden = HiddenPolicies(reading, options, settings)
-    findings += hidden.findings + [EmptyRun.finding(reading, options, settings)].compactMap(\.self)
-    var profiles: [FileID: Profile] = [:]
-    for (cluster, judged) in zip(models, judged) {
-      for file in cluster.files { profiles[file] = judged.profile }
-    }
-    let allFiles = reading.filesWithCompanions()
-    for (cluster, judged) in zip(models, judged) {
-      for file in allFiles(cluster) where profiles[file] == nil { profiles[file] = judged.profile }
-    }
-    for model in reading.templates.models {
-      // A template that may not be deployed gets at most a warning, as an example does.
-      let checked = checkCluster(
-        model, rules.filter { $0.about.category == .loadBalancer }, silent: [], hasSummary: false,
-        verifying: nil, of: reading, settings, illustrative: reading.templates.checked)
-      findings += checked.findings.filter { !$0.concernsTopology }
-      for file in model.files where profiles[file] == nil { profiles[file] = checked.profile }
-    }
-    // Notes and transcripts record what someone did, so a scan never edits them.
-    let notes = Set(
-      reading.inputs.filter { $0.limit == .documentation && !$0.file.name.hasSuffix(".sh") }.map(
-        \.file.id))
-    for index in findings.indices where !notes.isEmpty {
-      findings[index].suggestFixes(thatEdit: notes)
-    }
-    var summaries = judged.compactMap(\.report)
-    let unplaced = nameUncheckedTemplates(of: reading, in: &summaries)
-    let singleDomainFiles = Set(
-      zip(models, judged).filter(\.1.acceptsSingleDomain).flatMap(\.0.files))
-    let accepted = applySuppressions(
-      &findings, reading, settings, profiles, singleDomainFiles: singleDomainFiles)
+    let checker = ClusterChecker(reading, settings: settings, detail: detail)
+    let clusters = checker.checkModels(jobs: options.jobs)
+    let hiddenPolicies = HiddenPolicies(reading, options, settings)
+    let templates = checker.checkTemplates()
+
+    var findings = reliableFindings(of: clusters, in: reading) + hiddenPolicies.findings
+    if let emptyRun = EmptyRun.finding(reading, options, settings) { findings.append(emptyRun) }
+    findings += templates.flatMap(\.findings)
+    demoteDocumentationFixes(in: &findings, of: reading)
+    let suppressed = applySuppressions(
+      to: &findings, of: reading, settings: settings,
+      profiles: profilesByFile(of: clusters, templates: templates, in: reading),
+      singleDomainFiles: Set(clusters.filter(\.acceptsSingleDomain).flatMap(\.cluster.files)))
+
+    var summaries = clusters.compactMap(\.report)
+    let strayTemplates = nameUncheckedTemplates(of: reading, in: &summaries)
     var report = CheckReport(
-      version: HaplanVersion.text,
-      clusters: summaries,
-      findings: deduplicated(findings, reading), problems: problems(of: reading),
-      skipped: reading.skipped,
-      fileCount: reading.fileCount, rules: rules.map { $0.about }, suppressed: accepted)
+      version: HaplanVersion.text, clusters: summaries, findings: deduplicated(findings, reading),
+      problems: problems(of: reading), skipped: reading.skipped, fileCount: reading.fileCount,
+      rules: checker.rules.map { $0.about }, suppressed: suppressed)
+    report.unprovenCount = clusters.reduce(hiddenPolicies.findings.count) { $0 + $1.unprovenCount }
+    report.unchecked = reading.unchecked + strayTemplates.map { ($0.path, $0.reason) }
+
     if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
-    report.unprovenCount = judged.reduce(hidden.findings.count) { $0 + $1.unprovenCount }
-    report.notices += hidden.notices
-    report.unchecked = reading.unchecked + unplaced.map { ($0.path, $0.reason) }
-    if isComplete, let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
+    report.notices += hiddenPolicies.notices
+    if detail == .complete,
+      let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs)
+    {
       report.notices.append(notice)
     }
     return report
+  }
+
+  /// Returns the clusters' findings, except those about text that parses differently than intended.
+  private static func reliableFindings(of clusters: [CheckedCluster], in reading: Reading)
+    -> [Finding]
+  {
+    let misread = reading.problems.compactMap(\.problem.misread)
+    return clusters.flatMap { checked in
+      removingUnreliable(
+        checked.findings, misread.filter { checked.cluster.files.contains($0.file) })
+    }
+  }
+
+  /// Turns the fixes that would edit notes or transcripts into suggestions. Such files record what
+  /// someone did, so a scan never edits them.
+  private static func demoteDocumentationFixes(in findings: inout [Finding], of reading: Reading) {
+    let notes = reading.inputs.filter {
+      $0.limit == .documentation && !$0.file.name.hasSuffix(".sh")
+    }
+    if notes.isEmpty { return }
+
+    let files = Set(notes.map(\.file.id))
+    for index in findings.indices { findings[index].suggestFixes(thatEdit: files) }
+  }
+
+  /// Returns the profile that each file was checked with. A cluster that owns the file takes
+  /// precedence over one that only reads it as a companion, and both over a template.
+  private static func profilesByFile(
+    of clusters: [CheckedCluster], templates: [CheckedCluster], in reading: Reading
+  ) -> [FileID: Profile] {
+    var profiles: [FileID: Profile] = [:]
+    for checked in clusters {
+      for file in checked.cluster.files { profiles[file] = checked.profile }
+    }
+
+    func setDefault(_ profile: Profile, for files: [FileID]) {
+      for file in files where profiles[file] == nil { profiles[file] = profile }
+    }
+    let filesWithCompanions = reading.filesWithCompanions()
+    for checked in clusters {
+      setDefault(checked.profile, for: filesWithCompanions(checked.cluster))
+    }
+    for checked in templates { setDefault(checked.profile, for: checked.cluster.files) }
+    return profiles
   }
 
   /// Adds each template that was not checked in full to the summary of the nearest cluster. Returns
@@ -117,9 +109,9 @@ package enum Checking {
         reports.count == 1 || inventory.map(reading.describedClusters[$0].files.contains) == true
       }
       guard let owner else { return template.isPartlyChecked ? nil : template }
-      if !reading.describedClusters[owner].stated.uncheckedTemplates.contains(where: {
-        $0.path == template.path
-      }) {
+
+      let listed = reading.describedClusters[owner].stated.uncheckedTemplates
+      if !listed.contains(where: { $0.path == template.path }) {
         reports[owner].summary.notChecked.append(.template(template))
       }
       return nil
@@ -146,8 +138,8 @@ package enum Checking {
   /// Removes the findings that comments suppress, and adds findings for faulty or unused
   /// suppressions.
   private static func applySuppressions(
-    _ findings: inout [Finding], _ reading: Reading, _ settings: RuleSettings,
-    _ profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
+    to findings: inout [Finding], of reading: Reading, settings: RuleSettings,
+    profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
   ) -> [SuppressedFinding] {
     let files = profiles.keys.sorted().compactMap { reading.file($0) }
     var review = SuppressionReview(files: files) {
@@ -155,6 +147,7 @@ package enum Checking {
     }
     guard !review.isEmpty else { return [] }
     findings = review.filter(findings)
+
     let broken = Set(reading.problems.map(\.path))
     let grade: (RuleMetadata, FileID) -> Severity? = { about, file in
       guard let profile = profiles[file] else { return nil }
@@ -172,59 +165,6 @@ package enum Checking {
     return review.accepted
   }
 
-  /// The result for one cluster. A fragment has no report.
-  private final class CheckedCluster: Sendable {
-    let findings: [Finding]
-    let profile: Profile
-    let report: ClusterReport?
-    let unprovenCount: Int
-    let acceptsSingleDomain: Bool
-
-    init(findings: [Finding], profile: Profile, report: ClusterReport?, assessment: Assessment) {
-      unprovenCount = assessment.requirements.count { $0.status == .notProven }
-      acceptsSingleDomain = assessment.cluster.levels.contains(
-        where: assessment.acceptsSingleDomain)
-      self.findings = findings
-      self.profile = profile
-      self.report = report
-    }
-  }
-
-  /// Runs `rules` on one cluster. The `silent` ones have already run and found nothing.
-  private static func checkCluster(
-    _ cluster: Cluster, _ rules: [any Rule.Type], silent: [any Rule.Type], hasSummary: Bool,
-    findsFix: Bool = false,
-    verifying: RuleCheck?, of reading: Reading, _ settings: RuleSettings, illustrative: Set<FileID>
-  ) -> CheckedCluster {
-    let assessment = Assessment(cluster, rules: verifying)
-    // A template shows too little of a cluster to tell whether that is a lab.
-    let isTemplate = reading.templates.models.contains { $0 === cluster }
-    let profile =
-      isTemplate ? settings.chosenProfile(of: cluster) ?? .standard : settings.profile(of: cluster)
-    let view = ClusterView(
-      cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
-      namedFiles: reading.namedFiles, silentRules: silent, offersAdvice: verifying != nil)
-    view.examples = illustrative
-    let edits = EditBuilder(cluster: cluster, files: reading.files)
-    var findings = RuleEngine.findings(
-      in: view, rules: rules,
-      loudness: { settings.severity(of: $0, in: $1, graded: $2) },
-      edits: edits.edits)
-    var report =
-      hasSummary
-      ? ClusterReport(
-        cluster, assessment: assessment, profile: profile,
-        paths: cluster.files.compactMap { reading.file($0)?.path }) : nil
-    if findsFix, report?.needsFix == true {
-      // The findings about topology and the summary get the same verified advice.
-      report?.addFix(from: assessment)
-      findings = view.addingAdvice(to: findings)
-    }
-    return CheckedCluster(
-      findings: findings, profile: profile, report: report,
-      assessment: assessment)
-  }
-
   /// Returns the problems with the inputs, for use in a report.
   package static func problems(of reading: Reading) -> ProblemReport {
     ProblemReport(problems: reading.problems, files: reading.files)
@@ -234,18 +174,22 @@ package enum Checking {
   /// findings on a line that has an input problem, which is the real mistake, unless the two are
   /// far apart on a long line.
   private static func deduplicated(_ findings: [Finding], _ reading: Reading) -> [Finding] {
-    var seen: [String: Set<Span>] = [:]
-    let refused = reading.problems.compactMap(\.problem.span)
+    let problemSpans = reading.problems.compactMap(\.problem.span)
+    var spansByRule: [String: Set<Span>] = [:]
     return findings.filter { finding in
-      let isOnRefusedLine = refused.contains { place in
-        let both = place.union(finding.span)
-        return place.file == finding.span.file && both.range.count < 200
-          && reading.file(place.file)?.text(both).hasSubstring("\n") == false
+      if problemSpans.contains(where: { isNear($0, to: finding.span, in: reading) }) {
+        return false
       }
-      return !isOnRefusedLine
-        && (finding.cluster != nil
-          || seen[finding.rule, default: []].insert(finding.span).inserted)
+      if finding.cluster != nil { return true }
+      return spansByRule[finding.rule, default: []].insert(finding.span).inserted
     }
+  }
+
+  /// Returns whether two spans are close together on one line.
+  private static func isNear(_ first: Span, to second: Span, in reading: Reading) -> Bool {
+    let both = first.union(second)
+    return first.file == second.file && both.range.count < 200
+      && reading.file(first.file)?.text(both).hasSubstring("\n") == false
   }
 
   /// Checks generated files before they are written to a directory of their own. Returns each

@@ -11,35 +11,56 @@ extension FileReading {
     of input: FormatInput, _ result: ReadResult, root: String?
   ) -> Authority {
     guard let root else { return .observed }
-    let parts = result.parts
-    // A script that names neither a machine nor an address only shows how to install.
-    let isHowTo =
-      parts.first?.format == .commandLine
-      && parts.allSatisfy {
-        $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
-          && $0.endpoint == nil && !$0.isWhole
-      }
-    // Text that writes files is a how-to, and output that is saved with the docs is a record of the past.
-    let isNote =
-      PathClassifier.isNote(input.file.name)
-      || result.isRecognized && PathClassifier.isPlainText(input.file.path)
-        && (input.hasHeredoc || parts.contains { isTyped($0, in: input.file) }
-          || PathClassifier.isInGuide(input.file.path, below: root)
-          || PathClassifier.isAmongNotes(input.file.path, below: root))
-    if isHowTo || input.isPage || definesJobs(input) || isNote
-      || hasCommands(input.file) || result.isRecognized && Formats.isTransient(input)
-    {
-      return .documentation
+    if isDocumentation(input, result: result, below: root) { return .documentation }
+    return isSample(input.file, result: result, below: root) ? .sample : .observed
+  }
+
+  /// Returns whether a file explains, records or tests a setup, rather than configuring a cluster.
+  private static func isDocumentation(_ input: FormatInput, result: ReadResult, below root: String)
+    -> Bool
+  {
+    if input.isPage || PathClassifier.isNote(input.file.name) { return true }
+    if isGenericInstallScript(result.parts) || definesJobs(input) || hasCommands(input.file) {
+      return true
     }
+
+    guard result.isRecognized else { return false }
+    return isPlainTextNote(input, parts: result.parts, below: root) || Formats.isTransient(input)
+  }
+
+  /// Returns whether a script names neither a machine nor an address, and so only shows how to install.
+  private static func isGenericInstallScript(_ parts: [ClusterFragment]) -> Bool {
+    guard !parts.isEmpty else { return false }
+    return parts.allSatisfy { part in
+      guard part.format == .commandLine, part.topology?.value == .stacked else { return false }
+      return part.machineHint == nil && part.endpoint == nil && !part.isWhole
+    }
+  }
+
+  /// Returns whether a text file is a how-to, or past output that was saved with the docs.
+  private static func isPlainTextNote(
+    _ input: FormatInput, parts: [ClusterFragment], below root: String
+  ) -> Bool {
+    let path = input.file.path
+    guard PathClassifier.isPlainText(path) else { return false }
+
+    let isHowTo = input.hasHeredoc || parts.contains { isTyped($0, in: input.file) }
+    return isHowTo || PathClassifier.isInGuide(path, below: root)
+      || PathClassifier.isAmongNotes(path, below: root)
+  }
+
+  /// Returns whether a file is an inventory without hosts, or its path marks it as an example.
+  private static func isSample(_ file: SourceFile, result: ReadResult, below root: String) -> Bool {
+    let parts = result.parts
     let isEmptyInventory =
       result.template == nil && parts.first?.format == .ansibleInventory
       && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
+    if isEmptyInventory { return true }
+
     // `kk create config` writes this name, and people fill the file in.
-    let hasDefaultName = parts.first?.format == .kubekey && input.file.name == "config-sample.yaml"
-    let path =
-      hasDefaultName ? input.file.path.replacing("config-sample", with: "config") : input.file.path
-    return isEmptyInventory || PathClassifier.isSample(path, below: root)
-      ? .sample : .observed
+    let hasDefaultName = parts.first?.format == .kubekey && file.name == "config-sample.yaml"
+    let path = hasDefaultName ? file.path.replacing("config-sample", with: "config") : file.path
+    return PathClassifier.isSample(path, below: root)
   }
 
   /// Returns whether a component's command follows a shell prompt, as it does in a transcript.
@@ -64,10 +85,12 @@ extension FileReading {
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {
+    if PathClassifier.isPipeline(input.file.path) { return true }
+    guard input.hasHeredoc, !input.isShellScript else { return false }
+
+    let keys = ["jobs", "steps", "stages", "pipelines"]
     let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
-    return PathClassifier.isPipeline(input.file.path)
-      || input.hasHeredoc && !input.isShellScript
-        && (["jobs", "steps", "stages", "pipelines"].contains(where: input.outline.has(key:))
-          || kinds.contains { input.outline.has(kind: $0) })
+    return keys.contains(where: input.outline.has(key:))
+      || kinds.contains { input.outline.has(kind: $0) }
   }
 }

@@ -71,7 +71,9 @@ struct FileReading: Sendable {
   }
 
   /// Whether the file is not an example, a backup or a template.
-  var isInUse: Bool { skipRule == nil && (!documents.isEmpty || limit > .sample && backup == nil) }
+  var isInUse: Bool {
+    skipRule == nil && (!documents.isEmpty || (limit > .sample && backup == nil))
+  }
 
   /// Reads the inputs in parallel.
   static func read(
@@ -115,10 +117,10 @@ struct FileReading: Sendable {
   /// Its machines are then presumably the ones that the repository is about.
   private static func readTopLevelReadme(_ readings: inout [FileReading], cache: FileCache) {
     if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
+
     let index = readings.firstIndex { reading in
-      reading.file.name.inLowercase == "readme.md"
-        && reading.origin.root.map { $0 == PathName.directory(of: reading.file.path) ?? "." }
-          ?? false
+      guard reading.file.name.inLowercase == "readme.md" else { return false }
+      return reading.origin.root == (PathName.directory(of: reading.file.path) ?? ".")
     }
     if let index { readAsNamed(&readings, index, cache: cache) }
   }
@@ -148,18 +150,22 @@ struct FileReading: Sendable {
       read(input, isStrict: isStrict, use: use, groups: groups, companions: companions)
     }
     guard let use, use.groups.values.contains(where: { $0 != nil }) else { return reading(nil) }
+
     var merged: FileReading?
     for (owner, groups) in use.groups.sorted(by: { $0.key < $1.key }) {
-      var own = reading(groups)
-      for index in own.documents.indices { own.documents[index].declaredOwner = owner }
-      if let earlier = merged {
-        own.documents = earlier.documents + own.documents
-        own.problems = earlier.problems + own.problems.filter { !earlier.problems.contains($0) }
-        if earlier.status == .read, !own.isRecognized || own.isUnsupported { own.status = .read }
-      }
-      merged = own
+      var next = reading(groups)
+      for index in next.documents.indices { next.documents[index].declaredOwner = owner }
+      if let merged { next.prepend(merged) }
+      merged = next
     }
     return merged ?? reading(nil)
+  }
+
+  /// Adds the result of reading the same file for another cluster.
+  private mutating func prepend(_ earlier: FileReading) {
+    documents = earlier.documents + documents
+    problems = earlier.problems + problems.filter { !earlier.problems.contains($0) }
+    if earlier.status == .read, !isRecognized || isUnsupported { status = .read }
   }
 
   /// Reads one input, and applies the decision of `FileRules` to it.
@@ -198,6 +204,7 @@ struct FileReading: Sendable {
       part.provenance.lower(to: result.template == nil ? limit : .template)
       return Document(part, path: file.path, root: origin.root, file: file.id)
     }
+
     if result.isRecognized || examined.isNamed {
       problems = result.problems
     } else {
@@ -207,11 +214,13 @@ struct FileReading: Sendable {
     outcomes = result.outcomes
     isOwnFormat = result.isOwnFormat
     readWith = examined.input.readWith
+
     let found = ObjectReader(examined.input)
     objects = found.objects
     objectProblems = found.problems
     clients = ClientReader.clients(
       in: examined.input, startsServer: result.parts.contains { $0.format == .k3s })
+
     if limit == .sample, !examined.isNamed { demotePlaceholderProblems() }
   }
 

@@ -142,9 +142,12 @@ extension Reading {
   package static func read(
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], isClosed: Bool = false
   ) -> Reading {
+    // Parse the files, and merge the facts of the relevant ones into clusters.
     let read = ReadFiles(list, options, texts: texts, isClosed: isClosed)
     let selected = SelectedFiles(read, testData: list.testData)
     let assembled = AssembledClusters(selected, options)
+
+    // Record the outcome and the problems of each file.
     var outcomes = FileOutcomes(selected, assembled, options, list)
     var problems = InputProblems(
       list, outcomes, read.declarations, models: assembled.models, files: selected.files,
@@ -153,6 +156,8 @@ extension Reading {
       outcomes.inputs, besides: assembled.models, isUnrendered: problems.isUnrendered,
       cache: read.cache)
     problems.count(checked: outcomes.record(checked: templates.checked))
+
+    // Apply the user's policy to each cluster, and find the components that fail to start.
     let located = ClusterSites.locating(
       assembled.models, outcomes, read, list, files: selected.files, options)
     let policy = AppliedPolicy(

@@ -26,30 +26,45 @@ package enum CheckText {
   ) -> [UInt8] {
     let findings = FindingBlock.all(in: report, groups: ending?.isWhole != true)
     let entries = report.problems.entries + findings.map { $0.entry(report.files) }
-    var blocks = entries.map { block($0, report.files, terminal) }
+    var blocks = entries.map { block(for: $0, files: report.files, on: terminal) }
+
     if let ending {
-      let summaries = [clusters(report, terminal, ending)].compactMap(\.self)
-      if ending.isAfterFix, !blocks.isEmpty {
-        blocks =
-          summaries + [terminal.theme.paint(FixText.remainderHeading, .strong) + "\n"] + blocks
-      } else {
-        blocks += summaries
-      }
-      if !report.unchecked.isEmpty { blocks.append(unchecked(report, terminal)) }
-      if let fix = report.fixCommand {
-        let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
-        blocks.append("\(invitation(fix, report))\n  \(command)\n")
-      }
-      blocks.append(last(report, terminal, ending))
+      blocks = addingSummaries(of: report, to: blocks, on: terminal, ending: ending)
+      blocks += closingBlocks(of: report, on: terminal, ending: ending)
+    } else if !blocks.isEmpty {
+      // End with a blank line, because another report may follow.
+      blocks.append("")
     }
-    // End with a blank line, because another report may follow.
-    if ending == nil, !blocks.isEmpty { blocks.append("") }
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  private static func clusters(
-    _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
-  ) -> String? {
+  /// Puts the summaries after the findings, or before them if the findings are left over from a fix.
+  private static func addingSummaries(
+    of report: CheckReport, to findings: [String], on terminal: Terminal, ending: Footer
+  ) -> [String] {
+    let summaries = [summaryBlock(of: report, on: terminal, ending: ending)].compactMap(\.self)
+    guard ending.isAfterFix, !findings.isEmpty else { return findings + summaries }
+
+    let heading = terminal.theme.paint(FixText.remainderHeading, .strong) + "\n"
+    return summaries + [heading] + findings
+  }
+
+  /// Returns the unchecked files, the recommended command and the result line.
+  private static func closingBlocks(of report: CheckReport, on terminal: Terminal, ending: Footer)
+    -> [String]
+  {
+    var blocks: [String] = []
+    if !report.unchecked.isEmpty { blocks.append(unchecked(report, terminal)) }
+    if let fix = report.fixCommand {
+      let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
+      blocks.append("\(invitation(fix, report))\n  \(command)\n")
+    }
+    return blocks + [resultLine(of: report, on: terminal, ending: ending)]
+  }
+
+  private static func summaryBlock(of report: CheckReport, on terminal: Terminal, ending: Footer)
+    -> String?
+  {
     // The finding for an unedited starter spec says all that there is to say about it.
     let isStarter =
       report.clusters.allSatisfy(\.cluster.stated.isStarter) && !report.findings.isEmpty
@@ -71,28 +86,29 @@ package enum CheckText {
   }
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.
-  private static func last(
-    _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
-  ) -> String {
+  private static func resultLine(of report: CheckReport, on terminal: Terminal, ending: Footer)
+    -> String
+  {
     func line(_ result: String, _ role: Theme.Role, _ text: String) -> String {
       // A script may read the last line, so it is wrapped only for a width that the user has.
       let device = terminal.isWidthKnown ? terminal : Terminal(width: .max, theme: terminal.theme)
       return device.labeled(result, role, text, indent: 2).joined(separator: "\n") + "\n"
     }
+
     let counts = summary(report)
     guard report.problems.isEmpty else {
       return line("could not check", .error, counts)
     }
-    let accepted = caveats(report)
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
-      return line("failed", .error, counts + accepted)
+      return line("failed", .error, counts + caveats(report))
     }
     if report.fileCount > 0, report.skipped.count == report.fileCount, !report.hasRequirements {
       return line("nothing checked", .warning, "only templates were recognized")
     }
-    let isClose = ending.failOn == .error && report.count(.warning) > 0
-    return line(
-      "passed", .help, counts + accepted + (isClose ? " (--fail-on warning would fail)" : ""))
+
+    let hasToleratedWarnings = ending.failOn == .error && report.count(.warning) > 0
+    let hint = hasToleratedWarnings ? " (--fail-on warning would fail)" : ""
+    return line("passed", .help, counts + caveats(report) + hint)
   }
 
   /// Returns the sentence that introduces the command, such as `To fix all 3 findings, run:`.
@@ -112,16 +128,19 @@ package enum CheckText {
   package static func renderProblems(
     of report: ProblemReport, on terminal: Terminal = Terminal(width: .max)
   ) -> [UInt8] {
-    Array(report.entries.map { block($0, report.files, terminal) }.joined(separator: "\n").utf8)
+    let blocks = report.entries.map { block(for: $0, files: report.files, on: terminal) }
+    return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  private static func block(
-    _ entry: CheckEntry, _ files: FileTexts, _ terminal: Terminal
-  ) -> String {
+  /// Returns one finding or problem: its message, source lines, notes and fixes.
+  private static func block(for entry: CheckEntry, files: FileTexts, on terminal: Terminal)
+    -> String
+  {
     let theme = terminal.theme
     let role = theme.role(of: entry.severity)
     let title = "\(entry.severity.rawValue)[\(entry.rule)]"
     var lines = terminal.labeled(title, role, entry.message, .strong, indent: 2)
+
     lines +=
       entry.marks.isEmpty
       ? ["  \(theme.paint("-->", .place)) \(Visible.text(entry.path))"]
@@ -130,10 +149,12 @@ package enum CheckText {
       let label = index == 0 ? theme.paint("  = also", .place) + ": " : Terminal.padded("", 10)
       lines += terminal.fitted(location, first: label, rest: Terminal.padded("", 12))
     }
+
     for note in entry.notes {
       lines += terminal.labeled("  = note", .place, note, indent: 10)
     }
     if let help = entry.help { lines += terminal.labeled("help", .help, help, indent: 6) }
+
     for fix in entry.fixes {
       let label = fix.safety == .suggestion ? "help" : "fix"
       let safety = fix.safety == .unsafe ? " (unsafe)" : ""
@@ -147,11 +168,15 @@ package enum CheckText {
 
   /// `, 1 requirement not proven, 2 suppressed`, or nothing.
   static func caveats(_ report: CheckReport) -> String {
-    let unproven = ", \(Words.counted(report.unprovenCount, "requirement")) not proven"
-    return (report.unprovenCount == 0 ? "" : unproven)
-      + (report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) suppressed")
-      + (report.uncheckedPaths.isEmpty
-        ? "" : ", \(Visible.text(Words.truncated(report.uncheckedPaths, after: 1))) not checked")
+    var text = ""
+    if report.unprovenCount > 0 {
+      text += ", \(Words.counted(report.unprovenCount, "requirement")) not proven"
+    }
+    if !report.suppressed.isEmpty { text += ", \(report.suppressed.count) suppressed" }
+    if !report.uncheckedPaths.isEmpty {
+      text += ", \(Visible.text(Words.truncated(report.uncheckedPaths, after: 1))) not checked"
+    }
+    return text
   }
 
   /// `1 error, 2 warnings in 3 files`, or `no findings in 1 file`.

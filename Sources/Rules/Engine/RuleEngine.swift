@@ -18,23 +18,19 @@ package enum RuleEngine {
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
     loudness: Loudness = { $2 }, edits: (Fix) -> [TextEdit]
   ) -> [Finding] {
-    var judged: [Entry] = []
+    var entries: [Entry] = []
     // This rule reads the results of the others, so it runs last.
     let last = SinglePointOfFailure.self
-    for rule in rules where rule != last { evaluate(rule, view, loudness, into: &judged) }
-    if rules.contains(where: { $0 == last }) { evaluate(last, view, loudness, into: &judged) }
-    if judged.isEmpty { return [] }
-    let silenced = Set(judged.flatMap(supersededKeys))
-    let remaining = judged.filter { entry in
-      !silenced.contains(SupersededKey(rule: entry.about.name, subject: entry.violation.subject))
+    for rule in rules where rule != last {
+      evaluate(rule, in: view, loudness: loudness, into: &entries)
     }
-    var seen: Set<Key> = []
-    return
-      remaining
-      .filter { entry in
-        let (span, message) = (entry.violation.span, entry.violation.message)
-        return seen.insert(Key(rule: entry.about.name, span: span, message: message)).inserted
-      }
+    if rules.contains(where: { $0 == last }) {
+      evaluate(last, in: view, loudness: loudness, into: &entries)
+    }
+    if entries.isEmpty { return [] }
+
+    return removingSuperseded(entries)
+      .uniqued(by: \.key)
       .sorted(by: areInIncreasingOrder)
       .map { finding($0, cluster: view.cluster.name, edits) }
   }
@@ -44,6 +40,8 @@ package enum RuleEngine {
     let about: RuleMetadata
     let severity: Severity
     let violation: Violation
+
+    var key: Key { Key(rule: about.name, span: violation.span, message: violation.message) }
   }
 
   private struct SupersededKey: Hashable {
@@ -58,25 +56,40 @@ package enum RuleEngine {
     let message: String
   }
 
+  /// Runs one rule, and appends the violations that are to be reported.
   private static func evaluate(
-    _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness, into entries: inout [Entry]
+    _ rule: any Rule.Type, in view: ClusterView, loudness: Loudness, into entries: inout [Entry]
   ) {
     let violations = view.run(rule)
     if violations.isEmpty { return }
-    entries += mergingListItems(violations, view).locatedInTemplates(view.files).compactMap {
-      violation in
-      let about = rule.about
-      assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
-      let caps = SeverityCap.allCases.filter { $0.applies(to: violation, of: about, in: view) }
-      let grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
-      guard
-        let chosen = loudness(
-          about, violation.span.file, grade.map { caps.map(\.limit).reduce($0, min) })
-      else { return nil }
-      let severity = caps.filter(\.outranksSettings).map(\.limit).reduce(chosen, min)
-      var violation = violation
-      violation.message += caps.map(\.suffix).joined()
-      return Entry(about: about, severity: severity, violation: violation)
+
+    let located = mergingListItems(violations, view).locatedInTemplates(view.files)
+    entries += located.compactMap { entry(for: $0, of: rule.about, in: view, loudness: loudness) }
+  }
+
+  /// Gives a violation its severity, or returns `nil` if the profile or the user has turned it off.
+  private static func entry(
+    for violation: Violation, of about: RuleMetadata, in view: ClusterView, loudness: Loudness
+  ) -> Entry? {
+    assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
+
+    // Every cap lowers the default severity, but only some lower the one that the user has set.
+    let caps = SeverityCap.allCases.filter { $0.applies(to: violation, of: about, in: view) }
+    let grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
+    let cappedGrade = grade.map { caps.map(\.limit).reduce($0, min) }
+    guard let chosen = loudness(about, violation.span.file, cappedGrade) else { return nil }
+    let severity = caps.filter(\.outranksSettings).map(\.limit).reduce(chosen, min)
+
+    var violation = violation
+    violation.message += caps.map(\.suffix).joined()
+    return Entry(about: about, severity: severity, violation: violation)
+  }
+
+  /// Removes the entries whose rule is superseded by another rule's entry for the same subject.
+  private static func removingSuperseded(_ entries: [Entry]) -> [Entry] {
+    let superseded = Set(entries.flatMap(supersededKeys))
+    return entries.filter {
+      !superseded.contains(SupersededKey(rule: $0.about.name, subject: $0.violation.subject))
     }
   }
 
@@ -116,9 +129,10 @@ package enum RuleEngine {
     guard first.file == second.file, first.end < second.start, let file = view.file(first.file),
       second.start <= file.bytes.count
     else { return false }
+
     let between = file.bytes[Int(first.end)..<Int(second.start)]
-    return between.contains(UInt8(ascii: ",")) && between.allSatisfy { $0 > 0x20 }
-      || between.allSatisfy { $0 <= 0x20 || ",-\"'".utf8.contains($0) }
+    let isCommaSeparated = between.contains(UInt8(ascii: ",")) && between.allSatisfy { $0 > 0x20 }
+    return isCommaSeparated || between.allSatisfy { $0 <= 0x20 || ",-\"'".utf8.contains($0) }
   }
 
   /// Returns the rule and subject pairs that this entry supersedes.
@@ -144,12 +158,13 @@ package enum RuleEngine {
       guard !exact.isEmpty || fix.safety == .suggestion else { return nil }
       return Finding.FixEdits(title: fix.title, safety: fix.safety, edits: exact)
     }
+    let needsGeneralHelp = fixes.isEmpty && entry.severity > .note
+
     var finding = Finding(
       rule: entry.about.name, category: entry.about.category, severity: entry.severity,
       message: violation.message, componentTitle: violation.componentTitle, flag: violation.flag,
       label: violation.label, notes: violation.notes,
-      help: violation.help
-        ?? (fixes.isEmpty && entry.severity > .note ? entry.about.shortRemedy : nil),
+      help: violation.help ?? (needsGeneralHelp ? entry.about.shortRemedy : nil),
       cluster: entry.about.category.isAboutFiles ? nil : cluster,
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
     finding.fixRisk = violation.fixRisk ?? entry.about.fixRisk

@@ -112,60 +112,104 @@ struct ClusterSites {
   private mutating func site(of cluster: Cluster) -> ClusterSite {
     let own = inputs(of: cluster)
     return ClusterSite(
-      home: home(of: cluster, own), isScanned: own.contains { $0.origin != .named },
+      home: home(of: cluster, inputs: own), isScanned: own.contains { $0.origin != .named },
       hasHosts: !list.hosts.isEmpty)
   }
 
-  private mutating func home(of cluster: Cluster, _ own: [Input]) -> ClusterSite.Home {
-    if cluster.formats.contains(.haplan),
-      let spec = own.first(where: { $0.documents.contains { $0.part.format == .haplan } }),
-      !(cluster.stated.isDescription && PathClassifier.holdsAnotherToolsVariables(spec.file.path))
-    {
-      return .spec(path: spec.file.path)
-    }
+  /// Returns the place where the user can state more facts: the cluster's spec, its entry in
+  /// `.haplan.yaml`, or else a new entry if one can list exactly this cluster's files.
+  private mutating func home(of cluster: Cluster, inputs: [Input]) -> ClusterSite.Home {
+    if let path = specPath(of: cluster, among: inputs) { return .spec(path: path) }
     if let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path {
       return .entry(.init(config: config, existing: .entry, name: name.value, paths: []))
     }
-    var others: [ClusterSite.Neighbor] = []
-    if let shared = own.first(where: { !$0.documents.isEmpty && users[$0.file.id]?.count != 1 }) {
-      let all = users[shared.file.id] ?? []
-      guard all.count <= Self.maxNeighbors,
-        all.allSatisfy({ $0.stated.countSource?.groups != nil && inputs(of: $0).count == 1 })
-      else { return .shared }
-      others = all.filter { $0 !== cluster }.map {
-        .init(name: $0.name, groups: $0.stated.countSource?.groups ?? [])
-      }
+
+    guard let neighbors = declarableNeighbors(of: cluster, sharing: inputs) else { return .shared }
+    guard inputs.allSatisfy(isStored), !isMerged, let first = inputs.first else {
+      return .mergedSpec
     }
-    let isStored = own.allSatisfy { input in
-      let index = Int(input.file.id.rawValue)
-      return !list.inputs.indices.contains(index) || list.inputs[index].freshness == .stored
-    }
-    guard isStored, !isMerged, let first = own.first else { return .mergedSpec }
-    // A file that one of these replaces would otherwise become a cluster of its own.
-    let listed = own + own.flatMap { inactive[$0.file.path] ?? [] }
-    let configuration = configurations[first.file.id]
-    // A scanned directory can stand for the cluster, unless it is the whole repository.
-    let isInner = first.origin.root.map { root in
-      configuration.map { $0.directory != finder.absolute(root) } ?? false
-    }
-    guard let paths = paths(of: listed, allowsRoot: isInner == true)?.map({ finder.absolute($0) })
-    else { return .shared }
-    let directory = configuration?.directory ?? self.directory(for: paths, root: first.origin.root)
-    let base = finder.absolute(directory.isEmpty ? "/" : directory)
-    let relative = paths.map { path in
-      path == base
-        ? "." : path.hasPrefix(base + "/") ? String(path.dropFirst(base.count + 1)) : path
-    }
-    let name = ConfigurationFinder.fileNames[0]
-    // A second entry of the same name would make the config invalid.
-    let isNameTaken = configuration?.clusters.contains { $0.name.value == cluster.name } == true
-    var entry = ClusterSite.Entry(
-      config: configuration?.path ?? (directory == "." ? name : "\(directory)/\(name)"),
-      existing: configuration.map { $0.hasClustersKey ? .section : .file } ?? .nothing,
-      name: isNameTaken ? "\(cluster.name)-\(PathName.stem(first.file.path))" : cluster.name,
-      paths: relative)
-    entry.others = others
+    guard let paths = entryPaths(of: inputs, mainInput: first) else { return .shared }
+
+    var entry = newEntry(for: cluster, listing: paths, mainInput: first)
+    entry.others = neighbors
     return .entry(entry)
+  }
+
+  /// Returns the path of the cluster's spec or description, unless another tool also reads that file.
+  private func specPath(of cluster: Cluster, among inputs: [Input]) -> String? {
+    guard cluster.formats.contains(.haplan),
+      let spec = inputs.first(where: { $0.documents.contains { $0.part.format == .haplan } })
+    else { return nil }
+
+    let belongsToAnotherTool =
+      cluster.stated.isDescription && PathClassifier.holdsAnotherToolsVariables(spec.file.path)
+    return belongsToAnotherTool ? nil : spec.file.path
+  }
+
+  /// Returns the other clusters that use one of these inputs, and so must be declared too. Returns
+  /// `nil` if they are too many, or if the groups of a single inventory do not distinguish them.
+  private func declarableNeighbors(of cluster: Cluster, sharing clusterInputs: [Input])
+    -> [ClusterSite.Neighbor]?
+  {
+    let sharedInput = clusterInputs.first { !$0.documents.isEmpty && users[$0.file.id]?.count != 1 }
+    guard let sharedInput else { return [] }
+
+    let clusters = users[sharedInput.file.id] ?? []
+    guard clusters.count <= Self.maxNeighbors,
+      clusters.allSatisfy({ $0.stated.countSource?.groups != nil && inputs(of: $0).count == 1 })
+    else { return nil }
+
+    return clusters.filter { $0 !== cluster }.map {
+      .init(name: $0.name, groups: $0.stated.countSource?.groups ?? [])
+    }
+  }
+
+  /// Returns whether an input is a file on disk, which a config can list.
+  private func isStored(_ input: Input) -> Bool {
+    let index = Int(input.file.id.rawValue)
+    return !list.inputs.indices.contains(index) || list.inputs[index].freshness == .stored
+  }
+
+  /// Returns the absolute paths for a new entry, or `nil` if no paths select only these inputs.
+  private mutating func entryPaths(of inputs: [Input], mainInput: Input) -> [String]? {
+    // A file that one of these replaces would otherwise become a cluster of its own.
+    let listed = inputs + inputs.flatMap { inactive[$0.file.path] ?? [] }
+
+    // A scanned directory can stand for the cluster, unless it is the whole repository.
+    var allowsRoot = false
+    if let root = mainInput.origin.root, let configuration = configurations[mainInput.file.id] {
+      allowsRoot = configuration.directory != finder.absolute(root)
+    }
+    return paths(of: listed, allowsRoot: allowsRoot)?.map { finder.absolute($0) }
+  }
+
+  /// Returns an entry for the config that applies to `mainInput`, or else for a new config file.
+  private mutating func newEntry(for cluster: Cluster, listing paths: [String], mainInput: Input)
+    -> ClusterSite.Entry
+  {
+    guard let configuration = configurations[mainInput.file.id] else {
+      let directory = directory(for: paths, root: mainInput.origin.root)
+      let fileName = ConfigurationFinder.fileNames[0]
+      return ClusterSite.Entry(
+        config: directory == "." ? fileName : "\(directory)/\(fileName)", existing: .nothing,
+        name: cluster.name, paths: relativePaths(paths, to: directory))
+    }
+
+    // A second entry of the same name would make the config invalid.
+    let isNameTaken = configuration.clusters.contains { $0.name.value == cluster.name }
+    return ClusterSite.Entry(
+      config: configuration.path, existing: configuration.hasClustersKey ? .section : .file,
+      name: isNameTaken ? "\(cluster.name)-\(PathName.stem(mainInput.file.path))" : cluster.name,
+      paths: relativePaths(paths, to: configuration.directory))
+  }
+
+  /// Makes absolute paths relative to a directory. Those outside it stay absolute.
+  private mutating func relativePaths(_ paths: [String], to directory: String) -> [String] {
+    let base = finder.absolute(directory.isEmpty ? "/" : directory)
+    return paths.map { path in
+      if path == base { return "." }
+      return path.hasPrefix(base + "/") ? String(path.dropFirst(base.count + 1)) : path
+    }
   }
 
   /// Returns the directory for a new config: the scanned one, or else the current one if it has the files.
@@ -181,24 +225,26 @@ struct ClusterSites {
   /// template is a problem if it is listed itself, so the result is `nil` if one has no such directory.
   private func paths(of inputs: [Input], allowsRoot: Bool) -> [String]? {
     if inputs.count == 1, !inputs[0].isTemplate { return [inputs[0].file.path] }
-    var own: [String: Int] = [:]
+
+    var inputCounts: [String: Int] = [:]
     for directory in inputs.flatMap({ PathName.ancestorDirectories(from: $0.file.path) }) {
-      own[directory, default: 0] += 1
+      inputCounts[directory, default: 0] += 1
     }
+    func canReplace(_ input: Input, with directory: String) -> Bool {
+      let holdsNoOtherFile = inputCounts[directory] == fileCounts[directory]
+      guard let root = input.origin.root, holdsNoOtherFile else { return false }
+
+      let isBelowRoot = root == "." ? directory != "." : directory.hasPrefix(root + "/")
+      if input.isTemplate { return isBelowRoot || directory == root }
+      let isAllowed = isBelowRoot || (allowsRoot && directory == root)
+      return isAllowed && inputCounts[directory, default: 0] > 1
+    }
+
     var paths: [String] = []
     for input in inputs {
-      let isTemplate = input.isTemplate
-      let directory = PathName.ancestorDirectories(from: input.file.path).dropFirst().last {
-        directory in
-        guard let root = input.origin.root, own[directory] == fileCounts[directory] else {
-          return false
-        }
-        let isBelow = root == "." ? directory != "." : directory.hasPrefix(root + "/")
-        return isTemplate
-          ? isBelow || directory == root
-          : (isBelow || allowsRoot && directory == root) && own[directory, default: 0] > 1
-      }
-      guard directory != nil || !isTemplate else { return nil }
+      let ancestors = PathName.ancestorDirectories(from: input.file.path).dropFirst()
+      let directory = ancestors.last { canReplace(input, with: $0) }
+      if input.isTemplate, directory == nil { return nil }
       paths.append(directory ?? input.file.path)
     }
     return paths.uniqued

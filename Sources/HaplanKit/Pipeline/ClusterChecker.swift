@@ -1,0 +1,135 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+internal import SystemCalls
+
+/// Selects the rules for each cluster of a run, and runs them.
+struct ClusterChecker: Sendable {
+  /// The rules that may report a finding in this run.
+  let rules: [any Rule.Type]
+  /// The rules for a cluster whose components all start. Most do, so the list is built only once.
+  private let rulesAfterStartup: [any Rule.Type]
+  private let reading: Reading
+  private let settings: RuleSettings
+  private let examples: Set<FileID>
+  private let includesSummaries: Bool
+  /// Verifies advice by running the rules on the changed cluster; `nil` if no advice is needed.
+  private let adviceCheck: RuleCheck?
+
+  init(_ reading: Reading, settings: RuleSettings, detail: Checking.Detail) {
+    self.reading = reading
+    self.settings = settings
+    examples = reading.examples
+    includesSummaries = detail == .complete
+    adviceCheck = detail == .complete ? reading.ruleCheck(settings) : nil
+
+    let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
+    let canSkipDisabledRules = settings.isUniform && !settings.runsAllRules
+    rules = canSkipDisabledRules ? catalog.filter { settings.isEnabled($0.about) } : catalog
+
+    // Templates are not linted, but their verdict must meet the requirements.
+    rulesAfterStartup =
+      reading.isUnrendered
+      ? rules.filter { $0.about.category == .requirements } : rules.without(StartupFailures.rules)
+  }
+
+  /// Checks the clusters and fragments in parallel. The search for a fix is slow, so only the first
+  /// `maxFixes` failing clusters get one.
+  func checkModels(jobs: Int?) -> [CheckedCluster] {
+    let models = reading.models
+    var results = Parallel.map(count: models.count, jobs: jobs) { index in
+      check(models[index], at: index, findsFix: index < CheckReport.maxFixes)
+    }
+
+    // Only now is it known which of the later clusters are among the first to fail.
+    let failing = results.indices.filter { results[$0].report?.needsFix == true }
+    for index in failing.prefix(CheckReport.maxFixes) where index >= CheckReport.maxFixes {
+      results[index] = check(models[index], at: index, findsFix: true)
+    }
+    return results
+  }
+
+  /// Runs the load balancer rules on the templates that belong to no cluster.
+  func checkTemplates() -> [CheckedCluster] {
+    reading.templates.models.map { template in
+      // A template shows too little of a cluster to tell whether that is a lab.
+      let profile = settings.chosenProfile(of: template) ?? .standard
+      let view = ClusterView(
+        cluster: template, assessment: Assessment(template), profile: profile, files: reading.files,
+        namedFiles: reading.namedFiles, offersAdvice: false)
+      // A template that may not be deployed gets at most a warning, as an example does.
+      view.examples = reading.templates.checked
+
+      let findings = run(rules.filter { $0.about.category == .loadBalancer }, in: view)
+      return CheckedCluster(view, findings: findings.filter { !$0.concernsTopology }, report: nil)
+    }
+  }
+
+  /// Checks the cluster or fragment at `index` in `reading.models`.
+  private func check(_ cluster: Cluster, at index: Int, findsFix: Bool) -> CheckedCluster {
+    let silentRules = reading.silentRules[index]
+    let assessment = Assessment(cluster, rules: adviceCheck)
+    let profile = settings.profile(of: cluster)
+    let view = ClusterView(
+      cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
+      namedFiles: reading.namedFiles, silentRules: silentRules, offersAdvice: adviceCheck != nil)
+    view.examples = examples
+
+    var findings = run(remainingRules(after: silentRules), in: view)
+    let isFragment = index >= reading.describedClusters.count
+    guard includesSummaries, !isFragment else {
+      return CheckedCluster(view, findings: findings, report: nil)
+    }
+
+    let paths = cluster.files.compactMap { reading.file($0)?.path }
+    var report = ClusterReport(cluster, assessment: assessment, profile: profile, paths: paths)
+    if findsFix, report.needsFix {
+      // The findings about topology and the summary get the same verified advice.
+      report.addFix(from: assessment)
+      findings = view.addingAdvice(to: findings)
+    }
+    return CheckedCluster(view, findings: findings, report: report)
+  }
+
+  /// Returns the rules to run, given the startup rules that have already run and found nothing.
+  private func remainingRules(after silentRules: [any Rule.Type]) -> [any Rule.Type] {
+    if silentRules.count == StartupFailures.rules.count { return rulesAfterStartup }
+    return silentRules.isEmpty ? rules : rules.without(silentRules)
+  }
+
+  private func run(_ rules: [any Rule.Type], in view: ClusterView) -> [Finding] {
+    RuleEngine.findings(
+      in: view, rules: rules,
+      loudness: { settings.severity(of: $0, in: $1, graded: $2) },
+      edits: EditBuilder(cluster: view.cluster, files: reading.files).edits)
+  }
+}
+
+/// The result for one cluster. A fragment or a template has no report.
+final class CheckedCluster: Sendable {
+  let cluster: Cluster
+  let findings: [Finding]
+  let profile: Profile
+  let report: ClusterReport?
+  let unprovenCount: Int
+  let acceptsSingleDomain: Bool
+
+  fileprivate init(_ view: ClusterView, findings: [Finding], report: ClusterReport?) {
+    let assessment = view.assessment
+    cluster = view.cluster
+    profile = view.profile
+    unprovenCount = assessment.requirements.count { $0.status == .notProven }
+    acceptsSingleDomain = assessment.cluster.levels.contains(where: assessment.acceptsSingleDomain)
+    self.findings = findings
+    self.report = report
+  }
+}
+
+extension [any Rule.Type] {
+  fileprivate func without(_ excluded: Self) -> Self {
+    filter { rule in !excluded.contains { $0 == rule } }
+  }
+}
