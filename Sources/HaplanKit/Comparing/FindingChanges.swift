@@ -14,71 +14,109 @@ struct FindingChanges {
   /// The findings that the change introduces or alters, and suppresses.
   private(set) var accepted: [SuppressedFinding] = []
 
-  /// `hidden` is `nil` if the change can reveal no finding. The findings outside the clusters have no names.
+  /// `before` and `after` are the cluster's names, or `nil` on the side that lacks it. With neither,
+  /// the findings outside the clusters are compared. `hidden` is `nil` if the change can reveal no finding.
   init(
     base: Comparison.Side, _ before: String?, head: Comparison.Side, _ after: String?,
     acceptance: Acceptance, hidden: HiddenFindings? = nil
   ) {
-    let hasOld = before != nil || after == nil
-    let hasNew = after != nil || before == nil
-    var old = hasOld ? base.findings[before] ?? [] : []
-    var oldSuppressed = (hasOld ? base.suppressed[before] ?? [] : []).map(\.finding)
-    var reported = hasNew ? head.findings[after] ?? [] : []
-    var suppressed = hasNew ? head.suppressed[after] ?? [] : []
-    func pair(where isSame: (Finding, Finding) -> Bool) {
-      reported.removeAll { Self.take(from: &old, matching: $0, by: isSame) }
-      suppressed.removeAll {
-        Self.take(from: &oldSuppressed, matching: $0.finding, by: isSame)
-          || Self.take(from: &old, matching: $0.finding, by: isSame)
-      }
+    var unpaired = UnpairedFindings(base: base, before: before, head: head, after: after)
+
+    // Pair the closest matches first, so that a looser one cannot take their counterpart.
+    unpaired.removePairs { old, new in old.message == new.message && new.isNoWorse(than: old) }
+    accepted = unpaired.newSuppressed.filter(acceptance.isNew)
+    unpaired.removePairs { old, new in new.isNoWorse(than: old) }
+    unpaired.removePairs { old, new in new.isSpecificForm(of: old) }
+
+    if acceptance.acceptsAllRegressions {
+      accepted += unpaired.newSuppressed.filter { !acceptance.isNew($0) }
     }
-    pair { $0.message == $1.message && $1.isNoWorse(than: $0) }
-    accepted = suppressed.filter(acceptance.isNew)
-    pair { $1.isNoWorse(than: $0) }
-    // Going from one zone to two replaces the general finding with a specific one for the same risk.
-    pair { general, specific in
-      general.rule == OutageCause.fallbackRule && general.severity >= specific.severity
-        && [specific.risk.type, FailureClass.machine.name].contains(general.risk.type)
-        && specific.category == .failureDomain
-        && OutageCause.canExplain(specific.rule, lossOf: .domain(""))
-    }
-    for entry in suppressed {
-      guard acceptance.isNew(entry) || acceptance.acceptsAllRegressions else { continue }
-      if !acceptance.isNew(entry) { accepted.append(entry) }
-      _ = Self.take(from: &old, matching: entry.finding) { $0.hasSubject(of: $1) }
-    }
-    let unaccepted = suppressed.filter {
-      !acceptance.isNew($0) && !acceptance.acceptsAllRegressions
-    }
-    let open: [(Finding, SuppressedFinding?)] =
-      reported.map { ($0, nil) } + unaccepted.map { ($0.finding, $0) }
-    for (finding, suppression) in open {
+    unpaired.removeAccepted(by: acceptance)
+
+    // Each remaining finding is a regression, even if an old suppression covers it.
+    for (finding, suppression) in unpaired.allNew {
       var located = head.located(finding)
       located.oldSuppression = suppression
-      located.isWorsened =
-        Self.take(from: &old, matching: finding) { $0.hasSubject(of: $1) }
-        || Self.take(from: &oldSuppressed, matching: finding) {
-          $0.hasSubject(of: $1) && !$1.isNoWorse(than: $0)
-        }
+      located.isWorsened = unpaired.takeMilderForm(of: finding) != nil
       if !located.isWorsened, hidden?.contains(finding) == true {
         revealed.append(located)
       } else {
         new.append(located)
       }
     }
-    gone = old.map(base.located)
+    gone = unpaired.oldReported.map(base.located)
+  }
+}
+
+/// The findings on each side of a change that have no counterpart on the other side yet.
+private struct UnpairedFindings {
+  private(set) var oldReported: [Finding] = []
+  private var oldSuppressed: [Finding] = []
+  private var newReported: [Finding] = []
+  private(set) var newSuppressed: [SuppressedFinding] = []
+
+  init(base: Comparison.Side, before: String?, head: Comparison.Side, after: String?) {
+    let isOutsideClusters = before == nil && after == nil
+    if before != nil || isOutsideClusters {
+      oldReported = base.findings[before] ?? []
+      oldSuppressed = (base.suppressed[before] ?? []).map(\.finding)
+    }
+    if after != nil || isOutsideClusters {
+      newReported = head.findings[after] ?? []
+      newSuppressed = head.suppressed[after] ?? []
+    }
   }
 
-  /// Removes the matching finding with the smallest extent, and returns whether there was one.
-  private static func take(
-    from findings: inout [Finding], matching finding: Finding, by isSame: (Finding, Finding) -> Bool
-  ) -> Bool {
-    let index = findings.indices.filter { isSame(findings[$0], finding) }.min {
-      findings[$0].risk.extent < findings[$1].risk.extent
+  var allNew: [(finding: Finding, suppression: SuppressedFinding?)] {
+    newReported.map { ($0, nil) } + newSuppressed.map { ($0.finding, $0) }
+  }
+
+  /// Removes each new finding that matches an old one, along with that one. A reported finding does
+  /// not match one that used to be suppressed.
+  mutating func removePairs(where isSame: (_ old: Finding, _ new: Finding) -> Bool) {
+    var unmatchedReported: [Finding] = []
+    for finding in newReported {
+      let match = oldReported.takeSmallest { isSame($0, finding) }
+      if match == nil { unmatchedReported.append(finding) }
     }
-    guard let index else { return false }
-    findings.remove(at: index)
-    return true
+    newReported = unmatchedReported
+
+    var unmatchedSuppressed: [SuppressedFinding] = []
+    for entry in newSuppressed {
+      let match =
+        oldSuppressed.takeSmallest { isSame($0, entry.finding) }
+        ?? oldReported.takeSmallest { isSame($0, entry.finding) }
+      if match == nil { unmatchedSuppressed.append(entry) }
+    }
+    newSuppressed = unmatchedSuppressed
+  }
+
+  /// Removes the findings that the change accepts, and their old forms, which must not count as fixed.
+  mutating func removeAccepted(by acceptance: Acceptance) {
+    func isAccepted(_ entry: SuppressedFinding) -> Bool {
+      acceptance.isNew(entry) || acceptance.acceptsAllRegressions
+    }
+    for entry in newSuppressed where isAccepted(entry) {
+      _ = oldReported.takeSmallest { $0.hasSubject(of: entry.finding) }
+    }
+    newSuppressed.removeAll(where: isAccepted)
+  }
+
+  /// Removes and returns the old finding that has worsened into this one, if there is one.
+  mutating func takeMilderForm(of finding: Finding) -> Finding? {
+    oldReported.takeSmallest { $0.hasSubject(of: finding) }
+      ?? oldSuppressed.takeSmallest { $0.hasSubject(of: finding) && !finding.isNoWorse(than: $0) }
+  }
+}
+
+extension [Finding] {
+  /// Removes and returns the matching finding with the smallest extent.
+  fileprivate mutating func takeSmallest(where matches: (Finding) -> Bool) -> Finding? {
+    let candidates = indices.filter { matches(self[$0]) }
+    guard let index = candidates.min(by: { self[$0].risk.extent < self[$1].risk.extent }) else {
+      return nil
+    }
+    return remove(at: index)
   }
 }
 
@@ -90,5 +128,17 @@ extension Finding {
 
   fileprivate func isNoWorse(than old: Finding) -> Bool {
     hasSubject(of: old) && severity <= old.severity && risk.extent <= old.risk.extent
+  }
+
+  /// Returns whether this finding replaces a general one for the same risk, as happens when a
+  /// cluster goes from one zone to two.
+  fileprivate func isSpecificForm(of general: Finding) -> Bool {
+    guard general.rule == OutageCause.fallbackRule, general.severity >= severity else {
+      return false
+    }
+
+    let isSameRisk = [risk.type, FailureClass.machine.name].contains(general.risk.type)
+    return isSameRisk && category == .failureDomain
+      && OutageCause.canExplain(rule, lossOf: .domain(""))
   }
 }

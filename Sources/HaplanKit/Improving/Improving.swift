@@ -82,6 +82,7 @@ package enum Improving {
     entry(assessment, asked, isDetailed: true).answer
   }
 
+  /// Returns one cluster's entry in the report. With `isSkipped`, no changes are searched for.
   private static func entry(
     _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool,
     isSkipped: Bool = false
@@ -91,64 +92,106 @@ package enum Improving {
     let supposed =
       described.cluster.isControlPlaneComplete ? described.assumingTypicalTopology : nil
     let assessment = described.onceStarted ?? supposed?.assessment ?? described
-    func spoken(_ goals: [Requirements.Survive]) -> [String] {
-      goals.map { goal in
-        let service = goal.service == .controlPlane ? "" : " (\(goal.service.rawValue))"
-        return ImprovementWording.spoken(goal.failures) + service
-      }.uniqued
+    func entry(_ answer: ImproveReport.Answer, goals: ImprovementGoals? = nil)
+      -> ImproveReport.Entry
+    {
+      .init(assessment: described, asked: phrases(for: goals, orElse: asked), answer: answer)
     }
-    func entry(_ answer: ImproveReport.Answer, _ goals: ImprovementGoals?) -> ImproveReport.Entry {
-      let limit = goals?.unavailability == nil ? [] : ["the required availability"]
-      var entry = ImproveReport.Entry(
-        assessment: described, asked: spoken(goals?.unmet ?? asked) + limit, answer: answer)
-      if isDetailed, case .change(_, let best, _) = answer {
-        entry.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
-      }
-      return entry
-    }
-    if case .moved = described.damage { return entry(.kept(open: nil), nil) }
-    if case .reported(let error, let next) = described.damage {
-      return entry(.unknown("\(error.meaning). First \(next)."), nil)
-    }
-    switch assessment.status(of: .controlPlane) {
-    case .unknown(let reason):
-      return entry(answer(unknownFor: reason, assessment, described: described), nil)
-    case .down:
-      return entry(.impossible("the control plane is down with this config; fix that first."), nil)
-    case .works: break
-    }
+
+    if let answer = answerUnlessUp(assessment, described: described) { return entry(answer) }
+
     let goals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
     if isSkipped, goals != nil {
-      var skipped = entry(.kept(open: nil), nil)
+      var skipped = entry(.kept(open: nil))
       skipped.isSkipped = true
       return skipped
     }
+
+    let outcome = search(assessment, for: goals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
+    var result = entry(outcome.answer, goals: outcome.goals)
+    if isDetailed, case .change(_, let best, _) = outcome.answer {
+      result.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
+    }
+    return result
+  }
+
+  /// Returns the unmet goals in words, such as `any 1 zone`. Without goals, those `asked` are used.
+  private static func phrases(for goals: ImprovementGoals?, orElse asked: [Requirements.Survive])
+    -> [String]
+  {
+    let failures = (goals?.unmet ?? asked).map { goal in
+      let service = goal.service == .controlPlane ? "" : " (\(goal.service.rawValue))"
+      return ImprovementWording.spoken(goal.failures) + service
+    }
+    return failures.uniqued + (goals?.unavailability == nil ? [] : ["the required availability"])
+  }
+
+  /// Returns the answer for a cluster that needs repair or is not known to be up, or else `nil`.
+  private static func answerUnlessUp(_ assessment: Assessment, described: Assessment)
+    -> ImproveReport.Answer?
+  {
+    // A node whose address has changed needs a repair, not another topology.
+    if case .moved = described.damage { return .kept(open: nil) }
+    if case .reported(let error, let next) = described.damage {
+      return .unknown("\(error.meaning). First \(next).")
+    }
+
+    return switch assessment.status(of: .controlPlane) {
+    case .unknown(let reason): answer(unknownFor: reason, assessment, described: described)
+    case .down: .impossible("the control plane is down with this config; fix that first.")
+    case .works: nil
+    }
+  }
+
+  /// An answer, and the unmet goals that it is about, if any.
+  private typealias Outcome = (answer: ImproveReport.Answer, goals: ImprovementGoals?)
+
+  /// Searches for the changes that meet the goals, which are `nil` if all are met. They are implicit
+  /// unless they come from `--survive`.
+  private static func search(
+    _ assessment: Assessment, for goals: ImprovementGoals?, areImplicit: Bool, isDetailed: Bool
+  ) -> Outcome {
     if assessment.cluster.isOnOneComputer, goals != nil {
-      return entry(
-        .impossible(
-          "kind runs every node and its one load balancer as containers on a single host."),
-        goals)
+      let reason = "kind runs every node and its one load balancer as containers on a single host."
+      return (.impossible(reason), goals)
     }
     guard let goals, !goals.isOnlyMemberCount else {
-      if asked.isEmpty, let reason = assessment.unknownMachinesReason {
-        return entry(.unknown("\(reason)."), nil)
-      }
-      if asked.isEmpty, let settings = settingsAnswer(assessment) { return entry(settings, nil) }
-      if goals != nil, let improvement = assessment.improvement, let best = improvement.best {
-        return entry(.change(improvement, best, next: isDetailed ? improvement.next : nil), goals)
-      }
-      return entry(
-        .kept(open: asked.isEmpty && isDetailed ? domainImprovement(assessment) : nil), nil)
+      return outcome(
+        ofTolerant: assessment, goals: goals, areImplicit: areImplicit, isDetailed: isDetailed)
     }
-    if let open = unknown(goals.unmet.filter { !assessment.canBePlaced($0) }, assessment) {
-      return entry(open, goals)
+
+    let unplaceable = goals.unmet.filter { !assessment.canBePlaced($0) }
+    if let answer = unknown(unplaceable, assessment) { return (answer, goals) }
+
+    let improvement = areImplicit ? assessment.improvement : Improvement(assessment, goals)
+    let answer =
+      bestChange(of: improvement, isDetailed: isDetailed) ?? reason(assessment, goals, improvement)
+    return (answer, goals)
+  }
+
+  /// Returns the outcome for a cluster that already survives the failures. The only possible goal
+  /// is an odd number of etcd members.
+  private static func outcome(
+    ofTolerant assessment: Assessment, goals: ImprovementGoals?, areImplicit: Bool, isDetailed: Bool
+  ) -> Outcome {
+    if areImplicit {
+      if let reason = assessment.unknownMachinesReason { return (.unknown("\(reason)."), nil) }
+      if let answer = settingsAnswer(assessment) { return (answer, nil) }
     }
-    let improvement =
-      asked.isEmpty ? assessment.improvement : Improvement(assessment, goals)
-    guard let improvement, let best = improvement.best else {
-      return entry(reason(assessment, goals, improvement), goals)
+    if let goals, let change = bestChange(of: assessment.improvement, isDetailed: isDetailed) {
+      return (change, goals)
     }
-    return entry(.change(improvement, best, next: isDetailed ? improvement.next : nil), goals)
+
+    let placement = areImplicit && isDetailed ? domainImprovement(assessment) : nil
+    return (.kept(open: placement), nil)
+  }
+
+  /// Returns the best change, if the search found one. With `isDetailed`, it has an alternative.
+  private static func bestChange(of improvement: Improvement?, isDetailed: Bool) -> ImproveReport
+    .Answer?
+  {
+    guard let improvement, let best = improvement.best else { return nil }
+    return .change(improvement, best, next: isDetailed ? improvement.next : nil)
   }
 
   /// Returns the answer for unmet requirements that no change of topology affects, if there are any.

@@ -189,58 +189,82 @@ struct PlanCommand: ClusterCommand {
     }
   }
 
+  /// Finds the plan, prints it, and writes the files for `--emit`.
   func run() throws {
-    guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
-      Output.notice("plan needs a server list, a cluster or --zones. For example:")
-      Output.printToStandardError(Self.examples)
-      throw ExitStatus.impossible
-    }
-    let shared = input.request(live)
-    let isTerminalOutput = outputFile == nil && System.isTerminal(1)
-    let terminal = shared.terminal
-    let format = output ?? (isTerminalOutput && emission.emit.isEmpty ? .text : .yaml)
-    var inputs = try PlanInput(shared, from: from.map { live.paths([$0])[0] })
+    try requireSomethingToPlan()
+    let inputRequest = input.request(live)
+    var inputs = try PlanInput(inputRequest, from: from.map { live.paths([$0])[0] })
     let request = try request(from: &inputs)
-    let line = SearchProgressLine()
+
+    let progress = SearchProgressLine()
     let plan =
       try asWritten
-      ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: line.show)
-    line.end()
+      ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: progress.show)
+    progress.end()
     if format != .text { printDiagnostics(plan) }
-    let way = try inputs.origin.flatMap {
+    let migrationReport = try inputs.origin.flatMap {
       try MigrationRun(from: [], migrator: migration.migrator).report(from: $0, to: plan)
     }
+
     let writer = try emission.writer(for: plan)
     try inputs.protect(from: (writer?.paths ?? []) + [outputFile].compactMap(\.self))
     // Without -o, the list of generated files is the only output.
     if let writer, output == nil, outputFile == nil {
       try emission.write(writer, list: .results)
-      if !plan.meetsEveryRequirement { throw ExitStatus.found }
-      return
+    } else {
+      let bytes = render(plan, migration: migrationReport, for: inputRequest, progress: progress)
+      if plan.best != nil || format != .yaml { try Output.deliver(bytes, to: outputFile) }
+      guard plan.isFeasible else { throw refusal(plan, format) }
+      if let writer { try emission.write(writer, list: .notices) }
+      if let migrationReport { try requireSafePath(migrationReport) }
     }
 
-    let next = PlanNextCommand(after: plan, invocation: Self.invocation) {
-      System.kind(of: $0) != nil
-    }
-    let bytes =
-      switch format {
-      case .yaml: PlannedSpec.render(plan)
-      case .text:
-        PlanText(plan, on: terminal).render(
-          next: next, isVerbose: shared.isVerbose, progress: line.show)
-          + (way.map { [0x0A] + MigrationText.render($0, on: terminal) } ?? [])
-      case .json:
-        PlanJSON.form(MigrationJSON.form).render((plan, way))
-      }
-    line.end()
-    if plan.best != nil || format != .yaml { try Output.deliver(bytes, to: outputFile) }
-    guard plan.isFeasible else { throw refusal(plan, format) }
-    if let writer { try emission.write(writer, list: .notices) }
-    if let way, !way.isFeasible {
-      if format == .yaml { Output.notice("no safe migration path: \(way.reason ?? "")") }
-      throw ExitStatus.found
-    }
     if !plan.meetsEveryRequirement { throw ExitStatus.found }
+  }
+
+  /// The format from `-o`, or else text on a terminal and a YAML spec elsewhere.
+  private var format: PlanFormat {
+    let isTerminalOutput = outputFile == nil && System.isTerminal(1)
+    return output ?? (isTerminalOutput && emission.emit.isEmpty ? .text : .yaml)
+  }
+
+  /// Prints examples and throws exit status 2 if the command line has no request at all.
+  private func requireSomethingToPlan() throws(ExitStatus) {
+    let hasInput = file != nil || from != nil
+    let hasRequestFlags = zones != nil || witness != nil || !survive.isEmpty
+    if hasInput || hasRequestFlags { return }
+
+    Output.notice("plan needs a server list, a cluster or --zones. For example:")
+    Output.printToStandardError(Self.examples)
+    throw .impossible
+  }
+
+  /// Returns the plan in the output format. Text can take long enough to need the progress line.
+  private func render(
+    _ plan: Plan, migration: MigrationReport?, for request: InputRequest,
+    progress: SearchProgressLine
+  ) -> [UInt8] {
+    defer { progress.end() }
+
+    switch format {
+    case .yaml: return PlannedSpec.render(plan)
+    case .json: return PlanJSON.form(MigrationJSON.form).render((plan, migration))
+    case .text:
+      let next = PlanNextCommand(after: plan, invocation: Self.invocation) {
+        System.kind(of: $0) != nil
+      }
+      let text = PlanText(plan, on: request.terminal).render(
+        next: next, isVerbose: request.isVerbose, progress: progress.show)
+      guard let migration else { return text }
+      return text + [UInt8(ascii: "\n")] + MigrationText.render(migration, on: request.terminal)
+    }
+  }
+
+  /// Throws exit status 1 if no migration is safe, and prints the reason if the output lacks it.
+  private func requireSafePath(_ migration: MigrationReport) throws(ExitStatus) {
+    if migration.isFeasible { return }
+    if format == .yaml { Output.notice("no safe migration path: \(migration.reason ?? "")") }
+    throw .found
   }
 
   /// The command line of this run, without the options that select its output.

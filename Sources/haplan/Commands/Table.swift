@@ -92,54 +92,89 @@ struct Table: ClusterCommand {
     }
   }
 
+  /// Prints the tables, or checks or updates those in a document.
   func run() throws {
     var request = input.request(live)
     review.apply(to: &request)
-    let isTerminalOutput = request.outputFile == nil && System.isTerminal(1)
-    let format = output ?? (isTerminalOutput ? .text : .markdown)
-    if review.compare {
-      let comparison = DesignComparison(
-        try review.designs(of: request).map { (path: $0.path, table: $0.table) })
-      return try Output.deliver(
-        render(comparison, format, request.terminal), to: request.outputFile)
-    }
+    if review.compare { return try printComparison(for: request) }
+
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)
     try request.requireInputs(reading)
     try review.validate(for: reading.describedClusters)
+
+    // The review runs `check` and `improve` in memory, which is too slow to do unless it is needed.
     lazy var designReview = DesignReview(list, reading: reading, options: request.options)
+    var report = tableReport(of: reading, for: request)
+    if isForReview || exact { report = designReview.added(to: report) }
+    if isForReview { printNotesForAuthor(of: report) }
+
+    if let path = check ?? update {
+      let document = try TableDocument(at: path, report, request.options) { designReview.check }
+      let isCurrent = try checkOrUpdate(document, report)
+      try Output.exitOnProblems(of: reading)
+      if !isCurrent { throw ExitStatus.found }
+    } else {
+      try printTables(report, of: reading, for: request)
+      try Output.exitOnProblems(of: reading)
+    }
+  }
+
+  /// The format from `-o`, or else text on a terminal and Markdown elsewhere.
+  private var format: TableFormat {
+    let isTerminalOutput = input.outputFile == nil && System.isTerminal(1)
+    return output ?? (isTerminalOutput ? .text : .markdown)
+  }
+
+  /// Whether the run writes a page for a design review, which includes the findings and their fix.
+  private var isForReview: Bool {
+    if update != nil { return true }
+    return check == nil && !summary && [.text, .markdown, .html].contains(format)
+  }
+
+  private func printComparison(for request: InputRequest) throws {
+    let comparison = DesignComparison(
+      try review.designs(of: request).map { (path: $0.path, table: $0.table) })
+    try Output.deliver(render(comparison, format, request.terminal), to: request.outputFile)
+  }
+
+  /// Returns the tables, and prints a notice if the inputs are too incomplete for any.
+  private func tableReport(of reading: Reading, for request: InputRequest) -> TableReport {
     var report = TableReporter.report(
       of: reading, jobs: request.options.jobs, advises: check == nil && format == .json)
     report.isDetailed = request.isVerbose
     if report.clusters.isEmpty, !reading.fragments.isEmpty {
       Output.notice("the files describe no control plane, so there is no table")
     }
-    let isForReview =
-      update != nil || check == nil && !summary && [.text, .markdown, .html].contains(format)
-    if isForReview || exact { report = designReview.added(to: report) }
-    if isForReview { for step in report.nextSteps { Output.notice(step) } }
-    for cluster in report.clusters.map(\.cluster) where isForReview && !report.isDetailed {
+    return report
+  }
+
+  /// Prints the next steps and the unread keys on standard error, to keep them out of the page.
+  private func printNotesForAuthor(of report: TableReport) {
+    for step in report.nextSteps { Output.notice(step) }
+    if report.isDetailed { return }
+
+    for cluster in report.clusters.map(\.cluster) {
       // The page itself names only the keys that could change a result.
       let keys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
       if !keys.isEmpty { Output.notice("\(cluster.name): not read: \(Words.few(keys))") }
     }
-    if let path = check ?? update {
-      let document = try TableDocument(at: path, report, request.options) { designReview.check }
-      let isCurrent = try checkOrUpdate(document, report)
-      try Output.exitOnProblems(of: reading)
-      if !isCurrent { throw ExitStatus.found }
-      return
+  }
+
+  /// Prints the full tables, or one row per cluster with `--summary`.
+  private func printTables(_ report: TableReport, of reading: Reading, for request: InputRequest)
+    throws
+  {
+    if summary {
+      let fleet = TableReporter.summary(of: report, reading, options: request.options)
+      return try Output.deliver(render(fleet, format, request.terminal), to: request.outputFile)
     }
-    let fleet = summary ? TableReporter.summary(of: report, reading, options: request.options) : nil
-    guard
-      let bytes = fleet.map({ render($0, format, request.terminal) })
-        ?? render(report, format, request.terminal)
-    else {
+
+    guard let bytes = render(report, format, request.terminal) else {
       Output.printProblems(of: reading)
       throw ExitStatus.impossible
     }
     try Output.deliver(bytes, to: request.outputFile)
-    try Output.exitOnProblems(of: reading)
   }
 
   private func render(_ comparison: DesignComparison, _ format: TableFormat, _ terminal: Terminal)
