@@ -137,65 +137,103 @@ extension Assessment {
 
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
   fileprivate var statusSummary: Summary {
-    let (design, common) = (designSummary, summaryWithoutFix)
-    let doubts = cluster.stated.presence.unconfirmed.doubts
-    let failures = cluster.failedRequests.filter(\.affects.isEmpty)
-    let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
-    let isProven =
-      doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
-      && reportedError == nil
-    let named = Headline(self).failedDependency
-    let webhooks = failedWebhooks.filter { $0.failure != named?.failure }
-    let clauses =
-      [reportedError?.meaning, webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence]
-      .compactMap(\.self)
-      + cluster.maintenanceClauses
-    let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
-    let leads = reportedError != nil || isAtRisk || !cluster.failures.isEmpty
-    let headline = leads && design.onceFixed == nil ? trouble : nil
-    let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
-    let unseen = now == nil ? [] : cluster.unseenBalancers
-    let calm =
-      now == nil
-      ? "the input does not show what is running"
-      : isProven && unseen.isEmpty ? Self.everythingIsUp : "nothing is known to be down"
-    let present =
-      [trouble ?? (failedWebhooks.isEmpty ? calm : nil)].compactMap(\.self)
-      + irreplaceablePodClauses + dependentKubeletClauses
-    let standing: VerdictLevel =
-      isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
-    let questions = doubts.map(\.step) + failures.map { .collect(remedy: $0.remedy) }
-    // Config to paste and failure domains are about the design, which `check` asks for.
-    let lacksBalancers =
-      cluster.stated.presence.query != nil
-      && common.unknown.contains(.clientAccess(balancersFound: 0))
-    let brief =
-      common.next.filter { step in
-        switch step {
-        case .placeMachines, .placeDependencies: false
-        default: step.settings.isEmpty
-        }
-      }
-      + (lacksBalancers && cluster.stated.presence.hosts.isEmpty
-        ? [.collect(remedy: "pass --ssh with the load balancer hosts")] : [])
-    let steps =
-      (damage == nil ? questions + (now == nil ? common.next : brief) : common.next + questions)
-      .uniqued
-    return Summary(
-      standing: standing, headline: headline ?? design.headline, unmet: design.unmet,
+    let design = designSummary
+    let current = summaryWithoutFix
+    var summary = Summary(
+      standing: presentStanding(designed: design.standing), headline: design.headline,
+      unmet: design.unmet,
       errors: design.errors, source: design.source, readAs: design.readAs, notRead: design.notRead,
-      now: headline == nil ? (present.isEmpty ? nil : present.joined(separator: "; ")) : nil,
-      onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
-      hypothetical: design.hypothetical,
+      onceFixed: design.onceFixed, hypothetical: design.hypothetical,
       assumed: design.assumed + [cluster.dumpAssumption].compactMap(\.self),
-      unknown: doubts.map(\.unknown) + failures.map { .failedRequest(reason: $0.reason) }
-        + common.unknown,
-      unasked: common.unasked,
-      notChecked: (cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
-        ? [.api] : []) + unseen,
-      next: Array(steps.prefix(NextSteps.limit)), demands: design.demands,
-      isSurvival: headline == nil && design.isSurvival, awaitsRepair: headline != nil,
-      incidentalKeys: design.incidentalKeys)
+      unknown: healthQuestions.map(\.unknown) + current.unknown, unasked: current.unasked,
+      notChecked: uncheckedHealth,
+      next: Array(statusSteps(from: current).uniqued.prefix(NextSteps.limit)),
+      demands: design.demands, isSurvival: design.isSurvival, incidentalKeys: design.incidentalKeys)
+
+    // A config that cannot start keeps its headline, whatever is down now.
+    let trouble = troubleSentence
+    let isUrgent = reportedError != nil || isAtRisk || !cluster.failures.isEmpty
+    if let trouble, isUrgent, design.onceFixed == nil {
+      let isDesignTolerant = design.standing != .fatal && !cluster.hasSupposed
+      summary.headline = trouble
+      summary.onceFixed = isDesignTolerant ? design.headline : nil
+      summary.isSurvival = false
+      summary.awaitsRepair = true
+    } else {
+      summary.now = nowLine(trouble: trouble)
+    }
+    return summary
+  }
+
+  /// Returns the grade of the design, lowered if the cluster is at risk or its health is uncertain.
+  private func presentStanding(designed: VerdictLevel) -> VerdictLevel {
+    if isAtRisk { return .fatal }
+    return designed == .sound && !isHealthKnown ? .open : designed
+  }
+
+  /// Whether the input shows the state of every API server and of the datastore.
+  private var isHealthKnown: Bool {
+    guard now != nil, reportedError == nil, cluster.failedRequests.isEmpty else { return false }
+
+    let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
+    return isStoreKnown && cluster.stated.presence.unconfirmed.doubts.isEmpty
+  }
+
+  /// The unconfirmed components and failed requests, each with the step that would resolve it.
+  private var healthQuestions: [(unknown: Unknown, step: NextStep)] {
+    var questions = cluster.stated.presence.unconfirmed.doubts
+    for request in cluster.failedRequests where request.affects.isEmpty {
+      questions.append((.failedRequest(reason: request.reason), .collect(remedy: request.remedy)))
+    }
+    return questions
+  }
+
+  /// The API, if only hosts were queried, and the load balancers whose state was not seen.
+  private var uncheckedHealth: [Unchecked] {
+    let hasOnlyHosts = cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
+    let balancers = now == nil ? [] : cluster.unseenBalancers
+    return hasOnlyHosts ? [.api] + balancers : balancers
+  }
+
+  /// Everything that is down or needs maintenance, or `nil` if there is nothing.
+  private var troubleSentence: String? {
+    let inHeadline = Headline(self).failedDependency
+    let webhooks = failedWebhooks.filter { $0.failure != inHeadline?.failure }
+    let webhookOutage = webhooks.isEmpty ? nil : webhooks.outageSentence
+
+    let outages = [reportedError?.meaning, webhookOutage, outageSentence].compactMap(\.self)
+    let clauses = outages + cluster.maintenanceClauses
+    return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+  }
+
+  /// The most that the evidence supports if no trouble was found; `nil` if a webhook is down.
+  private var noTroubleSentence: String? {
+    guard failedWebhooks.isEmpty else { return nil }
+    guard now != nil else { return "the input does not show what is running" }
+    return isHealthKnown && cluster.unseenBalancers.isEmpty
+      ? Self.everythingIsUp : "nothing is known to be down"
+  }
+
+  /// Returns the `Now` line: the present state, and the machines that a webhook or a kubelet requires.
+  private func nowLine(trouble: String?) -> String? {
+    let state = [trouble ?? noTroubleSentence].compactMap(\.self)
+    let clauses = state + irreplaceablePodClauses + dependentKubeletClauses
+    return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+  }
+
+  /// Returns the `Next` steps. A repair comes first, and otherwise the questions about health do.
+  private func statusSteps(from summary: Summary) -> [NextStep] {
+    let questions = healthQuestions.map(\.step)
+    if damage != nil { return summary.next + questions }
+    if now == nil { return questions + summary.next }
+
+    var steps = questions + summary.next.filter { !$0.isAboutDesign }
+    let presence = cluster.stated.presence
+    let isQueriedWithoutSSH = presence.query != nil && presence.hosts.isEmpty
+    if isQueriedWithoutSSH, summary.unknown.contains(.clientAccess(balancersFound: 0)) {
+      steps.append(.collect(remedy: "pass --ssh with the load balancer hosts"))
+    }
+    return steps
   }
 
   /// The things that are missing now and their consequence; `nil` if nothing is known to be missing.
@@ -204,6 +242,16 @@ extension Assessment {
     if let presentSentence { return presentSentence }
     let clauses = cluster.nonVoters.map(\.clause)
     return clauses.isEmpty ? nil : "\(Words.listed(clauses)): \(confirmedMargin.spoken(nil))"
+  }
+}
+
+extension NextStep {
+  /// Whether the step asks for failure domains or has config to paste. `status` leaves those to `check`.
+  fileprivate var isAboutDesign: Bool {
+    switch self {
+    case .placeMachines, .placeDependencies: true
+    default: !settings.isEmpty
+    }
   }
 }
 

@@ -12,42 +12,81 @@ extension SecretScanner {
     case flow
   }
 
+  /// The offsets around a name such as `"token" :`.
+  private struct NamePosition {
+    let range: Range<Int>
+    /// The offset after the closing quote, or the end of an unquoted name.
+    let afterQuote: Int
+    /// The offset of the next byte that is not blank, which is usually `=` or `:`.
+    let sign: Int
+  }
+
+  /// Records the value of the name around `offset`, if that name suggests a secret, as `K3S_TOKEN` does.
   mutating func scanName(around offset: Int) {
     func isPart(_ byte: UInt8) -> Bool { byte.isNamePart || byte.isOne(of: "-.") }
     let range = start(before: offset, while: isPart)..<end(from: offset, while: isPart)
     cursor = range.upperBound
     guard range.count < 100, let name = SecretName(bytes[range]) else { return }
-    let closed = end(from: range.upperBound, limit: 2) { $0.isQuote || $0 == .backslash }
-    let sign = end(from: closed, while: \.isBlank)
-    let isFlag = bytes[range].begins("--")
+
+    let afterQuote = end(from: range.upperBound, limit: 2) { $0.isQuote || $0 == .backslash }
+    let sign = end(from: afterQuote, while: \.isBlank)
+
+    // In a message, anything but `name=value` is prose.
     if self[sign] == UInt8(ascii: "="), source == .file || sign == range.upperBound {
-      return scanAssignment(name, range, sign: sign)
+      scanAssignment(name, range, sign: sign)
+    } else if source == .file {
+      scanValueInFile(of: name, at: NamePosition(range: range, afterQuote: afterQuote, sign: sign))
     }
-    guard source == .file else { return }
-    let before = line(before: range.lowerBound)
-    let isFirst =
-      before.count < Self.maxSearchDistance && before.allSatisfy { $0.isOne(of: " \t\"'-#") }
-    if before.ends("${"), hasText(":-", at: sign) || hasText(":=", at: sign) {
+  }
+
+  /// Finds a value in one of the notations without `=`, in this order: `${TOKEN:-x}`, `token: x`,
+  /// `--token x`, `name: TOKEN` followed by `value: x`, and `auth_pass x`.
+  private mutating func scanValueInFile(of name: SecretName, at position: NamePosition) {
+    let sign = position.sign
+    let before = line(before: position.range.lowerBound)
+    let isShellDefault = before.ends("${") && (hasText(":-", at: sign) || hasText(":=", at: sign))
+
+    if isShellDefault {
       addValue(at: sign + 2, of: name, notation: .flow)
     } else if self[sign] == UInt8(ascii: ":") {
-      guard self[sign + 1].isWhitespace || isFirst || closed > range.upperBound else { return }
-      // `https://vault-token:8200` and the list item `- token-server:6443` are addresses.
-      let port = end(from: sign + 1, while: \.isDigit)
-      if port > sign + 1, port - sign <= 6, !self[port].isNamePart { return }
-      scanMappingValue(name, after: sign, key: range.lowerBound)
-    } else if isFlag {
-      scanNextArgument(name, after: range.upperBound)
+      guard isMappingKey(position, after: before) else { return }
+      scanMappingValue(name, after: sign, key: position.range.lowerBound)
+    } else if bytes[position.range].begins("--") {
+      scanNextArgument(name, after: position.range.upperBound)
     } else if isLabel(after: before) {
-      scanSiblingValue(name, after: closed)
-    } else if sign > closed {
-      // keepalived and HAProxy use no sign, and a YAML key may have lost its colon.
-      let isUser = before.drop(while: \.isBlank).begins("user ")
-      if isUser || ["auth_pass", "insecure-password"].contains(where: bytes[range].ends)
-        || isFirst && isLastWord(at: sign)
-      {
-        addValue(at: sign, of: name, notation: .word)
-      }
+      scanSiblingValue(name, after: position.afterQuote)
+    } else if isDirective(position, after: before) {
+      addValue(at: sign, of: name, notation: .word)
     }
+  }
+
+  /// Returns whether a name that is followed by a colon is a YAML or JSON key.
+  private func isMappingKey(_ position: NamePosition, after before: ArraySlice<UInt8>) -> Bool {
+    let value = position.sign + 1
+    let isQuoted = position.afterQuote > position.range.upperBound
+    guard self[value].isWhitespace || isLinePrefix(before) || isQuoted else { return false }
+
+    // `https://vault-token:8200` and the list item `- token-server:6443` are addresses.
+    let digitsEnd = end(from: value, while: \.isDigit)
+    let isPort = (1...5).contains(digitsEnd - value) && !self[digitsEnd].isNamePart
+    return !isPort
+  }
+
+  /// Returns whether only blanks separate a name from its value, as in keepalived and HAProxy.
+  private func isDirective(_ position: NamePosition, after before: ArraySlice<UInt8>) -> Bool {
+    guard position.sign > position.afterQuote else { return false }
+    if before.drop(while: \.isBlank).begins("user ") { return true }
+    if ["auth_pass", "insecure-password"].contains(where: bytes[position.range].ends) {
+      return true
+    }
+
+    // A line of two words may be a YAML entry that has lost its colon.
+    return isLinePrefix(before) && isLastWord(at: position.sign)
+  }
+
+  /// Returns whether the start of a line has only indentation, quotes, and list or comment markers.
+  private func isLinePrefix(_ text: ArraySlice<UInt8>) -> Bool {
+    text.count < Self.maxSearchDistance && text.allSatisfy { $0.isOne(of: " \t\"'-#") }
   }
 
   private func isLastWord(at offset: Int) -> Bool {

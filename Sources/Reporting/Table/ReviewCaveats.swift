@@ -15,66 +15,30 @@ struct ReviewCaveats {
   init(
     _ assessment: Assessment, summary: Summary, components: ComponentTable?, failures: FailureList
   ) {
-    let cluster = assessment.cluster
-    let evaluated = assessment.typicalTopology?.assessment ?? assessment
-    let gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
-    let localEtcd = gaps.filter { $0.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal }
-    var assumed = summary.assumed.filter { !$0.isAboutReading }.map(\.text)
-    if !localEtcd.isEmpty { assumed.append("each API server uses its local etcd member") }
-    if cluster.levels.isEmpty, cluster.nodes.count > 1, !assessment.isPartial,
-      !summary.unknown.contains(.zones)
-    {
-      assumed.append("machines share no zone, rack or hypervisor")
-      hints.append(MissingFactHints.domains("zone", of: cluster))
-    }
-    hints += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
-    let times = components == nil ? [] : evaluated.timelineEvents
-    if times.contains(where: \.needsBalancerConfig) {
-      hints.append("the load balancer's config, which gives its failover times")
-    }
-    hints = hints.uniqued.map { "For a more certain result, provide \($0)." }
-    if cluster.levelsWidestFirst.last == "zone" {
-      hints.append(
-        "Machines in the same zone may share a rack or hypervisor, which is not modeled.")
-    }
-    hints += summary.assumed.filter(\.isAboutReading).map { "Assumed that \($0.text)." }
-    let unread = cluster.stated.unreadKeys
-    let harmless = unread.filter { $0.concern == nil }.map(\.name.value)
-    if !harmless.isEmpty { hints.append("Not read: \(Words.truncated(harmless, after: 6)).") }
+    let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: components != nil)
+    hints =
+      lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
 
-    let doubtful = unread.filter { $0.concern != nil }.map(\.name.value)
-    // A verdict without the load balancer says so itself, and is certain as far as it goes.
-    let noBalancer = gaps.filter {
-      $0.topic == .clientAccess && cluster.balancers.isEmpty && cluster.endpoint == nil
-    }
-    let uncovered = (summary.unknown + noBalancer.map { _ in .clientAccess(balancersFound: 0) })
-      .compactMap(\.uncoveredPart).uniqued
     let condition = summary.isSurvival ? Self.domainCondition(failures) : nil
-    let unknown = summary.unknown.filter {
-      $0.uncoveredPart == nil && (condition == nil || !$0.isAboutDomains)
-    }
+    if let condition { opening.append(condition) }
+    closing = Self.labeled([("Assumed", lists.assumptions)])
+
+    // The unknowns follow the verdict only if they leave it open.
     let doubts = Self.labeled([
-      ("Unknown", unknown.map(\.text)), ("Source", [summary.source].compactMap(\.self)),
+      ("Unknown", lists.unknowns(includingDomains: condition == nil)),
+      ("Source", [summary.source].compactMap(\.self)),
     ])
-    let isUncertain = summary.standing == .open
-    opening = [condition].compactMap(\.self) + (isUncertain ? doubts.map { "\($0): \($1)" } : [])
-    // The placement shows the machines that lack a failure domain, and the failures a VIP that may stay.
-    let hasVIPRow = failures.singles.contains { $0.effect.causes == [.vipMayStay] }
-    let shown = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
-    let others = gaps.filter {
-      !localEtcd.contains($0) && !noBalancer.contains($0) && !shown.contains($0.fact)
-    }.map(\.message).uniqued
-    closing =
-      Self.labeled([("Assumed", assumed)]) + (isUncertain ? [] : doubts)
-      + Self.labeled([
-        (
-          "Not covered",
-          uncovered + Self.phrase(forUnread: doubtful)
-            + (cluster.spansSites ? ["latency between sites"] : [])
-        ),
-        ("Not checked", summary.notChecked.map(\.text)),
-        ("Caveats", others + (components == nil ? [] : ReviewFacts.timeCaveats(evaluated))),
-      ])
+    if summary.standing == .open {
+      opening += doubts.map { "\($0.label): \($0.text)" }
+    } else {
+      closing += doubts
+    }
+
+    closing += Self.labeled([
+      ("Not covered", lists.uncoveredParts),
+      ("Not checked", summary.notChecked.map(\.text)),
+      ("Caveats", lists.remainingCaveats(besides: failures)),
+    ])
   }
 
   /// Returns the sentence on failure domains, if only the location of the load balancers leaves them open.
@@ -90,14 +54,116 @@ struct ReviewCaveats {
       "It survives the loss of any 1 \(noun) if the load balancers are in different \(Words.plural(noun))."
   }
 
+  private static func labeled(_ lists: [(String, [String])]) -> [ReviewFacts.Fact] {
+    lists.filter { !$1.isEmpty }.map { ($0, $1.joined(separator: "; ") + ".") }
+  }
+}
+
+/// Sorts the limits of an assessment into the lists of a review page.
+private struct CaveatLists {
+  private let assessment: Assessment
+  private let summary: Summary
+  /// The assessment whose failover times the page shows, if it shows any.
+  private let timed: Assessment?
+  /// The missing facts that the summary does not report.
+  private let gaps: [MissingFact]
+  private var cluster: Cluster { assessment.cluster }
+
+  init(_ assessment: Assessment, summary: Summary, hasFailoverTimes: Bool) {
+    self.assessment = assessment
+    self.summary = summary
+    timed = hasFailoverTimes ? (assessment.typicalTopology?.assessment ?? assessment) : nil
+    gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
+  }
+
+  /// The assumptions about the cluster. Those about the meaning of a file are `authorNotes`.
+  var assumptions: [String] {
+    var assumed = summary.assumed.filter { !$0.isAboutReading }.map(\.text)
+    if gaps.contains(where: isLocalEtcdGap) {
+      assumed.append("each API server uses its local etcd member")
+    }
+    if assumesIndependentMachines { assumed.append("machines share no zone, rack or hypervisor") }
+    return assumed
+  }
+
+  /// The inputs that would confirm an assumption or close a gap.
+  var missingInputs: [String] {
+    var inputs = assumesIndependentMachines ? [MissingFactHints.domains("zone", of: cluster)] : []
+    inputs += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
+    if let timed, timed.timelineEvents.contains(where: \.needsBalancerConfig) {
+      inputs.append("the load balancer's config, which gives its failover times")
+    }
+    return inputs.uniqued
+  }
+
+  /// The sentences on how the input was understood, which only its author can confirm.
+  var authorNotes: [String] {
+    var notes: [String] = []
+    if cluster.levelsWidestFirst.last == "zone" {
+      notes.append(
+        "Machines in the same zone may share a rack or hypervisor, which is not modeled.")
+    }
+    notes += summary.assumed.filter(\.isAboutReading).map { "Assumed that \($0.text)." }
+
+    let harmlessKeys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
+    if !harmlessKeys.isEmpty {
+      notes.append("Not read: \(Words.truncated(harmlessKeys, after: 6)).")
+    }
+    return notes
+  }
+
+  /// The parts of the cluster and of the input that the verdict does not cover.
+  var uncoveredParts: [String] {
+    // A verdict without the load balancer says so itself, and is certain as far as it goes.
+    var unknowns = summary.unknown
+    if gaps.contains(where: isMissingBalancerGap) {
+      unknowns.append(.clientAccess(balancersFound: 0))
+    }
+
+    let relevantKeys = cluster.stated.unreadKeys.filter { $0.concern != nil }.map(\.name.value)
+    var parts = unknowns.compactMap(\.uncoveredPart).uniqued + Self.phrase(forUnread: relevantKeys)
+    if cluster.spansSites { parts.append("latency between sites") }
+    return parts
+  }
+
+  /// Returns the summary's unknowns that are not `uncoveredParts`.
+  func unknowns(includingDomains: Bool) -> [String] {
+    summary.unknown
+      .filter { $0.uncoveredPart == nil && (includingDomains || !$0.isAboutDomains) }
+      .map(\.text)
+  }
+
+  /// Returns the gaps that appear nowhere else on the page, and the caveats on failover times.
+  func remainingCaveats(besides failures: FailureList) -> [String] {
+    // The placement shows the machines that lack a failure domain, and the failures a VIP that may stay.
+    let hasVIPRow = failures.singles.contains { $0.effect.causes == [.vipMayStay] }
+    let shown = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
+
+    let remaining = gaps.filter {
+      !isLocalEtcdGap($0) && !isMissingBalancerGap($0) && !shown.contains($0.fact)
+    }
+    let timeCaveats = timed.map { ReviewFacts.timeCaveats($0) } ?? []
+    return remaining.map(\.message).uniqued + timeCaveats
+  }
+
+  /// Whether the machines have no failure domains, and the summary does not list those as unknown.
+  private var assumesIndependentMachines: Bool {
+    let lacksDomains = cluster.levels.isEmpty && cluster.nodes.count > 1
+    return lacksDomains && !assessment.isPartial && !summary.unknown.contains(.zones)
+  }
+
+  private func isLocalEtcdGap(_ gap: MissingFact) -> Bool {
+    gap.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal
+  }
+
+  private func isMissingBalancerGap(_ gap: MissingFact) -> Bool {
+    gap.topic == .clientAccess && cluster.balancers.isEmpty && cluster.endpoint == nil
+  }
+
   private static func phrase(forUnread keys: [String]) -> [String] {
     guard !keys.isEmpty else { return [] }
     let names = Words.few(keys.map { "`\($0)`" }, limit: 7)
     return ["the \(Words.noun("key", for: keys.count)) \(names), which haplan did not read"]
-  }
-
-  private static func labeled(_ lists: [(String, [String])]) -> [ReviewFacts.Fact] {
-    lists.filter { !$1.isEmpty }.map { ($0, $1.joined(separator: "; ") + ".") }
   }
 
   /// Returns whether the summary already reports a gap, verbatim or by its topic.
