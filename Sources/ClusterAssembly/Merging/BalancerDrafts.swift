@@ -6,124 +6,115 @@ internal import Syntax
 /// keepalived and a proxy on one machine become one load balancer with a VIP. A declared load
 /// balancer is merged with its actual config, which takes precedence.
 struct BalancerDrafts {
-  /// A load balancer whose backends are not resolved yet.
-  struct Draft {
-    var name: String
-    /// The process whose config contains this section.
-    var program: LoadBalancer.Program?
-    @CopyOnWrite var fact: LoadBalancerFact
-    let format: FormatName
-    /// The name of the node that it may run on.
-    var host: String?
-    /// Whether it comes from a spec or inventory rather than from its own config.
-    let isDeclared: Bool
-
-    /// The name of the process, which the sections of one config share.
-    var process: String { program?.name ?? name }
-
-    /// Returns whether this may be a load balancer with that VIP.
-    func mayHold(_ vip: Located<String>?) -> Bool {
-      guard let own = fact.vip, let vip else { return true }
-      return HostName.addressKey(own.value) == HostName.addressKey(vip.value)
-    }
-
-    /// Returns whether another source describes the same program on the same machine.
-    func isSameInstance(as other: Draft) -> Bool {
-      guard fact.span.file != other.fact.span.file, fact.kind.isSelfHosted,
-        other.fact.kind.isSelfHosted,
-        fact.placement == nil, mayHold(other.fact.vip)
-      else { return false }
-      let isSameMachine =
-        host != nil && host == other.host
-        || fact.address != nil && fact.address?.value == other.fact.address?.value
-          && fact.address?.value != fact.vip?.value
-      let kinds: Set = [fact.kind, other.fact.kind]
-      return isSameMachine
-        && (kinds.subtracting([.other, .keepalived]).count < 2
-          || fact.vip != nil && other.fact.vip != nil)
-    }
-
-    /// Adopts the node, address and failure domains of a declared load balancer.
-    mutating func adoptPlacement(like described: Draft) {
-      host = described.fact.node?.value ?? host
-      fact.node = fact.node ?? described.fact.node
-      fact.directPort = fact.directPort ?? described.fact.directPort
-      fact.usesBGP = fact.usesBGP || described.fact.usesBGP
-      fact.address = fact.address ?? described.fact.address
-      let levels = Set(fact.domains.map(\.level))
-      fact.domains += described.fact.domains.filter { !levels.contains($0.level) }
-    }
+  /// The load balancers of the documents, by the kind of file that shows them.
+  private struct Sources {
+    /// From the load balancers' own configs or live output.
+    var configured: [Draft] = []
+    /// From specs, inventories and installers.
+    var described: [Draft] = []
+    /// From config templates.
+    var templated: [Draft] = []
   }
 
   private(set) var all: [Draft] = []
   private(set) var conflicts: [Conflict] = []
 
+  /// Starts with the load balancers whose config was found, and merges the described ones into them.
+  ///
   /// `endpoint` selects the API's VIP among several. `nodeNames` maps machine names to node names
   /// if they differ. `declared` replaces the load balancers that inventories and installers list.
   init(
     _ documents: [Document], declared: [LoadBalancerFact]?, endpoint: Located<String>?,
     nodeNames: [String: String]
   ) {
-    var (described, rendered): ([Draft], [Draft]) = ([], [])
-    lazy var servers = Set(
+    let sources = Self.sources(in: documents, nodeNames: nodeNames)
+    all = sources.configured
+    mergeKeepalived(endpoint)
+    mergeAWSOutputs()
+    for index in all.indices { all[index].fact.chooseAddress(endpoint) }
+
+    // A template stands for the config on the machines, unless that config is in the input.
+    var described = sources.described
+    if all.allSatisfy(\.isNodeLocal) {
+      all += sources.templated
+    } else {
+      described += sources.templated
+    }
+
+    let remaining =
+      if let declared {
+        matchConfigs(toDeclared: declared, replacing: described)
+      } else {
+        matchConfigs(toDescribed: described)
+      }
+    for draft in remaining { add(described: draft) }
+  }
+
+  private static func sources(in documents: [Document], nodeNames: [String: String]) -> Sources {
+    var sources = Sources()
+    for draft in drafts(in: documents, nodeNames: nodeNames) {
+      // Every machine's config repeats the same node-local load balancer.
+      let isRepeated =
+        draft.isNodeLocal && !draft.fact.name.isEmpty
+        && sources.configured.contains { $0.name == draft.name }
+      if isRepeated { continue }
+
+      if draft.fact.template != nil {
+        sources.templated.append(draft)
+      } else if draft.isDeclared {
+        sources.described.append(draft)
+      } else {
+        sources.configured.append(draft)
+      }
+    }
+    return sources
+  }
+
+  /// Returns one draft for each load balancer in each document.
+  private static func drafts(in documents: [Document], nodeNames: [String: String]) -> [Draft] {
+    lazy var apiServerFiles = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
+
+    var drafts: [Draft] = []
     for document in documents {
       // A standalone script sets up a separate machine, and a page names its machine only in prose.
-      let isApart =
+      let isMachineUnknown =
         document.part.explicitMachine == nil
-        && (document.isPage || document.isScript && !servers.contains(document.file))
+        && (document.isPage || (document.isScript && !apiServerFiles.contains(document.file)))
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
         draft.fact.isGuessed = document.link.isGuess
         if let state = document.hostState { draft.fact.isRunning = state.isRunning }
-        if isApart { draft.host = fact.node?.value }
-        // Every machine's config repeats the same node-local load balancer.
-        let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
-        if isKnown, !fact.name.isEmpty { continue }
-        if fact.template != nil {
-          rendered.append(draft)
-        } else if draft.isDeclared {
-          described.append(draft)
-        } else {
-          all.append(draft)
-        }
+        if isMachineUnknown { draft.host = fact.node?.value }
+        drafts.append(draft)
       }
     }
-    mergeKeepalived(endpoint)
-    mergeAWSOutputs()
-    for index in all.indices { all[index].fact.chooseAddress(endpoint) }
-    // A template stands for the config on the machines, unless that config is in the input.
-    if all.allSatisfy({ $0.fact.kind == .nodeLocal }) {
-      all += rendered
-    } else {
-      described += rendered
+    return drafts
+  }
+
+  /// Matches the configs with the user's own list, which replaces all of `described` except the
+  /// node-local ones. Returns the drafts that are still to be added.
+  private mutating func matchConfigs(
+    toDeclared declared: [LoadBalancerFact], replacing described: [Draft]
+  ) -> [Draft] {
+    // If the user declares that there is none, those that were found serve something else.
+    if declared.isEmpty { all.removeAll { !$0.isNodeLocal } }
+
+    let drafts = declared.map {
+      Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDeclared: true)
     }
-    if let declared {
-      described.removeAll { $0.fact.kind != .nodeLocal }
-      // If there is none, those that were found serve something else.
-      if declared.isEmpty { all.removeAll { $0.fact.kind != .nodeLocal } }
-      described += declared.map {
-        Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDeclared: true)
-      }
-    }
-    if declared == nil {
-      let listed = described.filter { $0.format == .ansibleInventory || $0.fact.template != nil }
-      assignUnplacedConfigs(
-        over: listed.filter {
-          $0.fact.kind == .haproxy || $0.fact.kind == .other && $0.fact.vip == nil
-        })
-      // A spec that only counts its load balancers does not say which is which.
-      let counted = described.filter {
-        $0.format == .haplan && $0.host == nil && $0.fact.address == nil && $0.fact.backends == nil
-          && $0.fact.kind != .nodeLocal
-      }
-      if !counted.isEmpty, counted.count == described.count { described = matching(counted) }
-    } else {
-      described =
-        described.filter { $0.fact.kind == .nodeLocal }
-        + matching(described.filter { $0.fact.kind != .nodeLocal })
-    }
-    for draft in described { add(described: draft) }
+    let nodeLocal = (described + drafts).filter(\.isNodeLocal)
+    return nodeLocal + matching(drafts.filter { !$0.isNodeLocal })
+  }
+
+  /// Matches the configs with the load balancers that inventories and specs list. Returns the drafts
+  /// that are still to be added.
+  private mutating func matchConfigs(toDescribed described: [Draft]) -> [Draft] {
+    assignUnplacedConfigs(over: described.filter(\.isListedProxyHost))
+
+    // A spec that only counts its load balancers does not say which is which.
+    let areOnlyCounted = !described.isEmpty && described.allSatisfy(\.isOnlyCounted)
+    return areOnlyCounted ? matching(described) : described
   }
 
   /// Matches declared load balancers with those that were found under other names, so that none is
@@ -273,42 +264,56 @@ struct BalancerDrafts {
       all.append(draft)
       return
     }
+
     // The other sections of the same process run on the same machine.
-    let (main, program) = (all[twin].fact, all[twin].program)
+    let existing = all[twin].fact
+    let program = all[twin].program
     for index in all.indices
-    where index == twin || program != nil && all[index].program == program {
+    where index == twin || (program != nil && all[index].program == program) {
       all[index].adoptPlacement(like: draft)
     }
-    let (name, areEqual) = (draft.name, all[twin].isDeclared)
+
     // The declared kind wins, because a loopback-only listener may be a mistake.
-    if main.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
-    if main.vrrp.isEmpty { all[twin].fact.vrrp = draft.fact.vrrp }
-    all[twin].fact.vip = choose("vip of \(name)", main.vip, draft.fact.vip, areEqual, false) {
-      [$0]
-    }
+    if existing.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
+    if existing.vrrp.isEmpty { all[twin].fact.vrrp = draft.fact.vrrp }
+
+    let areBothDeclared = all[twin].isDeclared
+    all[twin].fact.vip = choose(
+      "vip of \(draft.name)", existing: existing.vip, declared: draft.fact.vip,
+      hasEqualAuthority: areBothDeclared, changesCount: false, hosts: { [$0] })
     all[twin].fact.backends = choose(
-      "backends of \(name)", main.backends, draft.fact.backends, areEqual, true
-    ) { list in list.filter { !$0.isBackup }.map(\.text.value) }
+      "backends of \(draft.name)", existing: existing.backends, declared: draft.fact.backends,
+      hasEqualAuthority: areBothDeclared, changesCount: true,
+      hosts: { backends in backends.filter { !$0.isBackup }.map(\.text.value) })
   }
 
-  /// Returns the value to use and records any conflict. `hosts` extracts the hosts to compare and
-  /// show.
+  /// Returns the value to use for a fact that two sources may state, and records a conflict if they differ.
+  ///
+  /// - Parameters:
+  ///   - hasEqualAuthority: Whether a conflict makes the fact unknown. Otherwise `existing` wins.
+  ///   - changesCount: Whether the fact is a list of machines, so that a conflict affects their number.
+  ///   - hosts: Extracts the hosts to compare and to show in the conflict.
   private mutating func choose<Value>(
-    _ name: String, _ first: Located<Value>?, _ second: Located<Value>?, _ areEqual: Bool,
-    _ changesCount: Bool, hosts: (Value) -> [String]
+    _ factName: String, existing: Located<Value>?, declared: Located<Value>?,
+    hasEqualAuthority: Bool,
+    changesCount: Bool, hosts: (Value) -> [String]
   ) -> Located<Value>? {
-    guard let first, let second else { return first ?? second }
-    func keys(_ fact: Located<Value>) -> Set<String> {
-      Set(hosts(fact.value).map(HostName.addressKey))
-    }
-    guard keys(first) != keys(second) else { return first }
-    func text(_ fact: Located<Value>) -> Located<String> {
-      let names = hosts(fact.value)
-      return fact.map { _ in names.count == 1 && !changesCount ? names[0] : Conflict.list(names) }
+    guard let existing, let declared else { return existing ?? declared }
+
+    let existingKeys = Set(hosts(existing.value).map(HostName.addressKey))
+    let declaredKeys = Set(hosts(declared.value).map(HostName.addressKey))
+    if existingKeys == declaredKeys { return existing }
+
+    func describe(_ value: Value) -> String {
+      let names = hosts(value)
+      let isSingleValue = names.count == 1 && !changesCount
+      return isSingleValue ? names[0] : Conflict.list(names)
     }
     conflicts.append(
-      Conflict(fact: name, first: text(first), second: text(second), changesCount: changesCount))
-    return areEqual ? nil : first
+      Conflict(
+        fact: factName, first: existing.map(describe), second: declared.map(describe),
+        changesCount: changesCount))
+    return hasEqualAuthority ? nil : existing
   }
 }
 

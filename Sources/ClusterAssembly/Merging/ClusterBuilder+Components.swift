@@ -64,7 +64,7 @@ extension ClusterBuilder {
       guard let node, invocation.component == .apiServer else { return nil }
       return APIServer(
         name: nodes[node].name, node: node, invocation: invocation,
-        servers: servers(of: invocation, node: node, matcher))
+        servers: etcdServers(of: invocation, node: node, matcher: matcher))
     }
   }
 
@@ -79,64 +79,43 @@ extension ClusterBuilder {
     let invocation = invocation(.apiServer, machine: nil, layers)
     return APIServer(
       name: Component.apiServer.program, node: nil, invocation: invocation,
-      servers: servers(of: invocation, node: nil, matcher))
+      servers: etcdServers(of: invocation, node: nil, matcher: matcher))
   }
 
-  private func servers(
-    of invocation: Invocation, node: Int?, _ matcher: EndpointMatcher
-  ) -> EtcdServers {
-    let etcd = matcher.etcd
-    if let (flag, set) = invocation.flag("etcd-servers") {
-      guard let endpoints = flag.list(in: file(flag.valueSpan.file)) else {
-        return EtcdServers(
-          source: .unknown("the value of --etcd-servers is unknown"), span: flag.valueSpan,
-          endpoints: [])
-      }
-      let resolved = endpoints.map { matcher.endpoint($0, from: node) }
-      let isHidden =
-        etcd.basis == .stated && !matcher.hasKnownAddresses && !resolved.isEmpty
-        && resolved.allSatisfy { $0.member == nil }
-        && !matcher.canRuleOutMembers(resolved, from: node)
-      let uncertaintyReason =
-        isHidden
-        ? "no file gives the etcd members' addresses"
-        : matcher.uncertaintyReason(of: resolved, from: node)
-      return EtcdServers(
-        source: uncertaintyReason.map { .unknown($0) }
-          ?? (endpoints.isEmpty ? .missing : .flag(flagSet: set)),
-        span: flag.valueSpan, endpoints: resolved)
+  /// Returns an API server's etcd endpoints from the most specific source: `--etcd-servers`, an
+  /// installer's endpoint list, a spec's `etcdEndpoints` policy, or the default.
+  private func etcdServers(of invocation: Invocation, node: Int?, matcher: EndpointMatcher)
+    -> EtcdServers
+  {
+    if let (flag, flagSet) = invocation.flag("etcd-servers") {
+      return matcher.servers(
+        fromFlag: flag, flagSet: flagSet, file: file(flag.valueSpan.file), node: node)
     }
     if let list = first({ $0.part.endpointList }) {
-      let resolved = list.value.map { matcher.endpoint($0, from: node) }
-      let uncertaintyReason = matcher.uncertaintyReason(of: resolved, from: node)
-      return EtcdServers(
-        source: uncertaintyReason.map { .unknown($0) } ?? .list, span: list.span,
-        endpoints: resolved)
+      return matcher.servers(fromList: list, node: node)
     }
-    let ownPolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
-    if let policy = ownPolicy ?? first({ $0.part.endpointPolicy }) {
-      let endpoints = matcher.endpoints(policy.value, of: node, at: policy.span)
-      let isOpen =
-        endpoints.isEmpty && !etcd.members.isEmpty
-        && etcd.members.allSatisfy { $0.node == nil }
-      return EtcdServers(
-        source: isOpen
-          ? .unknown("no file says where the etcd members run") : .policy(policy.value),
-        span: policy.span, endpoints: endpoints)
+
+    let nodePolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
+    if let policy = nodePolicy ?? first({ $0.part.endpointPolicy }) {
+      return matcher.servers(fromPolicy: policy, node: node)
     }
-    let isUnseen = node.map { nodesWithoutFiles.contains(nodes[$0].name) } ?? false
-    if !isUnseen, let reason = invocation.incompletenessReason {
-      return EtcdServers(source: .unknown(reason), span: invocation.anchor, endpoints: [])
+
+    if let source = meaningOfAbsentEtcdServers(in: invocation, node: node) {
+      return EtcdServers(source: source, span: invocation.anchor, endpoints: [])
     }
-    if !isUnseen, invocation.layers.contains(where: { flagSets[$0].isCommandLine }) {
-      return EtcdServers(source: .missing, span: invocation.anchor, endpoints: [])
-    }
-    // The default is the local member if there is one, and all members otherwise.
-    let hasOwn = node.map { node in etcd.members.contains { $0.node == node } } ?? false
-    let isLocal = etcd.topology.map { $0.value == .stacked } ?? hasOwn
-    return EtcdServers(
-      source: .assumed, span: nil,
-      endpoints: matcher.endpoints(isLocal ? .local : .all, of: node, at: etcd.anchor))
+    return matcher.defaultServers(node: node)
+  }
+
+  /// Returns whether an absent `--etcd-servers` is unknown or missing; `nil` if the default applies,
+  /// because the input has no command line for this node.
+  private func meaningOfAbsentEtcdServers(in invocation: Invocation, node: Int?) -> EtcdServers
+    .Source?
+  {
+    if let node, nodesWithoutFiles.contains(nodes[node].name) { return nil }
+    if let reason = invocation.incompletenessReason { return .unknown(reason) }
+
+    let hasCommandLine = invocation.layers.contains { flagSets[$0].isCommandLine }
+    return hasCommandLine ? .missing : nil
   }
 
   /// Returns the individually known controller managers or schedulers.

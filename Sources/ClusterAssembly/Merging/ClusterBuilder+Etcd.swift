@@ -35,70 +35,98 @@ extension ClusterBuilder {
     let members = resolve(facts, prefix: "etcd", topology: topology?.value)
     return EtcdCluster(
       name: nil, topology: topology,
-      members: assigningUnmatchedEndpoints(members, at: lists.flatMap(\.endpoints)),
+      members: assigningUnmatchedEndpoints(lists.flatMap(\.endpoints), to: members),
       membership: membership, anchor: place ?? anchor)
   }
 
   /// Assigns unmatched endpoints to the unmatched members without an address. A spec with "3
   /// members" and three endpoints means those three.
   private mutating func assigningUnmatchedEndpoints(
-    _ members: [Member], at endpoints: [Located<String>]
+    _ endpoints: [Located<String>], to members: [Member]
   ) -> [Member] {
-    var free = members.indices.filter { index in
-      members[index].clientURLs.isEmpty && members[index].peerURLs.isEmpty
-        && members[index].node.map { nodes[$0].address == nil } ?? true
-    }
-    if free.isEmpty || endpoints.isEmpty { return members }
-    var hosts = HostTable()
-    for (index, member) in members.enumerated() {
-      hosts.add(member.name, index)
-      for url in (member.clientURLs + member.peerURLs).compactMap({ EndpointURL.parse($0.value) }) {
-        hosts.add(url.host, index)
-      }
-    }
-    let nodeHosts = self.hosts()
-    var seen: Set<EndpointKey> = []
-    var (open, coincidences): ([Located<String>], [Located<String>]) = ([], [])
-    for endpoint in endpoints {
-      guard let url = EndpointURL.parse(endpoint.value), !url.isLoopback,
-        seen.insert(EndpointKey(url)).inserted
-      else { continue }
-      let (member, node) = (hosts[url.host], nodeHosts[url.host])
-      let match = free.first { $0 == member || node != nil && members[$0].node == node }
-      if member == nil, node == nil {
-        open.append(endpoint)
-      } else if let match, !isNamed(members[match]) {
-        // In etcd-0, etcd-1 and etcd-2, two hosts match generated names by chance.
-        coincidences.append(endpoint)
-      } else {
-        free.removeAll { $0 == match }
-      }
-    }
-    if open.isEmpty { return members }
-    open += coincidences
+    let unmatched = findUnmatched(endpoints: endpoints, members: members)
+    guard let firstEndpoint = unmatched.endpoints.first,
+      unmatched.endpoints.count <= unmatched.members.count
+    else { return members }
+
     // A single name may be a load balancer in front of all members.
-    let isOneName = open.count == 1 && EndpointURL.parse(open[0].value)?.isNamed == true
-    guard let first = open.first, open.count <= free.count, !isOneName else { return members }
-    // The order matters only if some members are left out, and the user can tell them apart.
-    let areDistinct = free.map { members[$0] }.contains { member in
-      isNamed(member) || !(member.domains + (member.node.map { nodes[$0].domains } ?? [])).isEmpty
+    let isSingleName =
+      unmatched.endpoints.count == 1 && EndpointURL.parse(firstEndpoint.value)?.isNamed == true
+    if isSingleName { return members }
+
+    // The order matters only if some members get no endpoint, and the user can tell them apart.
+    let skipsMembers = unmatched.endpoints.count < unmatched.members.count
+    if skipsMembers, unmatched.members.contains(where: { isDistinguishable(members[$0]) }) {
+      guesses.append(Located(.endpointsInOrder, firstEndpoint.span))
     }
-    if open.count < free.count, areDistinct {
-      guesses.append(Located(.endpointsInOrder, first.span))
-    }
+
     var members = members
-    for (index, endpoint) in zip(free, open) {
+    for (index, endpoint) in zip(unmatched.members, unmatched.endpoints) {
       members[index] = members[index].with(guessedURL: endpoint)
     }
     return members
   }
 
+  /// Returns the endpoints that name no member or node, and the indices of the members without an
+  /// address that no endpoint names. Both are empty if there is nothing to assign.
+  private mutating func findUnmatched(endpoints: [Located<String>], members: [Member]) -> (
+    endpoints: [Located<String>], members: [Int]
+  ) {
+    var freeMembers = members.indices.filter { lacksAddress(members[$0]) }
+    if freeMembers.isEmpty || endpoints.isEmpty { return ([], []) }
+
+    let memberHosts = HostTable(members: members)
+    let nodeHosts = hosts()
+    var unknownEndpoints: [Located<String>] = []
+    var chanceMatches: [Located<String>] = []
+    for (endpoint, host) in Self.distinctRemoteEndpoints(endpoints) {
+      let member = memberHosts[host]
+      let node = nodeHosts[host]
+      let match = freeMembers.first { $0 == member || (node != nil && members[$0].node == node) }
+      if member == nil, node == nil {
+        unknownEndpoints.append(endpoint)
+      } else if let match, !isNamed(members[match]) {
+        chanceMatches.append(endpoint)
+      } else {
+        freeMembers.removeAll { $0 == match }
+      }
+    }
+
+    // Of the hosts etcd-0, etcd-1 and etcd-2, two match the generated names etcd-1 to etcd-3 by chance.
+    // Such matches are trusted only if every endpoint matches.
+    if unknownEndpoints.isEmpty { return ([], []) }
+    return (unknownEndpoints + chanceMatches, freeMembers)
+  }
+
+  /// Returns the first endpoint for each host and port, without invalid and loopback URLs.
+  static func distinctRemoteEndpoints(_ endpoints: [Located<String>]) -> [(
+    endpoint: Located<String>, host: String
+  )] {
+    var seen: Set<EndpointKey> = []
+    var distinct: [(endpoint: Located<String>, host: String)] = []
+    for endpoint in endpoints {
+      guard let url = EndpointURL.parse(endpoint.value), !url.isLoopback else { continue }
+      if seen.insert(EndpointKey(url)).inserted { distinct.append((endpoint, url.host)) }
+    }
+    return distinct
+  }
+
+  private func lacksAddress(_ member: Member) -> Bool {
+    member.clientURLs.isEmpty && member.peerURLs.isEmpty
+      && member.node.flatMap { nodes[$0].address } == nil
+  }
+
+  /// Returns whether the input gives a member or its machine a name or a failure domain.
+  private func isDistinguishable(_ member: Member) -> Bool {
+    let nodeDomains = member.node.map { nodes[$0].domains } ?? []
+    return isNamed(member) || !member.domains.isEmpty || !nodeDomains.isEmpty
+  }
+
   /// Returns whether the input names a member or its machine.
   private func isNamed(_ member: Member) -> Bool {
-    member.isNameStated
-      || member.node.map { nodes[$0].name }.map { name in
-        name != member.name && nodeFacts[name]?.hasGeneratedName != true
-      } == true
+    if member.isNameStated { return true }
+    guard let machine = machine(of: member) else { return false }
+    return machine != member.name && nodeFacts[machine]?.hasGeneratedName != true
   }
 
   /// Builds the declared override clusters.

@@ -292,7 +292,7 @@ struct BackendMatcher {
     for member in members {
       guard let node = member.node, nodes[node].address == nil else { continue }
       for url in (member.peerURLs + member.clientURLs).compactMap({ EndpointURL.parse($0.value) })
-      where !url.isLoopback { self.hosts.add(url.host, node) }
+      where !url.isLoopback { self.hosts.add(url.host, at: node) }
     }
   }
 
@@ -353,7 +353,7 @@ struct BackendMatcher {
     let isOne = unmatched.count > 1 || Self.label(of: first.value).last?.isNumber == true
     guard isOne || !areNames || free.count == 1 else { return nil }
     for (host, server) in zip(unmatched, free) {
-      hostsMatchedByElimination.add(host.value, server.value)
+      hostsMatchedByElimination.add(host.value, at: server.value)
     }
     return first
   }

@@ -10,69 +10,26 @@ extension ClusterBuilder {
     if sources.count == 1, let source = sources.first, source.isComplete {
       return (source.facts, .all(source.basis, source.span, count: source.facts.count))
     }
+
     let table = MemberTable(sources, nodes: nodes, hosts: hosts())
-    guard let first = sources.firstIndex(where: \.isComplete) else {
+    guard var comparison = MemberListComparison(sources, table: table) else {
       return namedOrSeen(table, lists)
     }
-    // If lists disagree, prefer the one that a spec or inventory confirms.
-    let described = sources.indices.filter {
-      sources[$0].isComplete && sources[$0].precedence.format == .declared
-    }.map { Set(table.members[$0]) }
-    let confirmed = sources.indices.first { index in
-      sources[index].isComplete && sources[index].precedence == sources[first].precedence
-        && sources[index].precedence.format != .declared
-        && described.contains(Set(table.members[index]))
-    }
-    let base = confirmed ?? first
-    let own = Set(table.members[base])
-    var isUnknown = false
-    var hasGrown = false
-    var fewest = own.count
-    var outside: Set<Int> = []
-    // A node list shows where members should be, but only etcd's own list shows which exist.
-    let isDesigned = documents.contains { $0.part.memberList == .onEachNode && !$0.part.isLive }
-    for (index, source) in sources.enumerated()
-    where index != base && (source.basis == .stated && isDesigned || !source.isByNodes) {
-      let other = Set(table.members[index])
-      if source.isComplete {
-        guard other != own else { continue }
-        note(base, index, of: sources, table)
-        if confirmed != nil { continue }
-        if source.precedence == sources[base].precedence { isUnknown = true }
-        fewest = min(fewest, other.count)
-        outside.formUnion(other)
-      } else if !other.isSubset(of: own) {
-        outside.formUnion(other)
-        // A superset of the bootstrap list comes from a member that joined later.
-        guard !own.isSubset(of: other) || sources[base].precedence != source.precedence else {
-          hasGrown = true
-          continue
-        }
-        note(index, base, of: sources, table)
-        if source.precedence >= sources[base].precedence { isUnknown = true }
-      }
-    }
-    let members = table.members[base] + outside.subtracting(own).sorted()
-    let basis: Basis = isUnknown ? .unknown : hasGrown ? .seen : sources[base].basis
-    return (
-      (isUnknown || hasGrown ? members : table.members[base]).map { table.entries[$0].fact },
-      .all(basis, sources[base].span, count: fewest)
-    )
-  }
 
-  /// Records a conflict between two member lists, of which the first takes effect.
-  private mutating func note(
-    _ first: Int, _ second: Int, of sources: [MemberSource], _ table: MemberTable
-  ) {
-    func names(_ members: [Int], without others: [Int] = []) -> [String] {
-      members.filter { !others.contains($0) }.map(table.name)
+    // A node list shows only where members should be, so it can contradict a member list only if the
+    // config states the nodes and puts a member on each.
+    let declaresMemberOnEachNode = documents.contains {
+      $0.part.memberList == .onEachNode && !$0.part.isLive
     }
-    let (one, other) = (table.members[first], table.members[second])
-    let conflict = Conflict(
-      fact: "etcd members", first: Located(names(one), sources[first].span),
-      second: Located(names(other), sources[second].span),
-      onlyHere: names(other, without: one), onlyThere: names(one, without: other))
-    if !conflicts.contains(conflict) { conflicts.append(conflict) }
+    for (index, source) in sources.enumerated() {
+      let isComparable = !source.isByNodes || (source.basis == .stated && declaresMemberOnEachNode)
+      if isComparable { comparison.compare(sourceAt: index) }
+    }
+
+    for conflict in comparison.conflicts where !conflicts.contains(conflict) {
+      conflicts.append(conflict)
+    }
+    return (comparison.members, comparison.membership)
   }
 
   // MARK: Sources
@@ -86,47 +43,63 @@ extension ClusterBuilder {
   private func memberSources() -> [MemberSource] {
     let lists = InitialClusterLists(documents)
     var sources = documents.indices.compactMap { source(of: documents[$0], lists.members(of: $0)) }
-    // `--cluster` skips unstarted members, which have no client URL.
-    if let list = sources.first(where: { $0.isComplete && $0.facts.contains { !$0.isStarted } }) {
-      for (index, source) in sources.enumerated()
-      where source.precedence == list.precedence && source.facts.allSatisfy(\.peerURLs.isEmpty)
-        && source.facts.count == list.facts.count(where: \.isStarted)
-      {
-        sources[index].isComplete = false
-      }
-    }
-    let isImplicitlyStacked = isImplicitlyStacked
-    let isToldOnEach =
-      documents.contains { $0.part.memberList == .onEachNode } && !bootstrapSeparately
-    let isOnEach =
-      isToldOnEach || isInferred && isDatastoreUnknown
-      || isImplicitlyStacked && !bootstrapSeparately
-    // Machines without files are assumed to be like those with files.
-    let isLikeOthers = !isOnEach && !nodesWithoutFiles.isEmpty && appearsStacked
-    if isOnEach || isLikeOthers {
-      let facts = nodes.filter { node in
-        if nodeFacts[node.name]?.runsOnlyEtcd == true { return isOnEach }
-        return node.isControlPlane && hostsMember(node)
-          && (isOnEach || nodesWithoutFiles.contains(node.name))
-      }.map { node in
-        var fact = MemberFact(span: node.span)
-        fact.node = Located(node.name, node.span)
-        if isImplicitlyStacked { fact.name = fact.node }
-        return fact
-      }
-      if let span = number.place ?? facts.first?.span {
-        sources.append(
-          MemberSource(
-            facts: facts, span: span, precedence: Precedence(.declared, limit: highestAuthority),
-            isComplete: isOnEach && number.basis != .unknown && !facts.isEmpty,
-            basis: isToldOnEach || number.basis != .stated ? number.basis : .seen,
-            isByNodes: true))
-      }
-    }
+    Self.markListsOfStartedMembersPartial(in: &sources)
+    if let source = sourceFromNodes() { sources.append(source) }
     if sources.count < 2 { return sources }
+
+    // Sources of equal precedence keep their order.
     return sources.enumerated()
-      .sorted { ($1.element.precedence, $0.offset) < ($0.element.precedence, $1.offset) }.map(
-        \.element)
+      .sorted { ($1.element.precedence, $0.offset) < ($0.element.precedence, $1.offset) }
+      .map(\.element)
+  }
+
+  /// `etcdctl endpoint status --cluster` skips unstarted members, which have no client URL. Its list must
+  /// not contradict the output of `etcdctl member list`, which includes them.
+  private static func markListsOfStartedMembersPartial(in sources: inout [MemberSource]) {
+    let fullList = sources.first { $0.isComplete && !$0.facts.allSatisfy(\.isStarted) }
+    guard let fullList else { return }
+
+    let startedCount = fullList.facts.count(where: \.isStarted)
+    for (index, source) in sources.enumerated() where source.precedence == fullList.precedence {
+      let isEndpointList = source.facts.allSatisfy(\.peerURLs.isEmpty)
+      if isEndpointList, source.facts.count == startedCount { sources[index].isComplete = false }
+    }
+  }
+
+  /// Returns the members that stacked etcd implies, one per node; `nil` if the nodes imply none.
+  private func sourceFromNodes() -> MemberSource? {
+    let isImplicitlyStacked = isImplicitlyStacked
+    let isStatedOnEachNode =
+      documents.contains { $0.part.memberList == .onEachNode } && !bootstrapSeparately
+    let isOnEachNode =
+      isStatedOnEachNode || (isInferred && isDatastoreUnknown)
+      || (isImplicitlyStacked && !bootstrapSeparately)
+    // Machines without files are assumed to be like those with files.
+    guard isOnEachNode || (!nodesWithoutFiles.isEmpty && appearsStacked) else { return nil }
+
+    let facts = nodesWithImpliedMember(isOnEachNode: isOnEachNode).map { node in
+      var fact = MemberFact(span: node.span)
+      fact.node = Located(node.name, node.span)
+      if isImplicitlyStacked { fact.name = fact.node }
+      return fact
+    }
+    guard let span = number.place ?? facts.first?.span else { return nil }
+
+    // A stated number of nodes is not a stated number of members if the topology is only inferred.
+    let isOnlyNodeCountStated = number.basis == .stated && !isStatedOnEachNode
+    return MemberSource(
+      facts: facts, span: span, precedence: Precedence(.declared, limit: highestAuthority),
+      isComplete: isOnEachNode && number.basis != .unknown && !facts.isEmpty,
+      basis: isOnlyNodeCountStated ? .seen : number.basis, isByNodes: true)
+  }
+
+  /// Returns every node that can run a member if `isOnEachNode`, and otherwise only those without files.
+  private func nodesWithImpliedMember(isOnEachNode: Bool) -> [Node] {
+    nodes.filter { node in
+      if nodeFacts[node.name]?.runsOnlyEtcd == true { return isOnEachNode }
+      guard node.isControlPlane, hostsMember(node) else { return false }
+      return isOnEachNode || nodesWithoutFiles.contains(node.name)
+    }
   }
 
   private func source(of document: Document, _ members: [MemberFact]) -> MemberSource? {
@@ -291,11 +264,7 @@ extension ClusterBuilder {
 
   /// Returns one member for each distinct endpoint that is not a loopback address.
   private func membersNamed(by lists: [EndpointList]) -> [MemberFact] {
-    var seen: Set<EndpointKey> = []
-    return lists.flatMap(\.endpoints).compactMap { endpoint in
-      guard let url = EndpointURL.parse(endpoint.value), !url.isLoopback,
-        seen.insert(EndpointKey(url)).inserted
-      else { return nil }
+    Self.distinctRemoteEndpoints(lists.flatMap(\.endpoints)).map { endpoint, _ in
       var fact = MemberFact(span: endpoint.span)
       fact.clientURLs = [endpoint]
       return fact

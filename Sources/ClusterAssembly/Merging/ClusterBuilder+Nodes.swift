@@ -101,7 +101,7 @@ extension ClusterBuilder {
           name: name, address: addresses.first, otherAddresses: Array(addresses.dropFirst()),
           domains: fact?.domains ?? [], isControlPlane: false, span: fact?.span ?? span))
       if let fact = machine.fact { nodeFacts[name] = fact }
-      for word in words + addresses.map(\.value) + [name] { hosts.add(word, nodes.count - 1) }
+      for word in words + addresses.map(\.value) + [name] { hosts.add(word, at: nodes.count - 1) }
     }
   }
 

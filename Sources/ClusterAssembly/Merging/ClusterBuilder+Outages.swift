@@ -2,60 +2,110 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// Returns the outages of the control plane by the cluster's own names, the machines whose kubelets are
-  /// silent, and whether cordons were dropped because every control-plane node has one. The `observed`
-  /// machines showed a sign of life during this run.
-  mutating func outages(
-    _ stated: StatedFacts, _ etcd: EtcdCluster, overrides: [EtcdCluster], observed: Set<String>
-  ) -> ([Outage]?, silent: Set<String>, isFullyCordoned: Bool) {
-    var seen: Set<String> = []
-    let told =
+  /// The current outages, after the evidence from all documents is reconciled.
+  struct ResolvedOutages {
+    let outages: [Outage]
+    /// The machines that are running although their kubelets have stopped reporting.
+    let silentKubelets: Set<String>
+    /// Whether cordons were dropped because every control-plane node is cordoned or down.
+    let isFullyCordoned: Bool
+  }
+
+  /// Returns the outages of the control plane by the cluster's own names. The `observed` machines showed
+  /// a sign of life during this run.
+  mutating func resolveOutages(
+    _ stated: StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], observed: Set<String>
+  ) -> ResolvedOutages {
+    let evidence =
       (stated.outages ?? [])
       + unresponsiveMemberOutages(etcd, respondingEndpoints: stated.respondingEndpoints)
       + unlistedServerOutages(serving: stated.serving) + absentNodeOutages()
-    let named = told.flatMap { resolve($0, etcd, overrides: overrides) }
-    // A live kubelet reports a stopped API server. Without such a report the machine is gone,
-    // although its node stays Ready for up to a minute. An API server cannot start on a learner.
-    let stopped = Set(
-      named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name)
-        + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
-    // A frozen member silences any API server that lists it, on whichever machine.
-    let isAnyFrozen = stated.presence.query?.watch?.hungReads ?? 0 > 0
-    let lost = named.filter { outage in
-      outage.cause == .unheard
-        ? !isAnyFrozen && !stopped.contains(outage.name)
-        : outage.failureClass == .node && outage.cause != .cordoned
+    var outages = evidence.flatMap { resolve($0, etcd, overrides: overrides) }
+
+    let losses = machineLosses(among: outages, presence: stated.presence, etcd: etcd)
+    let silentKubelets = observed.filter { Self.isOnlyPresumedLost($0, losses: losses) }
+    outages = outages.compactMap {
+      corrected($0, losses: losses, silentKubelets: silentKubelets, etcd: etcd)
     }
-    // An observation outranks a report: a machine that answers has only lost its kubelet.
-    let silent = observed.filter { name in
-      let own = lost.filter { $0.name == name }
-      return !own.isEmpty && own.allSatisfy { $0.cause == .unheard || $0.authority == .reported }
-    }
-    let unreported = lost.filter { silent.contains($0.name) }.flatMap { outage in
-      [FailureClass.controllerManager, .scheduler].map {
-        Outage($0, outage.name, .unreported, at: outage.span)
-      }
-    }
-    let found =
-      named.compactMap { outage -> Outage? in
-        guard silent.contains(machine(of: outage, etcd) ?? "") else {
-          let isPromoted = outage.cause == .unheard && lost.contains(outage)
-          return isPromoted ? Outage(.node, outage.name, outage.cause, at: outage.span) : outage
-        }
-        return outage.authority == .reported && outage.cause != .cordoned ? nil : outage
-      } + unreported
-    let machines = found.filter { $0.failureClass == .node }
+    outages += losses.filter { silentKubelets.contains($0.name) }.flatMap(
+      Self.unreportedControllers)
+
     // Cordoning every control-plane node keeps workloads off them, and is not maintenance.
-    let away = Set(machines.map(\.name))
-    let isForGood = nodes.allSatisfy { !$0.isControlPlane || away.contains($0.name) }
-    // A node outage already covers the components on that node.
-    let down = Set(machines.filter { $0.cause != .cordoned }.map(\.name))
-    let outages = found.filter { outage in
-      if outage.cause == .cordoned { return !isForGood && !down.contains(outage.name) }
-      guard outage.failureClass != .node else { return true }
-      return machine(of: outage, etcd).map { !down.contains($0) } ?? true
-    }.filter { seen.insert("\($0.failureClass.name) \($0.name)").inserted }
-    return (outages, silent, isForGood && machines.contains { $0.cause == .cordoned })
+    let hasCordon = outages.contains { $0.failureClass == .node && $0.cause == .cordoned }
+    let ignoresCordons = affectEveryControlPlaneNode(outages)
+    if ignoresCordons { outages.removeAll { $0.cause == .cordoned } }
+
+    return ResolvedOutages(
+      outages: removingRedundant(outages, etcd: etcd), silentKubelets: silentKubelets,
+      isFullyCordoned: hasCordon && ignoresCordons)
+  }
+
+  /// Returns the outages that suggest that a whole machine is gone.
+  ///
+  /// A lost node stays Ready for up to a minute, so an API server that is no longer heard from counts
+  /// too, unless its silence has another explanation.
+  private func machineLosses(among outages: [Outage], presence: Presence, etcd: EtcdCluster)
+    -> [Outage]
+  {
+    // Only a live kubelet reports a stopped API server.
+    let stoppedServers = outages.filter { $0.failureClass == .apiServer && $0.cause == .silent }
+    // An API server cannot start on a learner.
+    let learnerMachines = etcd.members.filter(\.isLearner).compactMap(machine(of:))
+    let explained = Set(stoppedServers.map(\.name) + learnerMachines)
+
+    return outages.filter { outage in
+      guard outage.cause == .unheard else { return outage.isNodeDown }
+      // A frozen member silences any API server that lists it, on whichever machine.
+      return !presence.hasHungEtcdReads && !explained.contains(outage.name)
+    }
+  }
+
+  /// Returns whether a machine counts as lost only by inference or by a report. An observation outranks
+  /// both, so if such a machine responds, it has only lost its kubelet.
+  private static func isOnlyPresumedLost(_ machine: String, losses: [Outage]) -> Bool {
+    let evidence = losses.filter { $0.name == machine }
+    return !evidence.isEmpty
+      && evidence.allSatisfy { $0.cause == .unheard || $0.authority == .reported }
+  }
+
+  /// Drops the outdated report of a silent kubelet, and turns the outage of an API server on a lost
+  /// machine into an outage of the node.
+  private func corrected(
+    _ outage: Outage, losses: [Outage], silentKubelets: Set<String>, etcd: EtcdCluster
+  ) -> Outage? {
+    if silentKubelets.contains(machine(of: outage, etcd) ?? "") {
+      let isOutdated = outage.authority == .reported && outage.cause != .cordoned
+      return isOutdated ? nil : outage
+    }
+
+    let isMachineLost = outage.cause == .unheard && losses.contains(outage)
+    return isMachineLost ? Outage(.node, outage.name, outage.cause, at: outage.span) : outage
+  }
+
+  /// Returns outages for the components whose state only the machine's kubelet would show.
+  private static func unreportedControllers(after loss: Outage) -> [Outage] {
+    [FailureClass.controllerManager, .scheduler].map {
+      Outage($0, loss.name, .unreported, at: loss.span)
+    }
+  }
+
+  private func affectEveryControlPlaneNode(_ outages: [Outage]) -> Bool {
+    let affectedNodes = Set(outages.filter { $0.failureClass == .node }.map(\.name))
+    return nodes.allSatisfy { !$0.isControlPlane || affectedNodes.contains($0.name) }
+  }
+
+  /// Keeps one outage per component. A node that is down already covers its cordon and its components.
+  private func removingRedundant(_ outages: [Outage], etcd: EtcdCluster) -> [Outage] {
+    let downNodes = Set(outages.filter(\.isNodeDown).map(\.name))
+    func isCovered(_ outage: Outage) -> Bool {
+      if outage.cause == .cordoned { return downNodes.contains(outage.name) }
+      guard outage.failureClass != .node, let machine = machine(of: outage, etcd) else {
+        return false
+      }
+      return downNodes.contains(machine)
+    }
+
+    return outages.filter { !isCovered($0) }.uniqued(by: { "\($0.failureClass.name) \($0.name)" })
   }
 
   private func machine(of outage: Outage, _ etcd: EtcdCluster) -> String? {
@@ -174,4 +224,14 @@ extension ClusterBuilder {
       return outage
     }
   }
+}
+
+extension Outage {
+  /// Whether a whole node is down, rather than only cordoned.
+  fileprivate var isNodeDown: Bool { failureClass == .node && cause != .cordoned }
+}
+
+extension Presence {
+  /// Whether reads from etcd timed out during a live query, as they do while a member is frozen.
+  var hasHungEtcdReads: Bool { (query?.watch?.hungReads ?? 0) > 0 }
 }

@@ -38,9 +38,11 @@ extension ClusterBuilder {
     let observed = Set(
       documents.compactMap(\.host).map { machineNames[$0] ?? $0 }
         + answering.compactMap(machine(of:)))
-    let silent: Set<String>
-    (stated.outages, silent, stated.presence.isFullyCordoned) = outages(
-      stated, etcd, overrides: overrides, observed: observed)
+    let resolved = resolveOutages(stated, etcd: etcd, overrides: overrides, observed: observed)
+    stated.outages = resolved.outages
+    stated.presence.isFullyCordoned = resolved.isFullyCordoned
+    let silent = resolved.silentKubelets
+
     // The reports of a silent kubelet are outdated, and so may be a saved answer of its member.
     let outdated = etcd.members.filter { member in
       silent.contains(machine(of: member) ?? "") && !answering.contains { $0 === member }

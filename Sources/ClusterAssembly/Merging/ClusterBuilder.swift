@@ -43,6 +43,7 @@ struct ClusterBuilder {
     self.documents = documents
     self.isInferred = isInferred
     self.file = file
+
     conflicts = documents.flatMap { $0.part.conflicts }
     missingFacts = documents.flatMap { document in
       document.missingFacts.filter { !documents.haveFile(requestedBy: $0, of: document) }
@@ -57,8 +58,10 @@ struct ClusterBuilder {
     separate = separateServers() + serversWithOtherTokens
     completeNodes(assuming: machines)
     noteDeclaredCount()
+
     gatherFlagSets()
     adoptBackendZones()
+
     noteNodeConflicts()
     noteFlagConflicts()
   }
@@ -75,6 +78,7 @@ struct ClusterBuilder {
     facts.fencing = strongest { $0.part.stated.fencing }
     facts.balancersStatedAt = balancersStatedAt
     facts.installer = strongest { $0.part.stated.installer }
+
     facts.management = management
     facts.setups = machineSetups
     facts.nodeLabels = nodeLabels
@@ -82,12 +86,15 @@ struct ClusterBuilder {
     facts.requirements = resolveRequirements()
     facts.assumptions = strongest { $0.part.stated.assumptions }
     facts.kubeletPath = kubeletPathFromConfigs() ?? strongest { $0.part.stated.kubeletPath }
+
     for document in documents { facts.append(listsOf: document.part.stated) }
     facts.guesses += guesses
     if !facts.workerNames.isEmpty { facts.workerNames.subtract(nodes.map(\.name)) }
+
     facts.leader = strongest { $0.part.stated.leader }
     facts.separate = separate
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
+
     facts.declaration = declaration
     if facts.declaration?.nodesInFiles == nil { facts.declaration?.nodesInFiles = seenNodeCount }
     if !facts.hasKubeletsOnOneMachine { facts.clients += kubeletClients }
@@ -118,24 +125,34 @@ struct ClusterBuilder {
     }
   }
 
-  /// Returns the one node whose API server all workers are configured to use, if any. A file on a
-  /// known machine speaks only for that machine, so every worker must have one.
+  /// Returns the one node whose API server all workers are configured to use, if any.
   private mutating func kubeletPathFromConfigs() -> Located<KubeletPath>? {
-    var asked: Located<Int>?
     let hosts = hosts()
-    var unread = Set(documents.flatMap(\.part.stated.workerNames).filter { hosts[$0] == nil })
-    var speaksForAll = !unread.isEmpty
-    for document in documents {
-      let machine = self.node(of: document)
-      guard let server = document.part.stated.kubeletServer,
-        machine.flatMap({ hosts[$0] }).map({ nodes[$0].isControlPlane }) != true
-      else { continue }
-      let node = EndpointURL.parse(server.value).flatMap { endpointNode($0.host) }
-      guard let node, asked == nil || asked?.value == node else { return nil }
-      asked = asked ?? Located(node, server.span)
-      if let machine { unread.remove(machine) } else { (unread, speaksForAll) = ([], true) }
+    let workerConfigs = documents.filter { document in
+      guard document.part.stated.kubeletServer != nil else { return false }
+      guard let machine = node(of: document), let index = hosts[machine] else { return true }
+      return !nodes[index].isControlPlane
     }
-    return speaksForAll && unread.isEmpty ? asked.map { $0.map { .machine(nodes[$0].name) } } : nil
+    let servers = workerConfigs.compactMap(\.part.stated.kubeletServer)
+    guard let firstServer = servers.first, coverAllWorkers(workerConfigs, hosts: hosts) else {
+      return nil
+    }
+
+    let targets = servers.map { server in
+      EndpointURL.parse(server.value).flatMap { endpointNode($0.host) }
+    }
+    guard let target = targets[0], targets.allSatisfy({ $0 == target }) else { return nil }
+    return Located(.machine(nodes[target].name), firstServer.span)
+  }
+
+  /// Returns whether kubelet configs apply to every worker. A config on a known machine applies only to
+  /// that machine, and any other config applies to all.
+  private func coverAllWorkers(_ configs: [Document], hosts: HostTable) -> Bool {
+    let configuredMachines = Set(configs.map { node(of: $0) })
+    if configuredMachines.contains(nil) { return true }
+
+    let workers = documents.flatMap(\.part.stated.workerNames).filter { hosts[$0] == nil }
+    return !workers.isEmpty && workers.allSatisfy { configuredMachines.contains($0) }
   }
 
   /// Returns the lookup from host names and addresses to nodes.
@@ -201,6 +218,7 @@ struct ClusterBuilder {
     func add(_ domains: [FailureDomain]) {
       for domain in domains where used.last != domain.level { used.append(domain.level) }
     }
+
     for node in nodes { add(node.domains) }
     for balancer in declaration?.balancers?.value ?? [] { add(balancer.domains) }
     for document in documents {
@@ -209,51 +227,11 @@ struct ClusterBuilder {
       for balancer in document.part.balancers { add(balancer.domains) }
     }
     if used.count < 2 { return used }
+
     used = used.uniqued
     let declared = declaredLevels
     return declared.filter(used.contains)
       + used.filter { !declared.contains($0) }.sorted(by: ByteSearch.isOrdered)
-  }
-
-  mutating func gatherFlagSets() {
-    // Per-node kubeadm configs each apply only to their own node.
-    let owners = documents.map { document -> String? in
-      let part = document.part
-      return part.isWhole && part.nodesStatedAt == nil && part.nodes.count == 1
-        ? part.nodes[0].name : nil
-    }
-    let areApart = owners.compactMap(\.self).uniqued.count > 1
-    defer { reconcileRunningFlags() }
-    for (document, owner) in zip(documents, owners) {
-      let own = document.part.flagSets.map { set in
-        set.machines.name.flatMap { machineNames[$0] }.map(set.on) ?? set
-      }
-      let name = node(of: document) ?? (areApart ? owner.map { machineNames[$0] ?? $0 } : nil)
-      flagSets += name.map { name in own.map { $0.on(machine: name) } } ?? own
-    }
-    shareStandInFlags()
-    // Nodes that a running cluster lists are assumed to be configured alike.
-    let areTold = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
-    guard number.basis == .seen && !areTold || number.basis == .assumed,
-      flagSets.contains(where: { $0.machines != .all })
-    else { return }
-    for node in nodes where node.isControlPlane { addUnknownFlags(of: node) }
-  }
-
-  /// Marks a component's flags as unknown on a node that has no file for it, if other nodes have
-  /// per-machine files.
-  private mutating func addUnknownFlags(of node: Node) {
-    for component in Component.allCases where component != .etcd {
-      let sets = flagSets.filter { $0.component == component }
-      guard let other = sets.first,
-        !sets.contains(where: { $0.machines == .all || $0.machines == .named(node.name) })
-      else { continue }
-      flagSets.append(
-        FlagSet(
-          component: component, machines: .named(node.name), flags: [],
-          absence: .isUnknown("no config file was found for \(node.name)"), style: .derived,
-          anchor: node.span, format: other.format))
-    }
   }
 
   /// Returns the value of a fact that several documents may state. The document with the highest
@@ -263,10 +241,12 @@ struct ClusterBuilder {
     areEquivalent: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
   ) -> Located<Value>? {
     if documents.count == 1 { return property(documents[0]) }
+
     let stated = documents.compactMap { document in
       property(document).map { RankedValue(value: $0, precedence: document.part.precedence) }
     }
     let (value, differing) = stated.resolvedValue { areEquivalent($0.value, $1.value) }
+
     if let differing {
       conflicts.append(
         Conflict(
@@ -276,46 +256,57 @@ struct ClusterBuilder {
     return value
   }
 
-  /// Returns the Kubernetes version. `v1.33.1`, `1.33.1` and `stable-1.33` do not conflict.
+  /// Returns the Kubernetes version.
   mutating func resolveVersion() -> Located<String>? {
     if documents.count == 1 { return documents[0].part.kubernetesVersion }
+
     // A documentation page shows an upgrade after the version that it upgrades.
     if documents.allSatisfy(\.isPage) {
       return documents.compactMap(\.part.kubernetesVersion).last
     }
-    func bare(_ text: String) -> Substring { text.hasPrefix("v") ? text.dropFirst() : text[...] }
-    func areEquivalent(_ one: String, _ other: String) -> Bool {
-      if bare(one) == bare(other) { return true }
-      guard let one = KubernetesVersion.parse(one), let other = KubernetesVersion.parse(other)
-      else { return false }
-      return (one.major, one.minor) == (other.major, other.minor)
-        && (one.patch == nil || other.patch == nil)
-    }
-    let own = documents.filter { $0.part.kubernetesVersion != nil }
+
     // Per-node files differ during an upgrade. That is version skew, not a conflict.
-    if own.count > 1, own.allSatisfy({ !$0.part.isWhole && $0.part.format == .talos }) {
-      let versions = own.compactMap(\.part.kubernetesVersion)
-      return versions.allSatisfy { areEquivalent($0.value, versions[0].value) } ? versions[0] : nil
+    let versioned = documents.filter { $0.part.kubernetesVersion != nil }
+    if versioned.count > 1, versioned.allSatisfy({ !$0.part.isWhole && $0.part.format == .talos }) {
+      let versions = versioned.compactMap(\.part.kubernetesVersion)
+      let areAllSame = versions.allSatisfy { Self.isSameVersion($0.value, as: versions[0].value) }
+      return areAllSame ? versions[0] : nil
     }
+
     return resolveValue(
-      "kubernetesVersion", { $0.part.kubernetesVersion }, areEquivalent: areEquivalent
-    ) { $0 }
+      "kubernetesVersion", { $0.part.kubernetesVersion }, areEquivalent: Self.isSameVersion,
+      describe: { $0 })
+  }
+
+  /// Returns whether two strings can mean one version, as `v1.33.1`, `1.33.1` and `stable-1.33` do.
+  private static func isSameVersion(_ first: String, as second: String) -> Bool {
+    func bare(_ text: String) -> Substring { text.hasPrefix("v") ? text.dropFirst() : text[...] }
+    if bare(first) == bare(second) { return true }
+
+    guard let first = KubernetesVersion.parse(first), let second = KubernetesVersion.parse(second)
+    else { return false }
+    let isPatchUnspecified = first.patch == nil || second.patch == nil
+    return isPatchUnspecified && first.major == second.major && first.minor == second.minor
   }
 
   /// Returns the control-plane endpoint. A node may join through any API server, so a join address
   /// is only a fallback.
   mutating func resolveEndpoint() -> Located<String>? {
-    let isStated = documents.contains { $0.part.isWhole && $0.part.endpoint != nil }
-    func withDefaultPort(_ text: String) -> String {
-      HostPort.parse(text).map {
-        HostPort(host: $0.host, port: $0.port ?? StandardPort.apiServer).text
-      } ?? text
+    let hasClusterEndpoint = documents.contains { $0.part.isWhole && $0.part.endpoint != nil }
+    func endpoint(of document: Document) -> Located<String>? {
+      let isJoinConfig = !document.part.isWhole && document.part.format == .kubeadm
+      if isJoinConfig, hasClusterEndpoint { return nil }
+      return document.part.endpoint
     }
+
+    func withDefaultPort(_ text: String) -> String {
+      guard let address = HostPort.parse(text) else { return text }
+      return HostPort(host: address.host, port: address.port ?? StandardPort.apiServer).text
+    }
+
     return resolveValue(
-      "controlPlaneEndpoint",
-      { isStated && !$0.part.isWhole && $0.part.format == .kubeadm ? nil : $0.part.endpoint },
-      areEquivalent: { withDefaultPort($0) == withDefaultPort($1) }
-    ) { $0 }
+      "controlPlaneEndpoint", endpoint(of:),
+      areEquivalent: { withDefaultPort($0) == withDefaultPort($1) }, describe: { $0 })
   }
 
   /// Returns the control-plane node whose own address or name is the endpoint, if any.

@@ -20,7 +20,7 @@ enum CommonFiles {
     guard !nodes.isEmpty || stated.count > 1 else { return documents }
     var known = HostTable()
     for word in nodes.flatMap({ [$0.name] + $0.addresses.map(\.value) }) + stated.sorted() {
-      known.add(word, 0)
+      known.add(word, at: 0)
     }
     var told: Set<String> = []
     var areDirectories = false

@@ -36,49 +36,84 @@ struct EndpointMatcher {
       peer = member.peerURLs.compactMap { EndpointURL.parse($0.value) }
       listen = member.listenURLs.compactMap { EndpointURL.parse($0.value) }
     }
+
+    /// Whether there are URLs, and all have a host name rather than an IP address.
+    var hasOnlyNames: Bool {
+      let all = client + peer + listen
+      return !all.isEmpty && all.allSatisfy(\.isNamed)
+    }
   }
 
   /// Indexes the members, unless no file lists endpoints to look up.
   init(etcd: EtcdCluster, nodes: [Node], hasEndpoints: Bool) {
     self.etcd = etcd
     guard hasEndpoints else { return }
+
     let urls = etcd.members.map(URLs.init)
-    // A member that both listens on and advertises a URL takes precedence over one that does only
-    // one.
-    for (index, urls) in urls.enumerated() where !urls.listen.isEmpty {
+    indexClientURLs(urls)
+    peerURLs = Set(urls.lazy.flatMap(\.peer).map(EndpointKey.init))
+    indexMembersByNode()
+    noteAddressCoverage(urls, nodes: nodes)
+
+    // A host belongs to the first member that adds it, so the order of these steps matters.
+    addPeerHosts(urls)
+    addMemberAndNodeHosts(nodes)
+    addURLHosts(urls)
+  }
+
+  /// Maps each client URL to its member. A member that both listens on and advertises a URL takes
+  /// precedence over one that does only one.
+  private mutating func indexClientURLs(_ memberURLs: [URLs]) {
+    for (index, urls) in memberURLs.enumerated() where !urls.listen.isEmpty {
       let advertised = urls.client.map(EndpointKey.init)
-      for key in urls.listen.map(EndpointKey.init)
-      where advertised.contains(key) && clientURLs[key] == nil { clientURLs[key] = index }
+      for key in urls.listen.map(EndpointKey.init) where advertised.contains(key) {
+        if clientURLs[key] == nil { clientURLs[key] = index }
+      }
     }
-    for (index, urls) in urls.enumerated() {
+
+    for (index, urls) in memberURLs.enumerated() {
       for url in urls.listen + urls.client {
         let key = EndpointKey(url)
         if clientURLs[key] == nil { clientURLs[key] = index }
       }
     }
+  }
+
+  private mutating func indexMembersByNode() {
     for (index, member) in etcd.members.enumerated() {
-      for url in urls[index].peer { peerURLs.insert(EndpointKey(url)) }
       if let node = member.node, memberOnNode[node] == nil { memberOnNode[node] = index }
-      let isPlaced = member.node.map { nodes[$0].address != nil } ?? false
-      if isPlaced || !member.clientURLs.isEmpty { hasKnownAddresses = true }
     }
-    hasNameOnlyMember = zip(etcd.members, urls).contains { member, urls in
-      let own = urls.client + urls.peer + urls.listen
-      return !own.isEmpty && own.allSatisfy(\.isNamed)
-        && member.node.map { !nodes[$0].hasIP } ?? true
+  }
+
+  /// Records how well the members' addresses are known, which decides whether an unmatched endpoint is
+  /// wrong or only unresolved.
+  private mutating func noteAddressCoverage(_ memberURLs: [URLs], nodes: [Node]) {
+    hasKnownAddresses = etcd.members.contains { member in
+      let nodeAddress = member.node.flatMap { nodes[$0].address }
+      return nodeAddress != nil || !member.clientURLs.isEmpty
     }
-    addPeerHosts(urls)
+    hasNameOnlyMember = zip(etcd.members, memberURLs).contains { member, urls in
+      guard urls.hasOnlyNames else { return false }
+      return member.node.map { !nodes[$0].hasIP } ?? true
+    }
+  }
+
+  /// Adds each member's name. The name and addresses of a node go to the first member on it.
+  private mutating func addMemberAndNodeHosts(_ nodes: [Node]) {
     for (index, member) in etcd.members.enumerated() {
-      hosts.add(member.name, index)
+      hosts.add(member.name, at: index)
       guard let node = member.node, memberOnNode[node] == index else { continue }
-      hosts.add(nodes[node].name, index)
-      for address in nodes[node].addresses { hosts.add(address.value, index) }
+      hosts.add(nodes[node].name, at: index)
+      for address in nodes[node].addresses { hosts.add(address.value, at: index) }
     }
-    // Members without a node are matched by the hosts of their URLs, regardless of port.
-    for (index, urls) in urls.enumerated() {
-      for url in urls.peer + urls.listen where !url.isLoopback { hosts.add(url.host, index) }
+  }
+
+  /// Adds the hosts of the members' URLs, so that a member without a node matches regardless of port.
+  private mutating func addURLHosts(_ memberURLs: [URLs]) {
+    for (index, urls) in memberURLs.enumerated() {
+      for url in urls.peer + urls.listen where !url.isLoopback { hosts.add(url.host, at: index) }
       for address in etcd.members[index].clientURLs where EndpointURL.isBareHost(address.value) {
-        hosts.add(address.value, index)
+        hosts.add(address.value, at: index)
       }
     }
   }
@@ -86,20 +121,20 @@ struct EndpointMatcher {
   /// Assumes that a member without client URLs serves clients on its peer host, unless another
   /// member shares that host.
   private mutating func addPeerHosts(_ urls: [URLs]) {
-    let open = etcd.members.indices.filter {
+    let peerOnlyMembers = etcd.members.indices.filter {
       etcd.members[$0].clientURLs.isEmpty && !urls[$0].peer.isEmpty
     }
-    if open.isEmpty { return }
+    if peerOnlyMembers.isEmpty { return }
     var owners: [String: Set<Int>] = [:]
     for (index, urls) in urls.enumerated() {
       for url in urls.client + urls.peer {
         owners[HostName.key(url.host), default: []].insert(index)
       }
     }
-    for index in open {
+    for index in peerOnlyMembers {
       for url in urls[index].peer
       where owners[HostName.key(url.host)] == [index] && !url.isLoopback {
-        hosts.add(url.host, index)
+        hosts.add(url.host, at: index)
         hasKnownAddresses = true
       }
     }

@@ -83,25 +83,42 @@ struct HealthEvaluator {
       reason: "an identity lease is missing", remedy: "check the API server on \(server.name)")
   }
 
-  /// `clients` are the states of the API servers that depend on this member alone.
+  /// Returns the state of an etcd member from the strongest evidence.
+  ///
+  /// `clients` are the states of the API servers that depend on this member alone. A lease renewal by one
+  /// of them proves that the member commits writes.
   private func state(of member: Member, clients: [State]) -> State {
-    if !member.canVote || member.isLearner || isDown(.etcdMember, member.name, on: member.node) {
-      return .down
-    }
+    let isVoting = member.canVote && !member.isLearner
+    if !isVoting || isDown(.etcdMember, member.name, on: member.node) { return .down }
     if let state = stateAfterFailedRequest(.etcdMember) { return state }
     if clients.contains(.up(.leaseRenewed)) { return .up(.committedRenewal) }
+
+    // A sighting without a name applies to every member.
     let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[""]
-    // Next to a live query, saved etcdctl output is older than the other evidence.
+    // etcdctl output is conclusive only without a live query, whose evidence would be newer.
     if evidence == .answered, stated.presence.query == nil { return .up(.answered) }
+
+    return stateAfterHungReads(hasAnswered: evidence == .answered)
+      ?? stateShown(byClients: clients, evidence: evidence)
+      ?? stateWithoutClients(of: member, evidence: evidence)
+  }
+
+  /// Returns `unconfirmed` if reads from etcd timed out and this member may be the cause.
+  private func stateAfterHungReads(hasAnswered: Bool) -> State? {
+    guard stated.presence.hasHungEtcdReads else { return nil }
     // A member that is known to be down explains the timeouts only if the others responded.
-    if stated.presence.query?.watch?.hungReads ?? 0 > 0, evidence != .answered || !isAnyMemberDown {
-      return .unconfirmed(
-        reason: "reads from etcd timed out, as they do while a member is frozen",
-        remedy: evidence == .answered ? "run the check again" : etcdctlHint)
-    }
-    if clients.contains(where: { if case .up = $0 { true } else { false } }) {
-      return .up(max(.servesAPIServer, evidence ?? .servesAPIServer))
-    }
+    if hasAnswered, isAnyMemberDown { return nil }
+
+    return .unconfirmed(
+      reason: "reads from etcd timed out, as they do while a member is frozen",
+      remedy: hasAnswered ? "run the check again" : etcdctlHint)
+  }
+
+  /// Infers a member's state from the API servers that depend on it; `nil` if there are none.
+  private func stateShown(byClients clients: [State], evidence: HealthEvidence?) -> State? {
+    let isAnyClientUp = clients.contains { if case .up = $0 { true } else { false } }
+    if isAnyClientUp { return .up(max(.servesAPIServer, evidence ?? .servesAPIServer)) }
+
     if clients.contains(.down) {
       if evidence == .answered { return .up(.answered) }
       // A frozen member fails its API server's probe in seconds, and its own only after 45 s.
@@ -109,8 +126,14 @@ struct HealthEvaluator {
         reason: "the API server that depends on it is not ready",
         remedy: "check etcd and the API server on that node")
     }
-    if let doubt = clients.first { return doubt }
-    if member.node.flatMap({ leases.verdicts[$0] }) == .pending { return Self.notRenewed }
+
+    // Every client is unconfirmed, so the member is unconfirmed for the same reason.
+    return clients.first
+  }
+
+  /// Returns the state that a member's own sighting or its node shows.
+  private func stateWithoutClients(of member: Member, evidence: HealthEvidence?) -> State {
+    if let node = member.node, leases.verdicts[node] == .pending { return Self.notRenewed }
     if let evidence { return .up(evidence) }
     if stated.presence.embedsDatastore, isReady(member.node) { return .up(.nodeReady) }
     return .unconfirmed(reason: "the input does not show etcd's health", remedy: etcdctlHint)

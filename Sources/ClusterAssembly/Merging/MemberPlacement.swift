@@ -17,7 +17,7 @@ extension ClusterBuilder {
     if topology != .external, !facts.isEmpty, places.allSatisfy({ $0 == nil }) {
       places = placesByName(names) ?? places
     }
-    let membersWithoutMachines = membersWithoutMachines(facts, places, topology: topology)
+    let membersWithoutMachines = membersWithoutMachines(facts, places: places, topology: topology)
     // With no evidence at all, assume the worst case: the members run on the control-plane nodes.
     let assumesWorstCase =
       isInferred && isLive && topology == nil && places.allSatisfy { $0 == nil }
@@ -213,54 +213,90 @@ extension ClusterBuilder {
     }
   }
 
-  /// Returns the members that a running etcd still counts, but whose machines no longer exist. This
-  /// requires that every machine has a known address or a member of its name, and that some other
-  /// member is matched.
+  /// Returns the members that a running etcd still counts, but whose machines no longer exist, as after
+  /// a node was deleted without `etcdctl member remove`.
   private mutating func membersWithoutMachines(
-    _ facts: [MemberFact], _ places: [Int?], topology: EtcdCluster.Topology?
+    _ facts: [MemberFact], places: [Int?], topology: EtcdCluster.Topology?
   ) -> Set<Int> {
-    let isListed =
-      topology == .external
-      ? documents.contains { !$0.part.isLive && $0.part.memberList.statedAt != nil }
-      : nodesStatedAt != nil
-    let isRunning =
-      facts.contains { $0.id != nil }
+    guard areReportedByEtcd(facts), listsAllMachines(for: topology) else { return [] }
+
+    // An unmatched member proves nothing unless every machine can be recognized by name or address.
+    let areMatchedByName = coversControlPlane(places) && areNamedAfterNodes(facts, places: places)
+    guard areMatchedByName || hasAddressForEveryMachine else { return [] }
+
+    let machineHosts = hostKeysOfMachines(for: topology)
+    let orphans = facts.indices.filter { index in
+      let isUnplaced = places[index] == nil && facts[index].node == nil
+      return isUnplaced && facts[index].isStarted
+        && isOutside(facts[index], machineHosts: machineHosts, comparingNames: areMatchedByName)
+    }
+
+    // If no member matches, or an unmatched one responds, etcd runs on machines that are not nodes.
+    let orphanHosts = orphans.flatMap { Self.hosts(of: facts[$0]) }
+    let runsElsewhere =
+      orphans.count == facts.count || !respondingHosts.isDisjoint(with: orphanHosts)
+    return runsElsewhere ? [] : Set(orphans)
+  }
+
+  /// Returns whether the members come from a running etcd, which alone assigns member IDs.
+  private func areReportedByEtcd(_ facts: [MemberFact]) -> Bool {
+    facts.contains { $0.id != nil }
       || documents.contains { $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil }
-    guard isRunning, isListed else { return [] }
-    let others = documents.flatMap { $0.part.etcdHosts }.map(\.addresses)
-    let areNamed =
-      coversControlPlane(places)
-      && facts.indices.allSatisfy { index in
-        places[index].map { $0 == node(ofMember: facts[index].name?.value ?? "") } ?? true
-      }
-    let areAddressed = nodes.allSatisfy(\.hasIP) && others.allSatisfy { !$0.isEmpty }
-    let isPartial = documents.contains { $0.part.isLive && $0.part.stated.isPartialView }
-    guard areNamed || areAddressed, !isPartial else { return [] }
-    var known = Set((nodes.map(\.addresses) + others).joined().map { HostName.key($0.value) })
+  }
+
+  /// Returns whether the input has a complete list of the machines that should run etcd.
+  private func listsAllMachines(for topology: EtcdCluster.Topology?) -> Bool {
+    if documents.contains(where: { $0.part.isLive && $0.part.stated.isPartialView }) {
+      return false
+    }
+    guard topology == .external else { return nodesStatedAt != nil }
+    return documents.contains { !$0.part.isLive && $0.part.memberList.statedAt != nil }
+  }
+
+  /// Returns whether every placed member is named after its node.
+  private mutating func areNamedAfterNodes(_ facts: [MemberFact], places: [Int?]) -> Bool {
+    facts.indices.allSatisfy { index in
+      guard let place = places[index] else { return true }
+      return place == node(ofMember: facts[index].name?.value ?? "")
+    }
+  }
+
+  private var hasAddressForEveryMachine: Bool {
+    nodes.allSatisfy(\.hasIP)
+      && documents.flatMap(\.part.etcdHosts).allSatisfy { !$0.addresses.isEmpty }
+  }
+
+  /// Returns the normalized addresses of the nodes and the dedicated etcd machines.
+  private func hostKeysOfMachines(for topology: EtcdCluster.Topology?) -> Set<String> {
+    let addresses =
+      nodes.flatMap(\.addresses) + documents.flatMap(\.part.etcdHosts).flatMap(\.addresses)
+    var keys = Set(addresses.map { HostName.key($0.value) })
+    guard topology == .external else { return keys }
+
     // The machines of external members are those that the config declares.
-    for document in documents where topology == .external && document.part.declaresIntendedState {
-      known.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
+    for document in documents where document.part.declaresIntendedState {
+      keys.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
     }
-    func isAway(_ index: Int) -> Bool {
-      let own = Self.hosts(of: facts[index]).filter { host in
-        IPAddress.parse(host).map { !$0.isLoopback } ?? areNamed
-      }
-      return !own.isEmpty && worker(of: facts[index]) == nil
-        && !own.contains { known.contains(HostName.key($0)) }
+    return keys
+  }
+
+  /// Returns whether a member's URLs show that it is neither on one of `machineHosts` nor on a worker.
+  /// A DNS name may be an alias of any machine, so it counts only with `comparingNames`.
+  private func isOutside(_ fact: MemberFact, machineHosts: Set<String>, comparingNames: Bool)
+    -> Bool
+  {
+    let memberHosts = Self.hosts(of: fact).filter { host in
+      guard let address = IPAddress.parse(host) else { return comparingNames }
+      return !address.isLoopback
     }
-    let membersWithoutMachines = facts.indices.filter {
-      places[$0] == nil && facts[$0].node == nil && facts[$0].isStarted && isAway($0)
-    }
-    // If one of them responds, etcd runs on machines that are not nodes.
-    let respondingEndpoints = Set(
-      documents.flatMap(\.part.stated.respondingEndpoints).compactMap {
-        EndpointURL.parse($0.value)?.host
-      })
-    let areOutside = membersWithoutMachines.contains {
-      !respondingEndpoints.isDisjoint(with: Self.hosts(of: facts[$0]))
-    }
-    return membersWithoutMachines.count == facts.count || areOutside
-      ? [] : Set(membersWithoutMachines)
+    guard !memberHosts.isEmpty, worker(of: fact) == nil else { return false }
+    return !memberHosts.contains { machineHosts.contains(HostName.key($0)) }
+  }
+
+  /// The hosts of the etcd endpoints that responded to a query.
+  private var respondingHosts: Set<String> {
+    let endpoints = documents.flatMap(\.part.stated.respondingEndpoints)
+    return Set(endpoints.compactMap { EndpointURL.parse($0.value)?.host })
   }
 
   /// Returns the hosts of a member's URLs.

@@ -214,7 +214,7 @@ extension ClusterBuilder {
       guard hosts[machine.host.value] == nil, let index = machine.label.flatMap({ hosts[$0] })
       else { continue }
       nodes[index].addAddresses(at: [machine.host])
-      hosts.add(machine.host.value, index)
+      hosts.add(machine.host.value, at: index)
     }
     // A reference shows that a machine known only from its etcd config also runs an API server.
     for index in machines.compactMap({ hosts[$0.host.value] }) {
@@ -225,14 +225,14 @@ extension ClusterBuilder {
       let name = machine.label.flatMap { hosts[$0] == nil ? $0 : nil } ?? machine.host.value
       if let open = open.popFirst() {
         nodes[open].addAddresses(at: [machine.host])
-        hosts.add(machine.host.value, open)
+        hosts.add(machine.host.value, at: open)
         guard standIns.contains(nodes[open].name) else { continue }
         rename(open, to: name)
-        hosts.add(name, open)
+        hosts.add(name, at: open)
       } else {
         add(named: name, address: machine.host, at: machine.host.span)
-        hosts.add(machine.host.value, nodes.count - 1)
-        hosts.add(name, nodes.count - 1)
+        hosts.add(machine.host.value, at: nodes.count - 1)
+        hosts.add(name, at: nodes.count - 1)
       }
     }
     // A stand-in is one of the referenced machines, even if all of them have files of their own.

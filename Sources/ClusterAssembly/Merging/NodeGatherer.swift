@@ -280,9 +280,9 @@ struct NodeGatherer {
   }
 
   private mutating func indexHosts(_ index: Int) {
-    hosts.add(nodes[index].name, index)
-    if let address = nodes[index].address { hosts.add(address.value, index) }
-    for address in nodes[index].otherAddresses { hosts.add(address.value, index) }
+    hosts.add(nodes[index].name, at: index)
+    if let address = nodes[index].address { hosts.add(address.value, at: index) }
+    for address in nodes[index].otherAddresses { hosts.add(address.value, at: index) }
   }
 }
 

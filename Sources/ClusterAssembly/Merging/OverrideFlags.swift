@@ -100,7 +100,7 @@ extension ClusterBuilder {
     for member in main.members {
       guard let node = member.node else { continue }
       for url in (member.clientURLs + member.peerURLs).compactMap({ EndpointURL.parse($0.value) })
-      where !url.isLoopback { hosts.add(url.host, node) }
+      where !url.isLoopback { hosts.add(url.host, at: node) }
     }
     var facts: [MemberFact] = []
     var seen: Set<String> = []

@@ -1,0 +1,69 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Collects the flags of all documents, and assigns them to the nodes that they apply to.
+  mutating func gatherFlagSets() {
+    addDocumentFlagSets()
+    shareStandInFlags()
+
+    if mayLackNodeConfigs {
+      for node in nodes where node.isControlPlane { addUnknownFlags(of: node) }
+    }
+    reconcileRunningFlags()
+  }
+
+  private mutating func addDocumentFlagSets() {
+    // One kubeadm config applies to the whole cluster, but per-node configs each apply to their own node.
+    let soleNodes = documents.map(Self.soleNode)
+    let hasPerNodeConfigs = soleNodes.compactMap(\.self).uniqued.count > 1
+
+    for (document, soleNode) in zip(documents, soleNodes) {
+      if let node = node(of: document) {
+        flagSets += document.part.flagSets.map { $0.on(machine: node) }
+      } else if hasPerNodeConfigs, let soleNode {
+        let node = machineNames[soleNode] ?? soleNode
+        flagSets += document.part.flagSets.map { $0.on(machine: node) }
+      } else {
+        flagSets += document.part.flagSets.map(withNodeName)
+      }
+    }
+  }
+
+  /// Returns the only node that a whole-cluster document names, unless it states that there is no other.
+  private static func soleNode(of document: Document) -> String? {
+    let part = document.part
+    guard part.isWhole, part.nodesStatedAt == nil, part.nodes.count == 1 else { return nil }
+    return part.nodes[0].name
+  }
+
+  /// Returns the flag set with its machine renamed, if that machine's node has another name.
+  private func withNodeName(_ set: FlagSet) -> FlagSet {
+    guard let machine = set.machines.name, let node = machineNames[machine] else { return set }
+    return set.on(machine: node)
+  }
+
+  /// Whether flags are set per machine, and the files of some nodes may be missing from the input.
+  private var mayLackNodeConfigs: Bool {
+    // Nodes that a running cluster lists are assumed to be configured alike.
+    let hasLiveNodeList = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
+    let areNodesInferred = number.basis == .assumed || (number.basis == .seen && !hasLiveNodeList)
+    return areNodesInferred && flagSets.contains { $0.machines != .all }
+  }
+
+  /// Marks a component's flags as unknown on a node that has no file for it, if other nodes have
+  /// per-machine files.
+  private mutating func addUnknownFlags(of node: Node) {
+    for component in Component.allCases where component != .etcd {
+      let sets = flagSets.filter { $0.component == component }
+      guard let other = sets.first,
+        !sets.contains(where: { $0.machines == .all || $0.machines == .named(node.name) })
+      else { continue }
+      flagSets.append(
+        FlagSet(
+          component: component, machines: .named(node.name), flags: [],
+          absence: .isUnknown("no config file was found for \(node.name)"), style: .derived,
+          anchor: node.span, format: other.format))
+    }
+  }
+}
