@@ -31,7 +31,7 @@ struct BackupFilter {
       return hasOwnFate ? file.path : file.backup?.path ?? file.path
     }
     return groups.values.flatMap { group -> [Exclusion] in
-      guard let rule = filter.rule(ignoring: group) else { return [] }
+      guard let rule = filter.rule(ignoring: SuspectGroup(group)) else { return [] }
       return group.map { file in
         Exclusion(
           file: file.id, path: file.path, documents: file.documents, rule: rule,
@@ -50,36 +50,29 @@ struct BackupFilter {
   }
 
   /// Returns the rule that ignores a group of files, or `nil` if the group is used.
-  private func rule(ignoring group: [InputFile]) -> AssemblyRule? {
-    let backup = group[0].backup
-    let documents = group.flatMap(\.documents)
-    if backup?.isLink == true { return documents.allSatisfy(\.part.isWhole) ? .symlink : nil }
-    if backup?.isAlwaysCopy == true { return .backup }
-    let name = PathName.base(backup?.path ?? "")
-    let own = Fingerprint(documents)
-    let related = inUse.related(
-      to: documents, in: PathName.directory(of: backup?.path ?? group[0].path) ?? ".")
-    // A guide that lists real addresses may describe the user's own cluster.
-    let hasRealNodes = documents.contains { !$0.part.nodes.isEmpty } && own.hasRealAddress
-    let isExample =
-      group[0].limit == .sample || PathClassifier.isExampleDirectory(name) && !hasRealNodes
+  ///
+  /// The name decides if it is conclusive. Otherwise the group is kept only if it describes something
+  /// that the files in use do not.
+  private func rule(ignoring group: SuspectGroup) -> AssemblyRule? {
+    if group.backup?.isLink == true {
+      return group.documents.allSatisfy(\.part.isWhole) ? .symlink : nil
+    }
+    if group.backup?.isAlwaysCopy == true { return .backup }
+
+    let related = inUse.related(to: group.documents, in: group.directory)
+    let isExample = group.isExample
     let hasOriginal = isExample ? hasCluster : related.contains(where: \.describesMachines)
-    guard hasOriginal || backup?.isDisabledByName == false else { return nil }
+    if group.isUsedWithoutOriginal, !hasOriginal { return nil }
+
     // A haplan spec is never vendored, so one in `examples` may still be a real cluster.
-    if isExample, !documents.contains(where: { $0.part.format == .haplan }) { return .example }
-    let isDisabledNode =
-      backup?.isDisabledByName == true && !documents.contains(where: \.part.isWhole)
-      && own.machines.count < 2
-    let isArchived =
-      hasOriginal && backup?.isCopyIfNameInUse == true && PathClassifier.isDecommissioned(name)
+    if isExample, !group.hasSpec { return .example }
+    if hasOriginal, group.isDecommissioned { return .backup }
     // Only its content could show that it is a copy, and a cluster must not drop out by breaking.
-    if group[0].isBrokenCluster, !isArchived { return nil }
-    if isDisabledNode || isArchived { return .backup }
-    let known = Fingerprint(related)
-    let isOtherMachine =
-      backup?.hasNewerCopy == true && !own.machines.isEmpty
-      && own.machines.isDisjoint(with: known.machines)
-    return own.isOtherCluster(than: known) || isOtherMachine ? nil : isExample ? .example : .backup
+    if group.isBrokenCluster { return nil }
+    if group.isDisabledNode { return .backup }
+
+    if group.describesOtherClusterOrMachine(than: related) { return nil }
+    return isExample ? .example : .backup
   }
 
   /// Marks machine lists that are named after another one in their directory, as `hosts-v1.ini`
@@ -105,6 +98,60 @@ struct BackupFilter {
   private static func isStandaloneList(_ part: ClusterFragment) -> Bool {
     part.isWhole && part.identities.isEmpty && part.refersTo.isEmpty
       && (part.nodes.contains { !$0.hasGeneratedName } || part.name != nil && !part.nodes.isEmpty)
+  }
+}
+
+/// Files that are named like a backup or an example, and that are used or ignored together.
+private struct SuspectGroup {
+  let documents: [Document]
+  /// The file whose path and markers represent the group.
+  private let firstFile: InputFile
+
+  init(_ files: [InputFile]) {
+    documents = files.flatMap(\.documents)
+    firstFile = files[0]
+  }
+
+  var backup: BackupMarker? { firstFile.backup }
+  var isBrokenCluster: Bool { firstFile.isBrokenCluster }
+  var hasSpec: Bool { documents.contains { $0.part.format == .haplan } }
+  /// The directory in which to look for the original.
+  var directory: String { PathName.directory(of: backup?.path ?? firstFile.path) ?? "." }
+  /// The name of the file or directory that suggests a copy.
+  private var suspectName: String { PathName.base(backup?.path ?? "") }
+
+  /// Whether it is a sample or a disabled file, which is better than no input at all.
+  var isUsedWithoutOriginal: Bool { backup?.isDisabledByName ?? true }
+
+  var isExample: Bool {
+    if firstFile.limit == .sample { return true }
+    guard PathClassifier.isExampleDirectory(suspectName) else { return false }
+
+    // A guide that lists real addresses may describe the user's own cluster.
+    let hasRealNodes =
+      documents.contains { !$0.part.nodes.isEmpty } && Fingerprint(documents).hasRealAddress
+    return !hasRealNodes
+  }
+
+  var isDecommissioned: Bool {
+    backup?.isCopyIfNameInUse == true && PathClassifier.isDecommissioned(suspectName)
+  }
+
+  /// Whether it is the disabled config of a single machine, such as `etcd.service.off`.
+  var isDisabledNode: Bool {
+    backup?.isDisabledByName == true && !documents.contains(where: \.part.isWhole)
+      && Fingerprint(documents).machines.count < 2
+  }
+
+  /// Returns whether the content shows that the group is not a copy of `originals`.
+  func describesOtherClusterOrMachine(than originals: [Document]) -> Bool {
+    let suspect = Fingerprint(documents)
+    let original = Fingerprint(originals)
+    if suspect.isOtherCluster(than: original) { return true }
+
+    // A later snapshot replaces an earlier one only if it is of the same machine.
+    return backup?.hasNewerCopy == true && !suspect.machines.isEmpty
+      && suspect.machines.isDisjoint(with: original.machines)
   }
 }
 
