@@ -17,11 +17,7 @@ package final class Assessment {
   package let rules: RuleCheck?
 
   private(set) lazy var model = SystemModel(cluster, gone: gone, excluding: excludedServices)
-  private(set) lazy var eventsByElement = Dictionary(
-    model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
-      + model.inventory.workers.merging(model.inventory.balancerHosts(of: cluster)) { $1 }
-      .flatMap { [(Element(.node, $0.key), $0.value), (Element(.machine, $0.key), $0.value)] },
-    uniquingKeysWith: { first, _ in first })
+  private(set) lazy var eventsByElement = indexEventsByElement()
   private var rows = ServiceMap<[ToleranceRow]>()
   private var toleranceCaches: [ClassToleranceCache] = []
   /// The cached results of the worst-case model for each failure domain level.
@@ -55,19 +51,7 @@ package final class Assessment {
   private(set) lazy var verifier = ChangeVerifier(self)
 
   /// The assessment with the current outages applied; `nil` if the input has no live state.
-  package private(set) lazy var now = cluster.stated.outages.map { outages in
-    func element(_ outage: Outage) -> Element { Element(outage.failureClass, outage.name) }
-    var present = Assessment(
-      cluster, without: Set(outages.filter { $0.cause != .cordoned }.map(element)))
-    // A cordoned node works until it is drained, so it counts as gone only if the cluster can spare
-    // it.
-    for outage in outages where outage.cause == .cordoned {
-      let later = Assessment(cluster, without: present.gone.union([element(outage)]))
-      if case .down = later.margin { continue }
-      present = later
-    }
-    return present
-  }
+  package private(set) lazy var now = cluster.stated.outages.map { applying($0) }
 
   /// Creates an assessment in which the `gone` elements are already down.
   package init(
@@ -103,7 +87,10 @@ package final class Assessment {
       _ = singlePointsOfFailure(of: service)
       _ = availability(of: service)
     }
-    (toleranceCaches, worstCaseToleranceCaches, worstCaseModels) = ([], [:], [:])
+
+    toleranceCaches = []
+    worstCaseToleranceCaches = [:]
+    worstCaseModels = [:]
   }
 
   /// Returns the status of a service with no additional failures.
@@ -126,6 +113,7 @@ package final class Assessment {
   private func tolerance(of service: Service, against elements: ElementClass) -> ToleranceRow {
     let known = rows[service]?.first { $0.failureClass == elements.failureClass }
     if let known { return known }
+
     let row = findTolerance(of: service, against: elements)
     rows[service] = (rows[service] ?? []) + [row]
     return row
@@ -135,28 +123,30 @@ package final class Assessment {
   /// exceeds the budget. The events must be in name order.
   func classTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
     func compute() -> ClassTolerance? { findClassTolerance(to: formula, failing: events) }
-    return model.sharedAnswers.map { $0.tolerance(to: formula, failing: events, compute: compute) }
-      ?? compute()
+    guard let sharedAnswers = model.sharedAnswers else { return compute() }
+    return sharedAnswers.tolerance(to: formula, failing: events, compute: compute)
   }
 
   private func findClassTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
     if events.count <= Self.maxQueryElements {
-      return toleranceCaches(events).cachedTolerance(to: formula)
+      return toleranceCache(for: events).cachedTolerance(to: formula)
     }
+
     // Events outside the formula have no effect, so they only add to the best case.
     let support = Set(model.formulas.events(under: formula))
     let relevant = events.filter(support.contains)
     guard relevant.count <= Self.maxQueryElements else { return nil }
-    let others = events.count - relevant.count
-    return toleranceCaches(relevant).cachedTolerance(to: formula).map { cachedTolerance in
-      ClassTolerance(
-        weakestCut: cachedTolerance.weakestCut,
-        bestCase: cachedTolerance.bestCase.map { $0 + others },
-        cuts: cachedTolerance.cuts)
+    guard let tolerance = toleranceCache(for: relevant).cachedTolerance(to: formula) else {
+      return nil
     }
+
+    let irrelevantCount = events.count - relevant.count
+    return ClassTolerance(
+      weakestCut: tolerance.weakestCut, bestCase: tolerance.bestCase.map { $0 + irrelevantCount },
+      cuts: tolerance.cuts)
   }
 
-  private func toleranceCaches(_ events: [Int]) -> ClassToleranceCache {
+  private func toleranceCache(for events: [Int]) -> ClassToleranceCache {
     if let known = toleranceCaches.first(where: { $0.events == events }) { return known }
     let new = ClassToleranceCache(model, events)
     toleranceCaches.append(new)
@@ -169,6 +159,7 @@ package final class Assessment {
     guard elements.elements.count <= Self.maxQueryElements else { return nil }
     let worst = model(suspecting: [elements.failureClass.name])
     guard case .when(let formula)? = worst.failing[service] else { return nil }
+
     if let known = worstCaseToleranceCaches[elements.failureClass] {
       return known.diagram(of: formula)
     }
@@ -184,6 +175,7 @@ package final class Assessment {
       return nil
     }
     if let known = singlePoints[service] { return known }
+
     let causes = model.formulas.singlePointsOfFailure(of: formula)
     let points = causes.isEmpty ? [] : model.classes.flatMap { $0.elements(of: causes) }
     singlePoints[service] = points
@@ -193,14 +185,17 @@ package final class Assessment {
   /// Returns the cached probability model of a formula, or `nil` if it exceeds the budget.
   func weighed(_ formula: Formula, _ chances: [Double]) -> FormulaProbability? {
     if let known = weighed.first(where: { $0.formulas.contains(formula) }) { return known }
-    guard
-      let diagram = try? DecisionDiagram(
-        model.formulas, root: formula, order: model.order.filter { chances[$0] > 0 })
+
+    let possibleEvents = model.order.filter { chances[$0] > 0 }
+    guard let diagram = try? DecisionDiagram(model.formulas, root: formula, order: possibleEvents)
     else { return nil }
+
+    // Equivalent formulas have the same diagram, so they share one result.
     if let same = weighed.first(where: { $0.diagram.isSame(as: diagram) }) {
       same.formulas.insert(formula)
       return same
     }
+
     let new = FormulaProbability(formula, diagram, chances)
     weighed.append(new)
     return new
@@ -215,10 +210,41 @@ package final class Assessment {
     return model
   }
 
+  /// Maps each element to its failure event. Workers and load balancer hosts can be named as either a
+  /// node or a machine.
+  private func indexEventsByElement() -> [Element: Int] {
+    var events = model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
+
+    let balancerHosts = model.inventory.balancerHosts(of: cluster)
+    let otherMachines = model.inventory.workers.merging(balancerHosts) { _, balancerHost in
+      balancerHost
+    }
+    for (name, event) in otherMachines {
+      events += [(Element(.node, name), event), (Element(.machine, name), event)]
+    }
+    return Dictionary(events, uniquingKeysWith: { first, _ in first })
+  }
+
+  /// Returns an assessment of the cluster in which the elements with an outage are already down.
+  private func applying(_ outages: [Outage]) -> Assessment {
+    func element(_ outage: Outage) -> Element { Element(outage.failureClass, outage.name) }
+    let failed = Set(outages.filter { $0.cause != .cordoned }.map(element))
+    var current = Assessment(cluster, without: failed)
+
+    // A cordoned node works until it is drained, so it counts as gone only if the cluster can spare it.
+    for outage in outages where outage.cause == .cordoned {
+      let drained = Assessment(cluster, without: current.gone.union([element(outage)]))
+      if case .down = drained.margin { continue }
+      current = drained
+    }
+    return current
+  }
+
   private func findOnceStarted() -> Assessment? {
-    guard !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused),
-      status(of: .controlPlane) == .down
-    else { return nil }
+    let hasStartupFailure =
+      !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused)
+    guard hasStartupFailure, status(of: .controlPlane) == .down else { return nil }
+
     let onceStarted = Assessment(cluster.withoutStartupFailures, rules: rules)
     return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
   }

@@ -6,8 +6,10 @@ internal import Syntax
 struct ImprovementSearch: Sendable {
   /// The most changes to consider. Anything larger is a redesign, for which there is `plan`.
   private static let maxChanges = 12
-  /// The most candidates to assess for the best option, and for the alternative.
-  private static let (mostAssessed, mostBeside) = (150, 24)
+  /// The most candidates to assess for the best option.
+  private static let maxAssessmentsForBest = 150
+  /// The most candidates to assess for the alternative.
+  private static let maxAssessmentsForAlternative = 24
 
   let layout: MachineLayout
   let goals: ImprovementGoals
@@ -82,48 +84,110 @@ struct ImprovementSearch: Sendable {
 
   // MARK: The search
 
-  /// Returns the best option, or the best one of a different kind than `other`. It does not look for
-  /// more than `limit` changes.
-  mutating func first(besides other: Improvement.Option?, atMost limit: Int? = nil)
+  /// The bounds of one search, and the candidates that it skips.
+  private struct Scope {
+    var maxChanges = ImprovementSearch.maxChanges
+    let maxAssessments: Int
+    var mayAddDomains = true
+    /// Whether to reject an option that also works without one of its changes.
+    var requiresMinimal = false
+    /// The machines that a candidate must not leave the endpoint on.
+    var endpointMachines: (type: Int, count: Int)?
+    /// The combination of changes that was already offered, as `kinds` returns it.
+    var excludedKinds: [String]?
+  }
+
+  /// Returns the best option or, if `best` is given, the best one of a different kind. It does not look
+  /// for more than `limit` changes.
+  mutating func first(besides best: Improvement.Option?, atMost limit: Int? = nil)
     -> Improvement.Option?
   {
-    // Promoting an existing learner is the least work.
-    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
-    if other == nil, !learners.isEmpty, let option = option([.promote(learners)]) { return option }
-    let idle = layout.nodesWithoutEtcdMember
-    let members = layout.cluster.etcd.members
-    let gone = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
-    for count in idle.indices where other == nil {
-      let addition = TopologyChange.addStackedMembers(Array(idle.prefix(count + 1)))
-      if let option = option(gone + [addition]) { return option }
+    if let best { return alternative(to: best, atMost: limit) }
+
+    // Using the machines that already exist is the least work.
+    if let option = promotingLearners() ?? addingMembersToExistingNodes() { return option }
+
+    let scope = Scope(
+      maxAssessments: Self.maxAssessmentsForBest, endpointMachines: endpointMachines)
+    return search(scope, atMost: limit)
+  }
+
+  /// Returns an option without new failure domains if `best` needs some. Otherwise returns one with
+  /// other kinds of changes, and at most one change more.
+  private mutating func alternative(to best: Improvement.Option, atMost limit: Int?) -> Improvement
+    .Option?
+  {
+    var scope = Scope(maxAssessments: Self.maxAssessmentsForAlternative, requiresMinimal: true)
+    if best.addsDomains {
+      if hasTooFewDomains { return nil }
+      scope.mayAddDomains = false
+    } else {
+      scope.maxChanges = best.count + 1
+      scope.excludedKinds = Self.kinds(best.changes)
     }
-    let mayAddDomains = !(other?.addsDomains ?? false)
-    if !mayAddDomains, hasTooFewDomains { return nil }
-    var spreads = SpreadSearch(layout, test, mayAddDomains: mayAddDomains)
-    var assessed = 0
-    let endpoint = other == nil ? endpointMachines : nil
-    let most = other.map { mayAddDomains ? $0.count + 1 : Self.maxChanges } ?? Self.maxChanges
-    for count in 0...max(0, min(most, limit ?? most)) {
+    return search(scope, atMost: limit)
+  }
+
+  private mutating func promotingLearners() -> Improvement.Option? {
+    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
+    return learners.isEmpty ? nil : option([.promote(learners)])
+  }
+
+  /// Removes the etcd members that are gone, and adds as few as possible on nodes that have none.
+  private mutating func addingMembersToExistingNodes() -> Improvement.Option? {
+    let freeNodes = layout.nodesWithoutEtcdMember
+    let members = layout.cluster.etcd.members
+    let removals = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
+
+    for last in freeNodes.indices {
+      let addition = TopologyChange.addStackedMembers(Array(freeNodes[...last]))
+      if let option = option(removals + [addition]) { return option }
+    }
+    return nil
+  }
+
+  /// Returns the first candidate that meets the goals, trying those with the fewest changes first.
+  /// Clears `isComplete` if a budget runs out.
+  private mutating func search(_ scope: Scope, atMost limit: Int?) -> Improvement.Option? {
+    var spreads = SpreadSearch(layout, test, mayAddDomains: scope.mayAddDomains)
+    defer { isComplete = isComplete && spreads.isComplete }
+
+    let maxChanges = max(0, min(scope.maxChanges, limit ?? .max))
+    var assessedCount = 0
+    for changeCount in 0...maxChanges {
       // Those with more changes to settings come first, because they are less work.
-      for settingCount in (0...count).reversed() {
-        for draft in drafts(count, settingCount: settingCount, &spreads) {
-          guard assessed < (other == nil ? Self.mostAssessed : Self.mostBeside) else {
+      for settingCount in (0...changeCount).reversed() {
+        for draft in drafts(changeCount, settingCount: settingCount, &spreads) {
+          guard assessedCount < scope.maxAssessments else {
             isComplete = false
             return nil
           }
-          if let endpoint, keepsEndpoint(draft, on: endpoint) { continue }
-          let changes = draft.changes(to: layout)
-          if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
-          assessed += 1
-          guard let option = option(changes), other == nil || isMinimal(option) else { continue }
-          isComplete = isComplete && spreads.isComplete
-          return removingLeastUsedMachines(in: option)
+          guard let changes = changes(of: draft, in: scope) else { continue }
+
+          assessedCount += 1
+          if let option = assess(changes, in: scope) { return option }
         }
       }
       if !spreads.isComplete { break }
     }
-    isComplete = isComplete && spreads.isComplete
     return nil
+  }
+
+  /// Returns the changes of a candidate, or `nil` if the scope skips it.
+  private func changes(of draft: Draft, in scope: Scope) -> [TopologyChange]? {
+    if let machines = scope.endpointMachines, keepsEndpoint(draft, on: machines) { return nil }
+
+    let changes = draft.changes(to: layout)
+    if let excluded = scope.excludedKinds, Self.kinds(changes) == excluded { return nil }
+    return changes
+  }
+
+  /// Returns the option to offer, or `nil` if the changes miss a goal or the scope rejects them.
+  private mutating func assess(_ changes: [TopologyChange], in scope: Scope) -> Improvement.Option?
+  {
+    guard let option = option(changes) else { return nil }
+    if scope.requiresMinimal, !isMinimal(option) { return nil }
+    return removingLeastUsedMachines(in: option)
   }
 
   private struct Draft {

@@ -32,50 +32,86 @@ struct DependencyDrain {
         + "match requests of the control plane; run a pod on another node, or pass --skip webhooks")
   }
 
+  /// Returns the reason not to drain the machines, or `nil` if the dependency allows the drain. Also
+  /// records the nodes to watch and anything that could not be checked.
   private mutating func objection(to dependency: Dependency) -> DrainVerdict? {
-    let isWebhook = dependency.kind == .webhook
-    let check: DrainCheck = isWebhook ? .webhooks : .outage
-    let title = "\(dependency.kind.noun) \(dependency.name)"
-    // A drain replaces the pod of any other webhook, which then blocks only new pods for a moment.
-    let isCritical = !isWebhook || !dependency.dependents.isEmpty || dependency.recovery != nil
-    let (down, cordoned) = (cluster.downMachines, cluster.cordonedMachines)
-    let running = dependency.replicas.map(\.machine).filter { !($0.map(down.contains) ?? false) }
-    if dependency.hasFailed || running.isEmpty && !dependency.replicas.isEmpty {
-      return isWebhook ? .refused(check, [dependency].outageSentence) : nil
+    let running = runningReplicas(of: dependency)
+    let hasLostAllReplicas = running.isEmpty && !dependency.replicas.isEmpty
+    if dependency.hasFailed || hasLostAllReplicas {
+      return dependency.isWebhook ? .refused(.webhooks, [dependency].outageSentence) : nil
     }
+
     if dependency.hasUnknownReplicas {
       return .unknown(
-        check,
-        "no EndpointSlice shows which machines run \(title); add the output of "
+        dependency.drainCheck,
+        "no EndpointSlice shows which machines run \(dependency.title); add the output of "
           + "`kubectl get endpointslices -A -o yaml`")
     }
-    // Other replicas are outside the cluster, where no drain reaches them.
-    guard !running.isEmpty, !running.contains(nil) else {
-      if isWebhook { unchecked.append((check, "\(title) (its machines are unknown)")) }
+
+    // A replica without a machine is outside the cluster, where no drain reaches it.
+    let runsOutsideCluster = running.isEmpty || running.contains { $0.machine == nil }
+    if runsOutsideCluster {
+      if dependency.isWebhook {
+        unchecked.append((.webhooks, "\(dependency.title) (its machines are unknown)"))
+      }
       return nil
     }
-    let others = running.compactMap(\.self).filter { !machines.contains($0) }
-    let isHosted = others.count < running.count
-    let remaining = isHosted ? others.filter { !cordoned.contains($0) } : others
-    if isWebhook { hosts += remaining }
-    guard remaining.isEmpty else {
-      return isWebhook
-        ? doubt(about: remaining, of: title, needsProof: isHosted && isCritical) : nil
+
+    return objection(to: dependency, runningOn: running.compactMap(\.machine))
+  }
+
+  /// Returns the replicas that are not on a machine that is down.
+  private func runningReplicas(of dependency: Dependency) -> [Dependency.Replica] {
+    let downMachines = cluster.downMachines
+    return dependency.replicas.filter { replica in
+      guard let machine = replica.machine else { return true }
+      return !downMachines.contains(machine)
     }
-    if isCritical {
-      let locked = "; \(Words.listed(others)) \(others.count == 1 ? "is" : "are") cordoned"
-      return .refused(
-        check,
-        "without \(Words.listed(machines)), \([dependency].outageSentence)"
-          + (others.isEmpty ? "" : locked))
+  }
+
+  /// Checks that a replica remains after the drain, and for a webhook, that its node is alive.
+  private mutating func objection(to dependency: Dependency, runningOn replicaHosts: [String])
+    -> DrainVerdict?
+  {
+    let undrained = replicaHosts.filter { !machines.contains($0) }
+    let losesReplica = undrained.count < replicaHosts.count
+
+    // A cordoned node may be drained next, so it cannot make up for a lost replica.
+    let cordoned = cluster.cordonedMachines
+    let remaining = losesReplica ? undrained.filter { !cordoned.contains($0) } : undrained
+    if remaining.isEmpty {
+      return objection(toLosingLastReplicaOf: dependency, cordonedHosts: undrained)
     }
-    guard !dependency.blocksNodeUpdates else {
+
+    guard dependency.isWebhook else { return nil }
+    hosts += remaining
+    return doubt(
+      about: remaining, of: dependency.title, needsProof: losesReplica && dependency.isCritical)
+  }
+
+  /// Decides a drain that leaves no replica, except those on `cordonedHosts`.
+  private mutating func objection(
+    toLosingLastReplicaOf dependency: Dependency, cordonedHosts: [String]
+  ) -> DrainVerdict? {
+    if dependency.isCritical {
+      var reason = "without \(Words.listed(machines)), \([dependency].outageSentence)"
+      if !cordonedHosts.isEmpty {
+        let verb = cordonedHosts.count == 1 ? "is" : "are"
+        reason += "; \(Words.listed(cordonedHosts)) \(verb) cordoned"
+      }
+      return .refused(dependency.drainCheck, reason)
+    }
+
+    let title = dependency.title
+    if dependency.blocksNodeUpdates {
       return .unknown(
-        check,
+        dependency.drainCheck,
         "\(title) blocks node updates, so no node can be uncordoned unless its last pod starts "
           + "elsewhere; run a pod on another node, or pass --skip webhooks")
     }
-    unchecked.append((check, "whether another node can run the last pod of \(title)"))
+
+    unchecked.append(
+      (dependency.drainCheck, "whether another node can run the last pod of \(title)"))
     return nil
   }
 
@@ -100,4 +136,14 @@ struct DependencyDrain {
       "\(subject), but no node lease renewal was seen there; "
         + (remedy ?? "check the kubelet and run the check again"))
   }
+}
+
+extension Dependency {
+  fileprivate var isWebhook: Bool { kind == .webhook }
+  fileprivate var drainCheck: DrainCheck { isWebhook ? .webhooks : .outage }
+  fileprivate var title: String { "\(kind.noun) \(name)" }
+
+  /// Whether losing the last replica is an outage. It is not for a webhook that nothing depends on and
+  /// that recovers by itself: a drain replaces its pod, which blocks only new pods for a moment.
+  fileprivate var isCritical: Bool { !isWebhook || !dependents.isEmpty || recovery != nil }
 }
