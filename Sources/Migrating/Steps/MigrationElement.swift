@@ -41,44 +41,75 @@ extension MigrationElement {
   /// Creates the element for an etcd member. `tool` overrides the one that the input shows.
   init(_ member: Member, in cluster: Cluster, tool: ManagingTool? = nil) {
     let node = member.node.map { cluster.nodes[$0] }
-    let urls = member.peerURLs + member.clientURLs
-    let known = urls.compactMap { EndpointURL.parse($0.value) }.first {
-      IPAddress.parse($0.host)?.isLoopback != true || node == nil
-    }
-    let host = node?.address?.value ?? known?.host ?? node?.name ?? member.name
-    let scheme = known?.scheme ?? "https"
+    let knownURL = Self.identifyingURL(of: member)
+    let host = node?.address?.value ?? knownURL?.host ?? node?.name ?? member.name
+
     name = Visible.text(member.name)
     self.host = Visible.text(host)
-    func url(_ stated: [Located<String>], _ port: Int) -> String {
-      let usual = "\(scheme)://\(HostPort(host: known?.host ?? host, port: port).text)"
-      return Visible.text(stated.first { !EndpointURL.isBareHost($0.value) }?.value ?? usual)
-    }
-    peerURL = url(member.peerURLs, StandardPort.etcdPeer)
-    clientURL = url(member.clientURLs, StandardPort.etcd)
+    hasAddress = knownURL != nil || node?.address != nil
+    setURLs(
+      of: member, defaultScheme: knownURL?.scheme ?? "https", defaultHost: knownURL?.host ?? host)
+
     self.node = node.map { Visible.text($0.name) }
     isStacked = node?.isControlPlane ?? false
-    hasAddress = known != nil || node?.address != nil
+    nodeName = Self.nodeObjectName(of: member, in: cluster, tool: tool ?? cluster.managingTool).map(
+      Visible.text)
+    domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
+
+    setIdentity(of: member, on: node, in: cluster)
+  }
+
+  /// Returns the first URL that shows where a member runs. A loopback URL counts only if there is no
+  /// node to take a better address from.
+  private static func identifyingURL(of member: Member) -> EndpointURL? {
+    let urls = (member.peerURLs + member.clientURLs).compactMap { EndpointURL.parse($0.value) }
+    if member.node == nil { return urls.first }
+    return urls.first { IPAddress.parse($0.host)?.isLoopback != true }
+  }
+
+  /// Returns the name of the Kubernetes Node that a member runs on; `nil` if it is unknown.
+  private static func nodeObjectName(of member: Member, in cluster: Cluster, tool: ManagingTool?)
+    -> String?
+  {
+    if let index = member.node, cluster.nodes[index].isControlPlane {
+      return cluster.kubernetesName(of: cluster.nodes[index], tool: tool)
+    }
+    return cluster.kubernetesName(shownBy: member, tool: tool)
+  }
+
+  /// Uses the member's URLs, or builds them with etcd's standard ports if the input has at most a host.
+  private mutating func setURLs(of member: Member, defaultScheme: String, defaultHost: String) {
+    func url(from stated: [Located<String>], defaultPort: Int) -> String {
+      let fullURL = stated.first { !EndpointURL.isBareHost($0.value) }
+      let defaultURL = "\(defaultScheme)://\(HostPort(host: defaultHost, port: defaultPort).text)"
+      return Visible.text(fullURL?.value ?? defaultURL)
+    }
+
+    peerURL = url(from: member.peerURLs, defaultPort: StandardPort.etcdPeer)
+    clientURL = url(from: member.clientURLs, defaultPort: StandardPort.etcd)
+  }
+
+  /// Sets the ID and names by which commands refer to the member. The machine must be set already.
+  private mutating func setIdentity(of member: Member, on node: Node?, in cluster: Cluster) {
+    id = member.id
     isNameStated = member.isNameStated
     usesNodeName = isStacked && cluster.memberAliases[member.name] != nil
-    id = member.id
-    configuredName =
-      member.isNameStated ? nil : cluster.configuredName(of: member).map(Visible.text)
-    let hasNodeName = isStacked && label == machine && node?.isNameInferred == false
-    let isBorrowed = !member.isNameStated && !hasNodeName
-    if configuredName == nil, member.id == nil, hasAddress,
-      isBorrowed || IPAddress.parse(label) != nil
-    {
-      namePlaceholder = "MEMBER_\((cluster.etcd.members.firstIndex { $0 === member } ?? 0) + 1)"
+    configuredName = isNameStated ? nil : cluster.configuredName(of: member).map(Visible.text)
+
+    if needsNamePlaceholder(on: node) {
+      let position = cluster.etcd.members.firstIndex { $0 === member } ?? 0
+      namePlaceholder = "MEMBER_\(position + 1)"
     }
-    let tool = tool ?? cluster.managingTool
-    let shown =
-      if let node, node.isControlPlane {
-        cluster.kubernetesName(of: node, tool: tool)
-      } else {
-        cluster.kubernetesName(shownBy: member, tool: tool)
-      }
-    nodeName = shown.map(Visible.text)
-    domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
+  }
+
+  /// Returns whether the member is known only by its address, so that `label` is unlikely to be its name
+  /// in etcd.
+  private func needsNamePlaceholder(on node: Node?) -> Bool {
+    guard configuredName == nil, id == nil, hasAddress else { return false }
+
+    let isNamedAfterNode = isStacked && label == machine && node?.isNameInferred == false
+    let isNameGenerated = !isNameStated && !isNamedAfterNode
+    return isNameGenerated || IPAddress.parse(label) != nil
   }
 
   /// The member with its client address in place of a loopback peer address.
