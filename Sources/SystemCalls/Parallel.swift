@@ -1,3 +1,5 @@
+internal import Synchronization
+
 #if canImport(Glibc)
   internal import Glibc
 #elseif canImport(Musl)
@@ -82,30 +84,23 @@ package enum Parallel {
   }
 
   /// A queue that hands out each index to exactly one thread.
-  private final class Queue: @unchecked Sendable {
+  private final class Queue: Sendable {
     private let count: Int
     private let perform: @Sendable (Int) -> Void
-    private let lock = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
-    private var next = 0
+    private let next = Mutex(0)
 
     init(count: Int, _ perform: @escaping @Sendable (Int) -> Void) {
       self.count = count
       self.perform = perform
-      pthread_mutex_init(lock, nil)
-    }
-
-    deinit {
-      pthread_mutex_destroy(lock)
-      lock.deallocate()
     }
 
     /// Processes indices until none is left.
     func work() {
       while true {
-        pthread_mutex_lock(lock)
-        let start = next
-        next = min(count, next + batchSize)
-        pthread_mutex_unlock(lock)
+        let start = next.withLock { next in
+          defer { next += batchSize }
+          return next
+        }
         guard start < count else { return }
         for index in start..<min(count, start + batchSize) { perform(index) }
       }

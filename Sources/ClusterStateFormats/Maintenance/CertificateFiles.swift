@@ -82,7 +82,7 @@ struct CertificateFiles {
     }
     // Redacted or shortened data is not a certificate, and not a mistake.
     guard let data = user?["user"]?.located("client-certificate-data"),
-      let bytes = X509.decodeBase64(Array(data.value.utf8)), bytes.contains("-----END")
+      let bytes = Base64.decoded(Array(data.value.utf8)), bytes.contains("-----END")
     else { return }
     add(
       role, from: SourceFile(id: file.id, path: file.path, bytes: bytes), at: flag.valueSpan,

@@ -22,7 +22,7 @@ struct X509 {
         body = []
       } else if text.starts(with: "-----".utf8) {
         if let body, text.starts(with: "-----END CERTIFICATE-----".utf8) {
-          blocks[blocks.count - 1] = decodeBase64(body).flatMap { X509(der: $0) }
+          blocks[blocks.count - 1] = Base64.decoded(body).flatMap { X509(der: $0) }
         }
         body = nil
       } else {
@@ -30,22 +30,6 @@ struct X509 {
       }
     }
     return blocks
-  }
-
-  /// Returns the bytes that a base64 text encodes; `nil` if it has other characters.
-  static func decodeBase64(_ text: [UInt8]) -> [UInt8]? {
-    let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-    var bytes: [UInt8] = []
-    var (buffer, bits) = (0, 0)
-    for byte in text where !byte.isWhitespace && byte != UInt8(ascii: "=") {
-      guard let value = alphabet.firstIndex(of: byte) else { return nil }
-      (buffer, bits) = ((buffer << 6 | value) & 0xFFFF, bits + 6)
-      if bits >= 8 {
-        bits -= 8
-        bytes.append(UInt8(truncatingIfNeeded: buffer >> bits))
-      }
-    }
-    return bytes
   }
 
   private init?(der: [UInt8]) {

@@ -29,7 +29,7 @@ enum TokenKeys {
       if line.starts(with: "-----BEGIN".utf8) {
         block = []
       } else if line.starts(with: "-----END".utf8) {
-        if let key = block.flatMap({ publicKeyMaterial(of: Base64.decoded($0)[...]) }) {
+        if let der = block.flatMap(Base64.decoded), let key = publicKeyMaterial(of: der[...]) {
           keys.append(key.map { String($0, radix: 16) }.joined(separator: ":"))
         }
         block = nil

@@ -1,17 +1,10 @@
+internal import Syntax
+
 /// SHA-256 (FIPS 180-4), for the hash of a script in a Content-Security-Policy.
 enum SHA256 {
   /// Returns the digest in Base64.
   static func base64(of message: [UInt8]) -> String {
-    let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
-    var bits: [Int] = []
-    for word in digest(message) {
-      for shift in (0..<32).reversed() { bits.append(Int(word >> shift & 1)) }
-    }
-    bits += [0, 0]
-    let sextets: [Int] = stride(from: 0, to: bits.count, by: 6).map { start in
-      bits[start...].prefix(6).reduce(0) { $0 * 2 + $1 }
-    }
-    return String(sextets.map { letters[$0] }) + "="
+    Base64.encoded(digest(message).flatMap { withUnsafeBytes(of: $0.bigEndian) { Array($0) } })
   }
 
   /// Returns the first 32 bits of the fractional part of this root of each of the first primes.

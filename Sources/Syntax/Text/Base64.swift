@@ -1,28 +1,20 @@
+#if canImport(FoundationEssentials)
+  private import FoundationEssentials
+#else
+  private import Foundation
+#endif
+
 /// Base64 (RFC 4648, section 4).
 package enum Base64 {
-  /// Decodes `text` up to the padding or the first invalid character.
-  package static func decoded(_ text: [UInt8]) -> [UInt8] {
-    var bytes: [UInt8] = []
-    var (bits, count) = (0, 0)
-    for letter in text {
-      guard let value = value(of: letter) else { break }
-      (bits, count) = ((bits << 6 | value) & 0xffff, count + 6)
-      if count >= 8 {
-        count -= 8
-        bytes.append(UInt8(truncatingIfNeeded: bits >> count))
-      }
-    }
-    return bytes
+  /// Returns the bytes that `text` encodes; `nil` if it is malformed. Whitespace and padding are optional.
+  package static func decoded(_ text: [UInt8]) -> [UInt8]? {
+    let padding = UInt8(ascii: "=")
+    var letters = text.filter { !$0.isWhitespace && $0 != padding }
+    while !letters.count.isMultiple(of: 4) { letters.append(padding) }
+
+    return Data(base64Encoded: Data(letters)).map { Array($0) }
   }
 
-  private static func value(of letter: UInt8) -> Int? {
-    switch letter {
-    case UInt8(ascii: "A")...UInt8(ascii: "Z"): Int(letter) - 65
-    case UInt8(ascii: "a")...UInt8(ascii: "z"): Int(letter) - 71
-    case UInt8(ascii: "0")...UInt8(ascii: "9"): Int(letter) + 4
-    case UInt8(ascii: "+"): 62
-    case UInt8(ascii: "/"): 63
-    default: nil
-    }
-  }
+  /// Returns the bytes as one padded line.
+  package static func encoded(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 }

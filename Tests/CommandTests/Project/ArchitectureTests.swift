@@ -7,8 +7,8 @@ import Testing
 @Suite struct ArchitectureTests {
   /// The modules that each module may import. Dependencies point only to lower layers.
   static let arrows: [String: Set<String>] = [
-    "Syntax": ["CLibYAML"],
-    "SystemCalls": ["Syntax", "CSystem"],
+    "Syntax": ["CLibYAML", "FoundationEssentials", "Foundation"],
+    "SystemCalls": ["Syntax", "CSystem", "Synchronization"],
     "ClusterModel": ["Syntax"],
     "FormatSupport": ["ClusterModel", "Syntax"],
     "ComponentFormats": ["FormatSupport", "ClusterModel", "Syntax"],
@@ -96,6 +96,11 @@ import Testing
         #expect(allowed.contains(module), "\(file.path) imports \(module)")
       }
     }
+  }
+
+  @Test func `only Base64 imports Foundation`() {
+    let importers = Sources.all.filter { $0.imports.contains { $0.hasPrefix("Foundation") } }
+    #expect(importers.count == 1 && importers.allSatisfy { $0.path.hasSuffix("/Base64.swift") })
   }
 
   @Test func `the dependencies have no cycle`() {
