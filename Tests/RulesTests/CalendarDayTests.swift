@@ -12,7 +12,8 @@ struct CalendarDayTests {
       let parts = calendar.dateComponents([.year, .month, .day], from: date)
       // The range starts after 1582, because Foundation uses the Julian calendar before then.
       let day = CalendarDay(daysSince1970: days)
-      #expect(day.year == parts.year && day.month == parts.month && day.day == parts.day)
+      let numbers = day.description.split(separator: "-").map { Int($0) }
+      #expect(numbers == [parts.year, parts.month, parts.day])
       #expect(CalendarDay(day.description) == day)
     }
   }

@@ -23,12 +23,15 @@ extension Timestamp {
     func start(_ year: Int, _ month: Int) -> Int {
       seconds(year: year, month: month, day: 1) ?? .max
     }
-    func padded(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+    func padded(_ number: Int, to width: Int = 2) -> String {
+      String(repeating: "0", count: max(0, width - String(number).count)) + String(number)
+    }
     // The average year has 31,556,952 seconds, so the estimate is off by at most one.
     var year = min(9999, max(1, 1971 + time / 31_556_952))
     while year > 1, start(year, 1) > time { year -= 1 }
     let month = (1...12).last { start(year, $0) <= time } ?? 1
-    return "\(year)-\(padded(month))-\(padded((time - start(year, month)) / 86_400 + 1))"
+    let day = (time - start(year, month)) / 86_400 + 1
+    return "\(padded(year, to: 4))-\(padded(month))-\(padded(day))"
   }
 
   /// Returns a number of seconds in the largest unit that divides it, such as `60d` or `90m`.
