@@ -90,11 +90,6 @@ import Testing
     #expect((part.stated.balancersStatedAt != nil) == isComplete)
   }
 
-  @Test func `a file with a slip and no etcd is assumed to be stacked`() throws {
-    let part = try part("name: prod\ncontrolPlane: {cuont: 2}")
-    #expect(part.nodes.count == 2 && part.stated.guesses.map(\.value) == [.etcdTopology(.stacked)])
-  }
-
   @Test func `the number of backups is not the number of members`() throws {
     let part = try part(
       "controlPlane: {count: 3}\netcd: {topology: stacked, backup: {every: 6h, count: 2}}")

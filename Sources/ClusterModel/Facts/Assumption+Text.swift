@@ -29,6 +29,7 @@ extension Assumption {
     case .dumpIsCurrent(let time):
       "nothing has changed since the moment of the dump" + (time.map { " (\($0))" } ?? "")
     case .embeddedEtcd: "the servers use embedded etcd, because no file sets a datastore"
+    case .noEtcdKey: "etcd runs on each control-plane node; to confirm, add `etcd: stacked`"
     case .noEtcdRole: "etcd runs on each control-plane node, because no row has that role"
     case .endpointsInOrder:
       "the etcd endpoints, which match no member, belong to the first ones listed"

@@ -33,6 +33,8 @@ public enum Assumption: Hashable, Sendable {
 
   /// No row of a table has the etcd role, so etcd is stacked.
   case noEtcdRole
+  /// A spec has no `etcd` key, so etcd is stacked.
+  case noEtcdKey
   /// No file says which datastore several k3s servers use.
   case embeddedEtcd
   /// Endpoints that match no member belong to the first members.

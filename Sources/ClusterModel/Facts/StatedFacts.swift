@@ -38,11 +38,11 @@ public struct StatedFacts: Sendable {
   public var isSupposed = false
   /// Whether the input is a description in the user's own words rather than a spec.
   public var isDescription = false
-  /// Whether the input is a spec without its header. One unknown key would make it a description.
+  /// Whether the input is a spec without its header.
   public var lacksHeader = false
   /// The file of a hand-maintained table of machines, if the input has one.
   public var serverTable: FileID?
-  /// Whether that table gives no etcd role, so that etcd is assumed to be stacked.
+  /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.
   public var assumesStackedEtcd = false
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []

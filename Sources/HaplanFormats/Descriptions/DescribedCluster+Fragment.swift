@@ -66,9 +66,22 @@ extension DescribedCluster {
     part.stated.isDescription = !part.stated.lacksHeader
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
+    if omitsEtcdFromSpec {
+      part.topology = nil
+      part.etcdAnchor = nil
+      part.memberList = .partial
+    }
     addGuessesAndMarks(to: &part)
     addToolAndGoals(to: &part)
     return part
+  }
+
+  /// Whether spec keys give the nodes, and no key of either kind gives etcd. Assembly then decides where
+  /// etcd runs, as for any spec.
+  private var omitsEtcdFromSpec: Bool {
+    guard !description.isPlainSpec, description.spec.statesNodes else { return false }
+    let mentionsEtcd = description.root["etcd"] != nil || lists[.members] != nil
+    return !mentionsEtcd && guesses.contains { $0.value == .etcdTopology(.stacked) }
   }
 
   /// Adds the machines and their settings, for a file that has more than spec keys about them.

@@ -60,13 +60,8 @@ struct SpecKeys {
     let hasInvalidMachines = part.rejected.contains {
       ClusterSpecReader.machineKeys.contains($0.path[0]) && !$0.isHarmless
     }
-    let lacksTopology = !statesEtcd && (root["etcd"] != nil || impliesEtcd)
+    let lacksTopology = !statesEtcd && root["etcd"] != nil
     needsDescription = !takesMachines || hasInvalidMachines || lacksTopology
-  }
-
-  /// Whether the nodes need an etcd that no other key accounts for. A description assumes its topology.
-  private var impliesEtcd: Bool {
-    statesNodes && (self["datastore"] ?? self["sources"] ?? self["controlPlane"]?["runBy"]) == nil
   }
 
   subscript(key: String) -> DataNode? { sections?[key] }

@@ -56,7 +56,8 @@ package enum ClusterSchema {
     .init("controlPlane", controlPlane, "The control-plane nodes.", example: "{count: 3}"),
     .init(
       "etcd", .either([.choice(topologies), etcd]),
-      "The main etcd cluster: its topology alone, or a mapping with its members."),
+      "The main etcd cluster: its topology alone, or a mapping with its members. If no file says, "
+        + "it is assumed to be stacked."),
     .init(
       "managedBy", .choice(ManagingTool.allCases.reversed().map(\.option)),
       "The tool that manages the cluster, which determines the commands of `migrate`.",

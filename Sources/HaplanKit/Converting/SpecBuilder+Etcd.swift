@@ -7,7 +7,9 @@ extension SpecBuilder {
   var etcd: JSONValue? {
     let etcd = cluster.etcd
     let flags = flags.commonFlags(.etcd)
-    guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else { return nil }
+    guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else {
+      return wouldAssumeEtcd ? .text("unknown") : nil
+    }
     var map = SpecMap()
     map.add("topology", topology(of: etcd))
     if !isCompact || !areMembersImplied { map.add("members", .list(etcd.members.map(member))) }
@@ -15,6 +17,13 @@ extension SpecBuilder {
     map.add("overrides", .list(cluster.overrides.map(override)))
     map.add("backup", backup)
     return isCompact && map.entries.count == 1 ? map.entries[0].value : map.value
+  }
+
+  /// Whether a spec without an `etcd` key would be read as stacked.
+  private var wouldAssumeEtcd: Bool {
+    let hasOtherDatastore = (cluster.stated.otherDatastore ?? cluster.stated.managedProvider) != nil
+    return cluster.isControlPlaneComplete && !cluster.controlPlaneNodes.isEmpty
+      && !hasOtherDatastore
   }
 
   /// Whether `topology: stacked` says everything about the members.

@@ -12,7 +12,7 @@ enum SeverityCap: CaseIterable {
   case overridableVariable
   /// The number of control-plane nodes was guessed from a name.
   case guessedCount
-  /// A table of machines may omit a load balancer, and it or an inventory may not say where etcd runs.
+  /// A table of machines may omit a load balancer, and it, an inventory or a spec may not say where etcd runs.
   case serverTable
   /// No cluster is known to run from the file, such as notes, an example or an unused template.
   case weakSource

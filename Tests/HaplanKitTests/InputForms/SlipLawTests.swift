@@ -44,6 +44,10 @@ import Testing
       overrides: [{name: events, resources: [/events], topology: external, members: [{name: ev1}]}]
     loadBalancers: [{name: l1, kind: haproxy, node: m1, vip: 10.0.0.9}]
     """,
+    """
+    controlPlane: {count: 2}
+    requirements: {survive: [1 machine]}
+    """,
   ]
 
   private static let seeds = Array(0..<written.count) + (written.count..<10).sampled
@@ -163,6 +167,33 @@ import Testing
       #expect(
         answer(report) == expected || !item.reading.problems.isEmpty || isFlagged, item.comment)
     }
+  }
+
+  @Test(arguments: [("", true), ("etcd: unknown", false), ("datastore: postgres", false)])
+  func `a spec without etcd is assumed to be stacked, which causes no error`(
+    line: String, isAssumed: Bool
+  ) throws {
+    let item = try LawCase("omitted", spec: "name: a\ncontrolPlane: {count: 2}\n\(line)\n")
+    let cluster = try #require(item.cluster)
+    let severities = item.check.findings.filter { $0.rule == "etcd-two-members" }.map(\.severity)
+
+    #expect(cluster.stated.guesses.map(\.value) == (isAssumed ? [.noEtcdKey] : []))
+    #expect(severities == (isAssumed ? [.warning] : []))
+  }
+
+  @Test(arguments: ["", "owner: platform", "version: v1.33.2"])
+  func `a source that gives etcd replaces the assumption`(line: String) throws {
+    let spec = "name: a\ncontrolPlane: {count: 2}\nsources: [{path: kubeadm.yaml}]\n\(line)\n"
+    let kubeadm = """
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      etcd: {external: {endpoints: [https://e1:2379, https://e2:2379, https://e3:2379]}}
+      """
+    let item = try LawCase("merged", [("cluster.yaml", spec), ("kubeadm.yaml", kubeadm)])
+    let cluster = try #require(item.cluster)
+
+    #expect(cluster.etcd.topology?.value == .external && cluster.etcd.members.count == 3)
+    #expect(cluster.conflicts.isEmpty && !cluster.stated.assumesStackedEtcd)
   }
 
   @Test func `an unreadable requirement is unproven, and its neighbors are checked`() throws {

@@ -22,7 +22,8 @@ package struct SpecEditing {
       case .members: (spec["etcd"], "members")
       case .balancers: (spec["loadBalancers"], "")
       }
-    guard let container else { return nil }
+    // Without an `etcd` key, the members follow the nodes.
+    guard let container else { return list == .members && spec["sources"] == nil ? [] : nil }
     if container.kind == .sequence { return edit(container, changes) }
     let isStacked = list == .members && (container["topology"] ?? container).text == "stacked"
     let count = container.entry("count")
