@@ -109,7 +109,8 @@ struct DetectionTests {
       (0..<6).map { _ in String(words[next(words.count)].text.dropFirst(next(2)).dropLast(next(2)))
       }.joined()
     }
-    for text in words.map(\.text) + mixtures {
+    let long = mixtures.joined(separator: String(repeating: " ", count: WordScanner.longText / 50))
+    for text in words.map(\.text) + mixtures + [long] {
       let found = Set(Formats.scanner.scan(Array(text.utf8)).ids)
       let expected = words.filter {
         strstr($0.ignoresCase ? text.lowercased() : text, $0.text) != nil

@@ -232,8 +232,12 @@ extension PathClassifier {
   /// Returns whether a directory's files are ignored if files of the same names are in use.
   package static func isArchive(_ name: String) -> Bool {
     let isYear = name.count == 4 && name.hasPrefix("20") && Int(name) != nil
-    return isYear || isDated(name) || isExampleDirectory(name)
-      || archiveDirectoryNames.contains(removingDatesAndMarkers(name)) || isOutdatedDirectory(name)
+    if isYear || isDated(name) || isDecommissioned(name) { return true }
+
+    let plain = removingDatesAndMarkers(name)
+    return [exampleDirectoryNames, archiveDirectoryNames, outdatedDirectoryNames].contains {
+      $0.contains(plain)
+    }
   }
 
   /// The words that mark examples, vendored code and local virtual machines.
@@ -276,11 +280,10 @@ extension PathClassifier {
       word.removeLast()
     }
     // `.dpkg-new` contains two separators.
-    let places = word.utf8.indices.reversed().lazy.filter {
-      word.utf8[$0].isOne(of: separatorBytes)
-    }
-    .prefix(2)
-    let place = places.first { place in
+    let last = word.utf8.lastIndex { $0.isOne(of: separatorBytes) }
+    guard let last else { return nil }
+    let secondLast = word.utf8[..<last].lastIndex { $0.isOne(of: separatorBytes) }
+    let place = [last, secondLast].compactMap(\.self).first { place in
       let mark = word[word.index(after: place)...].inLowercase
       return backupSuffixes.contains(mark) || localizedCopyWords.contains(mark)
     }

@@ -6,21 +6,38 @@ internal import Syntax
 /// the layout of the file.
 package struct Signature: Sendable, ExpressibleByStringLiteral {
   fileprivate enum Condition: Sendable {
-    case word(WordScanner.Word)
+    case anyWord([WordScanner.Word])
     case group([Condition], needsAll: Bool)
     case test(@Sendable (FormatInput) -> Bool)
 
     var words: [WordScanner.Word] {
       switch self {
-      case .word(let word): [word]
+      case .anyWord(let words): words
       case .group(let parts, _): parts.flatMap(\.words)
       case .test: []
       }
     }
 
+    /// The conditions of which this one needs any, without nesting.
+    var alternatives: [Condition] {
+      if case .group(let parts, needsAll: false) = self { parts } else { [self] }
+    }
+
+    /// Returns a condition that is met if any part is. Their plain words become one list, which is tried first.
+    static func any(of parts: [Condition]) -> Condition {
+      var words: [WordScanner.Word] = []
+      var others: [Condition] = []
+      for part in parts.flatMap(\.alternatives) {
+        if case .anyWord(let more) = part { words += more } else { others.append(part) }
+      }
+
+      if others.isEmpty { return .anyWord(words) }
+      return .group(words.isEmpty ? others : [.anyWord(words)] + others, needsAll: false)
+    }
+
     func isMet(by input: FormatInput, _ found: WordScanner.Found) -> Bool {
       switch self {
-      case .word(let word): found.contains(word.id)
+      case .anyWord(let words): found.contains(anyOf: words)
       case .group(let parts, needsAll: true): parts.allSatisfy { $0.isMet(by: input, found) }
       case .group(let parts, needsAll: false): parts.contains { $0.isMet(by: input, found) }
       case .test(let isMet): isMet(input)
@@ -38,7 +55,8 @@ package struct Signature: Sendable, ExpressibleByStringLiteral {
   private init(condition: Condition) { self.condition = condition }
 
   package init(_ parts: [Signature], needsAll: Bool = false) {
-    condition = .group(parts.map(\.condition), needsAll: needsAll)
+    let conditions = parts.map(\.condition)
+    condition = needsAll ? .group(conditions, needsAll: true) : .any(of: conditions)
   }
 
   /// Matches if any of the parts does.
@@ -51,8 +69,8 @@ package struct Signature: Sendable, ExpressibleByStringLiteral {
   package static func words(
     _ words: some Sequence<String>, areKeys: Bool = false, ignoringCase: Bool = false
   ) -> Signature {
-    let parts = words.map { Condition.word(.init($0, isKey: areKeys, ignoresCase: ignoringCase)) }
-    return Signature(condition: parts.count == 1 ? parts[0] : .group(parts, needsAll: false))
+    Signature(
+      condition: .anyWord(words.map { .init($0, isKey: areKeys, ignoresCase: ignoringCase) }))
   }
 
   /// Matches any of these names as a YAML or JSON key, at any depth.
@@ -84,6 +102,9 @@ extension FormatInput {
     let found = hasCatalog ? foundWords : WordScanner(signature.words).scan(file.bytes)
     return signature.condition.isMet(by: self, found)
   }
+
+  /// Whether the file matches any of its catalog's signatures.
+  var matchesCatalog: Bool { formats.signatures.condition.isMet(by: self, foundWords) }
 
   /// Returns how certain it is that the file is in a format.
   package func detection(of format: any Format.Type) -> Detection {

@@ -34,6 +34,10 @@ package struct WordScanner: Sendable {
       mask[Int(id >> 61)] & (1 &<< id) != 0 && ids.contains(id)
     }
 
+    func contains(anyOf words: [Word]) -> Bool {
+      words.indices.contains { contains(words[$0].id) }
+    }
+
     fileprivate func insert(_ id: UInt64) {
       mask[Int(id >> 61)] |= 1 &<< id
       ids.append(id)
@@ -48,12 +52,15 @@ package struct WordScanner: Sendable {
     let isKey: Bool
     let ignoresCase: Bool
     let id: UInt64
+    let hash: UInt16
     /// The number of the next entry in the same slot, or 0.
     let next: UInt16
   }
 
   /// The length of the shortest word.
   static let minLength = 3
+  /// The size from which a text is likely to repeat its words.
+  static let longText = 4096
   private static let hashBits: UInt32 = 16
   /// The number of hashes that share a slot.
   private static let slotWidth = 16
@@ -90,7 +97,7 @@ package struct WordScanner: Sendable {
           Entry(
             range: start..<letters.count, offset: best.start - start, isKey: word.isKey,
             ignoresCase: word.ignoresCase,
-            id: word.id, next: slots[slot]))
+            id: word.id, hash: UInt16(hash), next: slots[slot]))
         slots[slot] = UInt16(entries.count)
       }
     }
@@ -108,59 +115,92 @@ package struct WordScanner: Sendable {
   func scan(_ text: [UInt8]) -> Found {
     let found = Found()
     guard text.count >= Self.minLength else { return found }
+
+    // A long text repeats its words, so it is worth a copy of the marks, from which those found are removed.
+    let removesMarks = text.count >= Self.longText
+    var marks = marks
     text.withUnsafeBufferPointer { text in
-      marks.withUnsafeBufferPointer { marks in
-        guard let base = UnsafeRawPointer(text.baseAddress), let marks = marks.baseAddress else {
-          return
-        }
-        let last = text.count - Self.minLength
-        @inline(__always) func hash(at place: Int) -> Int {
-          Self.hash(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)
-        }
-        var place = 0
-        while place < last {
-          // Few hashes are marked, so four positions share one branch.
-          while place &+ 4 < last,
-            marks[hash(at: place)] | marks[hash(at: place &+ 1)] | marks[hash(at: place &+ 2)]
-              | marks[hash(at: place &+ 3)] == 0
-          {
-            place &+= 4
-          }
-          let end = min(place &+ 4, last)
-          while place < end {
-            if marks[hash(at: place)] != 0 { check(hash(at: place), at: place, in: text, found) }
-            place &+= 1
-          }
-        }
-        let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
-        check(Self.hash(tail), at: last, in: text, found)
+      let last = text.count - Self.minLength
+      var place = Self.nextMarkedPlace(in: text, from: 0, marks: marks)
+      while place < last {
+        let hash = Self.hash(at: place, in: text)
+        let hasMissingWords = addWords(withHash: hash, at: place, in: text, to: found)
+        if removesMarks, !hasMissingWords { marks[hash] = 0 }
+        place = Self.nextMarkedPlace(in: text, from: place + 1, marks: marks)
       }
+
+      // Only a word of three can start at the last position.
+      let tail = text[last...].reversed().reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+      addWords(withHash: Self.hash(tail), at: last, in: text, to: found)
     }
     return found
   }
 
-  /// Adds the words with this hash that occur at this position.
-  @inline(never) private func check(
-    _ hash: Int, at place: Int, in text: UnsafeBufferPointer<UInt8>, _ found: Found
-  ) {
+  /// Hashes the four bytes at a position, which must all be within the text.
+  @inline(__always) private static func hash(at place: Int, in text: UnsafeBufferPointer<UInt8>)
+    -> Int
+  {
+    hash(
+      UnsafeRawBufferPointer(text).loadUnaligned(fromByteOffset: place, as: UInt32.self)
+        .littleEndian)
+  }
+
+  /// Returns the next position whose hash is marked, or else the first with fewer than four bytes left.
+  @inline(__always) private static func nextMarkedPlace(
+    in text: UnsafeBufferPointer<UInt8>, from start: Int, marks: [UInt8]
+  ) -> Int {
+    let last = text.count - minLength
+    return marks.withUnsafeBufferPointer { marks in
+      guard let base = UnsafeRawPointer(text.baseAddress), let marks = marks.baseAddress else {
+        return last
+      }
+      @inline(__always) func mark(at place: Int) -> UInt8 {
+        marks[hash(base.loadUnaligned(fromByteOffset: place, as: UInt32.self).littleEndian)]
+      }
+
+      var place = start
+      // Few hashes are marked, so four positions share one branch.
+      while place &+ 4 < last,
+        mark(at: place) | mark(at: place &+ 1) | mark(at: place &+ 2) | mark(at: place &+ 3) == 0
+      {
+        place &+= 4
+      }
+      while place < last, mark(at: place) == 0 { place &+= 1 }
+      return place
+    }
+  }
+
+  /// Adds the words with this hash that occur at this position, and returns whether others are still missing.
+  @discardableResult @inline(never) private func addWords(
+    withHash hash: Int, at place: Int, in text: UnsafeBufferPointer<UInt8>, to found: Found
+  ) -> Bool {
+    var hasMissingWords = false
     var number = slots[hash / Self.slotWidth]
     while number != 0 {
       let entry = entries[Int(number) - 1]
       number = entry.next
-      let (start, end) = (place - entry.offset, place - entry.offset + entry.range.count)
-      guard start >= 0, end <= text.count else { continue }
-      var length = 0
-      while length < entry.range.count,
-        text[start + length] | (entry.ignoresCase && text[start + length].isUppercase ? 0x20 : 0)
-          == letters[entry.range.lowerBound + length]
-      {
-        length += 1
+      guard Int(entry.hash) == hash, !found.contains(entry.id) else { continue }
+
+      if occurs(entry, at: place - entry.offset, in: text) {
+        found.insert(entry.id)
+      } else {
+        hasMissingWords = true
       }
-      guard length == entry.range.count, !found.contains(entry.id),
-        !entry.isKey || Self.isKey(start..<end, in: text)
-      else { continue }
-      found.insert(entry.id)
     }
+    return hasMissingWords
+  }
+
+  private func occurs(_ entry: Entry, at start: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool {
+    let end = start + entry.range.count
+    guard start >= 0, end <= text.count else { return false }
+
+    var place = start
+    while place < end {
+      let byte = entry.ignoresCase ? text[place].inLowercase : text[place]
+      guard byte == letters[entry.range.lowerBound + place - start] else { return false }
+      place += 1
+    }
+    return !entry.isKey || Self.isKey(start..<end, in: text)
   }
 
   private static func isKey(_ word: Range<Int>, in text: UnsafeBufferPointer<UInt8>) -> Bool {

@@ -35,7 +35,7 @@ package final class FormatInput {
 
   /// Whether anything could read the file.
   package private(set) lazy var hasSignature: Bool =
-    !usesShortcuts || hasOnlySpecs || matches(formats.signatures)
+    !usesShortcuts || hasOnlySpecs || matchesCatalog
 
   /// Whether any document has a `kind` or an `apiVersion`.
   package private(set) lazy var hasObjects: Bool = outline.hasObjects

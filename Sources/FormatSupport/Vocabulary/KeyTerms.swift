@@ -38,7 +38,7 @@ package struct KeyTerms {
       withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.maxLength) {
         letters -> [Term]? in
         var count = 0
-        for byte in bytes where byte.isLetter || !"-_. /+&".utf8.contains(byte) {
+        for byte in bytes where byte.isLetter || !byte.isOne(of: "-_. /+&") {
           guard count < Self.maxLength else { return nil }
           letters[count] = byte
           count += 1
@@ -85,8 +85,8 @@ package struct KeyTerms {
 
   /// Returns the terms of a value such as `stacked (on the masters)`, if every word is known.
   package init?(phrase: String) {
-    let words = phrase.inLowercase.split { " (),".contains($0) }
-    self.init(words.filter { !["the", "with"].contains($0) }.joined())
+    let words = phrase.inLowercase.words(separatedBy: " (),")
+    self.init(words.filter { $0 != "the" && $0 != "with" }.joined())
     // `no` and `n` count things in a key, but negate a value: `non-stacked`.
     if has(.count) || phrase.hasSubstring(".") { return nil }
   }
@@ -167,22 +167,26 @@ package struct KeyTerms {
   /// Splits a text at separators and before capitals, and drops its digits.
   package static func words(of text: String) -> [String] {
     var text = text
-    return text.withUTF8 { bytes in
-      let count = min(bytes.count, 2 * maxLength)
-      var words: [String] = []
-      var start = 0
-      for end in 0...count {
-        let isSeparator = end == count || !bytes[end].isLetter
-        guard isSeparator || end > 0 && bytes[end].isUppercase && bytes[end - 1].isLowercase else {
-          continue
-        }
-        if start < end {
-          words.append(
-            String(decoding: UnsafeBufferPointer(rebasing: bytes[start..<end]), as: UTF8.self))
-        }
-        start = isSeparator ? end + 1 : end
+    var words: [String] = []
+    text.withUTF8 { bytes in
+      forEachWord(in: bytes) { words.append(String(decoding: $0, as: UTF8.self)) }
+    }
+    return words
+  }
+
+  /// Calls `body` with the bytes of each word that `words(of:)` returns.
+  static func forEachWord(
+    in bytes: UnsafeBufferPointer<UInt8>, _ body: (UnsafeBufferPointer<UInt8>) -> Void
+  ) {
+    let count = min(bytes.count, 2 * maxLength)
+    var start = 0
+    for end in 0..<count + 1 {
+      let isSeparator = end == count || !bytes[end].isLetter
+      guard isSeparator || (end > 0 && bytes[end].isUppercase && bytes[end - 1].isLowercase) else {
+        continue
       }
-      return words
+      if start < end { body(UnsafeBufferPointer(rebasing: bytes[start..<end])) }
+      start = isSeparator ? end + 1 : end
     }
   }
 

@@ -73,8 +73,33 @@ package enum RoleWords {
 
   /// Returns whether a text has one of a role's words, as `CP + etcd` and `master-1` do.
   package static func mentions(_ role: [String], in text: String) -> Bool {
-    let words = KeyTerms.words(of: text).map { singular($0.inLowercase) }
-    return (words + zip(words, words.dropFirst()).map(+)).contains(where: role.contains)
+    var text = text
+    return text.withUTF8 { bytes in
+      var isMentioned = false
+      // A role may be written as two words, as in `control plane`.
+      var previous = bytes.prefix(0)
+      KeyTerms.forEachWord(in: bytes) { written in
+        let word = written.dropLast(written.last?.inLowercase == UInt8(ascii: "s") ? 1 : 0)
+        for name in role
+        where isSpelling(word, of: name) || isSpelling(word, after: previous, of: name) {
+          isMentioned = true
+        }
+        previous = word
+      }
+      return isMentioned
+    }
+  }
+
+  private typealias Letters = Slice<UnsafeBufferPointer<UInt8>>
+
+  /// Returns whether one word, or two in a row, spell a lowercase name in any letter case.
+  private static func isSpelling(_ word: Letters, after first: Letters? = nil, of name: String)
+    -> Bool
+  {
+    let first = first ?? word.prefix(0)
+    guard first.count + word.count == name.utf8.count else { return false }
+    return name.utf8.starts(with: first.lazy.map(\.inLowercase))
+      && name.utf8.dropFirst(first.count).elementsEqual(word.lazy.map(\.inLowercase))
   }
 
   /// Returns whether a name is only one of a role's words, as `control_plane_nodes` is.
@@ -161,9 +186,15 @@ package enum RoleWords {
         return [.component(.etcd)]
       }
     }
-    let words = name.split { $0 == "," || $0 == " " }
-    let all = words.count > 1 ? words.map { roles(in: String($0)) } : [nil]
-    return all.contains(nil) ? nil : all.flatMap { $0 ?? [] }
+
+    let words = name.words(separatedBy: ", ")
+    guard words.count > 1 else { return nil }
+    var all: [Term.Subject] = []
+    for word in words {
+      guard let more = roles(in: word) else { return nil }
+      all += more
+    }
+    return all
   }
 
   /// Returns the role that a word misspells. A word with a number is a host name.

@@ -37,10 +37,13 @@ package enum DescriptionFormat: Format {
   package static func mentionsControlPlane(_ node: DataNode, depth: Int = 0) -> Bool {
     func isRelevant(_ node: DataNode) -> Bool {
       guard node.kind == .scalar, node.span.range.count < 64 else { return false }
-      let text = node.text.inLowercase
-      return clusterWords.contains(where: text.hasSubstring)
-        || RoleWords.mentions(roles, in: node.text)
-          && (!text.hasSubstring(" ") || RoleWords.roles(in: text) != nil)
+      let written = node.text
+      let text = written.inLowercase
+      if clusterWords.contains(where: text.hasSubstring) { return true }
+
+      // A sentence may contain `master` too.
+      guard RoleWords.mentions(roles, in: written) else { return false }
+      return !text.hasSubstring(" ") || RoleWords.roles(in: text) != nil
     }
     guard depth < maxDepth, !node.isAlias else { return false }
     return isRelevant(node) || node["controller"]?.bool() == true
@@ -72,8 +75,14 @@ package enum DescriptionFormat: Format {
   /// Returns whether a file is small. Comments do not count, and a reader sees each as `#` and blanks.
   private static func isSmall(_ input: FormatInput) -> Bool {
     let limit = 4096
-    let content = input.file.bytes.lazy.filter { !$0.isWhitespace && $0 != UInt8(ascii: "#") }
-    return input.file.bytes.count < limit || !content.dropFirst(limit).contains { _ in true }
+    if input.file.bytes.count < limit { return true }
+
+    var size = 0
+    for byte in input.file.bytes {
+      size += byte.isWhitespace || byte == UInt8(ascii: "#") ? 0 : 1
+      if size > limit { return false }
+    }
+    return true
   }
 
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so

@@ -275,7 +275,7 @@ extension ServerTable {
     /// Returns an empty table if the line has headings. Within a table, a row could pass for headings,
     /// so they must follow a gap or a title, and have several known columns.
     private func newTable(at line: Range<Int>) -> ServerTable? {
-      guard !isInTable || followsGap || currentTableMayBeTitle,
+      guard !line.isEmpty, !isInTable || followsGap || currentTableMayBeTitle,
         let table = ServerTable(headings: line, in: input, needsRoles: needsRoles)
       else { return nil }
       return !isInTable || table.knownCount > 1 ? table : nil

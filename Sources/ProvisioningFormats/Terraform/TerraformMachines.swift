@@ -255,8 +255,10 @@ package struct TerraformMachines {
 
   /// Returns a setting's machines for a role and whether the list is complete, or `nil` if none.
   private func list(_ setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
-    let isNamedAfterRole = isNamed(setting, for: role)
     let items = Self.machines(setting.value)
+    guard !items.isEmpty else { return nil }
+
+    let isNamedAfterRole = isNamed(setting, for: role)
     var list = HostList(field: setting.key.value)
     var isComplete = true
 

@@ -28,6 +28,8 @@ private struct HCLParser {
   init(_ file: SourceFile) {
     self.file = file
     var tokenizer = HCLTokenizer(file)
+    // A token has about six bytes.
+    tokens.reserveCapacity(min(file.bytes.count / 6, ConfigLimits.words))
     while let token = tokenizer.next() {
       guard tokens.count < ConfigLimits.words else {
         problems.append(

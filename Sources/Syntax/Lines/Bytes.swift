@@ -1,7 +1,10 @@
 /// ASCII character classes shared by the parsers.
 extension UInt8 {
+  /// The byte, in lowercase if it is an ASCII letter.
+  @inlinable public var inLowercase: UInt8 { isUppercase ? self | 0x20 : self }
+
   /// Returns whether the byte is one of these ASCII characters.
-  public func isOne(of characters: StaticString) -> Bool {
+  @inlinable public func isOne(of characters: StaticString) -> Bool {
     characters.withUTF8Buffer { $0.contains(self) }
   }
 

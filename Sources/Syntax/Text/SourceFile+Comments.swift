@@ -103,6 +103,8 @@ private struct LineCommentScanner {
   private let bytes: [UInt8]
   /// The first byte of each marker that can follow code.
   private let markerStarts: [UInt8]
+  /// The markers that can start a line.
+  private let lineStartMarkers: [String]
   /// The quote that opened the current string.
   private var openQuote: UInt8?
   /// The indentation of the YAML key whose block scalar is being read.
@@ -114,6 +116,7 @@ private struct LineCommentScanner {
   init(syntax: CommentSyntax, bytes: [UInt8]) {
     self.syntax = syntax
     self.bytes = bytes
+    lineStartMarkers = syntax.leadingMarkers + syntax.markers
     markerStarts = syntax.markers.compactMap(\.utf8.first)
   }
 
@@ -177,7 +180,7 @@ private struct LineCommentScanner {
       return nil
     }
 
-    let candidates = startsLine ? syntax.leadingMarkers + syntax.markers : syntax.markers
+    let candidates = startsLine ? lineStartMarkers : syntax.markers
     let marker = candidates.first { bytes[place..<text.upperBound].starts(with: $0.utf8) }
     return marker.map { place..<place + $0.utf8.count }
   }

@@ -54,10 +54,17 @@ extension String {
   }
 
   /// The text in lowercase. `lowercased()` consults Unicode tables for every scalar, although most
-  /// names are lowercase ASCII already.
+  /// names are ASCII.
   public var inLowercase: String {
     var text = self
-    let isLowercase = text.withUTF8 { $0.allSatisfy { $0 < 0x80 && !$0.isUppercase } }
-    return isLowercase ? self : lowercased()
+    return text.withUTF8 { bytes in
+      if bytes.allSatisfy({ $0 < 0x80 && !$0.isUppercase }) { return self }
+      guard ByteSearch.isASCII(bytes) else { return lowercased() }
+
+      return String(unsafeUninitializedCapacity: bytes.count) { result in
+        for index in bytes.indices { result[index] = bytes[index].inLowercase }
+        return bytes.count
+      }
+    }
   }
 }

@@ -13,9 +13,18 @@ package enum Words {
   /// Returns a key or a heading in lowercase, without spaces and punctuation.
   package static func normalized(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0.isLowercase || $0.isDigit }) { return text }
-    return String(
-      decoding: text.inLowercase.utf8.filter { $0.isLetter || $0.isDigit || $0 >= 0x80 },
-      as: UTF8.self)
+
+    var text = text.inLowercase
+    return text.withUTF8 { bytes in
+      String(unsafeUninitializedCapacity: bytes.count) { result in
+        var count = 0
+        for byte in bytes where byte.isLowercase || byte.isDigit || byte >= 0x80 {
+          result[count] = byte
+          count += 1
+        }
+        return count
+      }
+    }
   }
 
   /// Returns the plural of a noun, such as `nodes` or `facilities`.
