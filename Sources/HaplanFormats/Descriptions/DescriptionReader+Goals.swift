@@ -75,7 +75,7 @@ extension DescriptionReader {
     let hasVerb = words.contains(where: isGoalWord)
     guard hasVerb || words.contains(where: failureWords.contains) else { return nil }
     // A number in the key, as in `survive_2_nodes`, is not among its words and would be lost.
-    guard !key.contains(where: { $0.isNumber && $0 != "1" }) else { return nil }
+    guard key.split(whereSeparator: { !$0.isNumber }).allSatisfy({ $0 == "1" }) else { return nil }
 
     let noun = noun(in: words)
     let namedClass = noun.isEmpty ? nil : failureClass(named: noun)

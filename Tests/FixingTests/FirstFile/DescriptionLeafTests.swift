@@ -51,6 +51,7 @@ import Testing
   @Test(arguments: [
     ("requirements: [survive two master failures]", "requirements: {survive: [2 machines]}"),
     ("slo: {max_failover_seconds: 30}", "requirements: {controllerTakeover: 30s}"),
+    ("survive_11_nodes: true", "requirements: {survive: [11 machines]}"),
     ("survive_2_nodes: true", "requirements: {survive: [2 machines]}"),
     (
       "masters: [{name: a, xen_host: x}, {name: b, xen_host: x}, {name: c, xen_host: x}]",
