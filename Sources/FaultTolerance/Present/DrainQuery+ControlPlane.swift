@@ -17,9 +17,10 @@ extension DrainQuery {
     guard cluster.stated.outages != nil else {
       // If the design cannot tolerate the drain, refuse it regardless of the current state.
       if gap == nil, case .no = verdict { return (verdict, assessment) }
+      let arguments = ([machines[0]] + cluster.commandInput.arguments).map(ShellWord.quoted)
       let reason =
         "the input does not show what is running now; to check the design instead, run "
-        + "`haplan what-if --maintain \(machines[0])`"
+        + "`haplan what-if --maintain \(arguments.joined(separator: " "))`"
       return (.unknown(.incompleteInput, reason), assessment)
     }
     if let gap { return (.unknown(.memberList, gap.message), assessment) }
