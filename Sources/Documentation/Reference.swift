@@ -20,6 +20,15 @@ struct Reference {
     let isRequired: Bool
     /// A value in YAML flow style; `nil` if the shape has none to offer.
     let example: String?
+
+    /// Returns whether the entries are equal, or differ only in a name that their descriptions quote.
+    func hasSameDefinition(as other: Entry) -> Bool {
+      guard form == other.form, example == other.example, isRequired == other.isRequired else {
+        return false
+      }
+      guard about != other.about else { return name == other.name }
+      return about.replacing("`\(name)`", with: "`\(other.name)`") == other.about
+    }
   }
 
   /// The sections in document order.
@@ -76,24 +85,52 @@ struct Reference {
 
   // MARK: Printing
 
-  /// The sections as lines of Markdown, with level 3 headings.
+  /// The sections as lines of Markdown, with level 3 headings. Each definition appears once, and
+  /// the keys that repeat it refer to it at the end of their section.
   var markdown: [String] {
     let described = Set(sections.flatMap(\.entries).map(\.about))
     return sections.flatMap { section -> [String] in
       let title = section.path.isEmpty ? "Top level" : "`\(section.path)`"
-      let items = section.entries.map { entry in
-        let example = entry.name + (entry.example.map { ": \($0)" } ?? "")
-        // The example shows the type, unless there are other forms or limits.
-        let hasAlternatives = ["`", " or ", "("].contains(where: entry.form.hasSubstring)
-        let notes =
-          (hasAlternatives || entry.example == nil ? [entry.form] : [])
-          + (entry.isRequired ? ["required"] : [])
-        let suffix = notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
-        return "- `\(example)`\(suffix). \(entry.about)"
-      }
       let about = described.contains(section.about) ? [] : [section.about, ""]
-      return ["", "### \(title)", ""] + about + items
+      return ["", "### \(title)", ""] + about + items(of: section)
     }
+  }
+
+  private func items(of section: Section) -> [String] {
+    let entries = section.entries.map { (entry: $0, reference: crossReference($0, in: section)) }
+    let definitions = entries.filter { $0.reference == nil }.map { Self.item($0.entry) }
+
+    let repeats = entries.compactMap(\.reference).uniqued.map { reference in
+      let names = entries.filter { $0.reference == reference }.map {
+        "`\($0.entry.name)`" + ($0.entry.isRequired ? " (required)" : "")
+      }
+      return "- \(names.joined(separator: ", ")). \(reference)"
+    }
+    return definitions + repeats
+  }
+
+  /// Returns a sentence that refers to the first entry with the same definition, or `nil` if this
+  /// entry is the first.
+  private func crossReference(_ entry: Entry, in section: Section) -> String? {
+    for other in sections {
+      guard let first = other.entries.first(where: entry.hasSameDefinition) else { continue }
+      if other.path == section.path {
+        return first.name == entry.name ? nil : "Like `\(first.name)`."
+      }
+      return other.path.isEmpty ? "As at the top level." : "As in `\(other.path)`."
+    }
+    return nil
+  }
+
+  private static func item(_ entry: Entry) -> String {
+    let example = entry.name + (entry.example.map { ": \($0)" } ?? "")
+    // The example shows the type, unless there are other forms or limits.
+    let hasAlternatives = ["`", " or ", "("].contains(where: entry.form.hasSubstring)
+    let notes =
+      (hasAlternatives || entry.example == nil ? [entry.form] : [])
+      + (entry.isRequired ? ["required"] : [])
+    let suffix = notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
+    return "- `\(example)`\(suffix). \(entry.about)"
   }
 
   /// Returns the help for a dotted key such as `spec.etcd.members`: the key itself, then every
