@@ -16,6 +16,7 @@ struct ClusterChecker: Sendable {
   private let settings: RuleSettings
   private let examples: Set<FileID>
   private let includesSummaries: Bool
+  private let needsOnlyErrors: Bool
   /// Verifies advice by running the rules on the changed cluster; `nil` if no advice is needed.
   private let adviceCheck: RuleCheck?
 
@@ -24,6 +25,7 @@ struct ClusterChecker: Sendable {
     self.settings = settings
     examples = reading.examples
     includesSummaries = detail == .complete
+    needsOnlyErrors = detail == .errors && !settings.raisesToError
     adviceCheck = detail == .complete ? reading.ruleCheck(settings) : nil
 
     let catalog = detail == .errors ? settings.rulesBehindErrors : Catalog.rules
@@ -77,6 +79,7 @@ struct ClusterChecker: Sendable {
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles, silentRules: silentRules, offersAdvice: adviceCheck != nil)
     view.examples = examples
+    view.needsOnlyErrors = needsOnlyErrors
 
     var findings = run(remainingRules(after: silentRules), in: view)
     let isFragment = index >= reading.describedClusters.count

@@ -51,8 +51,10 @@ extension Reading {
           || RuleEngine.findings(in: view, edits: { _ in [] }).contains { $0.severity == .error }
       },
       run: { assessment in
-        RuleEngine.findings(
-          in: view(of: assessment), rules: settings.rulesBehindErrors,
+        let view = view(of: assessment)
+        view.needsOnlyErrors = !settings.raisesToError
+        return RuleEngine.findings(
+          in: view, rules: settings.rulesBehindErrors,
           loudness: { settings.severity(of: $0, in: $1, graded: $2) }, edits: { _ in [] }
         ).filter { $0.severity == .error }.map(\.rule)
       })

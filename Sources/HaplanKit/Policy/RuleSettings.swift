@@ -11,7 +11,7 @@ struct RuleSettings: Sendable {
   /// The absolute paths of the files that have a config.
   private let paths: [FileID: String]
   /// Whether a flag or a config turns some findings into errors.
-  private let raisesToError: Bool
+  let raisesToError: Bool
 
   init(_ options: Options, _ reading: Reading) {
     self.init(options, configurations: reading.configurations, files: reading.files)

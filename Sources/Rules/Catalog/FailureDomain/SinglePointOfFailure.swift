@@ -32,6 +32,9 @@ struct SinglePointOfFailure: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let (cluster, assessment) = (view.cluster, view.assessment)
+    // Only an outage is an error, and the search for single points of failure is slow.
+    if view.needsOnlyErrors, assessment.status(of: .controlPlane) != .down { return [] }
+
     guard assessment.standing == .fatal else {
       // A cloud's zones are always in one region, so that is not a finding.
       return assessment.enclosingDomains.filter { domain in
