@@ -1,4 +1,4 @@
-# Runs .ci/run on every change, and publishes the files of bin/release for x86-64 and Arm on a version tag.
+# Runs .ci/run on every change, and publishes the files of bin/release for Linux and macOS on a version tag.
 name: ci
 on:
   pull_request:
@@ -32,6 +32,18 @@ jobs:
       - uses: actions/checkout@v5
       - name: Build and run
         run: bin/haplan check examples/good/three-zones
+      - name: Test
+        run: bin/test
+      - name: Build the packages
+        if: github.ref_type == 'tag'
+        run: |
+          brew install gnu-tar
+          bin/release
+      - uses: actions/upload-artifact@v4
+        if: github.ref_type == 'tag'
+        with:
+          name: dist-macos
+          path: dist
   package:
     if: github.ref_type == 'tag'
     strategy:
@@ -81,7 +93,7 @@ jobs:
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           Tools/Packaging/verify dist
   publish:
-    needs: [test, verify]
+    needs: [test, macos, verify]
     runs-on: ubuntu-latest
     permissions:
       contents: write

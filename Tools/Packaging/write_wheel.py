@@ -1,4 +1,4 @@
-"""Writes a wheel that installs the binary as a script. Usage: write_wheel.py HAPLAN VERSION DIRECTORY"""
+"""Writes a wheel that installs the binary as a script. Usage: write_wheel.py HAPLAN VERSION SYSTEM DIRECTORY"""
 
 import base64
 import hashlib
@@ -17,10 +17,14 @@ TOP = Path(__file__).resolve().parents[2]
 EARLIEST_TIME = 315532800
 
 
-def platforms(program: bytes) -> list[str]:
+def platforms(program: bytes, system: str) -> list[str]:
     """Returns the platform tags. Only a static binary is independent of the system's C library."""
-    systems = ["manylinux2014", "manylinux_2_17", "musllinux_1_1"] if elf.is_static(program) else ["linux"]
-    return [f"{system}_{platform.machine()}" for system in systems]
+    if system == "darwin":
+        # Package.swift requires macOS 15.
+        return [f"macosx_15_0_{platform.machine()}"]
+
+    names = ["manylinux2014", "manylinux_2_17", "musllinux_1_1"] if elf.is_static(program) else ["linux"]
+    return [f"{name}_{platform.machine()}" for name in names]
 
 
 def metadata(version: str) -> str:
@@ -38,9 +42,9 @@ def record_line(name: str, content: bytes) -> str:
     return f"{name},sha256={digest},{len(content)}\n"
 
 
-def write(haplan: str, version: str, directory: str) -> None:
+def write(haplan: str, version: str, system: str, directory: str) -> None:
     program = Path(haplan).read_bytes()
-    tags = platforms(program)
+    tags = platforms(program, system)
     script, info = f"haplan-{version}.data/scripts/haplan", f"haplan-{version}.dist-info"
     files = {
         "kubectl_haplan.py": (TOP / "Tools/Packaging/kubectl_haplan.py").read_bytes(),

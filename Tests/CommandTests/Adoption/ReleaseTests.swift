@@ -69,6 +69,22 @@ import Testing
         && !result.stdout.isEmpty)
   }
 
+  /// Only `uname` is replaced, so this checks the choice of packages and not that they run on a Mac.
+  @Test func `a release for macOS has a wheel, and reports the missing Linux packages`() throws {
+    let directory = try TemporaryDirectory()
+    let script = """
+      set -e; export HAPLAN="$1/haplan"; printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$0" >"$HAPLAN"
+      printf '#!/bin/sh\\n[ "$1" = -s ] && echo Darwin || echo arm64\\n' >"$1/uname"
+      chmod +x "$HAPLAN" "$1/uname"; PATH="$1:$PATH" sh bin/release "$1/dist"
+      """
+    let result = try Haplan.shell(script, [Haplan.binary.path, directory.url.path])
+    let packages = try directory.read("dist/checksums.txt")
+
+    #expect(packages.contains("darwin-arm64.tar.gz") && packages.contains("-macosx_15_0_"))
+    #expect(!packages.contains(".deb") && result.stderr.contains("skipped the Linux packages"))
+    #expect(try directory.read("dist/haplan.rb").contains("depends_on \"libyaml\""))
+  }
+
   @Test func `the index lists every platform of one version`() throws {
     let directory = try TemporaryDirectory()
     let current = ["haplan-1.2.3-linux-amd64.tar.gz", "haplan-1.2.3-linux-arm64.tar.gz"]
