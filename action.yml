@@ -60,7 +60,7 @@ runs:
         set -euo pipefail
         "$SOURCES/bin/haplan" --version
         mkdir -p "$RUNNER_TEMP/haplan-built"
-        cp "$SOURCES/.build/quick/release/haplan" "$RUNNER_TEMP/haplan-built"
+        cp "$SOURCES/.build/haplan" "$RUNNER_TEMP/haplan-built"
     # Saving now keeps the binary even if the check fails.
     - name: Save haplan
       if: steps.source.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'

@@ -17,7 +17,13 @@ logged() (
 show_modules() {
   shown=" "
   while read -r step action module _; do
-    case "$step $action" in "["*"] Compiling") ;; *) continue ;; esac
+    # The native build system prints `[1/9] Compiling Rules`, and Swift Build `[11/100] Rules 1 / 9`.
+    case "$step $action $module" in
+      "["*"] Compiling "*) ;;
+      "["*"] "*-*" "*) continue ;;
+      "["*"] "*" "[0-9]*) module=$action ;;
+      *) continue ;;
+    esac
     case $shown in *" $module "*) continue ;; esac
     shown="$shown$module "
     echo "  $step $module" >&2
@@ -37,7 +43,6 @@ swift_build() (
 
 # Copies Swift Testing's output without the tests that started, passed or were skipped, and reports
 # progress on standard error. Every other line is kept, so that no failure or crash can be hidden.
-# A test that was skipped for a missing program is shown too.
 show_failures() {
   started=0
   # An unfinished "started" event. It spans several lines if an argument of the test does.
@@ -58,7 +63,6 @@ show_failures() {
         ;;
       "◇ Test "*) pending="$pending$line
 " ;;
-      "✔ Test run with "* | "➜ Test "*' skipped: "requires '*) printf '%s\n' "$line" ;;
       "✔ Test "* | "✔ Suite "* | "➜ Test "* | "➜ Suite "*) ;;
       "↳ Testing Library Version: "* | "↳ Target Platform: "* | "["*"] Planning build") ;;
       "Another instance of SwiftPM "*"this will be ignored"*) ;;
@@ -79,6 +83,25 @@ swift_test() (
   echo "the tests failed; the full log is in $log"
   exit $status
 )
+
+# Usage: summarize_tests LOG... Prints one line about the skipped tests of runs that passed, and the total.
+# Swift Build runs each test target separately, so one log may have several results.
+summarize_tests() {
+  awk -v sampled="$([ -n "${HAPLAN_SLOW_TESTS:-}" ] || echo yes)" '
+    /^✔ Test run with / { total += $5 }
+    /^➜ Test / { skipped++ }
+    /^➜ .* skipped: "requires / {
+      sub(/.* skipped: "requires /, ""); sub(/"$/, "")
+      if (!seen[$0]++) missing = missing (missing ? ", " : "") $0
+    }
+    function tests(count) { return count + 0 (count == 1 ? " test" : " tests") }
+    END {
+      line = "skipped " tests(skipped) (missing ? " (missing: " missing ")" : "")
+      if (sampled) print line ", the command tests and most cases of each law; bin/test --all runs them"
+      else if (skipped) print line
+      print "passed: " tests(total - skipped)
+    }' "$@"
+}
 
 # Installs the programs that the tests use, and prints the installers' output only if that fails.
 install_test_programs() {

@@ -14,7 +14,7 @@ package enum Haplan {
   package static let root = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-  /// The binary under test: `$HAPLAN` if set, otherwise the one next to the test bundle, otherwise
+  /// The binary under test: `$HAPLAN`, which `bin/test` sets, otherwise the one next to the test bundle, otherwise
   /// the one in the default build directory.
   package static let binary: URL = {
     if let named = ProcessInfo.processInfo.environment["HAPLAN"] { return URL(filePath: named) }
@@ -44,8 +44,19 @@ package enum Haplan {
     return directories.joined(separator: ":")
   }
 
+  /// Whether the binary is the optimized one of `bin/test --all`.
+  package static let isOptimized =
+    ProcessInfo.processInfo.environment["HAPLAN_OPTIMIZED_TESTS"] != nil
+
   /// The CPU time limit of a run, in seconds. A debug build needs several times as long.
-  private static let longest = ProcessInfo.processInfo.environment["HAPLAN"] == nil ? 30 : 5
+  private static let longest = isOptimized ? 5 : 30
+
+  #if os(Linux)
+    private static let limits = "ulimit -t \(longest); ulimit -v 2097152"
+  #else
+    // macOS rejects a limit on the address space.
+    private static let limits = "ulimit -t \(longest)"
+  #endif
 
   /// Runs `haplan` with limits that no input may exceed: the CPU time limit and 2 GiB of address
   /// space. Neither depends on the machine's load.
@@ -55,7 +66,7 @@ package enum Haplan {
     // Findings wrap to the terminal; a wide one keeps assertions independent of line breaks.
     let wide = arguments.first == "check" ? ["COLUMNS": "400"] : [:]
     return try shell(
-      "ulimit -t \(longest); ulimit -v 2097152; exec \"$0\" \"$@\"", [binary.path] + arguments,
+      "\(limits); exec \"$0\" \"$@\"", [binary.path] + arguments,
       stdin: stdin, env: wide.merging(env) { $1 }, cwd: cwd)
   }
 

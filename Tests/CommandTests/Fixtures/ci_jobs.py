@@ -139,10 +139,10 @@ if system == "action":
     job = yaml.safe_load((repository / "action.yml").read_text())
     # Without a release, the action builds once for each version of its source. The build is a stand-in.
     source = top / "action"
-    for name in "Sources", "bin", ".build/quick/release":
+    for name in "Sources", "bin", ".build":
         (source / name).mkdir(parents=True)
     (source / "Package.swift").write_text("")
-    (source / "bin/haplan").write_text(f'#!/bin/sh\necho BUILDING\ncp "{wrapper}" "{source}/.build/quick/release/haplan"\n')
+    (source / "bin/haplan").write_text(f'#!/bin/sh\necho BUILDING\nln -sf "{wrapper}" "{source}/.build/haplan"\n')
     (source / "bin/haplan").chmod(0o755)
     for version, builds in ("1", True), ("1", False), ("2", True):
         (source / "Sources/main.swift").write_text(version)

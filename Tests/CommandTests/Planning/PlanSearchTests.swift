@@ -74,8 +74,8 @@ import Testing
     let directory = try TemporaryDirectory()
     let request = try directory.write("request.yaml", Self.longest).path
     // An optimized build searches a million placements per second.
-    let isOptimised = ProcessInfo.processInfo.environment["HAPLAN"] != nil
-    let words = "plan \(request) --search-steps \(isOptimised ? 5_000_000 : 1_000_000) -o json"
+    let words =
+      "plan \(request) --search-steps \(Haplan.isOptimized ? 5_000_000 : 1_000_000) -o json"
     let quiet = try Haplan.shell("\"$1\" \(words)", ["sh", Haplan.binary.path])
     #expect(!quiet.stderr.contains("searching") && !quiet.stderr.contains("\r"))
     let shown = try Haplan.shell(

@@ -30,18 +30,29 @@ import Testing
     return result
   }
 
-  @Test func `a passing run shows progress and the closing line`() throws {
+  @Test func `a passing run shows only progress`() throws {
     let closing = "✔ Test run with 400 tests in 400 suites passed after 1.000 seconds.\n"
     let output = String(repeating: Self.routine, count: 400) + closing
     let result = try run("swift_test", output: output, status: 0)
     #expect(result.status == 0)
-    #expect(result.stdout == closing)
+    #expect(result.stdout.isEmpty)
     #expect(result.stderr == "  500 tests and cases started\n  1000 tests and cases started\n")
   }
 
-  @Test func `a test that lacks its program is named`() throws {
-    let skipped = "➜ Test \"the interface\" skipped: \"requires python3\"\n"
-    #expect(try run("swift_test", output: Self.routine + skipped, status: 0).stdout == skipped)
+  @Test func `the summary adds up the targets, and names a missing program once`() throws {
+    let target =
+      Self.routine + "➜ Test \"the interface\" skipped: \"requires python3\"\n"
+      + "✔ Test run with 3 tests in 1 suite passed after 1.000 seconds.\n"
+    let result = try run("swift_test log; summarize_tests", output: target + target, status: 0)
+    let lines = result.stdout.split(separator: "\n")
+
+    #expect(lines.count == 2 && lines.last == "passed: 2 tests")
+    #expect(result.stdout.hasPrefix("skipped 4 tests (missing: python3), "))
+  }
+
+  @Test func `the progress of Swift Build names each module once`() throws {
+    let steps = "[6/100] Rules 2 / 33\n[9/100] Rules 3 / 33\n[88/100] haplan-product 31 / 35\n"
+    #expect(try run("swift_build", output: steps, status: 0).stderr == "  [6/100] Rules\n")
   }
 
   /// These are not test arguments, because the runner would print them into the real log.
