@@ -10,21 +10,30 @@ extension ServerList {
   static func description(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
     -> Description?
   {
-    if input.isPage { return input.looksLikeScript ? nil : readTable(in: input) }
+    let isDocumentation = input.isPage
+    if isDocumentation { return input.looksLikeScript ? nil : readTable(in: input) }
     if input.isSpreadsheet { return readTable(in: input) }
     if input.ending == "tfvars" { return readTerraformVariables(in: input) }
 
-    let isSpecFile = HaplanFormat.hasSpec(input) && !input.outline.contains { !$0.has("spec") }
-    if isSpecFile { return nil }
+    if isSpecFile(input) { return nil }
 
     guard let root = structuredRoot(of: input) else {
-      return input.isData ? nil : readPlainText(in: input)
+      let hasYAMLOrJSONExtension = input.isData
+      return hasYAMLOrJSONExtension ? nil : readPlainText(in: input)
     }
 
     if isYAMLInventory(root, in: input) { return readYAMLInventory(root, in: input) }
     if DocumentOwner(of: root) == .playbook { return nil }
     if let list = root.bareList { return readBareList(list, in: input) }
     return readMapping(in: input, isOtherConfig: isOtherConfig)
+  }
+
+  /// Returns whether the file has haplan's `apiVersion`, and a `spec` key in every document.
+  private static func isSpecFile(_ input: FormatInput) -> Bool {
+    guard HaplanFormat.hasSpec(input) else { return false }
+
+    let hasFreeFormDocument = input.outline.contains { !$0.has("spec") }
+    return !hasFreeFormDocument
   }
 
   /// Returns the first document of valid YAML or JSON, unless it is a scalar, as most plain text is.
@@ -83,19 +92,21 @@ extension ServerList {
     input.formats.read(input).parts.contains { $0.format != .ansibleInventory || !$0.nodes.isEmpty }
   }
 
-  /// Reads a top-level list, unless its items are whole clusters or the output of a running one.
+  /// Reads a top-level list, unless its items are whole clusters or the output of a running cluster.
   private static func readBareList(_ list: DataNode, in input: FormatInput) -> Description? {
-    let isOtherList = input.formats.read(input).parts.contains { part in
+    let listsClustersOrLiveState = input.formats.read(input).parts.contains { part in
+      // A cluster that is located at an item, rather than at the whole list, shows a list of clusters.
       let isClusterInList = part.stated.isDescription && part.anchor != list.span
       return isClusterInList || part.isLive
     }
-    return isOtherList ? nil : Description(rows: [], list: list, in: input, for: .plan)
+    return listsClustersOrLiveState ? nil : Description(rows: [], list: list, in: input, for: .plan)
   }
 
   /// Reads a single description that lists its machines under a key such as `servers`.
   private static func readMapping(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
     -> Description?
   {
+    // In this mode, the finder keeps servers without roles as candidates for a plan.
     input.serverListUse = .plan
     let documents = input.documents.documents.map(\.root)
     let found = DescriptionFinder(input, documents: documents).groups.flatMap(\.self)
@@ -110,16 +121,19 @@ extension ServerList {
 
   /// Returns whether a description lists servers to choose from, rather than a finished cluster.
   private static func isServerList(_ description: Description) -> Bool {
-    // Next to its agents or its etcd, a k3s server is a control-plane node.
+    // In a distribution such as k3s, `servers` next to agents or etcd means the control-plane nodes.
     let hasOtherRoles = description.workers != nil || description.statesEtcd
     if description.distribution != nil, hasOtherRoles { return false }
 
+    // An oversized list is accepted so that its size is reported.
     let isTooLongToRead = description.excess != nil
     if isTooLongToRead || !description.unassigned.isEmpty { return true }
     if description.rows.isEmpty { return false }
 
+    // Every usable row has a role. A plan still applies if a general list, such as `servers`, has
+    // at least three control-plane nodes, or if the file states none.
     let hasNodesAmongServers = description.lists.contains {
-      $0.role == .nodes && ["servers", "vms"].contains($0.key) && $0.machines.count > 2
+      $0.role == .nodes && ["servers", "vms"].contains($0.key) && $0.machines.count >= 3
     }
     return hasNodesAmongServers || !description.statesNodes
   }

@@ -34,14 +34,16 @@ package struct ServerList {
     return subjects.isEmpty ? nil : subjects.compactMap { MachineEdit.List($0) }
   }
 
-  /// Returns `nil` if the file describes one or more clusters, or if `isOtherConfig` says that another
-  /// format owns it.
+  /// Reads the servers of a file. Returns `nil` if the file is not a server list, for example because
+  /// `isOtherConfig` assigns it to another format. An invalid list is returned with its `problems`.
   package init?(_ input: FormatInput, isOtherConfig: (FormatInput) -> Bool) {
+    // Read the file like one passed on the command line, without the filters of a directory scan.
     input.isNamed = true
     guard var description = Self.description(in: input, isOtherConfig: isOtherConfig) else {
       return nil
     }
 
+    // The cluster stays empty until `readAsCluster` builds it.
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
     problems = Self.problems(in: description)
@@ -72,6 +74,7 @@ package struct ServerList {
   private mutating func recordSizes(of servers: [MachineRow]) {
     for server in servers {
       guard let name = server.label?.value else { continue }
+      // An unknown size must not rule a server out.
       let cpus = server.cpus ?? .max
       let megabytes = server.megabytes ?? .max
       sizes[name] = [cpus, megabytes]
@@ -90,21 +93,23 @@ package struct ServerList {
     }
   }
 
-  /// Records counts such as `controlPlane: 3`, and marks their text as read.
+  /// Records counts such as `controlPlane: 3`, and adds their text to `description.inert` so that it is
+  /// not reported as unread. Lists whose role is only a guess are skipped.
   private mutating func recordCounts(in description: inout Description) {
     for list in description.lists where !list.isGuess {
-      let unnamed = list.machines.filter { $0.label == nil && $0.domains.isEmpty }
-      if !unnamed.isEmpty { counts[list.role] = list.machines.count }
-      description.inert += unnamed.flatMap(\.evidence)
+      let onlyCounted = list.machines.filter { $0.label == nil && $0.domains.isEmpty }
+      if !onlyCounted.isEmpty { counts[list.role] = list.machines.count }
+      description.inert += onlyCounted.flatMap(\.evidence)
     }
   }
 
   /// Builds `part` by replacing the stated roles and topology with a stacked cluster of `nodes`, which
-  /// must not be empty.
+  /// must not be empty. Every server becomes a control-plane node, since `plan` chooses the roles later.
   private mutating func readAsCluster(
     _ description: Description, nodes: [MachineRow], in input: FormatInput
   ) {
     var cluster = description
+    // The replaced topology must not be reported as unread.
     cluster.inert += cluster.topologies.map(\.span)
     cluster.topologies = [Located(.stacked, nodes[0].span)]
     cluster.witnesses = []
@@ -140,37 +145,59 @@ package struct ServerList {
   private static func problems(inRows rows: [(machine: MachineRow, isUsable: Bool)])
     -> [InputProblem]
   {
-    var seen: [String: MachineRow] = [:]
+    var duplicates = DuplicateFinder()
     return rows.filter(\.isUsable).map(\.machine).compactMap { server in
       guard let name = server.label?.value else { return problem(ofUnnamedAt: server.span) }
-      if let address = server.address, IPNetwork(address.value) == nil,
-        IPAddress.parse(address.value) == nil,
-        address.value.allSatisfy({ $0.isNumber || "./".contains($0) })
-          || address.value.contains(where: " ,".contains)
-      {
+      if let address = server.address, isMalformedAddress(address.value) {
         return InputProblem("the address of \(name) is not a valid IP address", address.span)
       }
-      // A machine may have a row for each role or interface, but is in one place.
-      for (field, text) in [("name", server.name), ("address", server.host)] {
-        guard let text,
-          let first = seen.updateValue(server, forKey: field + HostName.key(text.value)),
-          first.label?.value != name
-            || !first.domains.isEmpty && !server.domains.isEmpty
-              && first.domains.map(\.names) != server.domains.map(\.names)
-        else { continue }
-        let message =
-          field == "name"
-          ? "two servers have the name \(name)"
-          : "\(first.label?.value ?? "") and \(name) have the same address"
-        return InputProblem(
-          message, text.span,
-          related: [
-            .init(
-              "first listed here", (field == "name" ? first.name : first.host)?.span ?? first.span)
-          ])
-      }
-      return nil
+      return duplicates.recordName(of: server) ?? duplicates.recordAddress(of: server, named: name)
     }
+  }
+
+  /// Returns whether a text is neither an IP address nor a possible host name, as with `10.0.0.256`.
+  private static func isMalformedAddress(_ text: String) -> Bool {
+    guard IPNetwork(text) == nil, IPAddress.parse(text) == nil else { return false }
+
+    let isNumeric = text.allSatisfy { $0.isNumber || "./".contains($0) }
+    let isList = text.contains(where: " ,".contains)
+    return isNumeric || isList
+  }
+}
+
+/// Finds different servers that share a name or an address.
+private struct DuplicateFinder {
+  private var rowsByName: [String: MachineRow] = [:]
+  private var rowsByAddress: [String: MachineRow] = [:]
+
+  /// Records the name, and returns a problem if another server has it.
+  mutating func recordName(of server: MachineRow) -> InputProblem? {
+    guard let name = server.name else { return nil }
+    let earlier = rowsByName.updateValue(server, forKey: HostName.key(name.value))
+    guard let earlier, Self.areDifferentMachines(earlier, server) else { return nil }
+
+    return InputProblem(
+      "two servers have the name \(name.value)", name.span,
+      related: [.init("first listed here", earlier.name?.span ?? earlier.span)])
+  }
+
+  /// Records the address, and returns a problem if another server has it.
+  mutating func recordAddress(of server: MachineRow, named name: String) -> InputProblem? {
+    guard let address = server.host else { return nil }
+    let earlier = rowsByAddress.updateValue(server, forKey: HostName.key(address.value))
+    guard let earlier, Self.areDifferentMachines(earlier, server) else { return nil }
+
+    return InputProblem(
+      "\(earlier.label?.value ?? "") and \(name) have the same address", address.span,
+      related: [.init("first listed here", earlier.host?.span ?? earlier.span)])
+  }
+
+  /// One machine may have a row for each role or interface, but its name and failure domains must agree.
+  private static func areDifferentMachines(_ first: MachineRow, _ second: MachineRow) -> Bool {
+    if first.label?.value != second.label?.value { return true }
+
+    let bothHaveDomains = !first.domains.isEmpty && !second.domains.isEmpty
+    return bothHaveDomains && first.domains.map(\.names) != second.domains.map(\.names)
   }
 }
 
@@ -185,8 +212,10 @@ private struct Servers {
     let lists = description.lists + description.endpointLists.map(\.list)
     for role in MachineEdit.List.allCases {
       var listed = lists.filter { $0.role == role }.flatMap(\.machines)
+      // A witness is an etcd member that only votes.
       if role == .members { listed += description.witnesses }
 
+      // One machine over the limit is enough to show that the limit is exceeded.
       for machine in listed.prefix(MachineLimit.most + 1) where machine.label != nil {
         if let index = machines.firstIndex(ofSame: machine) {
           machines[index].absorb(machine)
@@ -221,7 +250,8 @@ private struct Servers {
     return Dictionary(zip(names, roles), uniquingKeysWith: { _, last in last })
   }
 
-  /// The machines, with each physical one in a `host` failure domain of its own if any VM names its host.
+  /// The machines, with `host` failure domains completed: if any VM names its hypervisor, each physical
+  /// server counts as its own hypervisor.
   var machinesWithHostDomains: [MachineRow] {
     let hasHosts = machines.contains { $0.domains.contains { $0.level == "host" } }
     guard hasHosts else { return machines }

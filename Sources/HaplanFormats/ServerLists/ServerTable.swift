@@ -8,38 +8,43 @@ struct ServerTable {
   private(set) var rows: [DataTree.Row] = []
   private(set) var problems: [InputProblem] = []
   private let headings: [Located<String>]
+  /// The meaning of each heading, or `nil` for an unknown heading.
   private let columns: [ServerColumn?]
   private let headingsEnd: Int
   /// `nil` for columns that spaces separate.
   private let separator: UInt8?
   /// The Markdown heading above the table.
   private var section: Located<String>?
-  /// The numbers of cells that the rows have had. An export may end every row with a separator.
+  /// The numbers of cells that the rows have had.
   private var widths: Set<Int> = []
 
-  /// The headings must be within this many lines of the start, or of the previous table.
+  /// The scan ends after this many lines outside tables, counted over the whole file.
   private static let maxLinesAbove = 400
-  /// The same limit for a table without roles, which leaves room for a title.
+  /// The lower limit for a plain list that needs no roles, where only a title precedes the table.
   private static let maxTitleLines = 10
   private static let maxHeadingBytes = 1 << 13
   private static let totalWords: Set = ["total", "totals", "subtotal", "sum", "summe", "gesamt"]
 
-  /// Returns the tables of a file. The rows of a spreadsheet are one table, whatever is between them.
+  /// Returns the tables of a file, merged into one if they are parts of the same list.
+  ///
+  /// With `needsRoles`, as for a check, only tables with a role column count. Without it, as for a plan,
+  /// all tables form one pool of servers.
   static func tables(in input: FormatInput, needsRoles: Bool) -> [ServerTable] {
-    let isOneList = input.isSpreadsheet || (!needsRoles && !input.isPage)
-    var scanner = Scanner(input, needsRoles: needsRoles, isOneList: isOneList)
+    let isDocumentation = input.isPage
+    let hasOnlyMachines = input.isSpreadsheet || (!needsRoles && !isDocumentation)
+    var scanner = Scanner(input, needsRoles: needsRoles, hasOnlyMachines: hasOnlyMachines)
     var tables = scanner.scan()
-    // On a documentation page, one known column such as `Name` does not show that the rows are machines.
-    if input.isPage { tables.removeAll { $0.knownCount == 1 } }
+    // In documentation, one known column such as `Name` does not show that the rows are machines.
+    if isDocumentation { tables.removeAll { $0.knownColumnCount == 1 } }
 
-    // Sections such as `Site A` and `Site B` group the machines of one list. Those without
-    // control-plane nodes, such as `etcd` or `Contacts`, name neither a place nor a cluster.
+    // Control-plane nodes under several Markdown headings, such as `Site A` and `Site B`, are one list.
+    // The headings of other tables, such as `etcd` or `Contacts`, do not count.
     let nodeTables = needsRoles ? tables.filter(\.listsControlPlane) : tables
-    let hasSections = Set(nodeTables.compactMap(\.section?.value)).count > 1
+    let spansSections = Set(nodeTables.compactMap(\.section?.value)).count > 1
 
-    let belongTogether = isOneList || !needsRoles || hasSections
-    guard belongTogether, var merged = tables.first else { return tables }
-    merged.rows = tables.flatMap { hasSections ? $0.rowsWithSection : $0.rows }
+    let isOneList = input.isSpreadsheet || !needsRoles || spansSections
+    guard isOneList, var merged = tables.first else { return tables }
+    merged.rows = tables.flatMap { spansSections ? $0.rowsWithSection : $0.rows }
     merged.problems = tables.flatMap(\.problems)
     return [merged]
   }
@@ -47,16 +52,16 @@ struct ServerTable {
   /// Whether a column of roles names a control-plane node.
   var listsControlPlane: Bool {
     let cells = rows.flatMap(\.cells)
-    let keys = Set(cells.map(\.key.value)).filter { ServerColumn(heading: $0) == .role }
+    let roleHeadings = Set(cells.map(\.key.value)).filter { ServerColumn(heading: $0) == .role }
     return RoleWords.listsControlPlane(
-      cells.filter { keys.contains($0.key.value) }.map(\.value.value))
+      cells.filter { roleHeadings.contains($0.key.value) }.map(\.value.value))
   }
 
   /// The rows with a cell for the table's heading, which names a failure domain (`Site A`) or else a cluster.
   private var rowsWithSection: [DataTree.Row] {
     guard let section else { return rows }
     let type = KeyTerms.words(of: section.value).firstResult { DomainType.stated(by: $0).first }
-    let cell = (key: section.map { _ in type?.name ?? "cluster" }, value: section)
+    let cell = (key: Located(type?.name ?? "cluster", section.span), value: section)
     return rows.map { ($0.span, ($0.cells + [cell]).uniqued(by: \.key.value.inLowercase)) }
   }
 
@@ -64,42 +69,73 @@ struct ServerTable {
 
   /// Returns `nil` unless the line has the headings of a list of machines.
   private init?(headings line: Range<Int>, in input: FormatInput, needsRoles: Bool) {
-    let file = input.file
-    // A line of config, such as `machine: {type: worker}`, may consist of the same words.
-    guard line.count < Self.maxHeadingBytes,
-      input.isSpreadsheet || !file.bytes[line].contains(where: { $0.isOne(of: "{}=:") })
+    guard Self.mayBeHeadings(line, in: input, needsRoles: needsRoles) else { return nil }
+
+    // Try each separator, and keep the one that yields the most known headings.
+    let candidates = Self.possibleSeparators(of: line, in: input, allowsSpaces: needsRoles)
+      .map { ServerTable(splitting: line, by: $0, in: input) }
+    guard let best = candidates.max(by: { $0.knownHeadingCount < $1.knownHeadingCount }),
+      best.hasMachineHeadings(in: input, needsRoles: needsRoles)
     else { return nil }
-    if needsRoles, input.usesShortcuts, !input.isSpreadsheet,
-      !ServerColumn.mayHaveRoles(inHeadings: file.text(line))
-    {
-      return nil
-    }
-    let separators: [UInt8?] =
-      "|;,\t".utf8.filter { input.isSpreadsheet || file.bytes[line].contains($0) }
-      + (needsRoles ? [nil] : [])
-    let splits = separators.map { separator in
-      // A spreadsheet's heading may have a line break.
-      let limit =
-        input.isSpreadsheet
-        ? min(file.bytes.count, line.lowerBound + Self.maxHeadingBytes) : line.upperBound
-      let (cells, end, _) = Self.record(at: line, upTo: limit, in: file, separator: separator)
-      return (separator, cells, columns: cells.map { ServerColumn(heading: $0.value) }, end)
-    }
-    func knownColumns(_ columns: [ServerColumn?]) -> Int { columns.count { $0 != nil } }
-    let best = splits.max { knownColumns($0.columns) < knownColumns($1.columns) }
-    guard let best else { return nil }
-    (separator, headings, columns, headingsEnd) = best
-    let names = headings.map(\.value)
-    guard names.count(where: { !$0.isEmpty }) > 1,
-      !names.contains(where: { IPAddress.parse($0) != nil }),
-      [.name, .address, .count].contains(where: columns.contains),
-      !needsRoles || columns.contains(.role), !TextTable.isPrinted(names, in: input),
-      // In a sentence, most words are not headings.
-      separator != nil || knownCount * 2 >= names.count
-    else { return nil }
+    self = best
   }
 
-  private var knownCount: Int { columns.compactMap(\.self).uniqued.count }
+  private init(splitting line: Range<Int>, by separator: UInt8?, in input: FormatInput) {
+    // A spreadsheet's heading may have a line break.
+    let limit =
+      input.isSpreadsheet
+      ? min(input.file.bytes.count, line.lowerBound + Self.maxHeadingBytes) : line.upperBound
+    let record = Self.record(at: line, upTo: limit, in: input.file, separator: separator)
+
+    self.separator = separator
+    headings = record.cells
+    columns = record.cells.map { ServerColumn(heading: $0.value) }
+    headingsEnd = record.end
+  }
+
+  /// Rules out most lines without splitting them. This runs on many lines of every scanned text file.
+  private static func mayBeHeadings(_ line: Range<Int>, in input: FormatInput, needsRoles: Bool)
+    -> Bool
+  {
+    guard line.count < maxHeadingBytes else { return false }
+    if input.isSpreadsheet { return true }
+
+    // A line of config, such as `machine: {type: worker}`, may consist of the same words as headings.
+    if input.file.bytes[line].contains(where: { $0.isOne(of: "{}=:") }) { return false }
+
+    guard needsRoles, input.usesShortcuts else { return true }
+    return ServerColumn.mayHaveRoles(inHeadings: input.file.text(line))
+  }
+
+  private static func possibleSeparators(
+    of line: Range<Int>, in input: FormatInput, allowsSpaces: Bool
+  ) -> [UInt8?] {
+    let spaces: UInt8? = nil
+    return "|;,\t".utf8.filter { input.isSpreadsheet || input.file.bytes[line].contains($0) }
+      + (allowsSpaces ? [spaces] : [])
+  }
+
+  private func hasMachineHeadings(in input: FormatInput, needsRoles: Bool) -> Bool {
+    let texts = headings.map(\.value)
+    guard texts.count(where: { !$0.isEmpty }) > 1 else { return false }
+
+    let isDataRow = texts.contains { IPAddress.parse($0) != nil }
+    guard !isDataRow, [.name, .address, .count].contains(where: columns.contains) else {
+      return false
+    }
+    if needsRoles, !columns.contains(.role) { return false }
+
+    // Another format reads the tables that tools such as kubectl print.
+    if TextTable.isPrinted(texts, in: input) { return false }
+
+    // Spaces also separate the words of a sentence, but most of those are not known headings.
+    let isSentence = separator == nil && knownColumnCount * 2 < texts.count
+    return !isSentence
+  }
+
+  private var knownHeadingCount: Int { columns.count { $0 != nil } }
+  /// Like `knownHeadingCount`, but headings with the same meaning count once.
+  private var knownColumnCount: Int { columns.compactMap(\.self).uniqued.count }
 
   // MARK: Rows
 
@@ -116,11 +152,12 @@ struct ServerTable {
     return (record.cells, record.end, record.unclosedQuote)
   }
 
-  /// Returns whether a line is empty, a comment or a caption. A spreadsheet writes `#N/A` for a missing value.
+  /// Returns whether a line is empty, a comment or a caption such as `Rack 2,,`.
   private static func isGap(_ cells: [Located<String>], hasSeparator: Bool) -> Bool {
     let texts = cells.map(\.value).filter { !$0.isEmpty }
     guard let first = texts.first else { return true }
 
+    // Neither a row number (`#1`) nor a missing value (`#N/A`) starts a comment.
     let isRowNumber = first.dropFirst().first?.isNumber == true
     let isComment = cells[0].value.hasPrefix("#") && !MachineRow.isUnknown(first) && !isRowNumber
     let isCaption = hasSeparator && texts.count == 1 && first.hasSubstring(" ")
@@ -142,65 +179,49 @@ struct ServerTable {
     }
   }
 
+  /// Adds the machines of a row. Horizontal rules, repeated headings and totals are skipped.
   private mutating func add(_ cells: [Located<String>], at span: Span) {
-    let filled = zip(headings, cells).enumerated().filter { _, cell in
-      !cell.0.value.isEmpty && !cell.1.value.allSatisfy("-—:=".contains)
-    }.map { (column: columns[$0], key: $1.0, value: $1.1) }
-    let isHeading = filled.allSatisfy { $0.key.value.inLowercase == $0.value.value.inLowercase }
-    guard !isHeading, !Self.isTotal(cells.map(\.value).filter { !$0.isEmpty }) else { return }
-    guard separator == nil || hasValidWidth(cells) else {
-      return problems.report(
-        "this row has \(Words.counted(cells.count, "cell")), but the headings have \(headings.count); "
-          + (cells.count > headings.count
-            ? "quote any cell that contains the separator" : "add the missing ones"),
-        Span(span.file, Int(span.start), Int(span.start)))
+    let row = ServerTableRow(cells, headings: headings, columns: columns)
+    guard row.hasData, !Self.isTotal(cells) else { return }
+
+    if separator != nil {
+      widths.insert(cells.count)
+      guard hasValidWidth(cells) else { return reportWidth(cells.count, ofRowAt: span) }
     }
-    // One row may count the machines of a role, or list their names.
-    let name = filled.first { $0.column == .name }?.value
-    let counted = columns.contains(.role) ? filled.first { $0.column == .count }?.value : nil
-    let names = Self.names(
-      name: name, counted: counted, role: filled.first { $0.column == .role }?.value)
-    let shared = filled.filter { names == nil || ![.name, .count, .address].contains($0.column) }
-      .filter { counted == nil || $0.column != .count }.map { (key: $0.key, value: $0.value) }
-      .uniqued(by: \.key.value)
-    rows +=
-      names?.map { (span, [(key: $0.map { _ in "name" }, value: $0)] + shared) } ?? [(span, shared)]
+    rows += row.machines(at: span)
   }
 
-  /// Returns whether a row sums up the others. A host may be called `sum1`.
-  private static func isTotal(_ texts: [String]) -> Bool {
-    let words = (texts.first ?? "").inLowercase.split(whereSeparator: " :".contains).map(
-      String.init)
-    return texts.allSatisfy { Double($0) != nil }
-      || words.contains(where: totalWords.contains)
-        && !texts.contains { IPAddress.parse($0) != nil }
+  /// Returns whether a row sums up the others: it has only numbers, or a label such as `Total:`.
+  private static func isTotal(_ cells: [Located<String>]) -> Bool {
+    let texts = cells.map(\.value).filter { !$0.isEmpty }
+    if texts.allSatisfy({ Double($0) != nil }) { return true }
+
+    let labelWords = (texts.first ?? "").inLowercase.split(whereSeparator: " :".contains)
+    let hasTotalLabel = labelWords.contains { totalWords.contains(String($0)) }
+    // A row with an IP address is a machine, even one named `sum`.
+    return hasTotalLabel && !texts.contains { IPAddress.parse($0) != nil }
   }
 
-  /// Returns whether the cells are below their headings. A row may omit unused columns at its end.
-  private mutating func hasValidWidth(_ cells: [Located<String>]) -> Bool {
-    widths.insert(cells.count)
+  /// Returns whether the cells line up with the headings.
+  private func hasValidWidth(_ cells: [Located<String>]) -> Bool {
+    if cells.count == headings.count { return true }
     if cells.count < headings.count {
-      return columns[cells.count...].allSatisfy { $0 == nil } && cells.last?.value.isEmpty == false
+      let omitsOnlyUnknownColumns = columns[cells.count...].allSatisfy { $0 == nil }
+      let endsWithValue = cells.last?.value.isEmpty == false
+      return omitsOnlyUnknownColumns && endsWithValue
     }
-    return cells.count == headings.count
-      || widths.count == 1 && cells[headings.count...].allSatisfy(\.value.isEmpty)
+
+    // An export may end every row with extra separators.
+    let areRowsEquallyWide = widths.count == 1
+    return areRowsEquallyWide && cells[headings.count...].allSatisfy(\.value.isEmpty)
   }
 
-  /// Returns the names of the machines that a row stands for, or `nil` if it is one machine with a name.
-  private static func names(
-    name: Located<String>?, counted: Located<String>?, role: Located<String>?
-  )
-    -> [Located<String>]?
-  {
-    guard let cell = name ?? counted, let role else { return nil }
-    guard let count = counted.flatMap({ Int($0.value) }), count != 1 || name == nil else {
-      let pieces = cell.pieces.map { $0.map { String($0[...].trimmed) } }
-      return pieces.count > 1 || name == nil ? pieces : nil
-    }
-    let base = name?.value ?? KeyTerms.words(of: role.value).joined(separator: "-").inLowercase
-    return (0..<min(max(0, count), NodeTableFormat.maxReplicas)).map { number in
-      cell.map { _ in "\(base)-\(number + 1)" }
-    }
+  private mutating func reportWidth(_ width: Int, ofRowAt span: Span) {
+    let advice =
+      width > headings.count ? "quote any cell that contains the separator" : "add the missing ones"
+    problems.report(
+      "this row has \(Words.counted(width, "cell")), but the headings have \(headings.count); \(advice)",
+      Span(span.file, Int(span.start), Int(span.start)))
   }
 }
 
@@ -211,7 +232,7 @@ extension ServerTable {
     private let file: SourceFile
     private let needsRoles: Bool
     /// Whether the file has nothing but machines, so that only new headings end a table.
-    private let isOneList: Bool
+    private let hasOnlyMachines: Bool
 
     private var tables: [ServerTable] = []
     private var nextLineStart: Int
@@ -221,16 +242,16 @@ extension ServerTable {
     /// Whether an unclosed quote or too many rows have ended the scan.
     private var isAborted = false
 
-    init(_ input: FormatInput, needsRoles: Bool, isOneList: Bool) {
+    init(_ input: FormatInput, needsRoles: Bool, hasOnlyMachines: Bool) {
       self.input = input
       file = input.file
       self.needsRoles = needsRoles
-      self.isOneList = isOneList
+      self.hasOnlyMachines = hasOnlyMachines
       nextLineStart = file.byteOrderMarkLength
     }
 
     mutating func scan() -> [ServerTable] {
-      var skippableLines = needsRoles || input.isPage ? maxLinesAbove : maxTitleLines
+      var skippableLines = (needsRoles || input.isPage) ? maxLinesAbove : maxTitleLines
       var section: Located<String>?
 
       while !isAborted, skippableLines > 0, let line = nextLine() {
@@ -269,16 +290,19 @@ extension ServerTable {
     /// A title such as `Address,1 Mill Lane` resembles headings with one known column.
     private var currentTableMayBeTitle: Bool {
       guard isInTable, let table = tables.last else { return false }
-      return table.knownCount == 1 && table.rows.count < maxTitleLines
+      return table.knownColumnCount == 1 && table.rows.count < maxTitleLines
     }
 
     /// Returns an empty table if the line has headings. Within a table, a row could pass for headings,
-    /// so they must follow a gap or a title, and have several known columns.
+    /// so new headings must follow a gap or a title, and have several known columns.
     private func newTable(at line: Range<Int>) -> ServerTable? {
-      guard !line.isEmpty, !isInTable || followsGap || currentTableMayBeTitle,
+      guard !line.isEmpty else { return nil }
+      guard isInTable else { return ServerTable(headings: line, in: input, needsRoles: needsRoles) }
+
+      guard followsGap || currentTableMayBeTitle,
         let table = ServerTable(headings: line, in: input, needsRoles: needsRoles)
       else { return nil }
-      return !isInTable || table.knownCount > 1 ? table : nil
+      return table.knownColumnCount > 1 ? table : nil
     }
 
     private mutating func start(_ table: ServerTable) {
@@ -298,7 +322,7 @@ extension ServerTable {
       let isGap = isGap(row.cells, hasSeparator: separator != nil)
 
       isInTable =
-        isOneList || isGap || tables[current].continues(with: row.cells, afterGap: followsGap)
+        hasOnlyMachines || isGap || tables[current].continues(with: row.cells, afterGap: followsGap)
       followsGap = isGap
       guard isInTable else { return }
 
