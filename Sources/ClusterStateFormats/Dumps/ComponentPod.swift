@@ -12,7 +12,7 @@ struct ComponentPod {
   /// Whether the input includes the pod's status. A cleaned-up dump does not.
   private(set) var hasStatus = true
   /// The secondary etcd cluster that the pod belongs to, such as kOps's `events`.
-  private(set) var store: String?
+  private(set) var secondaryEtcd: String?
 
   /// Returns `nil` if the row is not a control-plane pod.
   init?(_ row: TextTable.Row) {
@@ -22,7 +22,7 @@ struct ComponentPod {
     {
       self.component = component
       machine = node
-      isRunning = true
+      isRunning = true  // Without a status, no outage is reported.
       hasStatus = false
       return
     }
@@ -32,7 +32,7 @@ struct ComponentPod {
     else { return nil }
 
     component = name.component
-    store = name.store
+    secondaryEtcd = name.secondaryEtcd
     machine = row["NODE"] ?? Located(name.node, podName.span)
     if let ip = row["IP"], IPAddress.parse(ip.value) != nil { address = ip }
     hasStatus = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
@@ -78,7 +78,7 @@ struct ComponentPod {
       let name = Self.split(podName), name.node == machine.value
     else { return nil }
     component = name.component
-    store = name.store
+    secondaryEtcd = name.secondaryEtcd
     self.machine = machine
     let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
     hasStatus = ready != nil || status["phase"] != nil
@@ -91,15 +91,16 @@ struct ComponentPod {
   private struct Name {
     let component: Component
     let node: String
-    var store: String?
+    var secondaryEtcd: String?
   }
 
-  /// Splits a static pod's name into component and node name. kOps names etcd pods `etcd-manager-*`
-  /// and runs secondary etcd clusters. OpenShift's guard pods are skipped.
+  /// Splits a static pod's name into component and node name.
   private static func split(_ name: String) -> Name? {
-    for store in ["events", "leases"] where name.hasPrefix("etcd-manager-\(store)-") {
-      let node = String(name.dropFirst("etcd-manager-\(store)-".count))
-      return Name(component: .etcd, node: node, store: store)
+    // kOps names its etcd pods `etcd-manager-<cluster>-<node>`, and has other clusters besides `main`.
+    for secondaryEtcd in ["events", "leases"] where name.hasPrefix("etcd-manager-\(secondaryEtcd)-")
+    {
+      let node = String(name.dropFirst("etcd-manager-\(secondaryEtcd)-".count))
+      return Name(component: .etcd, node: node, secondaryEtcd: secondaryEtcd)
     }
 
     let prefixes: [(text: String, component: Component)] =
@@ -107,13 +108,14 @@ struct ComponentPod {
     guard let prefix = prefixes.first(where: { name.hasPrefix($0.text) }) else { return nil }
 
     let node = String(name.dropFirst(prefix.text.count))
+    // In kOps's other `etcd-manager-*` pods and OpenShift's `etcd-guard-*`, the rest is not a node name.
     let isOtherPod = ["manager-", "guard-"].contains(where: node.hasPrefix)
     return node.isEmpty || isOtherPod ? nil : Name(component: prefix.component, node: node)
   }
 
   /// The outage, if the pod is not running.
   var outage: Outage? {
-    let cause = store.map(Outage.Cause.silentStore) ?? .silent
+    let cause = secondaryEtcd.map(Outage.Cause.silentStore) ?? .silent
     var outage = Outage(component.failureClass, machine.value, cause, at: machine.span)
     outage.authority = .reported
     return isRunning ? nil : outage
@@ -138,12 +140,12 @@ struct ComponentPod {
 
   /// The evidence that it is up; `nil` if it is not ready or has no status.
   var sighting: Sighting? {
-    isRunning && hasStatus && store == nil
+    isRunning && hasStatus && secondaryEtcd == nil
       ? Sighting(component.failureClass, machine.value, .podReady) : nil
   }
 
   /// Whether it runs a member of the main etcd cluster.
-  var isMember: Bool { component == .etcd && store == nil }
+  var isMember: Bool { component == .etcd && secondaryEtcd == nil }
 
   /// Whether the presumed node name may instead be a suffix that a controller generated.
   private var mayHaveGeneratedSuffix: Bool {
@@ -162,7 +164,7 @@ struct ComponentPod {
       !hasColocatedComponents || programs[pod.machine.value] != 1 || !pod.mayHaveGeneratedSuffix
     }
     func key(_ pod: ComponentPod) -> [String] {
-      [pod.store ?? pod.component.program, pod.machine.value]
+      [pod.secondaryEtcd ?? pod.component.program, pod.machine.value]
     }
     let running = Set(found.filter(\.isRunning).map(key))
     return found.uniqued(by: key).map { first in

@@ -86,7 +86,9 @@ struct EtcdMembersReader {
   private func readHealth(_ answers: [DataNode]) -> ClusterFragment? {
     let endpoints = answers.enumerated().compactMap { index, answer -> (Located<String>, Bool)? in
       guard let isHealthy = answer["health"]?.bool() else { return nil }
-      return answer.located("endpoint").map { (RedactedName.told($0, index + 1), isHealthy) }
+      return answer.located("endpoint").map {
+        (RedactedName.madeUnique($0, row: index + 1), isHealthy)
+      }
     }
     let members = endpoints.map { MemberFact(clients: [$0.0], at: $0.0.span) }
     guard endpoints.count == answers.count,
@@ -152,8 +154,8 @@ extension MemberFact {
   fileprivate func replacingRedactedNames(_ number: Int) -> MemberFact {
     var member = self
     if let name, RedactedName.isRedacted(name.value[...]) { member.name = nil }
-    member.peerURLs = peerURLs.map { RedactedName.told($0, number) }
-    member.clientURLs = clientURLs.map { RedactedName.told($0, number) }
+    member.peerURLs = peerURLs.map { RedactedName.madeUnique($0, row: number) }
+    member.clientURLs = clientURLs.map { RedactedName.madeUnique($0, row: number) }
     return member
   }
 }

@@ -16,22 +16,29 @@ extension EtcdMembersText {
   static func fields(_ line: Range<Int>, _ file: SourceFile) -> [Located<String>] {
     let bytes = file.bytes
     let bar = columnSeparators.first { bytes[line].starts(with: $0) }
-    let mark = bar ?? [UInt8(ascii: ",")]
+    let separator = bar ?? [UInt8(ascii: ",")]
+    func isSeparator(at offset: Int) -> Bool {
+      guard bytes[offset] == separator[0], bytes[offset..<line.upperBound].starts(with: separator)
+      else { return false }
+      if bar != nil { return true }
+
+      let next = offset + separator.count
+      let noBreakSpaceStart: UInt8 = 0xC2
+      return next == line.upperBound || bytes[next] == UInt8(ascii: " ")
+        || bytes[next] == noBreakSpaceStart
+    }
+
     var fields: [Located<String>] = []
-    var start = bar.map { line.lowerBound + $0.count } ?? line.lowerBound
-    var place = start
-    while place < line.upperBound {
-      let end = place + mark.count
-      let isEnd =
-        bytes[place] == mark[0] && bytes[place..<line.upperBound].starts(with: mark)
-        && (bar != nil || end == line.upperBound || bytes[end] == 0x20 || bytes[end] == 0xC2)
-      guard isEnd else {
-        place += 1
+    var start = line.lowerBound + (bar?.count ?? 0)
+    var offset = start
+    while offset < line.upperBound {
+      guard isSeparator(at: offset) else {
+        offset += 1
         continue
       }
-      fields.append(field(start..<place, file))
-      start = end
-      place = end
+      fields.append(field(start..<offset, file))
+      offset += separator.count
+      start = offset
     }
     if start < line.upperBound { fields.append(field(start..<line.upperBound, file)) }
     return fields
@@ -42,15 +49,16 @@ extension EtcdMembersText {
   }
 
   static func trimmed(_ range: Range<Int>, _ file: SourceFile) -> Range<Int> {
-    func isBlank(_ place: Int) -> Bool {
-      switch file.bytes[place] {
+    func isBlank(_ offset: Int) -> Bool {
+      switch file.bytes[offset] {
       // Text pasted from a web page has two-byte no-break spaces.
-      case 0xC2: file.bytes[safe: place + 1] == 0xA0
-      case 0xA0: file.bytes[safe: place - 1] == 0xC2
+      case 0xC2: file.bytes[safe: offset + 1] == 0xA0
+      case 0xA0: file.bytes[safe: offset - 1] == 0xC2
       case let byte: byte.isWhitespace
       }
     }
     let text = range.drop(while: isBlank)
-    return text.lowerBound..<(text.last { !isBlank($0) }.map { $0 + 1 } ?? text.lowerBound)
+    let end = text.last { !isBlank($0) }.map { $0 + 1 } ?? text.lowerBound
+    return text.lowerBound..<end
   }
 }

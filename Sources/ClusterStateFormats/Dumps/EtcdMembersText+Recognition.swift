@@ -6,10 +6,12 @@ internal import Syntax
 extension EtcdMembersText {
   /// Reads a line of JSON output, which can follow a log line.
   static func json(_ line: Range<Int>, _ file: SourceFile) -> ClusterFragment? {
-    guard "[{".utf8.contains(file.bytes[line.lowerBound]),
-      ["\"Endpoint\"", "\"endpoint\"", "\"members\""].contains(where: {
-        ByteSearch.contains($0, in: Array(file.bytes[line]))
-      }), let root = JSONParser.parse(file.excerpt(line)).documents.first?.root
+    guard "[{".utf8.contains(file.bytes[line.lowerBound]) else { return nil }
+
+    let hasEtcdctlKey = ["\"Endpoint\"", "\"endpoint\"", "\"members\""].contains {
+      ByteSearch.contains($0, in: Array(file.bytes[line]))
+    }
+    guard hasEtcdctlKey, let root = JSONParser.parse(file.excerpt(line)).documents.first?.root
     else { return nil }
     return EtcdMembersReader(queriedAllMembers: false).read(root)
   }
@@ -21,7 +23,8 @@ extension EtcdMembersText {
     let head = Array("Failed to get the status of endpoint ".utf8)
     guard file.bytes[line].starts(with: head) else { return nil }
     let start = line.lowerBound + head.count
-    let end = file.bytes[start..<line.upperBound].firstIndex(of: 0x20) ?? line.upperBound
+    let end =
+      file.bytes[start..<line.upperBound].firstIndex(of: UInt8(ascii: " ")) ?? line.upperBound
     return file.located(start..<end)
   }
 
@@ -31,12 +34,14 @@ extension EtcdMembersText {
     _ line: Range<Int>, _ file: SourceFile
   ) -> (endpoint: Located<String>, isHealthy: Bool)? {
     let bytes = file.bytes[line]
-    if let end = bytes.firstIndex(of: 0x20), bytes[..<end].contains(UInt8(ascii: ":")) {
+    if let end = bytes.firstIndex(of: UInt8(ascii: " ")), bytes[..<end].contains(UInt8(ascii: ":"))
+    {
       let rest = bytes[end...]
       let isHealthy = rest.starts(with: " is healthy: ".utf8)
       guard isHealthy || rest.starts(with: " is unhealthy: ".utf8) else { return nil }
       return (field(line.lowerBound..<end, file), isHealthy)
     }
+
     guard columnSeparators.contains(where: { bytes.starts(with: $0) }) else { return nil }
     let fields = fields(line, file)
     guard (3...5).contains(fields.count), fields[0].value.hasSubstring(":"), isBoolean(fields[1])
@@ -46,40 +51,41 @@ extension EtcdMembersText {
     return (fields[0], fields[1].value == "true")
   }
 
-  /// Returns whether a line is a comment within the output: it follows no empty line and contains
-  /// no command.
+  /// Returns whether a line is a comment within the output. A `#` after an empty line starts a title
+  /// instead, and the one in `# etcdctl member list` is a prompt.
   static func isComment(_ line: Range<Int>, _ file: SourceFile) -> Bool {
-    file.bytes[line.lowerBound] == UInt8(ascii: "#")
-      && file.bytes[safe: line.lowerBound - 2] != 0x0A
-      && !ByteSearch.contains("etcdctl", in: Array(file.bytes[line]))
+    guard file.bytes[line.lowerBound] == UInt8(ascii: "#") else { return false }
+
+    let followsEmptyLine = file.bytes[safe: line.lowerBound - 2] == UInt8(ascii: "\n")
+    return !followsEmptyLine && !ByteSearch.contains("etcdctl", in: Array(file.bytes[line]))
   }
 
   /// Returns whether the fields are `ID, started, name, peer URLs, client URLs, learner`.
   static func isMemberRow(_ fields: [Located<String>]) -> Bool {
-    fields.count >= 4 && isNumber(fields[0].value)
+    fields.count >= 4 && isMemberID(fields[0].value)
       && (fields[1].value == "started" || fields[1].value == "unstarted")
   }
 
   /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
   static func isStatusRow(_ fields: [Located<String>]) -> Bool {
-    fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.hasSubstring(":")
+    fields.count >= 6 && isMemberID(fields[1].value) && fields[0].value.hasSubstring(":")
       && fields[3...].contains(where: isBoolean)
   }
 
-  /// Returns the malformed member ID in an otherwise valid row.
+  /// Returns the ID field of a row that `isMemberRow` or `isStatusRow` has rejected only for its ID.
   static func malformedID(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
-    let matches =
+    let resemblesStatusRow =
       fields.count >= 6 && fields[0].value.hasSubstring("://")
       && fields[3...].contains(where: isBoolean)
-    return matches ? fields[1] : nil
+    return resemblesStatusRow ? fields[1] : nil
   }
 
   static func isBoolean(_ field: Located<String>) -> Bool {
     field.value == "true" || field.value == "false"
   }
 
-  private static func isNumber(_ text: String) -> Bool {
+  private static func isMemberID(_ text: String) -> Bool {
     (1...16).contains(text.utf8.count)
       && text.allSatisfy { $0.isASCII && $0.isHexDigit }
   }
@@ -88,13 +94,16 @@ extension EtcdMembersText {
   static func entry(_ line: Range<Int>, _ file: SourceFile) -> (String, Located<String>)? {
     let bytes = file.bytes
     guard bytes[line.lowerBound] == UInt8(ascii: "\""),
-      let close = bytes[(line.lowerBound + 1)..<line.upperBound].firstIndex(of: UInt8(ascii: "\"")),
-      bytes[(close + 1)..<line.upperBound].starts(with: " : ".utf8)
+      let keyEnd = bytes[(line.lowerBound + 1)..<line.upperBound].firstIndex(
+        of: UInt8(ascii: "\"")),
+      bytes[(keyEnd + 1)..<line.upperBound].starts(with: " : ".utf8)
     else { return nil }
-    var value = close + 4..<max(line.upperBound, close + 4)
+
+    let valueStart = keyEnd + 1 + " : ".utf8.count
+    var value = valueStart..<max(line.upperBound, valueStart)
     if value.count >= 2, bytes[value.lowerBound].isQuote, bytes[value.upperBound - 1].isQuote {
       value = value.lowerBound + 1..<value.upperBound - 1
     }
-    return (file.text(line.lowerBound + 1..<close), field(value, file))
+    return (file.text(line.lowerBound + 1..<keyEnd), field(value, file))
   }
 }

@@ -22,15 +22,15 @@ struct EtcdMembersText {
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
   private var management: Management?
-  private var statuses: [MemberFact] = []
-  private var answers: [EtcdEndpointStatus] = []
+  private var membersWithStatus: [MemberFact] = []
+  private var statuses: [EtcdEndpointStatus] = []
   private var versions: [RunningVersion] = []
   /// The leader's endpoint.
   private var leader: Located<String>?
   /// The endpoints that passed a health check.
-  private var healthy: [Located<String>] = []
-  /// The endpoints that were queried and did not respond.
-  private var silent: [Located<String>] = []
+  private var healthyEndpoints: [Located<String>] = []
+  /// The endpoints that did not respond, or responded with an error.
+  private var failedEndpoints: [Located<String>] = []
   /// The endpoints that have a health check result.
   private var healthCheckedEndpoints: Set<String> = []
   /// The active alarm, if any.
@@ -39,7 +39,7 @@ struct EtcdMembersText {
   private var embeddedJSONOutages: [Outage] = []
   private var embeddedJSONStatuses: [EtcdEndpointStatus] = []
   /// Whether a prompt or a title has followed the last member row.
-  private var isInterrupted = false
+  private var followsPromptOrTitle = false
   /// Whether the current line is output of `alarm disarm`, which prints the alarms that it cleared.
   private var followsDisarm = false
   /// The fragments from earlier runs of the command in the same file.
@@ -51,7 +51,8 @@ struct EtcdMembersText {
 
   private let queriedAllMembers: Bool
 
-  /// Reads a file. `queriedAllMembers` is true if all members were queried.
+  /// Reads output whose long rows a terminal may have wrapped. `queriedAllMembers` is true if etcdctl
+  /// ran with `--cluster`.
   init(_ wrappedFile: SourceFile, queriedAllMembers: Bool) {
     self.queriedAllMembers = queriedAllMembers
 
@@ -67,11 +68,14 @@ struct EtcdMembersText {
   private static func joiningWrappedRows(of file: SourceFile) -> SourceFile {
     WrappedLines.joined(file) { line in
       let bytes = file.bytes[line].drop(while: \.isWhitespace)
-      return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
+      let startsRow =
+        ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
         || isMemberRow(fields(line, file))
+      return startsRow
     }
   }
 
+  /// Records the active alarm. An alarm that `alarm disarm` prints has just been cleared.
   private mutating func trackAlarm(in line: Located<String>) {
     if let printedAlarm = EtcdWriteOutage.alarm(in: line) {
       alarm = followsDisarm ? nil : printedAlarm
@@ -86,8 +90,8 @@ struct EtcdMembersText {
       addJSONOutput(fragment)
     } else if let endpoint = Self.unresponsiveEndpoint(line, file) {
       // Failures are printed before the statuses, so this line starts a new run.
-      if !statuses.isEmpty { startNewRun() }
-      silent.append(endpoint)
+      if !membersWithStatus.isEmpty { startNewRun() }
+      failedEndpoints.append(endpoint)
     } else if let (endpoint, isHealthy) = Self.health(line, file) {
       addHealthCheck(of: endpoint, isHealthy: isHealthy)
     } else if let (key, value) = Self.entry(line, file) {
@@ -99,7 +103,7 @@ struct EtcdMembersText {
 
   private mutating func addJSONOutput(_ fragment: ClusterFragment) {
     let isMemberList = fragment.memberList.statedAt != nil
-    if isMemberList { members += fragment.members } else { statuses += fragment.members }
+    if isMemberList { members += fragment.members } else { membersWithStatus += fragment.members }
 
     topology = topology ?? fragment.topology
     management = management ?? fragment.stated.management
@@ -108,19 +112,19 @@ struct EtcdMembersText {
     embeddedJSONStatuses += fragment.stated.memberStatuses
 
     let outages = fragment.stated.outages ?? []
-    silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
+    failedEndpoints += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
     embeddedJSONOutages += outages.filter { $0.cause != .silent }
   }
 
   private mutating func addHealthCheck(of printedEndpoint: Located<String>, isHealthy: Bool) {
-    let endpoint = RedactedName.told(printedEndpoint, healthCheckedEndpoints.count + 1)
-    // Each node may have been queried at the same local address.
+    let endpoint = RedactedName.madeUnique(printedEndpoint, row: healthCheckedEndpoints.count + 1)
+    // A repeated endpoint starts a new run, except a local one such as 127.0.0.1, which every node has.
     let isRepeated =
       healthCheckedEndpoints.contains(endpoint.value) && !EtcdMembersReader.isLocal(endpoint)
     if isRepeated { startNewRun() }
 
     healthCheckedEndpoints.insert(endpoint.value)
-    if isHealthy { healthy.append(endpoint) } else { silent.append(endpoint) }
+    if isHealthy { healthyEndpoints.append(endpoint) } else { failedEndpoints.append(endpoint) }
   }
 
   /// Sets the output so far aside, so that two runs of etcdctl do not add up to one larger cluster.
@@ -128,12 +132,12 @@ struct EtcdMembersText {
     earlierRunFragments = parts
 
     members = []
+    membersWithStatus = []
     statuses = []
-    answers = []
     versions = []
     leader = nil
-    healthy = []
-    silent = []
+    healthyEndpoints = []
+    failedEndpoints = []
     healthCheckedEndpoints = []
     alarm = nil
     embeddedJSONOutages = []
@@ -155,37 +159,60 @@ struct EtcdMembersText {
     }
   }
 
-  /// The fragments so far. A member list is complete, but statuses cover only the queried members.
+  /// The fragments of all runs so far.
   var parts: [ClusterFragment] {
-    var list = EtcdMembersReader.part(of: self.members, isComplete: true)
-    list?.topology = topology
-    list?.stated.management = management
-    let told = Set(statuses.flatMap(\.clientURLs).map(\.value))
-    func members(at endpoints: [Located<String>]) -> [MemberFact] {
-      endpoints.map { MemberFact(clients: [$0], at: $0.span) }
-    }
-    let statuses = statuses + members(at: healthy.filter { !told.contains($0.value) })
-    let respondingEndpoints = statuses.flatMap(\.clientURLs)
-    var known = Set(respondingEndpoints.map(\.value))
-    let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
+    earlierRunFragments
+      + [memberListFragment, endpointFragment ?? alarmFragment].compactMap(\.self)
+  }
+
+  /// The output of `member list`, which always has every member.
+  private var memberListFragment: ClusterFragment? {
+    var fragment = EtcdMembersReader.part(of: members, isComplete: true)
+    fragment?.topology = topology
+    fragment?.stated.management = management
+    return fragment
+  }
+
+  /// The output of `endpoint status` and `endpoint health`, which covers only the queried members.
+  private var endpointFragment: ClusterFragment? {
+    let responding = Self.adding(healthyEndpoints, to: membersWithStatus)
+    let queried = Self.adding(failedEndpoints.uniqued(by: \.value), to: responding)
     // Unreachable members are reported on standard error, which a saved copy may lack.
-    let areAll = queriedAllMembers && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
-    var answers = EtcdMembersReader.part(of: asked, isComplete: areAll)
-    answers?.stated.respondingEndpoints = respondingEndpoints
-    answers?.stated.versions = versions
-    answers?.stated.leader = leader
-    answers?.stated.memberStatuses =
-      self.answers + embeddedJSONStatuses + healthy.map { .init(endpoint: $0, hasLeader: true) }
-    let trouble = EtcdWriteOutage.outages(alarm: alarm)
-    answers?.stated.outages =
-      trouble + embeddedJSONOutages
-      + silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
-    if answers == nil, let first = trouble.first {
-      answers = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
-      answers?.isLive = true
-      answers?.stated.outages = trouble
-    }
-    return earlierRunFragments + [list, answers].compactMap(\.self)
+    let includesFailures = !failedEndpoints.isEmpty
+    let isComplete =
+      queriedAllMembers && (includesFailures || EtcdMembersReader.mayBeAllMembers(queried))
+
+    var fragment = EtcdMembersReader.part(of: queried, isComplete: isComplete)
+    fragment?.stated.respondingEndpoints = responding.flatMap(\.clientURLs)
+    fragment?.stated.versions = versions
+    fragment?.stated.leader = leader
+    fragment?.stated.memberStatuses =
+      statuses + embeddedJSONStatuses
+      + healthyEndpoints.map { .init(endpoint: $0, hasLeader: true) }
+    fragment?.stated.outages =
+      EtcdWriteOutage.outages(alarm: alarm) + embeddedJSONOutages
+      + failedEndpoints.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
+    return fragment
+  }
+
+  /// The output of `alarm list` by itself.
+  private var alarmFragment: ClusterFragment? {
+    let outages = EtcdWriteOutage.outages(alarm: alarm)
+    guard let first = outages.first else { return nil }
+
+    var fragment = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
+    fragment.isLive = true
+    fragment.stated.outages = outages
+    return fragment
+  }
+
+  /// Returns `members`, plus a member for each endpoint that none of them has.
+  private static func adding(_ endpoints: [Located<String>], to members: [MemberFact])
+    -> [MemberFact]
+  {
+    let knownURLs = Set(members.flatMap(\.clientURLs).map(\.value))
+    let newEndpoints = endpoints.filter { !knownURLs.contains($0.value) }
+    return members + newEndpoints.map { MemberFact(clients: [$0], at: $0.span) }
   }
 
   // MARK: One line per member
@@ -200,7 +227,7 @@ struct EtcdMembersText {
     } else if Self.isStatusRow(fields) {
       readStatusRow(fields)
     } else if Self.isPromptOrTitle(fields) {
-      isInterrupted = true
+      followsPromptOrTitle = true
     } else if let id = Self.malformedID(in: fields) {
       problems.report(
         "`\(id.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", id.span)
@@ -210,10 +237,10 @@ struct EtcdMembersText {
   private func isRepeatedHeader(_ fields: [Located<String>]) -> Bool {
     let isMemberHeader = fields.count > 4 && fields[0].value == "ID"
     let isStatusHeader = fields.count > 5 && fields[0].value == "ENDPOINT"
-    return (isMemberHeader && !members.isEmpty) || (isStatusHeader && !statuses.isEmpty)
+    return (isMemberHeader && !members.isEmpty) || (isStatusHeader && !membersWithStatus.isEmpty)
   }
 
-  /// Unlike the remainder of a wrapped row, a prompt or a title has a space or a final colon.
+  /// Matches `$ etcdctl member list` or `prod:`, but not the end of a wrapped row, such as `false`.
   private static func isPromptOrTitle(_ fields: [Located<String>]) -> Bool {
     fields.count == 1 && (fields[0].value.hasSubstring(" ") || fields[0].value.last == ":")
   }
@@ -222,12 +249,13 @@ struct EtcdMembersText {
   private mutating func readMemberRow(_ fields: [Located<String>]) {
     let id = fields[0]
     let isRepeated = members.contains { $0.id == id.value }
-    if isRepeated || (isInterrupted && !members.isEmpty) { startNewRun() }
-    isInterrupted = false
+    if isRepeated || (followsPromptOrTitle && !members.isEmpty) { startNewRun() }
+    followsPromptOrTitle = false
 
     let name = fields[2].value.isEmpty ? nil : fields[2]
     // If the row ends at the peer URLs, they may be incomplete.
     let isTruncated = fields.count <= 4
+    // Only the first word counts, since other text may follow the last column.
     let isLearner = fields.count > 5 && fields[5].value.prefix { $0 != " " } == "true"
     members.append(
       MemberFact(
@@ -240,15 +268,16 @@ struct EtcdMembersText {
   private mutating func readStatusRow(_ fields: [Located<String>]) {
     let id = fields[1].value
     // Compare IDs too, because each node may have been queried at the same local address.
-    let isRepeated = statuses.contains {
+    let isRepeated = membersWithStatus.contains {
       $0.clientURLs.first?.value == fields[0].value && $0.id == id
     }
     if isRepeated { startNewRun() }
 
-    let endpoint = RedactedName.told(fields[0], statuses.count + 1)
+    let endpoint = RedactedName.madeUnique(fields[0], row: membersWithStatus.count + 1)
+    // A member that reports `etcdserver: no leader` is still up. Any other server error counts as a failure.
     let hasLeader = !fields.contains(where: EtcdWriteOutage.isLeaderless)
     let hasOtherError = hasLeader && fields.contains { $0.value.hasPrefix("etcdserver:") }
-    if hasOtherError { silent.append(endpoint) }
+    if hasOtherError { failedEndpoints.append(endpoint) }
 
     // The columns vary by version, so count from the Boolean ones: IS LEADER and, since 3.4, IS LEARNER.
     let raftFields = fields.drop { !Self.isBoolean($0) }
@@ -260,7 +289,8 @@ struct EtcdMembersText {
       endpoint: endpoint, isRaftLeader: booleans.first == "true", hasLeader: hasLeader,
       term: number(at: 0), index: number(at: 1), isLearner: booleans.dropFirst().first == "true",
       id: id, appliedIndex: number(at: 2))
-    addStatus(status, version: fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
+    let etcdVersion = fields.dropFirst(2).first { $0.value.hasPrefix("3.") }
+    addStatus(status, version: etcdVersion)
   }
 
   // MARK: One line per value
@@ -275,40 +305,57 @@ struct EtcdMembersText {
 
   /// Adds the member or endpoint status in the current record, and clears the record.
   private mutating func flushRecord() {
-    let values = record.compactMapValues(\.first)
-    let isLearner = values["IsLearner"]?.value == "true"
-    if let id = values["ID"] {
-      let (peers, clients) = (record["PeerURL"] ?? [], record["ClientURL"] ?? [])
-      members.append(
-        MemberFact(
-          id: EtcdMembersReader.hexadecimal(id.value), name: values["Name"], peers: peers,
-          clients: clients, isLearner: isLearner,
-          isStarted: values["Name"] != nil || !clients.isEmpty,
-          at: (values["Name"] ?? peers.first ?? id).span))
-    } else if let endpoint = values["Endpoint"], let health = values["Health"] {
-      if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
-    } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
-      addStatus(
-        EtcdEndpointStatus(
-          endpoint: endpoint, isRaftLeader: values["Leader"]?.value == id.value,
-          hasLeader: values["Leader"]?.value != "0"
-            && values["Errors"].map(EtcdWriteOutage.isLeaderless) != true,
-          term: values["RaftTerm"].flatMap { Int($0.value) },
-          index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
-          id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,
-          appliedIndex: values["RaftAppliedIndex"].flatMap { Int($0.value) }),
-        version: values["Version"])
+    if let id = recordValue("ID") {
+      members.append(memberInRecord(id: id))
+    } else if let endpoint = recordValue("Endpoint"), let health = recordValue("Health") {
+      if health.value == "true" {
+        healthyEndpoints.append(endpoint)
+      } else {
+        failedEndpoints.append(endpoint)
+      }
+    } else if let endpoint = recordValue("Endpoint"), let id = recordValue("MemberID") {
+      addStatus(statusInRecord(of: endpoint, id: id.value), version: recordValue("Version"))
     }
     record = [:]
   }
 
-  private mutating func addStatus(_ answer: EtcdEndpointStatus, version: Located<String>?) {
-    let endpoint = answer.endpoint
-    answers.append(answer)
-    if answer.isRaftLeader { leader = endpoint }
-    statuses.append(
-      MemberFact(id: answer.id, clients: [endpoint], isLearner: answer.isLearner, at: endpoint.span)
+  private func recordValue(_ key: String) -> Located<String>? { record[key]?.first }
+
+  private func memberInRecord(id: Located<String>) -> MemberFact {
+    let name = recordValue("Name")
+    let peers = record["PeerURL"] ?? []
+    let clients = record["ClientURL"] ?? []
+    // A member publishes its name and client URLs when it first starts.
+    let isStarted = name != nil || !clients.isEmpty
+
+    return MemberFact(
+      id: EtcdMembersReader.hexadecimal(id.value), name: name, peers: peers, clients: clients,
+      isLearner: recordValue("IsLearner")?.value == "true", isStarted: isStarted,
+      at: (name ?? peers.first ?? id).span)
+  }
+
+  private func statusInRecord(of endpoint: Located<String>, id: String) -> EtcdEndpointStatus {
+    func number(_ key: String) -> Int? { recordValue(key).flatMap { Int($0.value) } }
+    let leaderID = recordValue("Leader")?.value
+    // Without a leader, etcd prints 0 as the leader's ID, or an error.
+    let isLeaderless =
+      leaderID == "0" || recordValue("Errors").map(EtcdWriteOutage.isLeaderless) == true
+
+    return EtcdEndpointStatus(
+      endpoint: endpoint, isRaftLeader: leaderID == id, hasLeader: !isLeaderless,
+      term: number("RaftTerm"), index: number("RaftIndex"),
+      isLearner: recordValue("IsLearner")?.value == "true",
+      id: EtcdMembersReader.hexadecimal(id), clusterID: recordValue("ClusterID")?.value,
+      appliedIndex: number("RaftAppliedIndex"))
+  }
+
+  private mutating func addStatus(_ status: EtcdEndpointStatus, version: Located<String>?) {
+    let endpoint = status.endpoint
+    statuses.append(status)
+    if status.isRaftLeader { leader = endpoint }
+    membersWithStatus.append(
+      MemberFact(id: status.id, clients: [endpoint], isLearner: status.isLearner, at: endpoint.span)
     )
-    versions += [version.map { RunningVersion(.etcd, of: endpoint.value, $0) }].compactMap(\.self)
+    if let version { versions.append(RunningVersion(.etcd, of: endpoint.value, version)) }
   }
 }

@@ -192,7 +192,7 @@ package enum NodeTableFormat: Format {
       let name = name.drop { "# ".contains($0) }
       return String(name.hasPrefix("node/") ? name.dropFirst(5) : name)
     }
-    var record = NodeRecord(name: RedactedName.told(bare, number))
+    var record = NodeRecord(name: RedactedName.madeUnique(bare, row: number))
     for role in ((row["ROLES"] ?? row["ROLE"])?.value ?? "").split(separator: ",") {
       record.take(role: String(role), at: name.span)
     }

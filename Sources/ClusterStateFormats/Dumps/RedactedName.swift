@@ -6,7 +6,7 @@ enum RedactedName {
   private static let words = ["redacted", "hidden", "masked", "censored", "removed"]
 
   /// Returns the name or URL, made unique with its row number if the host is redacted.
-  static func told(_ text: Located<String>, _ number: Int) -> Located<String> {
+  static func madeUnique(_ text: Located<String>, row number: Int) -> Located<String> {
     text.map { text in
       let start = text.rangeOfSubstring("://")?.upperBound ?? text.startIndex
       let end = text[start...].lastIndex(of: ":") ?? text.endIndex
