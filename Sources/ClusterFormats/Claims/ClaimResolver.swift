@@ -7,35 +7,44 @@ internal import Syntax
 
 /// Decides what each YAML or JSON document of a file is. Three parties can claim one: a format with a
 /// fixed schema, the tool that owns it (`DocumentOwner`), and the reader of descriptions.
+///
+/// A description is free-form YAML about a cluster, such as `masters: 3`. An object is a document with
+/// a `kind` or an `apiVersion`.
 struct ClaimResolver {
   private let input: FormatInput
   /// The result of the formats with a fixed schema.
-  private let formats: ReadResult
+  private let formatResult: ReadResult
 
   init(_ input: FormatInput, formats: ReadResult) {
     self.input = input
-    self.formats = formats
+    self.formatResult = formats
   }
 
-  private var isClaimedByFormat: Bool { formats.isRecognized || !formats.problems.isEmpty }
-  /// Whether a format takes the file as a whole. In a file of objects, it takes only its own documents.
-  private var isContested: Bool { isClaimedByFormat && !input.hasObjects }
-  /// Whether the user has said that the file is for haplan.
-  private var isTrusted: Bool { input.isNamed || input.hasOurHeader }
+  private var isClaimedByFormat: Bool {
+    formatResult.isRecognized || !formatResult.problems.isEmpty
+  }
+  /// In a file of objects, a format claims only its own documents.
+  private var formatClaimsWholeFile: Bool { isClaimedByFormat && !input.hasObjects }
+  /// Whether the file was passed on the command line, rather than found by a scan.
+  private var isPassedExplicitly: Bool { input.isNamed }
+  private var isMeantForHaplan: Bool { isPassedExplicitly || input.hasOurHeader }
   /// Whether the user, or a file name such as `cluster.yaml`, suggests that the file describes a cluster.
-  private var expectsDescription: Bool { isTrusted || input.isNamedCluster }
+  private var expectsDescription: Bool { isMeantForHaplan || input.isNamedCluster }
   private var allDocuments: [DataNode] { input.documents.documents.map(\.root) }
 
-  /// The facts of the winning claims, and the outcome of each document that may describe a cluster.
+  /// The formats' result, extended or replaced by any descriptions in the file. Its `outcomes` say why
+  /// each possible description was used or skipped.
   var result: ReadResult {
-    var result = formats
+    var result = formatResult
     result.isOwnFormat = HaplanFormat.hasSpec(input)
     guard mayHaveDescription else { return result }
     guard input.documents.problems.isEmpty else {
-      return isClaimedByFormat || input.isNamed ? result : resultForSyntaxError
+      // A format reports its own syntax errors, and the pipeline reports those of a file passed explicitly.
+      let isReportedElsewhere = isClaimedByFormat || isPassedExplicitly
+      return isReportedElsewhere ? result : resultForSyntaxError
     }
 
-    let documents = allDocuments.filter(isAvailable)
+    let documents = allDocuments.filter(isUnclaimed)
     guard expectsDescription || mentionsCluster(documents) else { return result }
 
     let owner = owner(of: documents)
@@ -45,7 +54,7 @@ struct ClaimResolver {
     return addingDescriptions(in: documents, owner: owner, to: result)
   }
 
-  /// Returns the outcome that applies unless a description is found: the file belongs to another tool.
+  /// Returns an outcome that marks another tool's file as unrelated. A description found later replaces it.
   private func unrelatedOutcomes(for documents: [DataNode], ownedBy owner: DocumentOwner?)
     -> [DocumentOutcome]
   {
@@ -67,35 +76,38 @@ struct ClaimResolver {
 
   /// Adds the descriptions whose claims win, and the outcomes of the others.
   private func addingDescriptions(
-    in documents: [DataNode], owner: DocumentOwner?, to formats: ReadResult
+    in documents: [DataNode], owner: DocumentOwner?, to base: ReadResult
   ) -> ReadResult {
-    var result = formats
+    var result = base
     let finder = DescriptionFinder(input, documents: documents)
-    var used: [DescriptionReading] = []
+    var accepted: [DescriptionReading] = []
     var outcomes: [DocumentOutcome] = []
 
     for siblings in finder.groups {
       guard let first = siblings.first else { continue }
       let group = readings(of: siblings)
-      let outcome = outcome(of: group, first: first, owner: owner ?? self.owner(of: [first.root]))
+      let groupOwner = owner ?? self.owner(of: [first.root])
+      let outcome = outcome(of: group, first: first, owner: groupOwner)
       if outcome?.kind == .used {
-        used += group
+        accepted += group
       } else if result.isOwnFormat, first.header.hasPrefix("haplan.dev/") {
+        // A document with haplan's `apiVersion` must describe a cluster, so it is not just skipped.
         reportMissingControlPlane(in: first, to: &result)
         continue
       }
       if let outcome { outcomes.append(outcome) }
     }
 
-    // The descriptions and the format cannot both have the whole file.
-    if isContested {
-      guard accountsForMore(used) else { return result }
+    // If both claim the whole file, the descriptions replace the format's result only if they read more.
+    if formatClaimsWholeFile {
+      guard accountsForMore(accepted) else { return result }
       result = ReadResult()
     }
 
-    if !used.isEmpty {
+    if !accepted.isEmpty {
+      // A file with nothing but descriptions is in haplan's own format.
       if !result.isRecognized { result.isOwnFormat = true }
-      result.merge(DescriptionFormat.result(of: used, excess: finder.excess, in: input))
+      result.merge(DescriptionFormat.result(of: accepted, excess: finder.excess, in: input))
     }
     if !outcomes.isEmpty { result.outcomes = outcomes }
     return result
@@ -120,12 +132,15 @@ struct ClaimResolver {
   private var mayHaveDescription: Bool {
     if isClaimedByFormat, input.hasObjects, !hasFreeFormDocument { return false }
 
+    // `mayBe` also applies the quick signature filter, which is only for scanned files.
     let isDetected =
-      input.isNamed ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
-    guard isDetected, isTrusted || input.isData else { return false }
-    guard formats.template == nil, !formats.exceedsLimit else { return false }
+      isPassedExplicitly
+      ? DescriptionFormat.detect(input) != .none : input.mayBe(DescriptionFormat.self)
+    guard isDetected, isMeantForHaplan || input.isData else { return false }
+    guard formatResult.template == nil, !formatResult.exceedsLimit else { return false }
 
-    return !(isContested && isFormatCertain)
+    let formatHasWon = formatClaimsWholeFile && isFormatCertain
+    return !formatHasWon
   }
 
   /// Whether a document is not an object or, in a file of specs, has no `spec` key.
@@ -135,38 +150,40 @@ struct ClaimResolver {
   }
 
   /// Returns whether a document may be read as a description, because no other format has taken it.
-  private func isAvailable(_ root: DataNode) -> Bool {
+  private func isUnclaimed(_ root: DataNode) -> Bool {
     guard input.hasObjects, isClaimedByFormat || HaplanFormat.hasSpec(input) else { return true }
 
     if let apiVersion = root["apiVersion"] { return apiVersion.text.hasPrefix("haplan.dev/") }
-    return !formats.parts.contains { $0.anchor.overlaps(root.span) }
+    return !formatResult.parts.contains { $0.anchor.overlaps(root.span) }
   }
 
-  /// Returns the tool that owns all of these documents. haplan's header overrides every owner, and naming
-  /// a file overrides its place and its kind.
+  /// Returns the other tool, such as Ansible or Helm, that these documents belong to.
   private func owner(of documents: [DataNode]) -> DocumentOwner? {
     guard !input.hasOurHeader else { return nil }
 
     let owners = documents.compactMap { DocumentOwner(of: $0) }
-    let owner = owners.count == documents.count ? owners.first : nil
-    guard input.isNamed else { return owner ?? DocumentOwner(ofFile: input) }
-    return owner == .object ? nil : owner
+    let ownerByContent = owners.count == documents.count ? owners.first : nil
+    guard isPassedExplicitly else { return ownerByContent ?? DocumentOwner(ofFile: input) }
+
+    // The user chose this file, so neither its directory nor an unknown `kind` rules it out.
+    return ownerByContent == .object ? nil : ownerByContent
   }
 
   /// The weakest claim with which a description is checked.
   private var requiredStrength: Claim.Strength {
-    if isTrusted { return .plausible }
+    if isMeantForHaplan { return .plausible }
     return input.isNamedCluster && !input.hasObjects ? .plausible : .strong
   }
 
-  /// The result for a scanned file with a syntax error, which must not make a cluster vanish.
+  /// The result for a scanned file with a syntax error. The error is reported if the file resembles a
+  /// description, so that a typo does not silently hide a cluster.
   private var resultForSyntaxError: ReadResult {
     let strength = DescriptionFormat.claim(ofBroken: input)?.strength ?? .weak
     let isDescription =
-      isTrusted || (strength >= requiredStrength && owner(of: allDocuments) == nil)
-    guard isDescription else { return formats }
+      isMeantForHaplan || (strength >= requiredStrength && owner(of: allDocuments) == nil)
+    guard isDescription else { return formatResult }
 
-    var result = formats
+    var result = formatResult
     result.addSyntaxProblems(of: input, detect: .certain, documents: [])
     result.isOwnFormat = true
     return result
@@ -178,25 +195,26 @@ struct ClaimResolver {
   private func outcome(of group: [DescriptionReading], first: Description, owner: DocumentOwner?)
     -> DocumentOutcome?
   {
-    func outcome(_ kind: DocumentOutcome.Kind, because evidence: String) -> DocumentOutcome {
+    func decided(_ kind: DocumentOutcome.Kind, because evidence: String) -> DocumentOutcome {
       DocumentOutcome(kind: kind, evidence: evidence, span: first.root.span)
     }
     guard let claim = strongestClaim(of: group, first: first) else { return nil }
 
     if let owner, !overrides(owner, with: claim, of: group) {
-      guard claim.strength == .certain else { return outcome(.unrelated, because: owner.rawValue) }
-      return outcome(.notChecked(step: "pass it by name"), because: owner.rawValue)
+      guard claim.strength == .certain else { return decided(.unrelated, because: owner.rawValue) }
+      return decided(.notChecked(step: "pass it by name"), because: owner.rawValue)
     }
 
     if claim.strength < requiredStrength {
-      if input.isNamed { return outcome(.unrelated, because: claim.evidence) }
-      return outcome(.notChecked(step: claim.step ?? stepToCheck), because: claim.evidence)
+      // A file passed explicitly already has the lowest threshold, so there is no step to advise.
+      if isPassedExplicitly { return decided(.unrelated, because: claim.evidence) }
+      return decided(.notChecked(step: claim.step ?? stepToCheck), because: claim.evidence)
     }
 
-    if !isTrusted, hasTemplateValues(group) {
-      return outcome(.notChecked(step: "render it"), because: "its values are templates")
+    if !isMeantForHaplan, hasTemplateValues(group) {
+      return decided(.notChecked(step: "render it"), because: "its values are templates")
     }
-    return outcome(.used, because: claim.evidence)
+    return decided(.used, because: claim.evidence)
   }
 
   /// Returns the best evidence that sibling descriptions are clusters, including that of near misses.
@@ -204,11 +222,12 @@ struct ClaimResolver {
     var claims = group.compactMap(\.claim)
 
     // A format that found control-plane nodes has shown what the file is about.
-    if isContested, formats.parts.contains(where: { !$0.nodes.isEmpty }),
+    if formatClaimsWholeFile, formatResult.parts.contains(where: { !$0.nodes.isEmpty }),
       group.contains(where: \.hasNodes)
     {
       claims.append(Claim(.strong, "it lists machines with the control-plane role"))
     }
+    // A misspelled `apiVersion`, such as `haplan/v1`, is a near miss.
     if first.header.inLowercase.hasSubstring("haplan") {
       claims.append(Claim(.weak, "its apiVersion is not \(ClusterSchema.apiVersion)"))
     }
@@ -227,7 +246,7 @@ struct ClaimResolver {
     let isAnsibleVariables = owner == .ansibleDirectory || owner == .play
     if isAnsibleVariables, group.contains(where: \.listsMachinesByRole) { return true }
 
-    return input.isNamed && claim.strength == .certain
+    return isPassedExplicitly && claim.strength == .certain
   }
 
   /// Returns whether a value that could not be read is a template, as in `count: "{{ masters }}"`.
@@ -248,15 +267,17 @@ struct ClaimResolver {
 
   // MARK: Competing with a format
 
-  /// Whether the format has more evidence than a list of hosts with roles, which a description has too.
+  /// Whether the file certainly belongs to the format. A list of hosts with roles is not enough, because
+  /// a description can look the same.
   var isFormatCertain: Bool {
-    if input.hasObjects || !input.readWith.isEmpty { return true }
+    let hasCompanionFiles = !input.readWith.isEmpty
+    if input.hasObjects || hasCompanionFiles { return true }
     if input.detection(of: MachinePoolFormat.self) == .certain { return true }
     if input.detection(of: EnvoyFormat.self) == .certain { return true }
 
     lazy var keys = allDocuments.flatMap(\.entries)
       .flatMap { [$0] + UnreadPart.entries(below: $0.value) }.map(\.key.text)
-    return formats.parts.contains { part in
+    return formatResult.parts.contains { part in
       let statesNodes = part.nodesStatedAt != nil && !part.nodes.isEmpty
       let isPlainList =
         (part.format.has(.listsHosts) || part.format == .rke) && part.stated.installer == nil
@@ -277,13 +298,14 @@ struct ClaimResolver {
   /// Returns whether the descriptions account for more of the file than the format does.
   private func accountsForMore(_ found: [DescriptionReading]) -> Bool {
     guard found.contains(where: \.hasNodes) else { return false }
-    if formats.parts.allSatisfy(\.nodes.isEmpty) { return true }
+    if formatResult.parts.allSatisfy(\.nodes.isEmpty) { return true }
 
-    let decisions = found.flatMap {
+    // Topologies and out-of-service machines were read too, even if no fact points at them.
+    let otherReadSpans = found.flatMap {
       $0.cluster.description.topologies.map(\.span) + $0.cluster.uncounted.map(\.span)
     }
-    let readByDescriptions = countValues(readInto: found.map(\.part), orAt: decisions)
-    let readByFormat = countValues(readInto: formats.parts)
+    let readByDescriptions = countValues(readInto: found.map(\.part), orAt: otherReadSpans)
+    let readByFormat = countValues(readInto: formatResult.parts)
     if readByDescriptions == readByFormat { return found.contains(where: winsTie) }
     return readByDescriptions > readByFormat
   }
@@ -294,7 +316,8 @@ struct ClaimResolver {
     machines += parts.flatMap(\.members).map(\.span) + parts.flatMap(\.balancers).map(\.span)
     machines += parts.flatMap(\.stated.hosts).flatMap(\.addresses).map(\.span)
 
-    // A format may locate a machine at its whole entry, of which it has read only a part.
+    // Keep only the first byte of each span. A machine's span can cover its whole entry, which would
+    // count the entry's unread values too.
     let starts = (parts.flatMap(\.factSpans) + machines + otherSpans)
       .filter { $0.file == input.file.id }
       .map { Span($0.file, Int($0.start), Int($0.start) + 1) }
@@ -304,9 +327,10 @@ struct ClaimResolver {
   /// Returns whether a description is preferred to a format that has read as many values.
   private func winsTie(_ reading: DescriptionReading) -> Bool {
     if reading.cluster.description.hasSpecSections { return true }
-    guard formats.problems.isEmpty else { return false }
+    guard formatResult.problems.isEmpty else { return false }
 
-    // Only a description reports the keys that it has not read.
-    return !reading.doubts.isEmpty || reading.marks.contains { $0.kind != .unreadKey(nil) }
+    // Prefer a description that has a warning for the user, which the format would not report.
+    let harmlessUnreadKey = TextMark.Kind.unreadKey(nil)
+    return !reading.doubts.isEmpty || reading.marks.contains { $0.kind != harmlessUnreadKey }
   }
 }

@@ -111,17 +111,19 @@ enum PasteCleanup {
     whole.isValid || whole.template != nil ? nil : readPastedTexts(input, whole: whole)
   }
 
-  /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
-  /// and unless the result improves on `whole`.
+  /// Reads the texts between the prompts, fences and titles of a paste. `whole` is the result of reading
+  /// the file in one piece. Returns `nil` if the file is not a paste, or if splitting it is no better.
   static func readPastedTexts(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
-    // Each reply to an email adds a layer of `> ` quoting.
+    // Remove an email's `> ` quoting, one layer per reply, until the text is valid or has none left.
     var input = input
     for _ in 0..<maxLayers {
       let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
-      guard !isScript, input.hasSignature else { return nil }
-      guard let quoted = PastedText.quotedEmailText(in: input.file) else { break }
+      if isScript { return nil }
+      let mayMatchAnyFormat = input.hasSignature
+      guard mayMatchAnyFormat else { return nil }
+      guard let unquoted = PastedText.quotedEmailText(in: input.file) else { break }
 
-      input = input.with(quoted)
+      input = input.with(unquoted)
       let result = Formats.readWholeFile(input)
       if result.isValid { return result }
     }
@@ -138,7 +140,7 @@ enum PasteCleanup {
   private static func isOrdinaryDataFile(_ input: FormatInput) -> Bool {
     guard input.isData else { return false }
 
-    // A well-formed file that was passed by name is a paste only if other text surrounds a document.
+    // A well-formed file passed on the command line is a paste only if other text surrounds a document.
     if input.isNamed {
       return isWellFormed(input.documents) && PastedDocument.ranges(in: input.file).isEmpty
     }
@@ -146,10 +148,14 @@ enum PasteCleanup {
     return isTemplate || isWellFormed(input.documents)
   }
 
-  /// Reads each text of a paste, or else a document within it.
+  /// Reads each text of a paste, and merges the results. If no prompt, fence or title divides the
+  /// file, looks for a document amid other text instead.
   private static func splitAndRead(_ input: FormatInput, whole: ReadResult) -> ReadResult? {
     var texts = PastedText.texts(of: input.file)
-    if texts.isEmpty, input.isPage, let page = PastedText.page(input.file) { texts = [(page, nil)] }
+    // A documentation page without code blocks is read as one text if it has a table.
+    if texts.isEmpty, input.isPage, let page = PastedText.page(input.file) {
+      texts = [(file: page, command: nil)]
+    }
 
     if texts.isEmpty {
       let isAlreadyRead = whole.isRecognized && isWellFormed(input.documents)
@@ -173,8 +179,9 @@ enum PasteCleanup {
     return result.isRecognized ? result : readDescription(in: text)
   }
 
-  /// Reads a code block or a command's output as a description, with the evidence that a scan requires.
+  /// Reads a code block or a command's output as a free-form cluster description.
   private static func readDescription(in input: FormatInput) -> ReadResult {
+    // `ClaimResolver` looks for descriptions in files with a YAML or JSON extension.
     let file = SourceFile(
       id: input.file.id, path: input.file.path + ".yaml", bytes: input.file.bytes)
     return ClaimResolver(input.with(file), formats: ReadResult()).result
@@ -184,11 +191,14 @@ enum PasteCleanup {
   private static func readDocument(in input: FormatInput) -> ReadResult? {
     PastedDocument.ranges(in: input.file).firstResult { range in
       let excerpt = input.file.excerpt(range)
-      let block = excerpt.withoutIndentation
-      let text = input.with(block ?? excerpt)
+      let dedented = excerpt.withoutIndentation
+      let text = input.with(dedented ?? excerpt)
       let result = Formats.readWholeFile(text)
-      let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty
-      return result.isRecognized && isWhole ? result : nil
+
+      // An indented code block need not be YAML or JSON, as long as it reads without problems.
+      let isValidCodeBlock = dedented != nil && result.problems.isEmpty
+      let isComplete = isWellFormed(text.documents) || isValidCodeBlock
+      return result.isRecognized && isComplete ? result : nil
     }
   }
 

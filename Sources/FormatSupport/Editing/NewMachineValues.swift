@@ -6,21 +6,21 @@ package struct NewMachineValues {
   /// The old machine's names and address, each with the new one's.
   private var replacements: [(old: String, new: String)] = []
   /// The numbers that end the two names, as in `cp2` and `cp3`.
-  private let numbers: (old: Int, new: Int)?
+  private let nameNumbers: (old: Int, new: Int)?
 
+  private static var placeholder: String { MadeUpValue.unknown.text }
   /// A longer word is neither a URL nor a path, and is not searched for names.
   private static let maxWordLength = 1024
   /// The words of keys whose values no two machines share.
   private static let identifyingWords: Set = [
     "id", "vmid", "uuid", "serial", "asset", "mac", "wwn", "bmc", "ipmi", "ilo", "idrac", "slot",
     "position", "index",
-
   ]
   private static let addressWords: Set = ["ip", "ips", "address", "addresses", "addr", "host"]
   private static let secretWords: Set = ["password", "passwd", "pass", "secret", "token"]
   private static let noteWords: Set = ["description", "comment", "comments", "note", "notes"]
   /// The words of Boolean keys that are true for one machine at most.
-  private static let singularWords: Set = ["primary", "first", "init", "bootstrap"]
+  private static let primaryOnlyWords: Set = ["primary", "first", "init", "bootstrap"]
 
   /// `oldHost` is the old machine's address or host name. `address` stands in for the new one's address.
   package init(name: String, address: String?, oldName: String?, oldHost: String?) {
@@ -36,7 +36,8 @@ package struct NewMachineValues {
       // Other fields may use the short form of a fully qualified name.
       replacements.append((Self.label(of: oldName), Self.label(of: name)))
     }
-    numbers = oldName.flatMap(Self.number).flatMap { old in Self.number(in: name).map { (old, $0) }
+    nameNumbers = oldName.flatMap(Self.number).flatMap { old in
+      Self.number(in: name).map { (old, $0) }
     }
   }
 
@@ -45,25 +46,29 @@ package struct NewMachineValues {
     replacements.insert((old, new), at: 0)
   }
 
-  /// Returns the new machine's value for a key, or `nil` if it does without the key. `others` has the
-  /// value of each other sibling, or `nil` for one that lacks the key.
+  /// Returns the new machine's value for a key, or `nil` to omit the key. A value that cannot be derived
+  /// is a placeholder for the user to fill in.
+  ///
+  /// `old` is the value of the machine that is copied. `others` has the values of its siblings, the
+  /// other machines in the same list, with `nil` for each that lacks the key.
   package func value(like old: String, key: String, others: [String?]) -> String? {
     let field = Field(key: key, value: old, siblingValues: others)
-    if field.keyHasWord(in: Self.secretWords) { return MadeUpValue.unknown.text }
+    if field.keyHasWord(in: Self.secretWords) { return Self.placeholder }
     if field.isSameOnAllSiblings { return old }
     if field.keyHasWord(in: Self.noteWords) { return nil }
 
-    let renamed = renamed(old)
-    if renamed != old { return renamed }
+    // A value with the machine's name or address follows it: `/data/cp2` becomes `/data/cp3`.
+    let renamedValue = renamed(old)
+    if renamedValue != old { return renamedValue }
 
-    if field.isOptional { return nil }
+    if field.isMissingOnAnySibling { return nil }
     if let standbyValue = field.standbyValue { return standbyValue }
     if field.canBeShared { return old }
     if let priority = field.priorityBelowAll { return String(priority) }
 
     // A value that belongs to the old machine alone must not be copied.
-    if field.isMachineAddress { return MadeUpValue.unknown.text }
-    if field.identifiesMachine { return renumbered(old) ?? MadeUpValue.unknown.text }
+    if field.isMachineAddress { return Self.placeholder }
+    if field.identifiesMachine { return renumbered(old) ?? Self.placeholder }
     return old
   }
 
@@ -84,15 +89,18 @@ package struct NewMachineValues {
     return renamed(word: word[..<range.lowerBound]) + new + renamed(word: word[range.upperBound...])
   }
 
-  /// Returns `etcd3` for `etcd2`, if the names go from `cp2` to `cp3`.
+  /// Returns `etcd3` for `etcd2`, if the names go from `cp2` to `cp3`. Returns `nil` unless the text's
+  /// only number is that of the old name.
   private func renumbered(_ text: String) -> String? {
     let digits = text.suffix(text.utf8.reversed().prefix(while: \.isDigit).count)
     let stem = text.dropLast(digits.count)
-    guard let numbers, Int(digits) == numbers.old, !stem.contains(where: \.isNumber) else {
+    guard let nameNumbers, Int(digits) == nameNumbers.old, !stem.contains(where: \.isNumber) else {
       return nil
     }
-    let new = String(numbers.new)
-    return stem + String(repeating: "0", count: max(0, digits.count - new.count)) + new
+
+    let newDigits = String(nameNumbers.new)
+    let padding = String(repeating: "0", count: max(0, digits.count - newDigits.count))
+    return stem + padding + newDigits
   }
 
   /// Returns the first range at which a name is not part of a longer word.
@@ -132,8 +140,7 @@ extension NewMachineValues {
 
     private var hasSiblings: Bool { !siblingValues.isEmpty }
     var isSameOnAllSiblings: Bool { hasSiblings && siblingValues.allSatisfy { $0 == value } }
-    /// Whether a sibling does without the key.
-    var isOptional: Bool { siblingValues.contains(nil) }
+    var isMissingOnAnySibling: Bool { siblingValues.contains(nil) }
 
     /// Whether a sibling has the value too, or the value is a YAML keyword such as `true`.
     var canBeShared: Bool {
@@ -143,7 +150,7 @@ extension NewMachineValues {
     /// The opposite of a value that only one machine can have, such as `primary: true` or
     /// keepalived's `state: MASTER`.
     var standbyValue: String? {
-      if value == "true", keyHasWord(in: singularWords) { return "false" }
+      if value == "true", keyHasWord(in: primaryOnlyWords) { return "false" }
       if value == "MASTER", keyWords.contains("state") { return "BACKUP" }
       return nil
     }
@@ -157,21 +164,25 @@ extension NewMachineValues {
       return lowest - 10
     }
 
-    /// Whether an unshared value is an IP address of the machine. Without siblings to compare, only
-    /// the key distinguishes it from an address such as the gateway's.
+    /// Whether the value is the machine's own IP address rather than, say, the gateway's. Either the
+    /// siblings have other values, as the caller has checked, or the key has a word such as `ip`.
     var isMachineAddress: Bool {
-      guard IPAddress.parse(value) != nil, KeyTerms(key)?.has(.vip) != true else { return false }
+      guard IPAddress.parse(value) != nil else { return false }
+
+      let isVirtualIP = KeyTerms(key)?.has(.vip) == true
+      if isVirtualIP { return false }
       return hasSiblings || keyHasWord(in: addressWords)
     }
 
-    /// Whether an unshared value is an identifier, as that of an unknown key is assumed to be.
+    /// Whether a value that no sibling shares is an identifier, such as a serial number.
     var identifiesMachine: Bool {
       if keyHasWord(in: identifyingWords) { return true }
 
       // Sizes and flags may differ between machines without identifying one.
-      let isSetting = key.hasPrefix("-") || value.hasPrefix("-") || value.first?.isNumber == true
-      guard hasSiblings, !isSetting else { return false }
+      let isFlagOrSize = key.hasPrefix("-") || value.hasPrefix("-") || value.first?.isNumber == true
+      guard hasSiblings, !isFlagOrSize else { return false }
 
+      // An unknown key is assumed to hold an identifier, which would be wrong to copy.
       guard let terms = KeyTerms(key) else { return true }
       return terms.has(.name) || terms.has(.address)
     }

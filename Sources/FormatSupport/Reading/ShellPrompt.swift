@@ -2,12 +2,13 @@ internal import Syntax
 
 /// Recognizes the prompts and commands in text that was copied from a terminal.
 package enum ShellPrompt {
-  /// The commands that are recognized without a prompt.
-  private static let promptlessCommands: Set<String> = [
+  /// The programs that identify a command even without a clear prompt.
+  private static let knownPrograms: Set<String> = [
     "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
   ]
 
-  /// Returns the command on a line, with or without a prompt. A bare prompt returns an empty string.
+  /// Returns the command on a line, with or without a prompt. The command is empty if nothing
+  /// was typed at the prompt, and `nil` for any other text, such as output.
   package static func command(in text: Substring) -> Substring? {
     if let command = commandAfterSymbol(in: text) { return command }
     if let command = commandAfterLabeledPrompt(in: text) { return command }
@@ -35,7 +36,8 @@ package enum ShellPrompt {
     if label.hasSubstring(": ") || label.hasSubstring("=") { return nil }
 
     // Only Windows has no space after the prompt: `C:\Users\jo>dir`.
-    if label.dropFirst().hasPrefix(":\\") { return rest.trimmed }
+    let startsWithDrive = label.dropFirst().hasPrefix(":\\")
+    if startsWithDrive { return rest.trimmed }
     guard rest.isEmpty || rest.hasPrefix(" ") else { return nil }
 
     let isPrompt =
@@ -43,7 +45,8 @@ package enum ShellPrompt {
     return isPrompt ? rest.trimmed : nil
   }
 
-  /// Returns whether a label names a login (`jo@m1`), a shell (`bash-5.1`) or a directory (`~`).
+  /// Returns whether a label names a login (`jo@m1`), a shell (`bash-5.1`) or a directory (`~`, or
+  /// the root in BusyBox's `/ #`).
   private static func isPromptLabel(_ label: Substring) -> Bool {
     if label.hasSubstring("@") { return true }
     if ["PS ", "bash-", "sh-"].contains(where: { label.hasPrefix($0) }) { return true }
@@ -53,19 +56,20 @@ package enum ShellPrompt {
   /// Matches the label in `mini:lb jo$ cat nginx.conf`. Two words are weak evidence, so any command
   /// after them must be a known one.
   private static func isMacOSLabel(_ label: Substring, before command: Substring) -> Bool {
+    // In nginx's `rewrite ^/old$`, the `$` ends a pattern.
     let isRegularExpression = label.hasSubstring("^")
     guard !isRegularExpression, label.last?.isWhitespace == false,
       label.split(separator: " ").count == 2
     else { return false }
 
     let program = command.split(separator: " ").first ?? ""
-    return command.trimmed.isEmpty || promptlessCommands.contains(String(program))
+    return command.trimmed.isEmpty || knownPrograms.contains(String(program))
   }
 
   /// Returns whether a line runs a known program with arguments, as in `sudo crictl ps`.
   private static func isPromptlessCommand(_ text: Substring) -> Bool {
     let words = text.split(separator: " ").drop { $0 == "sudo" || $0.hasPrefix("ETCDCTL_") }
     guard words.count > 1, let program = words.first else { return false }
-    return promptlessCommands.contains(String(program))
+    return knownPrograms.contains(String(program))
   }
 }

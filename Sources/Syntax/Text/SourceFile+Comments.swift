@@ -9,7 +9,7 @@ extension SourceFile {
     let kept = syntax.keptBytes
     code.withUnsafeMutableBufferPointer { buffer in
       for comment in comments {
-        for place in comment where !kept.contains(buffer[place]) { buffer[place] = 0x20 }
+        for offset in comment where !kept.contains(buffer[offset]) { buffer[offset] = 0x20 }
       }
     }
     return SourceFile(
@@ -57,7 +57,7 @@ private struct CommentSyntax {
     }
   }
 
-  /// Returns the text of each comment, without its markers.
+  /// Returns the byte range of each comment, without its markers.
   func comments(in file: SourceFile) -> [Range<Int>] {
     let bytes = file.bytes
     // Most files have no comment, or only a header, so most lines need no scan.
@@ -68,12 +68,12 @@ private struct CommentSyntax {
     for line in file.lines.prefix(while: { $0.lowerBound <= lastMarker }) {
       let isInBlockComment = line.lowerBound < (comments.last?.upperBound ?? 0)
       if isInBlockComment { continue }
-      guard let textStart = bytes[line].firstIndex(where: { $0 > 0x20 }) else { continue }
+      guard let textStart = bytes[line].firstIndex(where: { $0.isVisible }) else { continue }
 
       if let block, bytes[textStart..<line.upperBound].starts(with: block.open.utf8) {
         let start = textStart + block.open.utf8.count
         guard let end = ByteSearch.firstIndex(of: block.close, in: bytes, from: start) else {
-          break
+          break  // An unclosed comment leaves the rest of the file as it is.
         }
         comments.append(start..<end)
       } else if let comment = scanner.scan(line, textStart: textStart) {
@@ -88,6 +88,7 @@ private struct CommentSyntax {
     let allMarkers = markers + leadingMarkers + [block?.open].compactMap(\.self)
     var last: Int?
     for firstByte in allMarkers.compactMap(\.utf8.first) {
+      // Each search resumes after the latest match of any marker, so `last` only grows.
       while let next = ByteSearch.firstIndex(of: firstByte, in: bytes, from: (last ?? -1) + 1) {
         last = next
       }
@@ -123,12 +124,14 @@ private struct LineCommentScanner {
   /// Returns the text of the line's comment, if it has one. `textStart` is the end of the indentation.
   mutating func scan(_ line: Range<Int>, textStart: Int) -> Range<Int>? {
     let text = textStart..<line.upperBound
-    if let scalarIndent, textStart - line.lowerBound > scalarIndent {
-      return comment(after: scanFirstByte(of: text), in: line)
+    let indent = textStart - line.lowerBound
+    if let scalarIndent, indent > scalarIndent {
+      return comment(after: scanBlockScalarLine(text), in: line)
     }
 
     let marker = scanToMarker(in: text)
     if !syntax.isYAML {
+      // Only in YAML does a string continue on the next line.
       openQuote = nil
     } else if openQuote == nil {
       let codeEnd = marker?.lowerBound ?? line.upperBound
@@ -139,31 +142,34 @@ private struct LineCommentScanner {
 
   /// Returns the marker that starts a line of a block scalar. The scalar embeds a file in an unknown
   /// language, so only whole lines count as comments.
-  private mutating func scanFirstByte(of text: Range<Int>) -> Range<Int>? {
+  private mutating func scanBlockScalarLine(_ text: Range<Int>) -> Range<Int>? {
     guard let quote = openQuote else { return marker(at: text.lowerBound, in: text) }
+
+    // A quoted string that directly follows a block scalar gets here too, because `scalarIndent` is
+    // not updated while a quote is open. A string has no comments.
     if bytes[text.lowerBound] == quote { openQuote = nil }
     return nil
   }
 
   /// Returns the first marker outside a string, and tracks the quotes before it.
   private mutating func scanToMarker(in text: Range<Int>) -> Range<Int>? {
-    // A value can start a line, just as it can follow a colon.
+    // Treat the start of the line like the position after a colon, where a quote opens a string.
     var lastNonblank = UInt8(ascii: ":")
-    var place = text.lowerBound
-    while place < text.upperBound {
-      let byte = bytes[place]
+    var offset = text.lowerBound
+    while offset < text.upperBound {
+      let byte = bytes[offset]
       if let quote = openQuote {
         let escapesNextByte = byte == .backslash && quote == UInt8(ascii: "\"")
-        if escapesNextByte { place += 1 }
+        if escapesNextByte { offset += 1 }
         if byte == quote { openQuote = nil }
-      } else if let marker = marker(at: place, in: text) {
+      } else if let marker = marker(at: offset, in: text) {
         return marker
       } else if byte.isQuote, canStartString(after: lastNonblank) {
         openQuote = byte
       }
 
-      if byte > 0x20 { lastNonblank = byte }
-      place += 1
+      if byte.isVisible { lastNonblank = byte }
+      offset += 1
     }
     return nil
   }
@@ -174,15 +180,15 @@ private struct LineCommentScanner {
   }
 
   /// Returns the range of the marker that starts at an offset, if a comment can start there.
-  private func marker(at place: Int, in text: Range<Int>) -> Range<Int>? {
-    let startsLine = place == text.lowerBound
-    guard startsLine || (bytes[place - 1].isBlank && markerStarts.contains(bytes[place])) else {
+  private func marker(at offset: Int, in text: Range<Int>) -> Range<Int>? {
+    let startsLine = offset == text.lowerBound
+    guard startsLine || (bytes[offset - 1].isBlank && markerStarts.contains(bytes[offset])) else {
       return nil
     }
 
     let candidates = startsLine ? lineStartMarkers : syntax.markers
-    let marker = candidates.first { bytes[place..<text.upperBound].starts(with: $0.utf8) }
-    return marker.map { place..<place + $0.utf8.count }
+    let marker = candidates.first { bytes[offset..<text.upperBound].starts(with: $0.utf8) }
+    return marker.map { offset..<offset + $0.utf8.count }
   }
 
   private func comment(after marker: Range<Int>?, in line: Range<Int>) -> Range<Int>? {
@@ -193,19 +199,37 @@ private struct LineCommentScanner {
   /// Returns whether a text that starts like a comment is a directive, Jinja's control flow or a
   /// placeholder such as `#IP#`.
   private static func isCode(_ text: ArraySlice<UInt8>) -> Bool {
-    let name = text.dropFirst().prefix(while: \.isNamePart)
-    return directives.contains { text.starts(with: $0.utf8) }
-      || zip(text, text.dropFirst()).contains { $0 == UInt8(ascii: "{") && $1 == UInt8(ascii: "%") }
-      || (!name.isEmpty && text[name.endIndex...].first == UInt8(ascii: "#"))
+    if directives.contains(where: { text.starts(with: $0.utf8) }) { return true }
+
+    let hasJinjaTag = zip(text, text.dropFirst()).contains { byte, next in
+      byte == UInt8(ascii: "{") && next == UInt8(ascii: "%")
+    }
+    if hasJinjaTag { return true }
+
+    let placeholderName = text.dropFirst().prefix(while: \.isNamePart)
+    return !placeholderName.isEmpty && text[placeholderName.endIndex...].first == UInt8(ascii: "#")
   }
 
-  /// Returns the indentation that a block scalar's lines exceed, if the line ends in its header.
+  /// If the line opens a block scalar, as `script: |` does, returns the indentation that the scalar's
+  /// lines must exceed.
   private static func blockScalarIndent(_ line: ArraySlice<UInt8>) -> Int? {
-    guard
-      let header = line.lastIndex(where: { $0 > 0x20 && !$0.isDigit && !"+-".utf8.contains($0) }),
-      "|>".utf8.contains(line[header]), line[..<header].last?.isBlank != false
+    // Modifiers can follow the `|` or `>` indicator, as in `|2-`.
+    func isModifier(_ byte: UInt8) -> Bool { byte.isDigit || "+-".utf8.contains(byte) }
+    guard let indicator = line.lastIndex(where: { $0.isVisible && !isModifier($0) }),
+      "|>".utf8.contains(line[indicator])
     else { return nil }
-    let key = line.prefix { $0.isBlank || $0 == UInt8(ascii: "-") }.endIndex
-    return (key < header ? key : line.prefix(while: \.isBlank).endIndex) - line.startIndex
+    let startsWord = line[..<indicator].last?.isBlank ?? true
+    guard startsWord else { return nil }
+
+    // The scalar belongs to the key in `- script: |`, and to the dash in `- |`.
+    let afterDashes = line.prefix { $0.isBlank || $0 == UInt8(ascii: "-") }.endIndex
+    let hasKey = afterDashes < indicator
+    let parentStart = hasKey ? afterDashes : line.prefix(while: \.isBlank).endIndex
+    return parentStart - line.startIndex
   }
+}
+
+extension UInt8 {
+  /// Whether the byte comes after the space, and so is not a blank or a line break.
+  fileprivate var isVisible: Bool { self > 0x20 }
 }
