@@ -36,7 +36,7 @@ extension DescribedCluster {
       }
       lists[.members] = .init(role: .members, key: list.key, span: list.span, machines: members)
     } else if lists[.members]?.machines.first?.label == nil,
-      witnesses.contains(where: \.domains.isEmpty) || lists[.members]?.isPart != true
+      witnesses.contains(where: \.domains.isEmpty) || lists[.members]?.coversOneDomain != true
     {
       // Nothing shows whether a number of external members includes the witness.
       return

@@ -140,9 +140,9 @@ package struct DescribedCluster {
   /// Merges the lists of one role, which must have the same length.
   private mutating func merged(_ all: [Description.MachineList]) -> Description.MachineList? {
     func summed(_ lists: [Description.MachineList]) -> [Description.MachineList] {
-      guard var sum = lists.first(where: \.isPart) else { return lists }
-      sum.machines = lists.filter(\.isPart).flatMap(\.machines)
-      return [sum] + lists.filter { !$0.isPart }
+      guard var sum = lists.first(where: \.coversOneDomain) else { return lists }
+      sum.machines = lists.filter(\.coversOneDomain).flatMap(\.machines)
+      return [sum] + lists.filter { !$0.coversOneDomain }
     }
     let stated = summed(all.filter { !$0.isGuess })
     // Beside a stated list, one without a role counts only if it places or details the same machines.
@@ -151,7 +151,7 @@ package struct DescribedCluster {
         || stated.contains { known in
           known.sizes.contains(list.machines.count)
             && list.machines.allSatisfy {
-              list.isPart && ($0.label == nil || known.machines.first?.label == nil)
+              list.coversOneDomain && ($0.label == nil || known.machines.first?.label == nil)
                 || known.machines.firstIndex(ofSame: $0) != nil
             }
         }

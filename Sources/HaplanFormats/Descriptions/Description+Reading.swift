@@ -119,7 +119,7 @@ private struct RecoveredMapping {
   /// The text that a description uses without having to guess which machines it is about.
   private var understoodText: TextRanges {
     var description = description(besides: SpecKeys())
-    description.lists.removeAll { $0.isGuess && !$0.isPart }
+    description.lists.removeAll { $0.isGuess && !$0.coversOneDomain }
     let cluster = DescribedCluster(description)
     return TextRanges(cluster.usedText(of: cluster.fragment(FactReader(input, isRunnable: false))))
   }

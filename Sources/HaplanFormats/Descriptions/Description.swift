@@ -9,7 +9,7 @@ package struct Description {
   /// The entries that the description must account for, including those that it inherits.
   var entries: [DescriptionReader.Entry] = []
   /// The values that other clusters of the file inherit too.
-  var shared: [Span] = []
+  var sharedValueSpans: [Span] = []
   /// The keys that the spec's reader handles.
   var spec = SpecKeys()
   /// The document's `apiVersion`, or an empty string.
@@ -123,7 +123,7 @@ package struct Description {
     let span: Span
     var machines: [MachineRow]
     /// Whether the list covers one failure domain, and so adds to the others that do.
-    var isPart = false
+    var coversOneDomain = false
     /// Whether the role is a guess, which any list with a stated role overrides.
     var isGuess = false
     /// Another guess that the summary must show if the list is used.

@@ -72,20 +72,28 @@ package struct DescriptionFinder {
       || ["x-", "_", "."].contains(where: name.hasPrefix)
   }
 
-  /// Returns whether an entry such as `shared` is a cluster of its own: it has nodes, and no sibling
-  /// needs them or its etcd.
-  private func isCluster(_ candidate: Candidate, among siblings: [Candidate]) -> Bool {
-    guard ["common", "global", "shared"].contains(candidate.name?.text.inLowercase),
-      candidate.mapping.span == candidate.mapping.bodySpan
-    else { return false }
-    let own = description(of: candidate.mapping)
-    guard own.statesNodes else { return false }
-    let others = siblings.filter { !Self.holdsDefaults($0.name) }.map {
-      description(of: $0.mapping)
-    }.filter(\.hasStatements)
-    let namesHosts = own.lists.contains { $0.role == .nodes && $0.machines.first?.label != nil }
-    return !others.isEmpty
-      && others.allSatisfy { $0.statesNodes && (namesHosts || $0.statesEtcd || !own.statesEtcd) }
+  /// Returns whether an entry such as `shared`, which usually holds defaults, is a cluster: it has nodes,
+  /// and no sibling needs to inherit its nodes or its etcd.
+  private func isClusterNamedLikeDefaults(_ candidate: Candidate, among siblings: [Candidate])
+    -> Bool
+  {
+    guard ["common", "global", "shared"].contains(candidate.name?.text.inLowercase) else {
+      return false
+    }
+    // A YAML anchor, as in `common: &base`, marks a template.
+    let hasAnchorOrTag = candidate.mapping.span != candidate.mapping.bodySpan
+    guard !hasAnchorOrTag else { return false }
+    let content = description(of: candidate.mapping)
+    guard content.statesNodes else { return false }
+
+    let otherClusters = siblings.filter { !Self.holdsDefaults($0.name) }
+      .map { description(of: $0.mapping) }.filter(\.hasStatements)
+    guard !otherClusters.isEmpty, otherClusters.allSatisfy(\.statesNodes) else { return false }
+
+    // Defaults would not name specific hosts.
+    let namesHosts = content.lists.contains { $0.role == .nodes && $0.machines.first?.label != nil }
+    let isEtcdInherited = content.statesEtcd && !otherClusters.allSatisfy(\.statesEtcd)
+    return namesHosts || !isEtcdInherited
   }
 
   /// Returns whether a key may be the name of a cluster, as `prod` and `infra` may.
@@ -98,6 +106,7 @@ package struct DescriptionFinder {
   /// Returns the clusters of a document. They are in a collection (`clusters: [...]`) or under their own
   /// names (`prod: {...}`), or else the whole document is one cluster.
   private mutating func clusters(in root: DataNode) -> [Description] {
+    // Read the document as one cluster first. `entries` is empty if the spec's reader took every key.
     let whole = description(of: root)
     let hasOnlySpecKeys = whole.isPlainSpec && whole.entries.isEmpty
     if hasOnlySpecKeys { return [whole] }
@@ -119,7 +128,7 @@ package struct DescriptionFinder {
     let specKeys = whole.spec.sections.entries.map(\.key.span)
     return root.entries.filter { key, value in
       guard value.kind != .scalar, !specKeys.contains(key.span) else { return false }
-      return Self.mayNameCluster(key) || isCluster((key, value), among: siblings)
+      return Self.mayNameCluster(key) || isClusterNamedLikeDefaults((key, value), among: siblings)
     }
   }
 
@@ -127,17 +136,21 @@ package struct DescriptionFinder {
   private mutating func clusters(listedIn collections: [Entry], of root: DataNode) -> [Description]
   {
     let all = collections.flatMap { Self.children(of: $0.value) }
+    // In a collection, `default` is the name of a cluster.
     let candidates = all.filter {
-      !Self.holdsDefaults($0.name) || $0.name?.text == "default" || isCluster($0, among: all)
+      !Self.holdsDefaults($0.name) || $0.name?.text == "default"
+        || isClusterNamedLikeDefaults($0, among: all)
     }
 
-    let taken = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
+    let clusterSpans = Set(candidates.map(\.mapping.span) + collections.map(\.value.span))
     let entries = Array(root.entries) + collections.flatMap(\.value.entries)
-    var outer = description(of: root, entries: entries.filter { !taken.contains($0.value.span) })
-    outer.entries += collections.flatMap { list in
+    var inherited = description(
+      of: root, entries: entries.filter { !clusterSpans.contains($0.value.span) })
+    // An item that is not a mapping is kept, so that it is reported as unread.
+    inherited.entries += collections.flatMap { list in
       list.value.children.filter { $0.kind != .mapping }.map { (list.key, $0) }
     }
-    return read(candidates, inheriting: outer)
+    return read(candidates, inheriting: inherited)
   }
 
   /// Reads the clusters that are under their own names, or returns `nil` if there are none.
@@ -149,23 +162,24 @@ package struct DescriptionFinder {
     }
     let named = clusterSections(among: candidates, defaults: defaults, whole: whole)
 
-    // If every name is a known word, such as `infra`, several sections must be complete clusters.
-    let hasOwnName = named.contains {
+    // A custom name, such as `prod`, suggests a cluster. Known words, such as `infra`, name clusters
+    // only if all of the sections have nodes and several have etcd.
+    let hasCustomName = named.contains {
       KeyTerms($0.entry.key.text) == nil
         && ($0.content.statesNodes || defaults.contains(where: \.statesNodes))
     }
     let areComplete =
       named.count(where: \.content.statesEtcd) > 1 && named.allSatisfy(\.content.statesNodes)
-    guard hasOwnName || areComplete else { return nil }
+    guard hasCustomName || areComplete else { return nil }
 
     // If the top level has nodes, it is the cluster, and the sections are its parts.
-    let taken = Set(named.map(\.entry.value.span))
-    let sharedEntries = root.entries.filter { !taken.contains($0.value.span) }
+    let clusterSpans = Set(named.map(\.entry.value.span))
+    let sharedEntries = root.entries.filter { !clusterSpans.contains($0.value.span) }
     let topLevel = description(
       of: root, entries: sharedEntries.filter { !Self.holdsDefaults($0.key) })
     guard !topLevel.statesNodes else { return nil }
 
-    // A single name only wraps a part of the cluster, whose other keys may be beside it.
+    // A lone section, as in `{prod: {masters: 3}, etcd: stacked}`, forms one cluster with the keys beside it.
     if named.count == 1, !named[0].content.isCompleteSpec, defaults.isEmpty {
       return [description(of: root, entering: named[0].entry.value)]
     }
@@ -183,17 +197,18 @@ package struct DescriptionFinder {
     let sections = candidates.filter { $0.value.kind == .mapping }.map {
       (entry: $0, content: description(of: $0.value))
     }
-    // Among other clusters or beside their defaults, any name will do.
+    // A fleet has three or more clusters, or defaults for their etcd.
     let isFleet =
       sections.count(where: \.content.statesNodes) > 2 || defaults.contains(where: \.statesEtcd)
     return sections.filter { entry, content in
-      let isHarmless = HarmlessKeys.contains(entry)
-      if content.statesNodes, content.statesEtcd || isFleet || (isHarmless && whole.statesEtcd) {
-        return true
-      }
-      if isHarmless || RoleWords.namesOtherProduct(entry.key.text) { return false }
+      // A key that is normally ignored, or that names another product, needs more evidence than nodes.
+      let isIgnoredKey = HarmlessKeys.contains(entry)
+      let hasMoreEvidence = content.statesEtcd || isFleet || (isIgnoredKey && whole.statesEtcd)
+      if content.statesNodes, hasMoreEvidence { return true }
+      if isIgnoredKey || RoleWords.namesOtherProduct(entry.key.text) { return false }
       if content.statesNodes { return true }
 
+      // A section with a custom name may inherit its nodes, and state only its etcd or its flags.
       let overridesFlags = !content.settings.isEmpty && defaults.contains(where: \.statesNodes)
       return KeyTerms(entry.key.text) == nil && (content.statesEtcd || overridesFlags)
     }
@@ -211,7 +226,7 @@ package struct DescriptionFinder {
       return hasStatements || inheritsNodes
     }
 
-    // Under any other key, a child must be a complete cluster, because it could be a site.
+    // Under any other key, the children could be the sites of one cluster, unless one is complete by itself.
     guard KeyTerms(entry.key.text) == nil, !whole.statesNodes else { return false }
     let hasOnlyMappings = children.count == entry.value.count
     return hasOnlyMappings && children.contains(where: isCompleteCluster)
@@ -225,18 +240,18 @@ package struct DescriptionFinder {
     return cluster.isCompleteSpec || (cluster.statesNodes && !cluster.topologies.isEmpty)
   }
 
-  private mutating func read(_ candidates: [Candidate], inheriting outer: Description?)
+  private mutating func read(_ candidates: [Candidate], inheriting inherited: Description?)
     -> [Description]
   {
     if candidates.count > Self.maxClusters { excess = candidates[Self.maxClusters].mapping.span }
     return candidates.prefix(Self.maxClusters).map { name, mapping in
-      var own = Description.read(
-        mapping, inheritsStatements: outer?.hasStatements == true, in: input)
-      own.names += [name?.located].compactMap(\.self)
-      guard let outer else { return own }
-      own.inherit(outer)
-      if candidates.count > 1 { own.shared = outer.entries.map(\.value.span) }
-      return own
+      var cluster = Description.read(
+        mapping, inheritsStatements: inherited?.hasStatements == true, in: input)
+      if let name = name?.located { cluster.names.append(name) }
+      guard let inherited else { return cluster }
+      cluster.inherit(inherited)
+      if candidates.count > 1 { cluster.sharedValueSpans = inherited.entries.map(\.value.span) }
+      return cluster
     }
   }
 

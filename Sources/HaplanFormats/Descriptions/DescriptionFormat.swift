@@ -110,8 +110,8 @@ package enum DescriptionFormat: Format {
   /// No description has all of its statements further down than this.
   private static let maxDepth = 9
 
-  /// Returns the claim to a file with a syntax error, from the keys on its lines.
-  /// The claim decides whether the error is haplan's to report, or the file is another tool's.
+  /// Returns how likely a file with a syntax error is to describe a cluster, from the keys on its lines.
+  /// The strength decides whether haplan reports the error, or skips the file as another tool's.
   package static func claim(ofBroken input: FormatInput) -> Claim? {
     let scan = WordScan(in: input.file)
     guard scan.describesControlPlane else { return nil }

@@ -8,8 +8,8 @@ extension DescriptionReader {
   /// `level` is their type, such as `zone`. Returns whether the entry was understood.
   mutating func readDomains(_ entry: Entry, level: String, _ scope: Scope) -> Bool {
     // The domains of the workers, for example, do not affect the control plane.
-    let appliesToControlPlane = scope.role != nil || scope.terms.subject == nil
-    guard scope.machine == nil, appliesToControlPlane else { return false }
+    let appliesToControlPlane = scope.role != nil || scope.pathTerms.subject == nil
+    guard !scope.isInsideMachine, appliesToControlPlane else { return false }
 
     let value = entry.value
     let isListOfNames = value.kind == .sequence && value.texts.count == value.count
@@ -27,15 +27,16 @@ extension DescriptionReader {
   private mutating func readDomainNames(_ entry: Entry, level: String, _ scope: Scope) -> Bool {
     let value = entry.value
     let names = value.text.hasSubstring(",") ? value.listedWords : value.oneOrMore
-    // A string must agree with its key in number: `three` in `zones: three` is not a zone name.
+    // A plural key needs several names, and a singular key one: `zones: three` names no zone.
     let isPlural = entry.key.text.inLowercase.hasSuffix("s")
     guard value.kind == .sequence || isPlural == (names.count > 1) else { return false }
 
     if scope.domains.isEmpty {
+      // The machines are spread over these domains later.
       result.spreads.append(.init(role: scope.role, level: level, names: names, node: value))
     } else {
-      // The racks of one site do not apply to the others.
-      result.places += names.map { (FailureDomain(level, $0), scope.domains) }
+      // Inside a site, `racks: [r1, r2]` only records that the site contains these racks.
+      result.places += names.map { (domain: FailureDomain(level, $0), outer: scope.domains) }
     }
     return true
   }
@@ -47,9 +48,9 @@ extension DescriptionReader {
       ?? item.entries.first { KeyTerms($0.key.text)?.level != nil }?.value.located
     guard let name else { return }
 
-    // The name counts as read even if the domain has no machine of the control plane.
+    // In `{name: c, workers: 5}`, the name is understood although no control-plane machine uses it.
     let hasClusterParts = item.entries.contains { KeyTerms($0.key.text)?.subject != nil }
-    if hasClusterParts { result.inert.append(name.span) }
+    if hasClusterParts { markAsRead(name.span) }
 
     let domainScope = enterDomain(name, level: level, body: item, from: scope)
     for field in item.entries where field.value.valueSpan != name.span { visit(field, domainScope) }
@@ -59,7 +60,7 @@ extension DescriptionReader {
   private mutating func readDomain(field: Entry, of entry: Entry, level: String, _ scope: Scope) {
     guard let name = field.key.located else { return }
     let value = field.value
-    // `count: 3` is not a domain, although a short key such as `n` or `no` may be.
+    // `count: 3` is not a domain, but `n` and `no`, which also mean "number", may be names.
     let isCountKey = KeyTerms(name.value)?.has(.count) == true && name.value.count > 2
     if isCountKey, value.number != nil { return }
 
@@ -68,10 +69,13 @@ extension DescriptionReader {
       descend(value, domainScope)
     } else if let number = value.number {
       let domains = enterDomain(name, level: level, from: scope).domains
-      let machines = counted(number, value, origin: .domainCounts(entry.value), domains)
-      add(machines, as: scope.role ?? .nodes, entry, isPart: true, isGuess: scope.role == nil)
+      let machines = unnamedMachines(number, value, origin: .domainCounts(entry.value), domains)
+      add(
+        machines, as: scope.role ?? .nodes, entry, coversOneDomain: true,
+        isRoleGuessed: scope.role == nil)
     } else if value.kind == .sequence || value.text.contains(where: \.isNumber) {
       let domainScope = enterDomain(name, level: level, from: scope)
+      // A string with a digit, such as `m4, m5`, lists hosts too.
       _ = readMachines(field, domainScope)
     }
   }
@@ -81,25 +85,27 @@ extension DescriptionReader {
   private mutating func enterDomain(
     _ name: Located<String>, level: String, body: DataNode? = nil, from scope: Scope
   ) -> Scope {
-    // A domain states its location with the same keys as a machine.
-    var location = MachineRow(domains: [FailureDomain(level, name)], span: name.span)
+    let domain = FailureDomain(level, name)
+    // A domain states its location with the same keys as a machine, so a temporary row reads them.
+    var row = MachineRow(domains: [domain], span: name.span)
     for field in body.entries where !field.key.text.hasSuffix("s") {
       if let key = field.key.located, ServerColumn(heading: key.value) == .domain {
-        _ = location.read(field.value.oneOrMore, key: key)
+        _ = row.read(field.value.oneOrMore, key: key)
       }
     }
-    let enclosingDomains = scope.domains + location.domains.dropFirst()
-    result.places.append((domain: location.domains[0], outer: enclosingDomains))
+    let innermostFirst = row.domains
+    result.places.append(
+      (domain: innermostFirst[0], outer: scope.domains + innermostFirst.dropFirst()))
 
     var domainScope = scope
-    domainScope.domains = (scope.domains + location.domains.reversed()).uniqued(by: \.level)
+    domainScope.domains = (scope.domains + innermostFirst.reversed()).uniqued(by: \.level)
     return domainScope
   }
 
   /// Reads a key such as `room: a` in the section of the load balancers, which it applies to.
-  mutating func readBalancerDomain(_ entry: Entry, _ own: KeyTerms?, _ scope: Scope) -> Bool {
+  mutating func readBalancerDomain(_ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope) -> Bool {
     // `host` names the load balancer itself, and a number may be a count.
-    guard scope.role == .balancers, own == nil || own?.level != nil,
+    guard scope.role == .balancers, keyTerms == nil || keyTerms?.level != nil,
       entry.value.isNonEmptyScalar, entry.value.number == nil, entry.value.boolean == nil,
       let type = DomainType.stated(by: entry.key.text).first, !scope.isIn(.foreign),
       facts.known(entry.value, entry.key.text) != nil
@@ -109,26 +115,27 @@ extension DescriptionReader {
 
   /// Reads `zones: 3`, `masters_per_zone: 2`, or `zone: 1`, which is a name.
   mutating func readDomainCount(
-    _ number: Int, _ entry: Entry, _ own: KeyTerms, level: String, _ scope: Scope
+    _ number: Int, _ entry: Entry, _ keyTerms: KeyTerms, level: String, _ scope: Scope
   ) -> Bool {
     guard (1...MachineLimit.most).contains(number), scope.domains.isEmpty,
-      scope.role != nil || scope.terms.subject == nil
+      scope.role != nil || scope.pathTerms.subject == nil
     else { return false }
-    if own.has(.per), own.hasOnly(.per, .count, .machines, .domain(level)), let role = scope.role {
+    if keyTerms.has(.per), keyTerms.hasOnly(.per, .count, .machines, .domain(level)),
+      let role = scope.role
+    {
       result.countsPerDomain.append(
         .init(
           role: role, level: level, key: entry.key.text, count: Located(number, entry.value.span)))
       return true
     }
-    guard own.hasOnly(.count, .domain(level)) else { return false }
-    guard own.has(.count) || entry.key.text.inLowercase.hasSuffix("s") else {
-      return level == "zone" && readDomains(entry, level: level, scope)
-    }
+    guard keyTerms.hasOnly(.count, .domain(level)) else { return false }
+    let countsDomains = keyTerms.has(.count) || entry.key.text.inLowercase.hasSuffix("s")
+    guard countsDomains else { return level == "zone" && readDomains(entry, level: level, scope) }
+
+    // The domains are named a, b, c and so on, or numbered if the letters run out.
+    let letters = "abcdefghijklmnopqrstuvwxyz".map(String.init)
     let names = (0..<number).map { index in
-      Located(
-        number > 26
-          ? "\(level)-\(index + 1)" : String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index))),
-        entry.value.span)
+      Located(number > letters.count ? "\(level)-\(index + 1)" : letters[index], entry.value.span)
     }
     result.spreads.append(
       .init(role: scope.role, level: level, names: names, node: entry.value, isCounted: true))
@@ -136,13 +143,13 @@ extension DescriptionReader {
   }
 
   /// Reads `masters: {dc1: 2, dc2: 1}` or `placement: {a: 2, b: 1}`, whose keys can only be places.
-  mutating func readCountsByPlace(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
+  mutating func readCountsByPlace(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     let isPlacement = ["placement", "spread", "distribution", "layout"].contains(
       where: entry.key.text.inLowercase.hasSuffix)
     guard entry.value.count > 1,
       isPlacement
-        || own.hasOnly(.machines)
-          && (own.subject == .controlPlane || own.has(.machines) && scope.role != nil),
+        || keyTerms.hasOnly(.machines)
+          && (keyTerms.subject == .controlPlane || keyTerms.has(.machines) && scope.role != nil),
       entry.value.entries.allSatisfy({ field in
         (0...9).contains(field.value.number ?? -1) && KeyTerms(field.key.text) == nil
           && !HarmlessKeys.contains(field) && KeyTerms.corrected(field.key.text) == nil

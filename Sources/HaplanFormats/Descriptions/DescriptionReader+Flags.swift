@@ -36,83 +36,108 @@ extension DescriptionReader {
   }
 
   /// Returns the flag that a name stands for, and the component that it belongs to. The component
-  /// is `nil` for leader election outside the section of one component.
-  private func flag(named key: String, _ own: KeyTerms?, _ scope: Scope, isInFlags: Bool)
+  /// is `nil` for leader election outside the section of one component. `isInFlags` is set in a command
+  /// line and under a key such as `extraArgs`.
+  private func resolveFlag(
+    named key: String, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlags: Bool
+  )
     -> (name: String, component: Component?)?
   {
-    let all = scope.terms + (own ?? KeyTerms())
-    var component: Component?
-    if case .component(let stated) = all.subject { component = stated }
-    let name = FlagName.normalize(key.contains(where: \.isLowercase) ? key : key.inLowercase)
-    if [nil, .controlPlane].contains(all.subject) || component?.electsLeader == true {
-      if let own, let name = Self.electionFlag(key, own, all) { return (name, component) }
-      if name.hasPrefix("leader-elect-") { return (name, component) }
+    let pathTerms = scope.pathTerms + (keyTerms ?? KeyTerms())
+    let namedComponent = pathTerms.component
+    let isAllCaps = !key.contains(where: \.isLowercase)
+    let name = FlagName.normalize(isAllCaps ? key.inLowercase : key)
+
+    let mayElectLeader =
+      [nil, .controlPlane].contains(pathTerms.subject) || namedComponent?.electsLeader == true
+    if mayElectLeader {
+      if let keyTerms, let name = Self.electionFlag(key, keyTerms, pathTerms: pathTerms) {
+        return (name, namedComponent)
+      }
+      if name.hasPrefix("leader-elect-") { return (name, namedComponent) }
     }
-    if scope.machine != nil, scope.role != .members, Self.isEndpointsFlag(key) {
+    if scope.isInsideMachine, scope.role != .members, Self.isEndpointsFlag(key) {
       return ("etcd-servers", .apiServer)
     }
-    // The key may start with its component, as in `apiserver_etcd_servers`.
+
+    // A flag belongs to the component that lists it, except that only the API server has --etcd-servers.
+    let listingComponent = isInFlags ? scope.pathTerms.component : nil
     let words = KeyTerms.words(of: key).map(\.inLowercase)
-    for start in words.indices where KeyTerms(words[..<start].joined())?.hasOnly() ?? (start == 0) {
-      // A real flag has no unit in its name.
-      let hasUnit = !key.hasPrefix("-") && Self.unit(ending: key) != nil
-      guard let known = Self.knownFlags[words[start...].dropLast(hasUnit ? 1 : 0).joined()] else {
-        continue
-      }
-      if case .component(let stated) = scope.terms.subject, isInFlags, known.name != "etcd-servers"
-      {
-        return (known.name, stated)
-      }
-      return known
+    if let known = Self.knownFlag(forKey: key, words: words) {
+      if known.name == "etcd-servers" { return known }
+      return (known.name, listingComponent ?? known.component)
     }
-    if isInFlags, component == nil, name == "advertise-address" { return (name, .apiServer) }
-    guard case .component(let stated) = scope.terms.subject, isInFlags else { return nil }
-    return (name.contains(where: \.isUppercase) ? words.joined(separator: "-") : name, stated)
+    if isInFlags, namedComponent == nil, name == "advertise-address" { return (name, .apiServer) }
+
+    guard let listingComponent else { return nil }
+    let isCamelCase = name.contains(where: \.isUppercase)
+    return (isCamelCase ? words.joined(separator: "-") : name, listingComponent)
   }
 
-  private static func electionFlag(_ key: String, _ own: KeyTerms, _ all: KeyTerms) -> String? {
-    let isElection = own.hasOnly { term in
+  /// Returns the known flag in a key, which may add a component before it (`apiserver_etcd_servers`) or a
+  /// unit after it (`heartbeat_interval_ms`).
+  private static func knownFlag(forKey key: String, words: [String]) -> (
+    name: String, component: Component
+  )? {
+    // A key that is written as a real flag, with dashes, cannot add a unit.
+    let hasUnit = !key.hasPrefix("-") && unit(ending: key) != nil
+    for start in words.indices {
+      let canSkipPrefix =
+        start == 0 || KeyTerms(words[..<start].joined())?.hasOnlySubjectsAndFillers == true
+      guard canSkipPrefix else { continue }
+      if let known = knownFlags[words[start...].dropLast(hasUnit ? 1 : 0).joined()] { return known }
+    }
+    return nil
+  }
+
+  /// Returns the leader-election flag for a key such as `leaseDuration` or `leader_election`.
+  private static func electionFlag(_ key: String, _ keyTerms: KeyTerms, pathTerms: KeyTerms)
+    -> String?
+  {
+    let hasOnlyElectionTerms = keyTerms.hasOnly { term in
       switch term {
       case .election, .timing, .duration, .interval, .unit, .enabled: true
       default: false
       }
     }
-    guard isElection else { return nil }
-    let isAboutLeases =
-      all.has(.election) || all.has(.timing(.lease))
-      || own.timing != nil
-        && [.component(.controllerManager), .component(.scheduler)].contains(all.subject)
-    if own.timing != nil || own.has(.duration) {
-      // Many programs have a retry timeout.
-      let words = KeyTerms.words(of: key).filter {
-        KeyTerms($0)?.hasOnly { if case .unit = $0 { true } else { false } } != true
-      }
-      guard isAboutLeases || LeaderElection.Timing(spelled: words.joined()) != nil else {
-        return nil
-      }
-      return (all.timing ?? .lease).flag
+    guard hasOnlyElectionTerms else { return nil }
+
+    let isTiming = keyTerms.timing != nil || keyTerms.has(.duration)
+    guard isTiming else {
+      // `leaderElection.enabled` is the switch, unlike `election_timeout` or `leaderElection.config`.
+      let isSwitch =
+        pathTerms.has(.election) && !keyTerms.has(.interval) && !keyTerms.hasOnlySubjectsAndFillers
+      return isSwitch ? LeaderElection.electFlag : nil
     }
-    return all.has(.election) && !own.has(.interval) && !own.hasOnly()
-      ? LeaderElection.electFlag : nil
+
+    let timingFlag = (pathTerms.timing ?? .lease).flag
+    if pathTerms.has(.election) || pathTerms.has(.timing(.lease)) { return timingFlag }
+    if keyTerms.timing != nil, [.controllerManager, .scheduler].contains(pathTerms.component) {
+      return timingFlag
+    }
+
+    // Many programs have a retry timeout, so elsewhere only an exact name such as `retryPeriod` counts.
+    let bareName = KeyTerms.words(of: key).filter { KeyTerms($0)?.addsAtMostUnit != true }.joined()
+    return LeaderElection.Timing(spelled: bareName) == nil ? nil : timingFlag
   }
 
   // MARK: Keys
 
   /// Reads an entry whose key is a flag. In a collection of flags, any key of a component is one.
   mutating func readSetting(
-    _ entry: Entry, _ own: KeyTerms?, _ scope: Scope, isInFlags: Bool = false
+    _ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlags: Bool = false
   ) -> Bool {
     let key = entry.key.text
     let isInFlags = isInFlags || key.hasPrefix("--")
     guard entry.value.kind != .mapping,
-      let (name, component) = flag(named: key, own, scope, isInFlags: isInFlags),
-      isInFlags || own?.has(.flags) != true, !entry.value.text.hasPrefix("--")
+      let (name, component) = resolveFlag(named: key, keyTerms, scope, isInFlags: isInFlags),
+      isInFlags || keyTerms?.has(.flags) != true, !entry.value.text.hasPrefix("--")
     else { return false }
     // On its own, `etcd_servers` may list or count the members.
-    let isOfAPIServer = (scope.terms + (own ?? KeyTerms())).subjects.contains(
+    let isOfAPIServer = (scope.pathTerms + (keyTerms ?? KeyTerms())).subjects.contains(
       .component(.apiServer))
-    if name == "etcd-servers", !isInFlags, !isOfAPIServer, scope.machine == nil { return false }
-    guard let flag = flag(name, entry, unit: own?.unit ?? Self.unit(ending: key)) else {
+    if name == "etcd-servers", !isInFlags, !isOfAPIServer, !scope.isInsideMachine { return false }
+    guard let flag = flag(name, entry, unit: keyTerms?.unit ?? Self.unit(ending: key)) else {
       return false
     }
     result.settings.append(
@@ -166,7 +191,7 @@ extension DescriptionReader {
   /// Returns a list of etcd endpoints as `--etcd-servers`, or `nil` if it can only be the members.
   func endpointsSetting(_ list: Description.MachineList, _ entry: Entry) -> Description.Setting? {
     let words = KeyTerms.words(of: entry.key.text).map(\.inLowercase)
-    guard list.role == .members, !list.isPart, entry.value.number == nil,
+    guard list.role == .members, !list.coversOneDomain, entry.value.number == nil,
       ["servers", "endpoints", "urls"].contains(where: words.joined().hasSuffix),
       entry.value.kind == .scalar || entry.value.texts.count == entry.value.count,
       entry.value.kind != .mapping
@@ -193,8 +218,8 @@ extension DescriptionReader {
       let terms = KeyTerms(component.program)
     else { return false }
     var scope = outer
-    scope.terms = terms
-    result.inert.append(words[0].span)
+    scope.pathTerms = terms
+    markAsRead(words[0].span)
     if component != .etcd { result.namesKubernetes = true }
     readArguments(nodes, style: isList ? .argumentList : .commandLine, scope)
     return true
@@ -202,7 +227,9 @@ extension DescriptionReader {
 
   /// Reads the value of a key such as `flags` or `extraArgs`.
   mutating func readFlags(_ entry: Entry, _ scope: Scope) -> Bool {
-    guard scope.terms.subject != .worker, scope.terms.subject != .loadBalancer else { return false }
+    guard scope.pathTerms.subject != .worker, scope.pathTerms.subject != .loadBalancer else {
+      return false
+    }
     if readCommand(entry, scope) { return true }
     switch entry.value.kind {
     case .mapping: readFlags(in: entry.value, scope)
@@ -223,14 +250,14 @@ extension DescriptionReader {
   private mutating func readFlags(in mapping: DataNode, _ scope: Scope) {
     var entries = Array(mapping.entries)[...]
     while let entry = entries.popFirst() {
-      let own = KeyTerms(entry.key.text)
+      let keyTerms = KeyTerms(entry.key.text)
       // A key such as `scheduler`, `extraArgs` or `leaderElection` groups more flags.
-      let namesGroup = own.map { $0.hasOnly(.flags) && ($0.subject != nil || $0.has(.flags)) }
-      if let own, entry.value.kind == .mapping || namesGroup == true {
-        _ = readFlags(entry, scope.entering(own, at: entry.key))
+      let namesGroup = keyTerms.map { $0.hasOnly(.flags) && ($0.subject != nil || $0.has(.flags)) }
+      if let keyTerms, entry.value.kind == .mapping || namesGroup == true {
+        _ = readFlags(entry, scope.entering(keyTerms, at: entry.key))
         continue
       }
-      guard readSetting(entry, own, scope, isInFlags: true) else { continue }
+      guard readSetting(entry, keyTerms, scope, isInFlags: true) else { continue }
       // In a flow mapping, YAML ends an unquoted value at its first comma.
       let rest = entries.prefix { $0.value.isNull && $0.key.text.hasSubstring("://") }
       guard let last = rest.last, let first = result.settings.popLast() else { continue }
@@ -251,8 +278,8 @@ extension DescriptionReader {
   /// One word of a command line or of a list of arguments.
   private struct Word {
     let text: MappedText
-    /// The string or list item, if this is its only word.
-    let item: DataNode?
+    /// The list item or string that consists of this word alone; `nil` in a longer command line.
+    let wholeItem: DataNode?
 
     var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
 
@@ -268,30 +295,34 @@ extension DescriptionReader {
     var remaining = nodes.flatMap(Self.words(of:))[...]
     while let word = remaining.popFirst() {
       guard let (key, firstValue) = Self.takeArgument(startingWith: word, from: &remaining),
-        let (name, component) = flag(
+        let (name, component) = resolveFlag(
           named: key.string, KeyTerms(key.string), scope, isInFlags: true)
       else { continue }
 
       // A flag without a value is a switch that is on.
       let start = Located(firstValue?.string ?? "true", (firstValue ?? key).span)
       let value = takeList(startingWith: start, from: &remaining)
+      // In `--etcd-servers=a b`, the `b` may be meant as part of the value.
       let hasStrayWord = remaining.first?.isStray == true
 
+      // A list item with several words is a command line of its own.
+      let writtenStyle = word.wholeItem == nil ? .commandLine : style
       let flag = Flag(
         name: name,
         value: hasStrayWord ? .unknown("a stray word follows its value") : facts.flagValue(value),
         nameSpan: key.span, valueSpan: value.span,
-        entrySpan: (word.item?.span ?? word.text.span).union(value.span), isBare: firstValue == nil)
+        entrySpan: (word.wholeItem?.span ?? word.text.span).union(value.span),
+        isBare: firstValue == nil)
       result.settings.append(
         .init(
           component: component, machine: scope.machine, flag: flag,
-          style: word.item == nil ? .commandLine : style, anchor: scope.anchor ?? key.span))
+          style: writtenStyle, anchor: scope.anchor ?? key.span))
     }
   }
 
   private static func words(of node: DataNode) -> [Word] {
     let arguments = node.arguments
-    return arguments.map { Word(text: $0, item: arguments.count == 1 ? node : nil) }
+    return arguments.map { Word(text: $0, wholeItem: arguments.count == 1 ? node : nil) }
   }
 
   /// Splits `name=value`, or takes the value of `--name` from the remaining words. Returns `nil` if the
@@ -340,4 +371,14 @@ extension DescriptionReader {
     if gap == [UInt8(ascii: ",")], !next.text.string.hasSubstring("=") { return "," }
     return nil
   }
+}
+
+extension KeyTerms {
+  /// The subject, if it is a component such as the scheduler.
+  fileprivate var component: Component? {
+    if case .component(let component) = subject { component } else { nil }
+  }
+
+  /// Whether every word is a unit of time, a subject or a filler.
+  fileprivate var addsAtMostUnit: Bool { hasOnly { if case .unit = $0 { true } else { false } } }
 }

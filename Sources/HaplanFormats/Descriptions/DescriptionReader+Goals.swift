@@ -18,20 +18,22 @@ extension DescriptionReader {
 
   /// Returns whether a lowercase word is about surviving failures. A pod's tolerations are not.
   static func isGoalWord(_ word: String) -> Bool {
-    ["surviv", "tolera", "withstand"].contains(where: word.hasPrefix)
-      && !word.hasPrefix("toleration")
-      || word == "lose"
+    if word.hasPrefix("toleration") { return false }
+    return word == "lose" || ["surviv", "tolera", "withstand"].contains(where: word.hasPrefix)
   }
 
   /// Reads `availability: 99.95%`, whose percent sign is optional.
   private mutating func readAvailability(_ entry: Entry, words: [String]) -> Bool {
     let text = entry.value.text
-    guard text.hasPrefix("99"), result.unavailability == nil,
-      ["availability", "uptime"].contains(
-        Self.noun(in: words.filter { !["api", "percent", "pct"].contains($0) })),
-      let share = RequirementsReader.unavailability(
-        ofPercentage: text.hasSuffix("%") ? text : text + "%")
-    else { return false }
+    // Any realistic objective starts with 99, and only the first one counts.
+    guard text.hasPrefix("99"), result.unavailability == nil else { return false }
+    let noun = Self.noun(in: words.filter { !["api", "percent", "pct"].contains($0) })
+    guard ["availability", "uptime"].contains(noun) else { return false }
+
+    let percentage = text.hasSuffix("%") ? text : text + "%"
+    guard let share = RequirementsReader.unavailability(ofPercentage: percentage) else {
+      return false
+    }
     result.unavailability = Located(share, entry.value.span)
     return true
   }
@@ -40,7 +42,8 @@ extension DescriptionReader {
   /// `tolerate: {nodes: 1}` or `sla: {node_failures: 2}`, and returns whether the entry is such a goal.
   /// `outer` has the words of the enclosing keys, so that `tolerate: {nodes: 1}` reads as `tolerate_nodes: 1`.
   mutating func readGoal(_ entry: Entry, _ scope: Scope, below outer: [String] = []) -> Bool {
-    guard scope.machine == nil, scope.domains.isEmpty else { return false }
+    // A goal applies to the whole cluster, not to one machine or failure domain.
+    guard !scope.isInsideMachine, scope.domains.isEmpty else { return false }
 
     let words = outer + KeyTerms.words(of: entry.key.text).map(\.inLowercase)
     if readAvailability(entry, words: words) { return true }
@@ -52,7 +55,8 @@ extension DescriptionReader {
       return true
     }
 
-    // Any other value names the things that fail, so the key must not.
+    // The value names the things that fail, as in `survive: zone`. A key such as `survive_zone`
+    // already names one, and takes only a count.
     guard key.failureClass == nil else { return false }
     for field in entry.value.entries { _ = readGoal(field, scope, below: words) }
     for text in entry.value.oneOrMore {
@@ -74,8 +78,9 @@ extension DescriptionReader {
   private static func goalKey(_ key: String, words: [String], in scope: Scope) -> GoalKey? {
     let hasVerb = words.contains(where: isGoalWord)
     guard hasVerb || words.contains(where: failureWords.contains) else { return nil }
-    // A number in the key, as in `survive_2_nodes`, is not among its words and would be lost.
-    guard key.split(whereSeparator: { !$0.isNumber }).allSatisfy({ $0 == "1" }) else { return nil }
+    // `words` has no digits, so `survive_2_nodes: true` would be misread as one failure.
+    let numbersInKey = key.split { !$0.isNumber }
+    guard numbersInKey.allSatisfy({ $0 == "1" }) else { return nil }
 
     let noun = noun(in: words)
     let namedClass = noun.isEmpty ? nil : failureClass(named: noun)
@@ -92,13 +97,15 @@ extension DescriptionReader {
     if let number = value.number { return number }
 
     let isAffirmative = isGoalWord(value.text) || value.text == "required"
-    if key.failureClass != nil, isAffirmative, !value.text.hasSubstring(" ") { return 1 }
+    let isOneWord = !value.text.hasSubstring(" ")
+    if key.failureClass != nil, isAffirmative, isOneWord { return 1 }
     return value.boolean.map { $0 ? 1 : 0 }
   }
 
-  /// Records the goal of tolerating `count` failures. It is a guess unless the key has a verb and a noun.
+  /// Records the goal of tolerating `count` failures. The goal is reported as an assumption unless
+  /// the key has both a verb and the thing that fails, as `tolerate_zones` does.
   private mutating func addGoal(count: Int, key: GoalKey, from entry: Entry, _ scope: Scope) {
-    guard count > 0 else { return result.inert.append(entry.value.span) }
+    guard count > 0 else { return markAsRead(entry.value.span) }
 
     let classOfSection: FailureClass =
       switch scope.role {
@@ -119,13 +126,16 @@ extension DescriptionReader {
   /// Returns the failures in `2 node failures` or `zone outage`, or `nil` if one is of an unknown class.
   private static func failures(inPhrase phrase: String) -> [Requirements.Failures]? {
     let words = phrase.split(separator: " ").filter { !failureWords.contains(String($0)) }
-    let countedFailures = RequirementsReader.parseFailures(words.joined(separator: " "))
-    // A phrase without a number means one failure.
-    let hasNumber = phrase.contains(where: \.isNumber)
-    let bareNoun = hasNumber ? "" : noun(in: KeyTerms.words(of: phrase).map(\.inLowercase))
+    guard let countedFailures = RequirementsReader.parseFailures(words.joined(separator: " "))
+    else {
+      // A phrase without a number means one failure.
+      guard !phrase.contains(where: \.isNumber) else { return nil }
+      let noun = noun(in: KeyTerms.words(of: phrase).map(\.inLowercase))
+      return failureClass(named: noun).map { [.init(className: $0.name, count: 1)] }
+    }
 
     var failures: [Requirements.Failures] = []
-    for written in countedFailures ?? [.init(className: bareNoun, count: 1)] {
+    for written in countedFailures {
       guard let knownClass = failureClass(named: written.className) else { return nil }
       failures.append(.init(className: knownClass.name, count: written.count))
     }
@@ -138,10 +148,12 @@ extension DescriptionReader {
       .joined()
   }
 
+  /// Returns the kind of failure that a noun such as `zone`, `az` or `masters` names.
   static func failureClass(named noun: String) -> FailureClass? {
     if FailureClass.names.contains(noun) { return FailureClass(noun) }
-    let types = DomainType.known.filter { !$0.synonyms.isEmpty && $0.name != "host" }.map(\.name)
     guard let terms = KeyTerms(noun) else {
+      // The noun may still be a failure-domain type, such as `chassis`. A `host` is a machine here.
+      let types = DomainType.known.filter { !$0.synonyms.isEmpty && $0.name != "host" }.map(\.name)
       return DomainType.meant(by: noun, among: types).map { .domain($0) }
     }
     if let level = terms.level {
@@ -153,9 +165,12 @@ extension DescriptionReader {
     case .loadBalancer: .loadBalancer
     case .component(let component): component.failureClass
     case .worker: nil
-    case nil:
-      !terms.has(.machines)
-        ? nil : noun.hasPrefix("node") ? .node : noun.hasPrefix("member") ? .etcdMember : .machine
+    case nil: terms.has(.machines) ? failureClass(ofMachineWord: noun) : nil
     }
+  }
+
+  private static func failureClass(ofMachineWord word: String) -> FailureClass {
+    if word.hasPrefix("node") { return .node }
+    return word.hasPrefix("member") ? .etcdMember : .machine
   }
 }

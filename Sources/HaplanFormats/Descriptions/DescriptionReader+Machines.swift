@@ -7,8 +7,9 @@ extension DescriptionReader {
   private typealias Machine = MachineRow
 
   /// Returns whether a mapping has host names as its keys, rather than settings.
-  func listsHosts(_ mapping: DataNode, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    guard scope.role != nil || own.has(.machines), scope.machine == nil, mapping.count > 0 else {
+  func listsHosts(_ mapping: DataNode, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    guard scope.role != nil || keyTerms.has(.machines), !scope.isInsideMachine, mapping.count > 0
+    else {
       return false
     }
     return mapping.entries.allSatisfy { key, value in
@@ -21,7 +22,7 @@ extension DescriptionReader {
           }
       }
       return HostReference(text).host != nil || RoleWords.roles(in: text.value) != nil
-        || own.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
+        || keyTerms.has(.machines) && RoleWords.nearestRole(to: text.value) != nil
     }
   }
 
@@ -30,29 +31,31 @@ extension DescriptionReader {
   /// (`role: master`) or, failing both, from the host names.
   mutating func readMachines(_ entry: Entry, _ scope: Scope) -> Bool {
     guard var items = readItems(of: entry.value, scope) else { return false }
-    if scope.terms.subject == .worker {
+    if scope.pathTerms.subject == .worker {
       addWorkers(items, at: entry.key.span)
       return true
     }
     if scope.role == .balancers { items = droppingIngress(items) }
 
-    var isGuess = false
-    if let roleOfKey = scope.terms.subject {
+    var usesFallbackRole = false
+    if let roleOfKey = scope.pathTerms.subject {
       // A component such as the scheduler has no machines of its own.
       guard scope.role != nil else { return false }
       for index in items.indices { items[index].roles.append(roleOfKey) }
     } else if !isServerList, !items.contains(where: \.statesRole) {
-      // If no name has a role either, all of the machines are assumed to be control-plane nodes.
       let names = items.map { $0.machine.name?.value ?? "" }
-      isGuess = names.allSatisfy { RoleWords.roles(inName: $0).isEmpty }
-      for (index, name) in names.enumerated() {
-        items[index].roles = isGuess ? [.controlPlane] : Self.roles(ofHostNamed: name)
+      if names.contains(where: { !RoleWords.roles(inName: $0).isEmpty }) {
+        for index in items.indices { items[index].roles = Self.roles(ofHostNamed: names[index]) }
+        result.guesses.append(Located(.rolesFromNames, entry.key.span))
+      } else {
+        // Nothing suggests a role. These are the control-plane nodes, unless another list states them.
+        for index in items.indices { items[index].roles = [.controlPlane] }
+        usesFallbackRole = true
       }
-      if !isGuess { result.guesses.append(Located(.rolesFromNames, entry.key.span)) }
     }
 
-    addByRole(items, listedIn: entry, isGuess: isGuess, scope)
-    for item in items { readRest(of: item, scope) }
+    addByRole(items, listedIn: entry, isRoleGuessed: usesFallbackRole, scope)
+    for item in items { readDetails(of: item, scope) }
     return true
   }
 
@@ -65,7 +68,7 @@ extension DescriptionReader {
       of: list, areServers: isServerList && scope.role != .members, skipping: skipped)
     guard !items.isEmpty else { return nil }
 
-    if scope.terms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
+    if scope.pathTerms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
       result.hasRoleColumn = true
     }
     return isServerList ? takingServers(from: items, scope) : items
@@ -83,42 +86,48 @@ extension DescriptionReader {
 
   /// Records a list of workers. The size of each pool is capped, so that the sum cannot overflow.
   private mutating func addWorkers(_ items: [MachineItem], at span: Span) {
-    let count = items.reduce(0) { $0 + min(max(0, $1.count?.number ?? 1), 1_000_000) }
+    let count = items.reduce(0) { $0 + min(max(0, $1.poolSize?.number ?? 1), 1_000_000) }
     result.workers = Located(count, span)
     result.namedWorkers += items.map(\.machine)
   }
 
   /// Adds each item to the list of every role that it has.
   private mutating func addByRole(
-    _ items: [MachineItem], listedIn entry: Entry, isGuess: Bool, _ scope: Scope
+    _ items: [MachineItem], listedIn entry: Entry, isRoleGuessed: Bool, _ scope: Scope
   ) {
     result.namedWorkers += items.filter(\.isWorker).map(\.machine)
 
+    // A witness is recorded separately, and also stays in a list of etcd members.
     let includesWitnesses = scope.role == .members
     for role in MachineEdit.List.allCases {
       let itemsWithRole = items.filter {
-        $0.lists.contains(role) && (!$0.isWitness || includesWitnesses)
+        $0.controlPlaneRoles.contains(role) && (!$0.isWitness || includesWitnesses)
       }
       guard !itemsWithRole.isEmpty else { continue }
       let machines = itemsWithRole.flatMap { self.machines(of: $0, scope) }
-      add(machines, as: role, entry, isPart: !scope.domains.isEmpty, isGuess: isGuess)
+      add(
+        machines, as: role, entry, coversOneDomain: !scope.domains.isEmpty,
+        isRoleGuessed: isRoleGuessed)
     }
   }
 
   /// Returns the load balancers without those that serve applications instead of the API.
   private mutating func droppingIngress(_ items: [MachineItem]) -> [MachineItem] {
+    // If one load balancer has a port such as 6443, those with only 80 and 443 serve applications.
     let hasAPIPort = items.contains { $0.ports.contains { $0 > 1024 } }
     func servesIngress(_ item: MachineItem) -> Bool {
       if hasAPIPort, !item.ports.isEmpty { return item.ports.allSatisfy([80, 443].contains) }
+      if item.isWorker { return true }
       let texts =
-        [item.machine.name?.value ?? ""] + item.others.flatMap(\.value.oneOrMore).map(\.value)
-      return item.isWorker
-        || texts.contains { RoleWords.mentions(["ingress"], in: $0) }
-          && !texts.contains { RoleWords.mentions(["api"], in: $0) }
+        [item.machine.name?.value ?? ""] + item.otherFields.flatMap(\.value.oneOrMore).map(\.value)
+      return texts.contains { RoleWords.mentions(["ingress"], in: $0) }
+        && !texts.contains { RoleWords.mentions(["api"], in: $0) }
     }
+
+    // If there are no others, these load balancers must serve the API too.
     guard !items.allSatisfy(servesIngress) else { return items }
     for item in items where servesIngress(item) {
-      result.inert.append(item.span)
+      markAsRead(item.span)
       let name = item.machine.label.map { "load balancer \($0.value)" } ?? "one load balancer"
       result.guesses.append(Located(.ingressOnly(name), item.machine.span))
     }
@@ -126,30 +135,38 @@ extension DescriptionReader {
   }
 
   /// Reads what an item says besides its place in a list: its flags, or that it is a witness.
-  private mutating func readRest(of item: MachineItem, _ scope: Scope) {
+  private mutating func readDetails(of item: MachineItem, _ scope: Scope) {
     if item.isWitness { result.witnesses += machines(of: item, scope) }
-    guard !item.isWorker else { return result.inert.append(item.span) }
+    guard !item.isWorker else { return markAsRead(item.span) }
     result.problems += item.problems
-    guard item.machine.outOfService == nil, !item.lists.isEmpty else { return }
-    var inner = scope
-    inner.machine = item.count == nil ? item.machine.label?.value ?? "" : ""
-    inner.anchor = nil
-    if scope.terms.subject == nil, item.roles == [.component(.etcd)] {
-      inner.terms = inner.terms + (KeyTerms("etcd") ?? KeyTerms())
+    guard item.machine.outOfService == nil, !item.controlPlaneRoles.isEmpty else { return }
+
+    var machineScope = scope
+    let name = item.poolSize == nil ? item.machine.label?.value : nil
+    machineScope.machine = name ?? Scope.unnamedMachine
+    // The flags of a machine are located at their own keys, not at the key of the list.
+    machineScope.anchor = nil
+    // The flags of an item with `role: etcd` are read as if they were under an `etcd` key.
+    if scope.pathTerms.subject == nil, item.roles == [.component(.etcd)],
+      let etcd = KeyTerms("etcd")
+    {
+      machineScope.pathTerms = machineScope.pathTerms + etcd
     }
-    for field in item.others where !MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) {
-      visit(field, inner)
+    // An ambiguous key, such as `device`, stays unread.
+    for field in item.otherFields
+    where !MachineRow.doubtfulKeys.contains(field.key.text.inLowercase) {
+      visit(field, machineScope)
     }
   }
 
   /// Reads a witness, a list of them, their number, or whether there is one.
   mutating func readWitnesses(_ entry: Entry, _ scope: Scope) -> Bool {
     let value = entry.value
-    guard scope.machine == nil, scope.role != .balancers else { return false }
+    guard !scope.isInsideMachine, scope.role != .balancers else { return false }
     if let number = value.number ?? value.boolean.map({ $0 ? 1 : 0 })
       ?? (value.text == "none" ? 0 : nil)
     {
-      result.witnesses += counted(number, value, origin: .count(value), scope.domains)
+      result.witnesses += unnamedMachines(number, value, origin: .count(value), scope.domains)
       return true
     }
     let isOne = value.kind == .scalar || value.entries.contains { KeyTerms($0.key.text) != nil }
@@ -158,7 +175,7 @@ extension DescriptionReader {
     {
       item.isWitness = true
       item.roles = [.component(.etcd)]
-      readRest(of: item, scope)
+      readDetails(of: item, scope)
     }
     return true
   }
@@ -167,31 +184,35 @@ extension DescriptionReader {
   mutating func machines(of item: MachineItem, _ scope: Scope) -> [MachineRow] {
     var machine = item.machine
     machine.domains = scope.domains + machine.domains
-    // Unlike a member, a load balancer that is down is as good as gone.
-    if item.lists == [.balancers], let (state, text) = machine.status, state == .down {
-      machine.outOfService = text.map { _ in "status" }
+    // An etcd member that is down still counts toward quorum, but a load balancer is left out.
+    // `outOfService` holds the key that gives the reason.
+    if item.controlPlaneRoles == [.balancers], let (state, text) = machine.status, state == .down {
+      machine.outOfService = Located("status", text.span)
     }
     if machine.outOfService != nil { machine.evidence.append(item.span) }
+
     // One managed load balancer is in all of its zones.
-    if machine.balancer.kind?.value == .cloud, (item.count?.number ?? 1) == 1,
+    if machine.balancer.kind?.value == .cloud, (item.poolSize?.number ?? 1) == 1,
       let (level, names) = item.spread
     {
       machine.domains.append(
         FailureDomain(level: level, names: names.map(\.value), span: names[0].span))
-      machine.evidence += names.map(\.span) + [item.count?.span].compactMap(\.self)
+      machine.evidence += names.map(\.span) + [item.poolSize?.span].compactMap(\.self)
       return [machine]
     }
-    guard let count = item.count, let number = count.number else { return [machine] }
-    if number == 0 { result.inert.append(item.span) }
-    // The name is the pool's.
+    guard let count = item.poolSize, let number = count.number else { return [machine] }
+    if number == 0 { markAsRead(item.span) }
+
+    // The machines of a pool are unnamed copies. The name belongs to the pool, and only counts as read.
     machine.evidence += [machine.name?.span, count.span].compactMap(\.self)
     machine.name = nil
     machine.address = nil
     machine.span = count.span
     machine.origins = [.count(count)]
-    var machines = counted(number, count, origin: .count(count), []).map { _ in machine }
+    var machines = unnamedMachines(number, count, origin: .count(count), []).map { _ in machine }
     if let (level, names) = item.spread {
-      result.guesses.append(Located(machines.spread(over: names, level: level), names[0].span))
+      let assumption = machines.spread(over: names, level: level)
+      result.guesses.append(Located(assumption, names[0].span))
     }
     return machines
   }
@@ -199,14 +220,15 @@ extension DescriptionReader {
   // MARK: Counts
 
   /// Returns unnamed machines, or none if the number is out of range.
-  mutating func counted(
+  mutating func unnamedMachines(
     _ number: Int, _ node: DataNode, origin: MachineRow.Origin, _ domains: [FailureDomain]
   ) -> [MachineRow] {
     guard (0...MachineLimit.most).contains(number) else {
       result.problems.report("a count must be from 0 to \(MachineLimit.most)", node.span)
       return []
     }
-    if number == 0 { result.inert.append(node.span) }
+    if number == 0 { markAsRead(node.span) }
+    // YAML aliases can repeat a valid count many times, so the total has a limit too.
     machineCount += number
     guard machineCount <= 10 * MachineLimit.most else {
       result.problems = [MachineLimit.problem(at: node.span)]
@@ -217,14 +239,16 @@ extension DescriptionReader {
         domains: domains, span: node.span, evidence: [node.span], origins: [origin]), count: number)
   }
 
+  /// Records a list. One such as `etcd_servers` is kept apart, because it may be `--etcd-servers` instead.
   mutating func add(
-    _ machines: [MachineRow], as role: MachineEdit.List, _ entry: Entry, isPart: Bool,
-    isGuess: Bool
+    _ machines: [MachineRow], as role: MachineEdit.List, _ entry: Entry, coversOneDomain: Bool,
+    isRoleGuessed: Bool
   ) {
     let span = entry.value.number == nil ? entry.key.span : entry.value.span
     let list = Description.MachineList(
-      role: role, key: entry.key.text, span: span, machines: machines, isPart: isPart,
-      isGuess: isGuess)
+      role: role, key: entry.key.text, span: span, machines: machines,
+      coversOneDomain: coversOneDomain,
+      isGuess: isRoleGuessed)
     if let setting = endpointsSetting(list, entry) {
       result.endpointLists.append((list, setting))
     } else {

@@ -5,11 +5,13 @@ internal import Syntax
 /// Reads single values: counts, topologies, names and addresses.
 extension DescriptionReader {
   /// Reads a Boolean, a number or a string under a known key, and returns whether it was understood.
+  /// `keyTerms` has the terms of this key alone, and `scope.pathTerms` adds those of the keys above it.
   mutating func readScalar(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
-    guard scope.machine == nil else { return false }
+    // `MachineItem` reads the values of a single machine.
+    guard !scope.isInsideMachine else { return false }
 
     if let isOn = entry.value.boolean {
-      // YAML reads the name in `zone: y` as a Boolean.
+      // YAML reads the short names in `zone: y` and `site: no` as Booleans.
       let isDomainName = keyTerms.level != nil && entry.value.text.count <= 2
       if !isDomainName { return readSwitch(entry, isOn: isOn, keyTerms: keyTerms, scope) }
     }
@@ -32,22 +34,22 @@ extension DescriptionReader {
         readBalancerKinds(keyTerms, at: entry.key.span, scope)
         return true
       }
-      // `keepalived: false` adds nothing, whereas `managed: false` may matter.
+      // `keepalived: false` adds nothing, but `managed: false` implies machines that may be unlisted.
       if kind != .cloud {
-        result.inert.append(entry.value.span)
+        markAsRead(entry.value.span)
         return true
       }
     }
 
     if keyTerms.terms == [.enabled] {
-      // The mapping that holds `enabled` has been read with its value.
-      if isOn { result.inert.append(entry.value.span) }
+      // `enabled: true` adds nothing. `readMapping` handles the sections that can be disabled.
+      if isOn { markAsRead(entry.value.span) }
       return isOn
     }
 
-    // `no` is a word for a count, but it negates the key in `no_external_etcd: true`.
+    // The vocabulary reads `no` as "number", so `no_external_etcd: true` would lose its negation.
     guard !keyTerms.has(.count) else { return false }
-    return readTopology(isOn, entry, keyTerms, scope)
+    return readTopology(isOn: isOn, entry, keyTerms, scope)
   }
 
   /// Reads a string as the first of these that fits: failure domains, the managing tool, a keyword,
@@ -57,13 +59,15 @@ extension DescriptionReader {
   ) -> Bool {
     let key = entry.key.text.inLowercase
     if let level = keyTerms.level, keyTerms.hasOnly(.domain(level)) {
+      // A single `site` or `location` may be a keyword instead: `etcd: {location: external}`.
       let isPlural = key.hasSuffix("s")
       if level == "zone" || isPlural { return readDomains(entry, level: level, scope) }
     }
 
+    // `type: k3s` names the tool, but `cluster: k3s` names the cluster.
     let mayNameTool = keyTerms.hasOnly(.layout) && key != "cluster"
     if mayNameTool, readDistribution(text) { return true }
-    if readWord(text, keyTerms, scope) { return true }
+    if readKeyword(text, keyTerms, scope) { return true }
 
     if Self.isKubernetesVersionKey(keyTerms, in: scope) {
       guard KubernetesVersion.parse(text.value)?.major == 1 else { return false }
@@ -80,13 +84,13 @@ extension DescriptionReader {
   /// Returns whether a key is `version` or `kubernetes`, and not the version of a part such as etcd.
   private static func isKubernetesVersionKey(_ terms: KeyTerms, in scope: Scope) -> Bool {
     guard terms.has(.version) || terms.terms == [.kubernetes] else { return false }
-    return terms.hasOnly(.version) && [nil, .controlPlane].contains(scope.terms.subject)
+    return terms.hasOnly(.version) && [nil, .controlPlane].contains(scope.pathTerms.subject)
   }
 
   /// Returns whether a lowercase key is `name` or `cluster`, and not the name of a part or a machine.
   private static func isClusterNameKey(_ key: String, terms: KeyTerms, in scope: Scope) -> Bool {
     let isAboutPart =
-      scope.terms.subject != nil || scope.terms.has(.machines) || scope.terms.has(.vip)
+      scope.pathTerms.subject != nil || scope.pathTerms.has(.machines) || scope.pathTerms.has(.vip)
     guard !isAboutPart, terms.hasOnly(.name) else { return false }
     return terms.has(.name) || key == "cluster"
   }
@@ -99,6 +103,7 @@ extension DescriptionReader {
     if readAddress(text.withoutCredentials, keyTerms, scope) { return true }
     if readBalancerName(text, keyTerms, scope) { return true }
 
+    // `etcd: 10.0.0.1` and `lb_host: lb1` are lists of one machine, unlike `lb_host: haproxy`.
     let isSingleHost =
       switch scope.role {
       case .members: HostReference(text).host != nil
@@ -118,104 +123,146 @@ extension DescriptionReader {
   }
 
   /// Reads a number of failure domains or machines, or the port of the load balancer.
-  private mutating func readNumber(_ number: Int, _ entry: Entry, _ own: KeyTerms, _ scope: Scope)
+  private mutating func readNumber(
+    _ number: Int, _ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope
+  )
     -> Bool
   {
-    if let level = own.level { return readDomainCount(number, entry, own, level: level, scope) }
-    if own.terms == [.port], scope.role == .balancers, (1...65535).contains(number) {
+    if let level = keyTerms.level {
+      return readDomainCount(number, entry, keyTerms, level: level, scope)
+    }
+    if keyTerms.terms == [.port], scope.role == .balancers, (1...65535).contains(number) {
       result.balancer.port = Located(number, entry.value.span)
       return true
     }
-    let isCount = own.hasOnly { term in
+    return readMachineCount(number, entry, keyTerms, scope)
+  }
+
+  /// Reads `masters: 3`, `external_etcd_nodes: 3` or `haproxy_count: 2`.
+  private mutating func readMachineCount(
+    _ number: Int, _ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope
+  ) -> Bool {
+    let hasOnlyCountTerms = keyTerms.hasOnly { term in
       switch term {
       case .count, .machines, .topology, .balancer: true
       default: false
       }
     }
-    guard isCount, own.subject != nil || own.has(.count) || own.has(.machines) else { return false }
-    if scope.terms.subject == .worker {
+    let namesMachines = keyTerms.subject != nil || keyTerms.has(.count) || keyTerms.has(.machines)
+    guard hasOnlyCountTerms, namesMachines else { return false }
+    if scope.pathTerms.subject == .worker {
       result.workers = Located(max(0, number), entry.value.span)
       return true
     }
-    let isGuess =
-      scope.terms.subject == nil && (scope.terms.has(.machines) || scope.domains.isEmpty)
-    guard let role = scope.role ?? (isGuess ? .nodes : nil) else { return false }
-    if own.topology != nil { _ = readTopology(true, entry, own, scope) }
-    readBalancerKinds(own, at: entry.key.span, scope)
-    let machines = counted(number, entry.value, origin: .count(entry.value), scope.domains)
-    add(machines, as: role, entry, isPart: !scope.domains.isEmpty, isGuess: isGuess)
+
+    // Without a role, `nodes: 3` and `replicas: 3` are assumed to count control-plane nodes. Inside a
+    // failure domain, a bare `size: 42` could count anything.
+    let countsMachines = scope.pathTerms.has(.machines) || scope.domains.isEmpty
+    let isRoleGuessed =
+      scope.pathTerms.subject == nil && countsMachines
+    guard let role = scope.role ?? (isRoleGuessed ? .nodes : nil) else { return false }
+
+    // The key may also name the etcd topology or the kind of load balancer.
+    if keyTerms.topology != nil { _ = readTopology(isOn: true, entry, keyTerms, scope) }
+    readBalancerKinds(keyTerms, at: entry.key.span, scope)
+    let machines = unnamedMachines(number, entry.value, origin: .count(entry.value), scope.domains)
+    add(
+      machines, as: role, entry, coversOneDomain: !scope.domains.isEmpty,
+      isRoleGuessed: isRoleGuessed)
     return true
   }
 
   /// Reads `external_etcd: true`, `stacked: false` or `etcd_on_masters: true`.
-  mutating func readTopology(_ isOn: Bool, _ entry: Entry, _ own: KeyTerms, _ scope: Scope)
+  mutating func readTopology(isOn: Bool, _ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope)
     -> Bool
   {
-    let subjects = scope.terms.subjects
+    let subjects = scope.pathTerms.subjects
     let isAboutEtcd = subjects.last == .component(.etcd)
-    let isOnNodes = own.subjects.contains(.controlPlane) && subjects.contains(.component(.etcd))
-    let isPlain = entry.key.text.inLowercase.hasSubstring("stacked")
-    guard let topology = own.topology ?? (isOnNodes ? .stacked : nil),
-      isAboutEtcd || isOnNodes || isPlain
-    else { return false }
-    let other: EtcdCluster.Topology = topology == .stacked ? .external : .stacked
-    result.topologies.append(Located(isOn ? topology : other, entry.key.span))
+    let isOnNodes =
+      keyTerms.subjects.contains(.controlPlane) && subjects.contains(.component(.etcd))
+    // Unlike `external`, `stacked` can only be about etcd.
+    let saysStacked = entry.key.text.inLowercase.hasSubstring("stacked")
+    guard isAboutEtcd || isOnNodes || saysStacked else { return false }
+    guard let topology = keyTerms.topology ?? (isOnNodes ? .stacked : nil) else { return false }
+
+    let opposite: EtcdCluster.Topology = topology == .stacked ? .external : .stacked
+    result.topologies.append(Located(isOn ? topology : opposite, entry.key.span))
     return true
   }
 
-  /// Reads a value that is itself a word: a topology, an endpoint policy or a kind of load balancer.
-  private mutating func readWord(_ text: Located<String>, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    let subject = scope.terms.subject
-    if subject == .component(.etcd), own.hasOnly(.endpoint, .machines), own.subject != nil,
-      own.terms.count > 1, let policy = EndpointPolicy(rawValue: text.value)
-    {
+  /// Reads a keyword: a topology, an endpoint policy or a kind of load balancer.
+  private mutating func readKeyword(_ text: Located<String>, _ keyTerms: KeyTerms, _ scope: Scope)
+    -> Bool
+  {
+    let subject = scope.pathTerms.subject
+    // `etcd_endpoints: local` is an endpoint policy, whereas `etcd: local` is a topology.
+    let hasSubjectAndMore = keyTerms.subject != nil && keyTerms.terms.count > 1
+    let isEndpointsKey =
+      subject == .component(.etcd) && hasSubjectAndMore && keyTerms.hasOnly(.endpoint, .machines)
+    if isEndpointsKey, let policy = EndpointPolicy(rawValue: text.value) {
       result.endpointPolicy = Located(policy, text.span)
       return true
     }
-    guard own.hasOnly(.layout, .vip, .role, .domain("site")) else { return false }
-    if subject == .loadBalancer || scope.terms.has(.vip) {
+
+    // The other keywords follow a key such as `etcd`, `type`, `vip_mode` or `location`.
+    guard keyTerms.hasOnly(.layout, .vip, .role, .domain("site")) else { return false }
+    if subject == .loadBalancer || scope.pathTerms.has(.vip) {
       let kinds = Self.balancerKinds(in: text)
       result.balancer.kinds += kinds
       return !kinds.isEmpty
     }
-    guard let whole = KeyTerms(phrase: text.value), !whole.has(.witness),
-      !whole.has(.topology(.stacked)) || !whole.has(.topology(.external))
-    else { return false }
-    let isAboutEtcd = (scope.terms + whole).subjects.contains(.component(.etcd))
-    let word = text.value.inLowercase
-    // `internal` and `local` describe many things besides etcd.
-    let isOnNodes = word == "internal" || whole.topology == nil && whole.subject == .controlPlane
-    let topology = isAboutEtcd && isOnNodes ? .stacked : whole.topology
-    guard let topology,
-      isAboutEtcd
-        || [nil, .controlPlane].contains(subject) && EtcdCluster.Topology(rawValue: word) != nil
-    else { return false }
+    guard let topology = Self.topology(namedBy: text.value, in: scope) else { return false }
     result.topologies.append(Located(topology, text.span))
     return true
   }
 
+  /// Returns the etcd topology in a value such as `stacked`, `dedicated etcd` or `on the masters`.
+  private static func topology(namedBy value: String, in scope: Scope) -> EtcdCluster.Topology? {
+    guard let valueTerms = KeyTerms(phrase: value) else { return nil }
+    // Neither topology describes `stacked + external` or `stacked with witness`.
+    let namesBoth = valueTerms.has(.topology(.stacked)) && valueTerms.has(.topology(.external))
+    if namesBoth || valueTerms.has(.witness) { return nil }
+
+    let word = value.inLowercase
+    let isAboutEtcd = (scope.pathTerms + valueTerms).subjects.contains(.component(.etcd))
+    if isAboutEtcd {
+      let isOnNodes = valueTerms.topology == nil && valueTerms.subject == .controlPlane
+      return isOnNodes || word == "internal" ? .stacked : valueTerms.topology
+    }
+
+    // A synonym such as `local` describes many things besides etcd, so only the exact name counts.
+    let isAboutCluster = [nil, .controlPlane].contains(scope.pathTerms.subject)
+    let isExactName = EtcdCluster.Topology(rawValue: word) != nil
+    return isAboutCluster && isExactName ? valueTerms.topology : nil
+  }
+
   /// Reads the endpoint, the VIP or the address of a load balancer.
-  private mutating func readAddress(_ text: Located<String>, _ own: KeyTerms, _ scope: Scope)
+  private mutating func readAddress(_ text: Located<String>, _ keyTerms: KeyTerms, _ scope: Scope)
     -> Bool
   {
-    let isAddress = own.hasOnly { term in
+    let isAddressKey = keyTerms.hasOnly { term in
       switch term {
       case .address, .endpoint, .vip, .machines, .name, .balancer: true
       default: false
       }
     }
-    guard isAddress, let url = EndpointURL.parse(text.value),
-      !url.isNamed || url.host.hasSubstring(".") || !EndpointURL.isBareHost(text.value),
-      !url.host.hasSubstring("@"), scope.role != .members, scope.terms.subject != .worker
-    else { return false }
-    readBalancerKinds(own, at: text.span, scope)
-    result.networks += [IPNetwork(text.value)].compactMap(\.self)
-    if scope.terms.has(.vip) {
+    guard isAddressKey, let url = EndpointURL.parse(text.value) else { return false }
+    guard scope.role != .members, scope.pathTerms.subject != .worker else { return false }
+
+    // Neither a plain word, such as `lb1`, nor an email address is a network address.
+    let isDNSName = url.isNamed
+    let isPlainWord = isDNSName && !url.host.hasSubstring(".") && EndpointURL.isBareHost(text.value)
+    guard !isPlainWord, !url.host.hasSubstring("@") else { return false }
+
+    readBalancerKinds(keyTerms, at: text.span, scope)
+    if let network = IPNetwork(text.value) { result.networks.append(network) }
+    if scope.pathTerms.has(.vip) {
       result.balancer.add(text, parsed: url, isVIP: true)
-    } else if scope.role == .balancers, !own.has(.endpoint) {
+    } else if scope.role == .balancers, !keyTerms.has(.endpoint) {
       let host = result.balancer.add(text, parsed: url, isVIP: false)
-      if own.has(.machines), !url.isNamed { result.balancer.calledHost = host }
-    } else if scope.terms.has(.endpoint) || scope.terms.subject == .component(.apiServer) {
+      // `host: 10.0.0.5` may be the load balancer's only machine, rather than a VIP.
+      if keyTerms.has(.machines), !isDNSName { result.balancer.calledHost = host }
+    } else if scope.pathTerms.has(.endpoint) || scope.pathTerms.subject == .component(.apiServer) {
       result.endpoints.append(text)
     } else {
       return false
@@ -229,20 +276,22 @@ extension DescriptionReader {
   mutating func readBGP(_ entry: Entry, _ scope: Scope) -> Bool {
     let key = entry.key.text.inLowercase
     guard
-      scope.role == .balancers || scope.terms.has(.vip)
+      scope.role == .balancers || scope.pathTerms.has(.vip)
         || key == "bgp" && scope.path.count == 1 && entry.value.boolean != nil,
       entry.value.text.inLowercase == "bgp"
         || key.hasPrefix("bgp") && (entry.value["enabled"] ?? entry.value).boolean != false
     else { return false }
     result.balancer.bgp = entry.value.span
-    result.inert.append(entry.value.span)
+    markAsRead(entry.value.span)
     return true
   }
 
-  private mutating func readBalancerName(_ text: Located<String>, _ own: KeyTerms, _ scope: Scope)
+  private mutating func readBalancerName(
+    _ text: Located<String>, _ keyTerms: KeyTerms, _ scope: Scope
+  )
     -> Bool
   {
-    guard scope.role == .balancers, own.terms == [.name], !scope.terms.has(.vip) else {
+    guard scope.role == .balancers, keyTerms.terms == [.name], !scope.pathTerms.has(.vip) else {
       return false
     }
     result.balancer.name = text.withoutCredentials
@@ -250,9 +299,9 @@ extension DescriptionReader {
   }
 
   /// Reads the kinds that a key names, as `haproxy_hosts` does.
-  mutating func readBalancerKinds(_ own: KeyTerms, at span: Span, _ scope: Scope) {
+  mutating func readBalancerKinds(_ keyTerms: KeyTerms, at span: Span, _ scope: Scope) {
     guard scope.role == .balancers else { return }
-    result.balancer.kinds += own.balancerKinds.map { Located($0, span) }
+    result.balancer.kinds += keyTerms.balancerKinds.map { Located($0, span) }
   }
 
   /// Returns whether a value or a key names a hardware load balancer.
@@ -263,15 +312,20 @@ extension DescriptionReader {
 
   /// Returns the kinds that a value names, as `haproxy + keepalived` does.
   static func balancerKinds(in text: Located<String>) -> [Located<LoadBalancer.Kind>] {
-    let kinds =
-      LoadBalancer.Kind(rawValue: text.value).map { [$0] }
-      ?? (isAppliance(text.value) ? [.other] : nil) ?? KeyTerms(phrase: text.value)?.balancerKinds
-      // The rest is a model or a tier, as in `azure-standard`. A host name has a digit or a dot.
-      ?? (text.value.contains { $0.isNumber || $0 == "." }
-        ? [] : KeyTerms.words(of: text.value).flatMap { KeyTerms($0)?.balancerKinds ?? [] })
-    return kinds.map { kind in
-      Located(kind == .cloud && !namesManagedService(text.value) ? .other : kind, text.span)
+    mentionedKinds(in: text.value).map { kind in
+      let isSelfHosted = kind == .cloud && !namesManagedService(text.value)
+      return Located(isSelfHosted ? .other : kind, text.span)
     }
+  }
+
+  private static func mentionedKinds(in text: String) -> [LoadBalancer.Kind] {
+    if let kind = LoadBalancer.Kind(rawValue: text) { return [kind] }
+    if isAppliance(text) { return [.other] }
+    if let terms = KeyTerms(phrase: text) { return terms.balancerKinds }
+
+    // An unknown word may be a tier, as in `azure-standard`, but `haproxy-1` is a host.
+    let isHostName = text.contains { $0.isNumber || $0 == "." }
+    return isHostName ? [] : KeyTerms.words(of: text).flatMap { KeyTerms($0)?.balancerKinds ?? [] }
   }
 
   /// The words that may accompany a cloud or its product in the name of a managed load balancer.

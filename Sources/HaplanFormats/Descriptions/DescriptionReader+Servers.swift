@@ -4,13 +4,15 @@ internal import Syntax
 
 /// Reads a server list: an inventory that can also have spare servers and unrelated devices.
 extension DescriptionReader {
-  /// Records the servers that can take any role and those that are ruled out, and returns the others.
+  /// Records the servers that can take any role and those that are ruled out, and returns the rest,
+  /// which have a role.
   mutating func takingServers(from items: [MachineItem], _ scope: Scope) -> [MachineItem] {
     let classifier = ServerClassifier(
-      items, isPlan: facts.input.serverListUse == .plan, roleOfKey: scope.terms.subject)
-    if let excess = classifier.limitProblem ?? result.excess {
-      result.excess = excess
-      result.problems.append(excess)
+      items, isPlan: facts.input.serverListUse == .plan, roleOfKey: scope.pathTerms.subject)
+    // Once one list exceeds the size limit, no later list of the file is read either.
+    if let limitProblem = classifier.limitProblem ?? result.excess {
+      result.excess = limitProblem
+      result.problems.append(limitProblem)
       return []
     }
     recordRows(of: classifier)
@@ -32,7 +34,10 @@ extension DescriptionReader {
       }
     }
 
-    for item in ignored { result.inert += [item.span] + item.machine.domains.map(\.span) }
+    for item in ignored {
+      markAsRead(item.span)
+      for domain in item.machine.domains { markAsRead(domain.span) }
+    }
     if !classifier.isPlan { noteServersWithoutRole(ignored) }
     return assigned
   }
@@ -42,8 +47,9 @@ extension DescriptionReader {
     let items = classifier.items
     result.unusedColumns = (result.unusedColumns + items.flatMap(\.unused)).uniqued(by: \.key.text)
 
+    // A list under a key such as `masters` is not a general inventory.
     guard classifier.roleOfKey == nil else { return }
-    for item in items where item.count == nil {
+    for item in items where item.poolSize == nil {
       let isUsable = item.unusableReason(isPlan: classifier.isPlan) == nil
       result.rows.append((item.machine, isUsable))
     }
@@ -51,7 +57,8 @@ extension DescriptionReader {
 
   /// Records the assumption that the ignored servers run no part of the control plane.
   private mutating func noteServersWithoutRole(_ ignored: [MachineItem]) {
-    let names = ignored.filter { $0.equipment == nil }.compactMap(\.machine.label)
+    let servers = ignored.filter { $0.equipment == nil }
+    let names = servers.compactMap(\.machine.label)
     guard let first = names.first else { return }
     result.guesses.append(Located(.noRole(machines: names.map(\.value)), first.span))
   }
@@ -77,7 +84,7 @@ private struct ServerClassifier {
   private let usableItems: [MachineItem]
   /// Whether a row has a role such as `master`, `etcd` or `agent`.
   private let hasClusterRoles: Bool
-  /// Whether a row has a better word than `server` for a control-plane node.
+  /// Whether a row names a control-plane node unambiguously, as `master` does.
   private let hasExplicitNodes: Bool
   /// Whether a row has no role, or a generic one.
   private let hasPlainServers: Bool
@@ -89,8 +96,10 @@ private struct ServerClassifier {
     usableItems = items.filter { $0.unusableReason(isPlan: isPlan) == nil }
 
     let specific = usableItems.filter { !$0.hasGenericRole && !$0.hasUnknownRole }
-    hasClusterRoles = specific.contains { !$0.lists.isEmpty || $0.roleText?.inLowercase == "agent" }
-    hasExplicitNodes = specific.contains { $0.lists.contains(.nodes) }
+    hasClusterRoles = specific.contains {
+      !$0.controlPlaneRoles.isEmpty || $0.roleText?.inLowercase == "agent"
+    }
+    hasExplicitNodes = specific.contains { $0.controlPlaneRoles.contains(.nodes) }
     hasPlainServers = usableItems.contains { !$0.statesRole || $0.hasGenericRole }
   }
 
@@ -108,7 +117,8 @@ private struct ServerClassifier {
   }
 
   private func mayBeInControlPlane(_ item: MachineItem) -> Bool {
-    guard isPlan else { return !item.lists.isEmpty }
+    guard isPlan else { return !item.controlPlaneRoles.isEmpty }
+    // `plan` may pick any server but a worker. A generic `node` is a worker only beside cluster roles.
     return !item.isWorker || (item.hasGenericRole && !hasClusterRoles)
   }
 
@@ -117,7 +127,8 @@ private struct ServerClassifier {
     if roleOfKey != nil { return .assigned }
 
     if canTakeAnyRole(item) {
-      let isPool = item.count != nil
+      // Only a single, ordinary server can be given a role later.
+      let isPool = item.poolSize != nil
       return item.isWitness || isPool ? .assigned : .unassigned
     }
     if item.hasUnrelatedRole, let role = item.roleText { return .excluded(reason: role) }
@@ -127,9 +138,9 @@ private struct ServerClassifier {
   private func canTakeAnyRole(_ item: MachineItem) -> Bool {
     guard item.statesRole else { return true }
 
-    // Beside cluster roles, `server` is a control-plane node unless a row has a better word for that.
+    // Beside `agent`, a `server` is a control-plane node, as in k3s. Beside `master`, it is a spare.
     if hasClusterRoles { return item.hasGenericRole && hasExplicitNodes && !item.isWorker }
-    // A server with another job is available only if the list has no plain ones.
+    // A server with a role such as `database` is available only if the list has no plain servers.
     return item.hasGenericRole || (item.hasUnrelatedRole && !hasPlainServers)
   }
 }
@@ -141,7 +152,9 @@ extension MachineItem {
   }
 
   /// Whether the role, such as `database`, is neither a cluster role nor a misspelling of one.
-  fileprivate var hasUnrelatedRole: Bool { hasUnknownRole && problems.isEmpty && lists.isEmpty }
+  fileprivate var hasUnrelatedRole: Bool {
+    hasUnknownRole && problems.isEmpty && controlPlaneRoles.isEmpty
+  }
 
   /// Returns the kind of device or the status that rules the row out. `check` keeps a machine with a
   /// status, to report that it is down or ignored.

@@ -10,21 +10,28 @@ package struct DescriptionReader {
 
   /// The context that the enclosing keys give a value.
   struct Scope {
-    var terms = KeyTerms()
+    /// The terms of every key in `path`.
+    var pathTerms = KeyTerms()
     /// The key of the enclosing mapping.
     var anchor: Span?
+    /// The name of the machine whose fields are being read, or `unnamedMachine`.
     var machine: String?
     var domains: [FailureDomain] = []
     /// The enclosing keys, outermost first.
     var path: [DataNode] = []
 
+    /// Stands for a pool or a machine without a name, whose flags apply to all machines.
+    static let unnamedMachine = ""
+
+    var isInsideMachine: Bool { machine != nil }
+
     func isIn(_ section: Section) -> Bool { path.contains { Section(key: $0.text) == section } }
 
-    var role: MachineEdit.List? { MachineEdit.List(terms.subject) }
+    var role: MachineEdit.List? { MachineEdit.List(pathTerms.subject) }
 
-    func entering(_ own: KeyTerms, at key: DataNode) -> Scope {
+    func entering(_ keyTerms: KeyTerms, at key: DataNode) -> Scope {
       var scope = self
-      scope.terms = terms + own
+      scope.pathTerms = pathTerms + keyTerms
       scope.anchor = key.span
       scope.path.append(key)
       return scope
@@ -74,64 +81,84 @@ package struct DescriptionReader {
   mutating func visit(_ entry: Entry, _ outer: Scope) {
     let (key, value) = (entry.key.text, entry.value)
     if value.span == wrapper?.span { return descend(value, Scope(anchor: entry.key.span)) }
-    let own = KeyTerms(key)
-    let scope = outer.entering(own ?? KeyTerms(), at: entry.key)
-    // An empty collection says nothing, unless its key does: `stacked: {}`.
-    let isEmpty = value.kind != .scalar && value.count == 0 && own?.topology == nil
-    guard !key.hasPrefix("x-"), !isEmpty, !skipped.contains(entry.key.span),
-      !outer.terms.has(.subject(.worker))
-        || own?.hasOnly(.count, .machines) == true && own?.subject == nil
-    else { return }
-    if Self.isToolKey(key), [nil, .controlPlane].contains(outer.terms.subject),
-      let name = value.located,
-      readDistribution(name, acceptsNone: !key.inLowercase.hasPrefix("distr"))
-    {
-      return
-    }
-    var isRead = readBGP(entry, scope) || readSetting(entry, own, outer) || readGoal(entry, outer)
+    let keyTerms = KeyTerms(key)
+    let scope = outer.entering(keyTerms ?? KeyTerms(), at: entry.key)
+    guard !shouldSkip(entry, keyTerms, in: outer) else { return }
+
+    if readManagingTool(entry, outer) { return }
+
+    var isRead =
+      readBGP(entry, scope) || readSetting(entry, keyTerms, outer) || readGoal(entry, outer)
     if !isRead {
-      if value.kind == .mapping, own == nil || own?.has(.backends) == true {
+      // `sections` and `unknown` are read later, when the machines are known.
+      if value.kind == .mapping, keyTerms == nil || keyTerms?.has(.backends) == true {
         sections.append((entry, outer))
       }
-      if readBalancerDomain(entry, own, outer) { return }
-      guard let own else { return unknown.append((entry, outer)) }
-      if own.has(.kubernetes) { readDistribution(Located(String(key.prefix(4)), entry.key.span)) }
-      isRead = readCommand(entry, scope) || readValue(entry, own, scope)
+      if readBalancerDomain(entry, keyTerms, outer) { return }
+      guard let keyTerms else { return unknown.append((entry, outer)) }
+      // The key may start with a distribution, as in `k3s` or `rke2_servers`.
+      if keyTerms.has(.kubernetes) {
+        readDistribution(Located(String(key.prefix(4)), entry.key.span))
+      }
+      isRead = readCommand(entry, scope) || readValue(entry, keyTerms, scope)
     }
-    if isRead, value.kind != .mapping,
-      scope.terms.has(.kubernetes) || scope.terms.subject == .component(.apiServer)
-    {
+
+    guard isRead, value.kind != .mapping else { return }
+    if scope.pathTerms.has(.kubernetes) || scope.pathTerms.subject == .component(.apiServer) {
       result.namesKubernetes = true
     }
   }
+
+  private func shouldSkip(_ entry: Entry, _ keyTerms: KeyTerms?, in outer: Scope) -> Bool {
+    // An empty collection says nothing, unless its key does: `stacked: {}`.
+    let isEmpty = entry.value.kind != .scalar && entry.value.count == 0 && keyTerms?.topology == nil
+    if entry.key.text.hasPrefix("x-") || isEmpty || skipped.contains(entry.key.span) { return true }
+
+    // Below `workers`, only a key such as `count` or `hosts` matters.
+    guard outer.pathTerms.has(.subject(.worker)) else { return false }
+    let givesWorkers = keyTerms?.hasOnly(.count, .machines) == true && keyTerms?.subject == nil
+    return !givesWorkers
+  }
+
+  /// Reads `installer: kubeadm` or `distribution: k3s`.
+  private mutating func readManagingTool(_ entry: Entry, _ outer: Scope) -> Bool {
+    let key = entry.key.text
+    guard Self.isToolKey(key), [nil, .controlPlane].contains(outer.pathTerms.subject),
+      let name = entry.value.located
+    else { return false }
+    return readDistribution(name, acceptsNone: !key.inLowercase.hasPrefix("distr"))
+  }
+
+  /// Keeps text that adds nothing to the model from being reported as unread.
+  mutating func markAsRead(_ span: Span) { result.inert.append(span) }
 
   mutating func descend(_ mapping: DataNode, _ scope: Scope) {
     for entry in mapping.entries { visit(entry, scope) }
   }
 
-  private mutating func readValue(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    if own.has(.flags) || entry.value.text.hasPrefix("--") { return readFlags(entry, scope) }
+  private mutating func readValue(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    if keyTerms.has(.flags) || entry.value.text.hasPrefix("--") { return readFlags(entry, scope) }
     // These say something else than the keys below them seem to: `status: {masters: 2}`.
-    guard !own.has(.state), !own.has(.learner) else { return false }
+    guard !keyTerms.has(.state), !keyTerms.has(.learner) else { return false }
     // A DNS zone is not a failure domain, and DNS servers are not nodes.
-    if own.level != nil || own.has(.machines) && scope.role == nil, scope.isIn(.foreign) {
+    if keyTerms.level != nil || keyTerms.has(.machines) && scope.role == nil, scope.isIn(.foreign) {
       return false
     }
-    if own.has(.witness) {
-      return own.hasOnly(.witness, .machines, .count, .name, .address)
+    if keyTerms.has(.witness) {
+      return keyTerms.hasOnly(.witness, .machines, .count, .name, .address)
         && readWitnesses(entry, scope)
     }
-    if own.has(.backends) {
-      guard scope.role == .balancers, scope.machine == nil, result.balancer.backends == nil else {
+    if keyTerms.has(.backends) {
+      guard scope.role == .balancers, !scope.isInsideMachine, result.balancer.backends == nil else {
         return false
       }
       result.balancer.backends = Self.backends(in: entry.value)
       return true
     }
     return switch entry.value.kind {
-    case .mapping: readMapping(entry, own, scope)
-    case .sequence: readList(entry, own, scope)
-    case .scalar: entry.value.isNonEmptyScalar && readScalar(entry, own, scope)
+    case .mapping: readMapping(entry, keyTerms, scope)
+    case .sequence: readList(entry, keyTerms, scope)
+    case .scalar: entry.value.isNonEmptyScalar && readScalar(entry, keyTerms, scope)
     }
   }
 
@@ -151,7 +178,7 @@ package struct DescriptionReader {
         Section(key: entry.key.text) != .foreign
       {
         if let component = Component(rawValue: String(entry.key.text.prefix { $0 != "." })) {
-          scope.terms = KeyTerms(component.program) ?? scope.terms
+          scope.pathTerms = KeyTerms(component.program) ?? scope.pathTerms
           visitFlags(of: entry, scope)
         } else if !readCommand(entry, scope) {
           for mapping in [entry.value] + entry.value.children {
@@ -181,20 +208,23 @@ package struct DescriptionReader {
         KeyTerms($0.key.text)?.subject == .controlPlane && $0.value.number != nil
       })
     else { return }
-    if scope.terms.has(.backends) { scope.terms = outer.terms }
+    if scope.pathTerms.has(.backends) { scope.pathTerms = outer.pathTerms }
     for entry in section.value.entries where !HarmlessKeys.contains(entry) {
-      let own = KeyTerms(entry.key.text)
+      let keyTerms = KeyTerms(entry.key.text)
       let earlier = result.settings
-      if readSetting(entry, own, scope), let new = result.settings.last {
+      if readSetting(entry, keyTerms, scope), let new = result.settings.last {
         if earlier.contains(where: {
           $0.flag.name == new.flag.name && $0.component == new.component
         }) {
           result.settings = earlier
         }
-      } else if let own, own.has(.vip) || own.has(.endpoint) || own.subject == .loadBalancer,
-        scope.isIn(.network) && [nil, .loadBalancer].contains(own.subject)
-          || own.has(.balancer(.kubeVIP))
-          || (scope.terms + own).subjects.contains(where: { MachineEdit.List($0) == .nodes })
+      } else if let keyTerms,
+        keyTerms.has(.vip) || keyTerms.has(.endpoint) || keyTerms.subject == .loadBalancer,
+        scope.isIn(.network) && [nil, .loadBalancer].contains(keyTerms.subject)
+          || keyTerms.has(.balancer(.kubeVIP))
+          || (scope.pathTerms + keyTerms).subjects.contains(where: {
+            MachineEdit.List($0) == .nodes
+          })
       {
         visit(entry, scope)
       } else if !readGoal(entry, scope) {
@@ -236,46 +266,46 @@ package struct DescriptionReader {
 
   // MARK: Collections
 
-  private mutating func readMapping(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
+  private mutating func readMapping(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
     let isDisabled = entry.value.entries.contains {
       KeyTerms($0.key.text)?.terms == [.enabled] && $0.value.boolean == false
     }
-    if isDisabled, !own.has(.election) {
+    if isDisabled, !keyTerms.has(.election) {
       let isRead =
-        own.subject == .loadBalancer || own.has(.vip)
-        || own.topology != nil && readTopology(false, entry, own, scope)
-      if isRead { result.inert.append(entry.value.span) }
+        keyTerms.subject == .loadBalancer || keyTerms.has(.vip)
+        || keyTerms.topology != nil && readTopology(isOn: false, entry, keyTerms, scope)
+      if isRead { markAsRead(entry.value.span) }
       return isRead
     }
-    if let level = own.level { return readDomains(entry, level: level, scope) }
-    if own.topology != nil { _ = readTopology(true, entry, own, scope) }
-    readBalancerKinds(own, at: entry.key.span, scope)
+    if let level = keyTerms.level { return readDomains(entry, level: level, scope) }
+    if keyTerms.topology != nil { _ = readTopology(isOn: true, entry, keyTerms, scope) }
+    readBalancerKinds(keyTerms, at: entry.key.span, scope)
     // In `placement: {east: {masters: 2}, west: {masters: 1}}`, the keys are places.
     let arePlaces = entry.value.entries.allSatisfy { key, value in
       KeyTerms(key.text)?.subject == nil && KeyTerms(key.text)?.hasOnly(.machines) != true
         && value.entries.contains { KeyTerms($0.key.text)?.subject != nil }
     }
-    if own.has(.layout), arePlaces, entry.value.count > 1 {
+    if keyTerms.has(.layout), arePlaces, entry.value.count > 1 {
       return readDomains(entry, level: "zone", scope)
     }
-    if readCountsByPlace(entry, own, scope) { return true }
-    if own.hasOnly(.machines, .address, .name), listsHosts(entry.value, own, scope) {
+    if readCountsByPlace(entry, keyTerms, scope) { return true }
+    if keyTerms.hasOnly(.machines, .address, .name), listsHosts(entry.value, keyTerms, scope) {
       return readMachines(entry, scope)
     }
     descend(entry.value, scope)
     return true
   }
 
-  private mutating func readList(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    if let level = own.level { return readDomains(entry, level: level, scope) }
-    if own.topology != nil { _ = readTopology(true, entry, own, scope) }
+  private mutating func readList(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    if let level = keyTerms.level { return readDomains(entry, level: level, scope) }
+    if keyTerms.topology != nil { _ = readTopology(isOn: true, entry, keyTerms, scope) }
     // A list such as `components: [{name: kube-scheduler, args: [...]}]`.
     let components = entry.value.children.compactMap { item in
       item.located("name").flatMap { KeyTerms($0.value) }.flatMap {
         $0.subject == nil ? nil : (item, $0)
       }
     }
-    if scope.terms.subject == nil, own.hasOnly(), !components.isEmpty {
+    if scope.pathTerms.subject == nil, keyTerms.hasOnlySubjectsAndFillers, !components.isEmpty {
       for (item, name) in components {
         let inner = scope.entering(name, at: entry.key)
         result.inert += [item["name"]?.span].compactMap(\.self)
@@ -283,23 +313,28 @@ package struct DescriptionReader {
       }
       return true
     }
-    return readHostList(entry, own, scope)
+    return readHostList(entry, keyTerms, scope)
   }
 
   /// Reads a list, or a comma-separated string, of machines or etcd endpoints.
-  mutating func readHostList(_ entry: Entry, _ own: KeyTerms, _ scope: Scope) -> Bool {
-    let isList = own.hasOnly { term in
+  mutating func readHostList(_ entry: Entry, _ keyTerms: KeyTerms, _ scope: Scope) -> Bool {
+    let mayListHosts = keyTerms.hasOnly { term in
       switch term {
       case .machines, .address, .endpoint, .name, .topology, .layout, .balancer: true
       default: false
       }
     }
-    guard isList, scope.terms.subject != nil || own.has(.machines), scope.machine == nil else {
-      return false
-    }
-    readBalancerKinds(own, at: entry.key.span, scope)
+    let namesMachines = scope.pathTerms.subject != nil || keyTerms.has(.machines)
+    guard mayListHosts, namesMachines, !scope.isInsideMachine else { return false }
+
+    readBalancerKinds(keyTerms, at: entry.key.span, scope)
     return readMachines(entry, scope)
   }
+}
+
+extension KeyTerms {
+  /// Whether the key at most names a part of the cluster, as `etcd` and `cluster_config` do.
+  var hasOnlySubjectsAndFillers: Bool { hasOnly() }
 }
 
 extension DataNode {

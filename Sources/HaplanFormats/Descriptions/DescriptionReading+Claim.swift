@@ -4,6 +4,7 @@ internal import Syntax
 
 extension DescriptionReading {
   private var description: Description { cluster.description }
+  private var apiVersion: String { description.header }
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   package var claim: Claim? {
@@ -23,7 +24,7 @@ extension DescriptionReading {
     if description.isCompleteSpec || (isValid && (spec["controlPlane"] != nil || spec.statesEtcd)) {
       return Claim(.certain, "it has the sections of a spec")
     }
-    guard spec["name"] != nil, !description.header.hasSubstring("/") else { return nil }
+    guard spec["name"] != nil, !apiVersion.hasSubstring("/") else { return nil }
 
     let evidence = "it has the keys of a spec"
     let hasRequirements = (spec["requirements"]?.count ?? 0) > 0
@@ -49,7 +50,7 @@ extension DescriptionReading {
     unread.prefix(Self.maxExamined).flatMap(\.leaves).firstResult { leaf in
       guard KeyTerms(leaf.key.text) == nil, let meant = KeyTerms.corrected(leaf.key.text),
         let terms = KeyTerms(meant),
-        !terms.hasOnly() || terms.subject != nil,
+        !terms.hasOnlySubjectsAndFillers || terms.subject != nil,
         [.controlPlane, .component(.etcd)].contains((leaf.context.terms + terms).subject)
       else { return nil }
       return (leaf.key.text, meant)
@@ -59,8 +60,9 @@ extension DescriptionReading {
   /// The evidence of the free-form keys. Other products have masters or etcd too, so the strength depends
   /// on which of the two the file has, and on its other signs of Kubernetes.
   private var claimAsWritten: Claim? {
-    if let unmistakableStatement { return Claim(.certain, unmistakableStatement) }
-    // An unreadable value is too little evidence by itself.
+    if let conclusiveEvidence { return Claim(.certain, conclusiveEvidence) }
+    // `hasNodes` and `hasEtcd` below also count an unreadable value, such as `masters: three`.
+    // At least one of the two values must be readable.
     guard description.statesNodes || description.statesEtcd else { return nil }
 
     if hasNodes, hasEtcd { return claimFromNodesAndEtcd }
@@ -69,30 +71,31 @@ extension DescriptionReading {
     }
 
     // An apiVersion such as `example.com/v1` belongs to another tool.
-    let hasAPIGroup = description.header.hasSubstring("/")
+    let hasAPIGroup = apiVersion.hasSubstring("/")
     if namesOtherProduct || hasAPIGroup { return nil }
     return hasNodes ? claimFromNodesAlone : claimFromEtcdAlone
   }
 
   private var claimFromNodesAndEtcd: Claim {
     let evidence = "it has masters and etcd"
-    if let term = kubernetesTerm ?? controlPlaneTerm {
-      return Claim(.strong, "\(evidence), and \(term)")
+    if let moreEvidence = kubernetesEvidence ?? controlPlaneEvidence {
+      return Claim(.strong, "\(evidence), and \(moreEvidence)")
     }
     if namesOtherProduct { return Claim(.weak, evidence) }
-    return Claim(hasOtherTier ? .plausible : .strong, evidence)
+    return Claim(hasNonKubernetesMachines ? .plausible : .strong, evidence)
   }
 
   private var claimFromNodesAlone: Claim {
     let evidence = "it has masters"
-    if let kubernetesTerm { return Claim(.strong, "\(evidence), and \(kubernetesTerm)") }
-    // A service mesh has a control plane too, so the term alone is not enough among unknown keys.
-    if hasPartsBesidesNodes || unread.isEmpty, let controlPlaneTerm {
-      return Claim(.strong, "\(evidence), and \(controlPlaneTerm)")
+    if let kubernetesEvidence { return Claim(.strong, "\(evidence), and \(kubernetesEvidence)") }
+    // A service mesh has a control plane too, so that name needs more parts of a cluster, or no unread keys.
+    if hasPartsBesidesNodes || unread.isEmpty, let controlPlaneEvidence {
+      return Claim(.strong, "\(evidence), and \(controlPlaneEvidence)")
     }
 
-    // Other systems have a lease too.
-    let isPlausible = (hasLease && !countsUnknownParts) || controlPlaneTerm != nil || isServerList
+    // A lease suggests Kubernetes, unless the file also counts parts such as `tablets`.
+    let isPlausible =
+      (hasLease && !countsUnknownParts) || controlPlaneEvidence != nil || isServerList
     return Claim(
       isPlausible ? .plausible : .weak, "\(evidence), but nothing specific to Kubernetes")
   }
@@ -101,7 +104,7 @@ extension DescriptionReading {
     let claim = Claim(.plausible, "it has etcd")
     if hasLease { return claim }
 
-    guard kubernetesTerm != nil else { return nil }
+    guard kubernetesEvidence != nil else { return nil }
     let listsMachines = !description.lists.isEmpty
     return listsMachines || setsElection ? claim : nil
   }
@@ -118,29 +121,34 @@ extension DescriptionReading {
   /// custom scripts, Talos tools and OpenShift's helper node do.
   package var listsMachinesByRole: Bool {
     let root = description.root
-    let list = root["workers"] == nil ? nil : root["masters"]
-    let machines = [list ?? root["nodes"]].compactMap(\.self).flatMap {
-      $0.children + $0.entries.map(\.value)
+    guard description.statesNodes, root["kind"] == nil else { return false }
+    let mastersBesideWorkers = root["workers"] == nil ? nil : root["masters"]
+    guard let list = mastersBesideWorkers ?? root["nodes"] else { return false }
+
+    let machines = list.children + list.entries.map(\.value)
+    guard !machines.isEmpty, machines.allSatisfy({ $0.kind == .mapping }) else { return false }
+    if mastersBesideWorkers != nil { return true }
+    return machines.contains { machine in
+      machine["controller"]?.bool() == true
+        || machine.entries.contains { RoleWords.isControlPlaneAnywhere($0.value.text) }
     }
-    return description.statesNodes && root["kind"] == nil
-      && machines.allSatisfy { $0.kind == .mapping }
-      && machines.contains { machine in
-        list != nil || machine["controller"]?.bool() == true
-          || machine.entries.contains { RoleWords.isControlPlaneAnywhere($0.value.text) }
-      }
   }
 
-  /// Whether the file is a list of servers with roles. Beside unknown settings, `nodes` may be any system's.
+  /// Whether the file is a list of servers with roles.
   private var isServerList: Bool {
-    description.hasRoleColumn
-      && (description.lists.contains { ["servers", "vms"].contains($0.key) }
-        || !unread.contains(where: \.context.path.isEmpty))
+    guard description.hasRoleColumn else { return false }
+    if description.lists.contains(where: { ["servers", "vms"].contains($0.key) }) { return true }
+
+    // Beside unknown settings, a key such as `nodes` may belong to any system.
+    let hasUnreadTopLevelKey = unread.contains(where: \.context.path.isEmpty)
+    return !hasUnreadTopLevelKey
   }
 
   /// A statement that nothing but a Kubernetes control plane makes.
-  private var unmistakableStatement: String? {
-    if description.header.inLowercase.hasSubstring("haplan") {
-      return !description.lists.isEmpty || hasNodes || hasEtcd ? "it has haplan's apiVersion" : nil
+  private var conclusiveEvidence: String? {
+    if apiVersion.inLowercase.hasSubstring("haplan") {
+      let hasMachines = !description.lists.isEmpty || hasNodes || hasEtcd
+      return hasMachines ? "it has haplan's apiVersion" : nil
     }
     if mentions("stacked", at: description.topologies.map(\.span)),
       hasNodes || hasKey(containing: "etcd") || hasKey(containing: "topology")
@@ -151,38 +159,41 @@ extension DescriptionReading {
     return setsEndpoints && (hasNodes || hasEtcd) ? "it sets --etcd-servers" : nil
   }
 
-  private var kubernetesTerm: String? {
+  private var kubernetesEvidence: String? {
     if description.namesKubernetes { return "names Kubernetes or one of its components" }
     return setsElection ? "sets client-go's leader election" : nil
   }
 
-  private var controlPlaneTerm: String? {
-    hasKey(containing: "plane")
-      || mentions("plane", at: cluster.lists[.nodes]?.machines.first?.evidence ?? [])
-      ? "calls them the control plane" : nil
+  private var controlPlaneEvidence: String? {
+    let roleSpans = cluster.lists[.nodes]?.machines.first?.evidence ?? []
+    let saysControlPlane = hasKey(containing: "plane") || mentions("plane", at: roleSpans)
+    return saysControlPlane ? "calls them the control plane" : nil
   }
 
   private var setsElection: Bool {
-    description.settings.contains {
-      $0.component?.electsLeader
-        ?? ($0.flag.name == LeaderElection.Timing.renewDeadline.flag || hasKey(containing: "elect"))
+    description.settings.contains { setting in
+      if let component = setting.component { return component.electsLeader }
+      // Any system may have a lease, but a renew deadline is specific to client-go.
+      return setting.flag.name == LeaderElection.Timing.renewDeadline.flag
+        || hasKey(containing: "elect")
     }
   }
 
   /// Whether an unread key names another product, or gives one as the `engine` or `type`.
   package var namesOtherProduct: Bool {
+    // A section that holds `etcd` may be a cluster that is named after its workload.
     let sections = description.entries.filter {
       $0.value.kind == .mapping && $0.value["etcd"] == nil && !HarmlessKeys.contains($0)
     }
     let types = unread.filter {
       ["engine", "type", "kind", "product", "app"].contains($0.key.text)
     }
-    return (sections.map(\.key) + unread.map(\.key) + types.map(\.value)).map(\.text).contains(
-      where: RoleWords.namesOtherProduct)
+    let names = sections.map(\.key) + unread.map(\.key) + types.map(\.value)
+    return names.contains { RoleWords.namesOtherProduct($0.text) }
   }
 
   /// Whether an unknown key counts machines of a kind that Kubernetes does not have, in place of workers.
-  private var hasOtherTier: Bool {
+  private var hasNonKubernetesMachines: Bool {
     description.workers == nil
       && unread.contains { part in
         KeyTerms(part.key.text) == nil
@@ -192,9 +203,9 @@ extension DescriptionReading {
 
   /// Whether an unknown key counts something, such as the `tablets` of a database.
   package var countsUnknownParts: Bool {
-    hasOtherTier
-      || description.workers == nil
-        && unread.contains { $0.key.text.hasSuffix("s") && Int($0.value.text) != nil }
+    if hasNonKubernetesMachines { return true }
+    return description.workers == nil
+      && unread.contains { $0.key.text.hasSuffix("s") && Int($0.value.text) != nil }
   }
 
   private func mentions(_ word: String, at spans: [Span]) -> Bool {

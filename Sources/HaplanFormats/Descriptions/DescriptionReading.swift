@@ -93,7 +93,7 @@ package struct DescriptionReading {
         index == Self.maxExamined ? TextMark.Concern(hint: nil, isAboutMachines: true) : nil
       for other in group.value.prefix(Self.maxExaminedValues)
       where index < Self.maxExamined && concern == nil {
-        concern = other.concern(given: known, isShared: Set(values).count < values.count)
+        concern = other.concern(given: known, isValueRepeated: Set(values).count < values.count)
         if concern != nil { leaf = other }
       }
       if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil {

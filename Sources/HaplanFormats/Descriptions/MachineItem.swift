@@ -13,10 +13,10 @@ struct MachineItem {
   var isWitness = false
   private(set) var statesRole = false
   /// The number of machines, if the item is a pool.
-  private(set) var count: DataNode?
+  private(set) var poolSize: DataNode?
   private(set) var spread: (level: String, names: [Located<String>])?
   /// The fields that are not about the machine itself, such as its flags.
-  private(set) var others: [Entry] = []
+  private(set) var otherFields: [Entry] = []
   private(set) var problems: [InputProblem] = []
   var hasUnknownRole = false
   /// The role as it is written.
@@ -26,11 +26,12 @@ struct MachineItem {
   /// In a server list, the cells that say nothing about the control plane.
   var unused: [Entry] = []
 
-  var lists: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
+  /// The roles that are part of the control plane: node, etcd member or load balancer.
+  var controlPlaneRoles: [MachineEdit.List] { roles.compactMap { MachineEdit.List($0) } }
 
   /// The ports that the item lists.
   var ports: [Int] {
-    others.filter { KeyTerms($0.key.text)?.has(.port) == true }.flatMap(\.value.oneOrMore)
+    otherFields.filter { KeyTerms($0.key.text)?.has(.port) == true }.flatMap(\.value.oneOrMore)
       .compactMap { Int($0.value) }
   }
 
@@ -80,7 +81,7 @@ struct MachineItem {
     if let name { identify(by: name, isName: true) }
     if node.kind == .mapping {
       let fields = isServer ? readColumns(of: node) : Array(node.entries)
-      read(fields.filter { !skipped.contains($0.key.span) }, isServer: isServer)
+      readFields(fields.filter { !skipped.contains($0.key.span) }, isServer: isServer)
       machine.span = machine.label?.span ?? node.span
     } else if name != nil, Self.namesRole(node) {
       readRoles(node)
@@ -93,30 +94,35 @@ struct MachineItem {
 
   // MARK: Names and addresses
 
-  /// Takes a name or an address. Only a text that the file calls a name may have spaces.
+  /// Records a name or an address. `isName` is set for a text that is certainly a name, and so may have spaces.
   private mutating func identify(by written: Located<String>, isName: Bool = false) {
     if !isName, !Placeholder.isUnknown(written.value),
       written.value.contains(where: { $0 == " " || $0 == "," })
     {
       return problems.report(
-        "this is not one host name or address; list each host as an item of its own", written.span)
+        "this is not one host name or address; list each host as an item of its own",
+        written.span)
     }
-    if written.value.hasSubstring("."), written.value.count(where: { $0 == "." }) < 3, !isName,
-      written.value.allSatisfy({ $0.isNumber || $0 == "." })
-    {
+    let hasTooFewDots = written.value.hasSubstring(".") && written.value.count { $0 == "." } < 3
+    if !isName, hasTooFewDots, written.value.allSatisfy({ $0.isNumber || $0 == "." }) {
       return problems.report("this is not a complete IP address", written.span)
     }
-    // This is the form of --initial-cluster.
+
+    // `e1=https://10.0.0.1:2380`, as in --initial-cluster, has both a name and an address.
     let parts = written.value.split(separator: "=", maxSplits: 1).map(String.init)
     if parts.count == 2, !parts[0].hasSubstring(":") {
       machine.name = Located(parts[0], written.span)
       machine.address = Located(parts[1].withoutCredentials, written.span)
       return
     }
+
     let reference = HostReference(written)
     let text = reference.text
-    if reference.host == nil, machine.name == nil { return machine.name = text }
+    let isPlainName = reference.host == nil
+    if isPlainName, machine.name == nil { return machine.name = text }
     guard let earlier = machine.address else { return machine.address = text }
+
+    // The machine has two addresses. If they agree, both count as read.
     let isSameHost = machine.isSame(as: .init(address: text, span: text.span))
     if isSameHost { machine.evidence += [earlier.span, text.span] }
     // A client URL says more than an address or a peer URL.
@@ -126,7 +132,7 @@ struct MachineItem {
   // MARK: Fields
 
   /// Reads the name first and a private address next, so that the order of keys makes no difference.
-  private mutating func read(_ entries: [Entry], isServer: Bool = false) {
+  private mutating func readFields(_ entries: [Entry], isServer: Bool = false) {
     func rank(_ field: Entry) -> (Int, String) {
       let key = field.key.text.inLowercase
       if key == "name" { return (0, key) }
@@ -139,8 +145,9 @@ struct MachineItem {
 
     let fields = entries.map { (field: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }
     for (field, _) in fields {
-      let isRead = !isDoubtful(field) && (readCell(field, isServer: isServer) || read(field))
-      if !isRead { others.append(field) }
+      let isRead =
+        !isDoubtful(field) && (readStatusOrDomain(field, isServer: isServer) || read(field))
+      if !isRead { otherFields.append(field) }
     }
   }
 
@@ -151,14 +158,14 @@ struct MachineItem {
       && field.value.located.map { IPAddress.parse($0.value) == nil } == true
   }
 
-  /// Reads a status or a failure domain.
-  private mutating func readCell(_ field: Entry, isServer: Bool) -> Bool {
+  private mutating func readStatusOrDomain(_ field: Entry, isServer: Bool) -> Bool {
     guard let key = field.key.located else { return false }
-    // In a description, `host` is the machine's address, unless it has another.
-    if !isServer, key.value.inLowercase == "host",
-      machine.address == nil || field.value.located.flatMap({ HostReference($0).host }) != nil
-    {
-      return false
+    // Outside a server list, `host` is the hypervisor only if it is a plain name beside an address:
+    // `{ip: 10.0.0.1, host: esx1}`.
+    if !isServer, key.value.inLowercase == "host" {
+      guard machine.address != nil else { return false }
+      let isAddress = field.value.located.flatMap { HostReference($0).host } != nil
+      if isAddress { return false }
     }
     return machine.read(field.value.oneOrMore, key: key)
   }
@@ -171,11 +178,11 @@ struct MachineItem {
     if value.kind == .mapping {
       // A key such as `labels` or `placement` only groups more fields of the machine.
       guard keyTerms.hasOnly(.layout), keyTerms.subject == nil else { return false }
-      read(Array(value.entries))
+      readFields(Array(value.entries))
       return true
     }
     if let isOn = value.boolean {
-      return read(Located(isOn, value.span), key: field.key.text, keyTerms)
+      return readSwitch(Located(isOn, value.span), key: field.key.text, keyTerms)
     }
     if let level = keyTerms.level { return readDomains(field, level: level, keyTerms) }
     // `etcd_servers` resembles an address of the machine, but is a flag of its API server.
@@ -234,7 +241,7 @@ struct MachineItem {
   /// Reads `count: 3` or `nodes: 3`, which makes the item a pool.
   private mutating func readPoolSize(_ field: Entry, _ keyTerms: KeyTerms) -> Bool {
     if field.value.number != nil, keyTerms.consists(of: .count, .machines) {
-      count = field.value
+      poolSize = field.value
       return true
     }
 
@@ -260,20 +267,24 @@ struct MachineItem {
   }
 
   /// Reads a switch such as `learner: true`, `witness: true` or `etcd: false`.
-  private mutating func read(_ isOn: Located<Bool>, key: String, _ own: KeyTerms) -> Bool {
-    if own.has(.learner) {
+  private mutating func readSwitch(_ isOn: Located<Bool>, key: String, _ keyTerms: KeyTerms) -> Bool
+  {
+    if keyTerms.has(.learner) {
       machine.isLearner = isOn
-    } else if own.has(.voting) || key.inLowercase.hasSuffix("voter") {
-      machine.isLearner = isOn.map(!)
-    } else if own.has(.witness) {
+    } else if keyTerms.has(.voting) || key.inLowercase.hasSuffix("voter") {
+      machine.isLearner = isOn.map { votes in !votes }
+    } else if keyTerms.has(.witness) {
       isWitness = isOn.value
       machine.evidence.append(isOn.span)
-    } else if own.hasOnly(.machines, .role, .enabled), !own.subjects.isEmpty {
+    } else if keyTerms.hasOnly(.machines, .role, .enabled), !keyTerms.subjects.isEmpty {
       statesRole = true
-      if isOn.value { roles += own.subjects }
-      if !isOn.value, own.subject == .component(.etcd) {
+      if isOn.value {
+        roles += keyTerms.subjects
+        machine.evidence.append(isOn.span)
+      } else if keyTerms.subject == .component(.etcd) {
         machine.lacksEtcd = isOn.span
-      } else if isOn.value || own.subject == .worker {
+      } else if keyTerms.subject == .worker {
+        // `worker: false` changes nothing, but counts as read.
         machine.evidence.append(isOn.span)
       }
     } else {
@@ -291,6 +302,7 @@ struct MachineItem {
     }
   }
 
+  /// Reads `master`, `master, etcd` or `[master, etcd]`, and reports a misspelled role.
   mutating func readRoles(_ node: DataNode) {
     statesRole = true
     roleText = roleText ?? node.oneOrMore.map(\.value).joined(separator: ", ")
@@ -306,6 +318,7 @@ struct MachineItem {
       }
       if Self.otherServices.contains(text.value.inLowercase) {
         machine.evidence.append(text.span)
+        // Beside a cluster role, as in `[master, nfs]`, a service is not an unknown role.
         if node.oneOrMore.contains(where: { RoleWords.roles(in: $0.value) != nil }) { continue }
       }
       hasUnknownRole = true

@@ -18,9 +18,9 @@ extension UnreadPart {
     }
   }
 
-  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict. `isShared` is
+  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict. `isValueRepeated` is
   /// set if the same key has the same value elsewhere.
-  func concern(given known: KnownFacts, isShared: Bool) -> TextMark.Concern? {
+  func concern(given known: KnownFacts, isValueRepeated: Bool) -> TextMark.Concern? {
     if isAboutAnotherTopic { return nil }
     if isFlag {
       return Self.hint(forFlag: flag?.value ?? key.text).map {
@@ -29,25 +29,27 @@ extension UnreadPart {
     }
     if let concern = requirementConcern(stated: known.requirements) { return concern }
 
-    // A switch among the requirements matters only if it is one, which was ruled out above.
-    let isSwitchInGoals = isInGoals && value.boolean != nil
-    if isRedundant(given: known) || isSwitchInGoals { return nil }
+    if isRedundant(given: known) { return nil }
+    // Any remaining Boolean objective, such as `requirements: {encrypted: false}`, is not about failures.
+    if isInGoals, value.boolean != nil { return nil }
     if isAboutEventsCluster { return .init(hint: nil, isAboutMachines: false) }
 
     // Any other leaf matters only if it resembles something that haplan reads.
     let namesMachine = namesMachine(among: known.machineNames)
-    let form = form(given: known) ?? machineForm(namesMachine: namesMachine, isShared: isShared)
-    guard let hint = bestHint(suggestedForm: form) else { return nil }
+    let example =
+      exampleForKey(given: known)
+      ?? stateOrDomainExample(namesMachine: namesMachine, isValueRepeated: isValueRepeated)
+    guard let hint = bestHint(example: example) else { return nil }
     return .init(hint: hint, isAboutMachines: namesMachine || mayListMachines)
   }
 
-  /// Returns the first hint that applies: a typo, a flag in the value, the form, or a flag in the key.
-  private func bestHint(suggestedForm: String?) -> TextMark.Hint? {
+  /// Returns the first hint that applies: a typo, a flag in the value, the example YAML, or a flag in the key.
+  private func bestHint(example: String?) -> TextMark.Hint? {
     if let spellingHint { return spellingHint }
 
     let flagInValue = Self.knownFlag(in: value.oneOrMore.map(\.value))
     if let hint = flagInValue.flatMap(Self.hint(forFlag:)) { return hint }
-    if let suggestedForm { return .form(suggestedForm) }
+    if let example { return .form(example) }
     return Self.knownFlag(in: [key.text]).flatMap(Self.hint(forFlag:))
   }
 
@@ -62,7 +64,7 @@ extension UnreadPart {
 
   private var isFlag: Bool { flag != nil || (context.terms.has(.flags) && value.kind != .mapping) }
 
-  /// Only a spec can describe a second etcd cluster.
+  /// Whether the leaf is under `etcd.events`. It gets no hint, because only a spec can describe that cluster.
   private var isAboutEventsCluster: Bool {
     context.terms.subject == .component(.etcd) && context.path.contains("events")
   }
@@ -79,36 +81,42 @@ extension UnreadPart {
     return texts.contains { names.contains(HostName.key(EndpointURL.parse($0)?.host ?? $0)) }
   }
 
-  /// Returns a form that haplan reads, if the key is about something that decides the verdict.
-  private func form(given known: KnownFacts) -> String? {
+  /// Returns example YAML that haplan reads, if the key is about something that decides the verdict.
+  private func exampleForKey(given known: KnownFacts) -> String? {
     if keyWords.contains("heartbeat") { return "heartbeat_interval_ms: 100" }
     guard let terms else {
-      let isGroup =
+      // If no nodes were read, an unknown key may hold them: `masters: {east: [m1, m2]}`.
+      let mayListMissingNodes =
         context.terms.subject == .controlPlane && known.counts[.nodes] == nil && value.count > 0
-      return isGroup ? "masters: [{name: m1, site: a}]" : nil
+      return mayListMissingNodes ? "masters: [{name: m1, site: a}]" : nil
     }
 
     // A switch such as `taint_masters: true` lists no machines.
-    if KeyTerms(key.text) == nil, value.boolean != nil, terms.subject == .controlPlane {
+    let hasUnknownWords = KeyTerms(key.text) == nil
+    if hasUnknownWords, value.boolean != nil, terms.subject == .controlPlane {
       return nil
     }
-    return SuggestedForm(key: key.text, keyTerms: terms, value: value, context: context).text
+    return SuggestedYAML(key: key.text, keyTerms: terms, value: value, context: context).text
   }
 
   /// Returns whether the leaf looks important, but adds nothing to the facts that were read.
   private func isRedundant(given known: KnownFacts) -> Bool {
-    guard let own = KeyTerms(key.text) else { return false }
-    switch (context.terms + own).subject {
+    guard let keyTerms = KeyTerms(key.text) else { return false }
+    switch (context.terms + keyTerms).subject {
     case .loadBalancer:
-      // keepalived's states are roles.
+      // `state: BACKUP` is a keepalived role, and does not mean that the machine is down.
       return ["master", "backup", "primary", "secondary", "standby", "passive"].contains(
         value.text.inLowercase)
     case .component(.controllerManager), .component(.scheduler):
-      return own.has(.count) && value.number == known.counts[.nodes]
+      // One replica on each control-plane node is the default.
+      return keyTerms.has(.count) && value.number == known.counts[.nodes]
     case nil:
-      // Beside a control plane, a pool without a role has workers.
-      return known.counts[.nodes] != nil && context.list == nil && !own.has(.role)
-        && RoleWords.roles(inName: value.text).allSatisfy { $0 == .worker }
+      // If the control-plane nodes are known, a node pool without a role holds workers.
+      guard known.counts[.nodes] != nil, context.list == nil, !keyTerms.has(.role) else {
+        return false
+      }
+      let namesOnlyWorkers = RoleWords.roles(inName: value.text).allSatisfy { $0 == .worker }
+      return namesOnlyWorkers
         && context.path.contains { ["pool", "group"].contains(where: $0.inLowercase.hasSubstring) }
     default: return false
     }
@@ -121,6 +129,8 @@ extension UnreadPart {
 
   // MARK: Flags
 
+  /// Returns the flag in a text such as `--etcd-servers=a` or `myEtcdServers`. The names are sorted, so
+  /// `last` prefers `etcd-servers-overrides` to `etcd-servers`.
   private static func knownFlag(in texts: [String]) -> String? {
     DescriptionReader.knownFlagNames.last { name in
       texts.contains {
@@ -130,22 +140,22 @@ extension UnreadPart {
     }
   }
 
-  /// Returns `nil` for a flag that no verdict depends on.
+  /// Suggests the spelling of a flag, or the section to put it in. Returns `nil` if no verdict depends on it.
   private static func hint(forFlag written: String) -> TextMark.Hint? {
     let name = FlagName.normalize(written)
-    guard let meant = Spelling.nearest(to: name, among: DescriptionReader.knownFlagNames, most: 2),
-      meant != name
-    else {
-      let owners = [
-        ("leader", "scheduler"), ("etcd", "apiServer"), ("apiserver", "apiServer"),
-        ("initial", "etcd"),
-      ]
-      let component =
-        DescriptionReader.knownFlags[name.filter(\.isLetter)]?.component.program
-        ?? owners.first { name.hasPrefix($0.0) }?.1
-      return component.map { .form("\($0): {flags: [--\(name.prefix(60))=VALUE]}") }
+    let nearest = Spelling.nearest(to: name, among: DescriptionReader.knownFlagNames, most: 2)
+    if let nearest, nearest != name {
+      return .spelling((written.hasPrefix("-") ? "--" : "") + nearest)
     }
-    return .spelling((written.hasPrefix("-") ? "--" : "") + meant)
+
+    let owners: [(prefix: String, component: String)] = [
+      ("leader", "scheduler"), ("etcd", "apiServer"), ("apiserver", "apiServer"),
+      ("initial", "etcd"),
+    ]
+    let component =
+      DescriptionReader.knownFlags[name.filter(\.isLetter)]?.component.program
+      ?? owners.first { name.hasPrefix($0.prefix) }?.component
+    return component.map { .form("\($0): {flags: [--\(name.prefix(60))=VALUE]}") }
   }
 
   // MARK: Near misses
@@ -153,6 +163,7 @@ extension UnreadPart {
   var spellingHint: TextMark.Hint? {
     if let correctedGoalKey { return .spelling(correctedGoalKey) }
     if KeyTerms(key.text) != nil {
+      // The key is spelled correctly, so the typo may be in the value: `type: haprxy`.
       let kinds = LoadBalancer.Kind.allCases.map(\.rawValue).filter {
         $0.count > 3 && $0 != value.text
       }
@@ -162,7 +173,7 @@ extension UnreadPart {
       return .spelling(corrected)
     }
 
-    // `vip` is too short for the vocabulary to correct.
+    // `KeyTerms.corrected` covers neither flag names nor words as short as `vip`.
     let dashed = keyWords.joined(separator: "-")
     let meant = Spelling.nearest(
       to: dashed, among: ["vip"] + DescriptionReader.knownFlagNames, most: 1)
@@ -173,16 +184,16 @@ extension UnreadPart {
   private func wouldBeRead(as key: String) -> Bool {
     guard let terms = KeyTerms(key) else { return false }
     if terms.has(.version) { return true }
-    if context.list != nil, !terms.hasOnly() { return true }
+    if context.list != nil, !terms.hasOnlySubjectsAndFillers { return true }
     if terms.has(.machines), value.kind != .scalar { return true }
 
-    // `balancer: roundrobin` would name no load balancer, so `balance` is a word of its own.
+    // `balance: roundrobin` is not a typo for `balancer`: the value is neither a host nor a product.
     if terms.subject == .loadBalancer, let text = value.located,
       !text.value.contains(where: { $0.isNumber || $0 == "." }),
       DescriptionReader.balancerKinds(in: text).isEmpty
     {
       return false
     }
-    return SuggestedForm(key: key, keyTerms: terms, value: value, context: context).text != nil
+    return SuggestedYAML(key: key, keyTerms: terms, value: value, context: context).text != nil
   }
 }

@@ -21,16 +21,17 @@ extension UnreadPart {
       }
   }
 
-  /// Returns the form for a state, or for a place that several machines share.
-  func machineForm(namesMachine: Bool, isShared: Bool) -> String? {
+  /// Returns example YAML if the leaf gives a machine's state, or a failure domain that several machines share.
+  func stateOrDomainExample(namesMachine: Bool, isValueRepeated: Bool) -> String? {
     let keys = (namesMachine ? context.path : []) + [key.text]
     if namesMachine || context.list != nil, statesTrouble(under: keys) {
-      return SuggestedForm.state
+      return SuggestedYAML.state
     }
 
-    guard namesMachine ? groupsMachines : placesSeveralMachines(isShared: isShared) else {
-      return nil
-    }
+    let mayBeDomain =
+      namesMachine ? groupsMachines : placesSeveralMachines(isValueRepeated: isValueRepeated)
+    guard mayBeDomain else { return nil }
+    // A type without synonyms, such as `city`, is not read as a key, so `site` is suggested instead.
     return keys.reversed().firstResult(Self.suggestedType).map {
       "{name: m1, \($0.synonyms.isEmpty ? "site" : $0.name): a}"
     }
@@ -39,6 +40,7 @@ extension UnreadPart {
   private func statesTrouble(under keys: [String]) -> Bool {
     if MachineState(key: key.text, value: value.text) != nil { return true }
     let words = keys.flatMap(KeyTerms.words).map(\.inLowercase) + valueWords
+    // `off` is more often a setting, as in `swap: off`.
     return words.filter { $0 != "off" }.contains {
       Self.faultWords.contains($0) || [.down, .removed].contains(MachineState(word: $0))
     }
@@ -47,9 +49,10 @@ extension UnreadPart {
   /// Whether a leaf that names a machine has the form `esx1: [m1, m2]` or `hosts: {m1: esx1}`.
   private var groupsMachines: Bool { value.count > 1 || (value.isString && !context.path.isEmpty) }
 
-  private func placesSeveralMachines(isShared: Bool) -> Bool {
-    if context.list != nil { return isShared && RoleWords.roles(in: value.text) == nil }
-    // A key beside a count of machines applies to them all.
+  private func placesSeveralMachines(isValueRepeated: Bool) -> Bool {
+    if context.list != nil { return isValueRepeated && RoleWords.roles(in: value.text) == nil }
+    // A key beside a count of machines applies to them all. One shared rack matters, unlike one
+    // shared `linked` domain, such as a region.
     return MachineEdit.List(context.terms.subject) == .nodes
       && MachineRow.types(of: key.text).contains { !$0.has(.linked) }
   }

@@ -16,7 +16,8 @@ extension UnreadPart {
     let isStatement =
       entry.value.isNull
       ? terms != nil || Int(rest.dropFirst()) ?? 0 < 80 && IPAddress.parse(node.text) == nil
-      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnly() == false || terms?.timing != nil
+      : terms?.hasOnly(.count, .layout) == true && terms?.hasOnlySubjectsAndFillers == false
+        || terms?.timing != nil
     guard isStatement, !rest.hasPrefix("://"), key.allSatisfy({ $0.isLetter || "-_".contains($0) })
     else { return nil }
     return InputProblem(
@@ -32,6 +33,7 @@ extension UnreadPart {
   /// `etcd: stakced`, and the machines that it is about.
   func problem(in cluster: DescribedCluster) -> (role: MachineEdit.List, problem: InputProblem)? {
     guard isStandaloneText, let keyTerms = KeyTerms(key.text) else { return nil }
+    // Beside a complete spec, an extra key cannot leave the cluster in doubt.
     let isSettledBySpec = cluster.description.isCompleteSpec && cluster.description.spec.statesNodes
     guard !isSettledBySpec else { return nil }
 
@@ -75,10 +77,12 @@ extension UnreadPart {
     let hasCountOrMachineWord = keyTerms.has(.count) || keyTerms.has(.machines)
     guard keyTerms.subject != nil || hasCountOrMachineWord else { return false }
 
-    // Any value is an error if the cluster needs these machines, and no other key gives them.
+    // Even an empty value is an error if the cluster needs these machines, and no other key gives them.
     let namesRequiredMachines =
       switch role {
-      case .nodes: keyTerms.subject == .controlPlane || hasCountOrMachineWord
+      case .nodes:
+        // A bare `apiServer` key has this role too, but may hold an address.
+        keyTerms.subject == .controlPlane || hasCountOrMachineWord
       case .members:
         keyTerms.has(.machines) && cluster.description.topologies.first?.value == .external
       case .balancers: false
@@ -88,6 +92,7 @@ extension UnreadPart {
 
     // Without a word such as `count`, the value must resemble an integer: `etcd: 3.5` is a version.
     guard keyTerms.has(.count) else { return intendedNumber != nil }
+    // `size` and `capacity` are words for a count too, but `etcd_size: 8Gi` is valid.
     let mayBeDiskSize = ["size", "capacity"].contains(where: key.text.inLowercase.hasSuffix)
     return !mayBeDiskSize
   }
@@ -117,6 +122,7 @@ extension UnreadPart {
     }
     guard nearestTopology != nil || !cluster.description.statesEtcd else { return nil }
 
+    // One word cannot replace a phrase such as `not stacked`.
     let hint = words.count == 1 ? Self.suggestion(nearestTopology) : ""
     return InputProblem("the etcd topology must be `stacked` or `external`\(hint)", span)
   }

@@ -14,13 +14,19 @@ extension UnreadPart {
   /// The key with a misspelled word of a requirement corrected, if it has one.
   var correctedGoalKey: String? {
     KeyTerms.words(of: key.text).firstResult { word in
-      let own = word.inLowercase
-      guard own.count > 4, !Self.goalWords.contains(own), !DescriptionReader.isGoalWord(own),
-        KeyTerms(word) == nil,
-        let meant = Spelling.nearest(to: own, among: Self.goalWords, most: own.count > 8 ? 2 : 1)
+      let lowercase = word.inLowercase
+      // A short word resembles too many others.
+      guard lowercase.count > 4 else { return nil }
+      let isKnown =
+        Self.goalWords.contains(lowercase) || DescriptionReader.isGoalWord(lowercase)
+        || KeyTerms(word) != nil
+      let maxTypos = lowercase.count > 8 ? 2 : 1
+      guard !isKnown,
+        let meant = Spelling.nearest(to: lowercase, among: Self.goalWords, most: maxTypos)
       else { return nil }
-      return key.text.replacing(
-        word, with: word == own ? meant : meant.prefix(1).uppercased() + meant.dropFirst())
+
+      let capitalized = meant.prefix(1).uppercased() + meant.dropFirst()
+      return key.text.replacing(word, with: word == lowercase ? meant : capitalized)
     }
   }
 
@@ -30,40 +36,45 @@ extension UnreadPart {
   /// Returns the concern about a leaf that seems to state a requirement, such as `failover_time: 30s`.
   /// The leaf was not checked, so the hint shows how to restate it. `stated` has the requirements that were read.
   func requirementConcern(stated: Requirements?) -> TextMark.Concern? {
-    if let meant = correctedGoalKey { return Self.unproven(hint: .spelling(meant)) }
+    if let meant = correctedGoalKey { return Self.uncheckedRequirement(hint: .spelling(meant)) }
     guard mayBeRequirement else { return nil }
 
     if keyWords.contains("failover") || keyWords.contains("takeover") {
       let isDuration = value.text.first?.isNumber == true
-      return isDuration ? Self.unproven(form: "controllerTakeover: 30s") : nil
+      return isDuration ? Self.uncheckedRequirement(example: "controllerTakeover: 30s") : nil
     }
     if isAboutFailures { return survivalConcern(stated: stated) }
-    return stated == nil ? otherObjective : nil
+    // A vaguer objective is worth a warning only if no requirement was read at all.
+    return stated == nil ? otherObjectiveConcern : nil
   }
 
-  /// Returns the concern about failures to tolerate. A leaf without a verb such as `survive` needs none
-  /// if it only repeats a stated requirement.
+  /// Returns the concern about failures to tolerate. There is no concern if a leaf such as
+  /// `zone_redundant: true`, without a verb such as `survive`, only repeats a stated requirement.
   private func survivalConcern(stated: Requirements?) -> TextMark.Concern? {
     let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
-    let isCovered = !hasVerb && stated?.survive.contains { $0.failures == goal } == true
-    return isCovered ? nil : Self.unproven(form: "survive: [\(goal.described)]")
+    let isCovered = !hasSurvivalVerb && stated?.survive.contains { $0.failures == goal } == true
+    return isCovered ? nil : Self.uncheckedRequirement(example: "survive: [\(goal.described)]")
   }
 
   /// The concern about an objective for availability or data loss, or about an unknown one.
-  private var otherObjective: TextMark.Concern? {
-    if value.text.hasPrefix("99") { return Self.unproven(form: "availability: 99.9%") }
-    if keyWords.contains("rpo") || keyWords.contains("loss") {
-      return Self.unproven(form: "dataLoss: 1h")
+  private var otherObjectiveConcern: TextMark.Concern? {
+    if value.text.hasPrefix("99") {
+      return Self.uncheckedRequirement(example: "availability: 99.9%")
     }
+    if keyWords.contains("rpo") || keyWords.contains("loss") {
+      return Self.uncheckedRequirement(example: "dataLoss: 1h")
+    }
+    // A number inside a section is probably a limit: `sla: {rto: 5}`.
     let isLimit = !context.path.isEmpty && value.number != nil
-    return pathWords.contains("requirements") || isLimit ? Self.unproven(hint: nil) : nil
+    return pathWords.contains("requirements") || isLimit
+      ? Self.uncheckedRequirement(hint: nil) : nil
   }
 
-  private static func unproven(form: String) -> TextMark.Concern {
-    unproven(hint: .form("requirements: {\(form)}"))
+  private static func uncheckedRequirement(example: String) -> TextMark.Concern {
+    uncheckedRequirement(hint: .form("requirements: {\(example)}"))
   }
 
-  private static func unproven(hint: TextMark.Hint?) -> TextMark.Concern {
+  private static func uncheckedRequirement(hint: TextMark.Hint?) -> TextMark.Concern {
     var concern = TextMark.Concern(hint: hint, isAboutMachines: false)
     concern.isRequirement = true
     return concern
@@ -73,7 +84,7 @@ extension UnreadPart {
   private var pathWords: [String] {
     context.path.flatMap(KeyTerms.words).map(\.inLowercase) + keyWords
   }
-  private var hasVerb: Bool {
+  private var hasSurvivalVerb: Bool {
     (pathWords + valueWords).contains(where: DescriptionReader.isGoalWord)
   }
   private var domainType: String? { words.firstResult { KeyTerms($0)?.level } }
@@ -81,12 +92,15 @@ extension UnreadPart {
   private var mayBeRequirement: Bool {
     // `single_point_of_failure: false` is a requirement, but any other `false` waives one.
     if value.boolean == false, !words.contains("point") { return false }
-    return isInGoals || hasVerb || keyWords.contains("failover")
+    return isInGoals || hasSurvivalVerb || keyWords.contains("failover")
   }
 
   private var isAboutFailures: Bool {
+    // `tolerated_data_loss` is about backups. `N+1` and `downtime: none` are about failures.
     if keyWords.contains("data") { return false }
-    if hasVerb || domainType != nil || value.text.inLowercase.hasPrefix("n+") { return true }
+    if hasSurvivalVerb || domainType != nil || value.text.inLowercase.hasPrefix("n+") {
+      return true
+    }
     if words.contains("downtime"), !value.text.contains(where: \.isNumber) { return true }
 
     let failures = value.texts.compactMap { RequirementsReader.parseFailures($0.value) }.joined()
@@ -96,10 +110,16 @@ extension UnreadPart {
       }
   }
 
+  /// The number of failures for the suggested requirement, which is at least 1.
   private var failureCount: Int {
-    if hasVerb, let number = value.number { return max(1, number) }
-    let text = key.text + (value.number == nil ? value.oneOrMore.first?.value ?? "" : "")
-    let spelled = words.firstResult(Self.numberWords.firstIndex)
-    return max(1, spelled ?? text.compactMap(\.wholeNumberValue).first ?? 1)
+    if hasSurvivalVerb, let number = value.number { return max(1, number) }
+    if let spelledNumber = words.firstResult(Self.numberWords.firstIndex) {
+      return max(1, spelledNumber)
+    }
+
+    // Use the digit in `survive_2_zones` or `N+2`, but not a bare number: `zones: 3` counts no failures.
+    let phrase = value.number == nil ? value.oneOrMore.first?.value : nil
+    let firstDigit = (key.text + (phrase ?? "")).compactMap(\.wholeNumberValue).first
+    return max(1, firstDigit ?? 1)
   }
 }

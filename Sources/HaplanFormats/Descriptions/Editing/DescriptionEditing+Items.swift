@@ -72,14 +72,14 @@ extension DescriptionEditing {
 
   // MARK: Roles
 
-  /// Returns whether a word is a role that comes and goes with the machines of a step. A
-  /// control-plane node includes its etcd member and its load balancer.
-  private func isRole(_ subjects: [Term.Subject], of step: Step) -> Bool {
+  /// Returns whether a step adds or removes one of these roles. A step for a control-plane node also
+  /// affects the etcd member and the load balancer on that node.
+  private func isRoleAffected(_ subjects: [Term.Subject], by step: Step) -> Bool {
     subjects.compactMap { MachineEdit.List($0) }.contains { step.role == .nodes || $0 == step.role }
   }
 
-  private func isRole(_ word: Located<String>, of step: Step) -> Bool {
-    isRole(RoleWords.roles(in: word.value) ?? [], of: step)
+  private func isRoleAffected(_ word: Located<String>, by step: Step) -> Bool {
+    isRoleAffected(RoleWords.roles(in: word.value) ?? [], by: step)
   }
 
   /// Returns the roles that a value lists. A phrase such as `control plane` is one role.
@@ -92,8 +92,8 @@ extension DescriptionEditing {
   /// Returns a value that lists these roles in the notation of `model`.
   private func roleValue(_ words: [Located<String>], like model: DataNode) -> String {
     guard model.kind == .sequence else {
-      let isWhole = words.count == roleWords(in: model).count
-      return isWhole
+      let keepsAllRoles = words.count == roleWords(in: model).count
+      return keepsAllRoles
         ? text.file.text(model.bodySpan)
         : text.scalar(words.map(\.value).joined(separator: ", "), like: model)
     }
@@ -111,7 +111,7 @@ extension DescriptionEditing {
       guard let terms = KeyTerms(key.text) else { continue }
       if terms.has(.role), value.kind != .mapping { values.append(value) }
       guard value.boolean == true, terms.subject != nil else { continue }
-      if isRole(terms.subjects, of: step) {
+      if isRoleAffected(terms.subjects, by: step) {
         edits.append(TextEdit(value.valueSpan, "false"))
       } else {
         hasOtherRole = true
@@ -119,7 +119,7 @@ extension DescriptionEditing {
     }
     for value in values {
       let words = roleWords(in: value)
-      let kept = words.filter { !isRole($0, of: step) }
+      let kept = words.filter { !isRoleAffected($0, by: step) }
       hasOtherRole = hasOtherRole || !kept.isEmpty
       guard kept.count < words.count else { continue }
       let dropped = value.writtenChildren.filter { !kept.map(\.value).contains($0.value.text) }
@@ -146,7 +146,8 @@ extension DescriptionEditing {
         !step.machine.domains.contains { $0.level == domain.level }
       })
     let others = siblings(of: step).filter { $0.span != model.span }.map(\.value)
-    let roles = model.key == nil ? [] : roleWords(in: model.value).filter { isRole($0, of: step) }
+    let roles =
+      model.key == nil ? [] : roleWords(in: model.value).filter { isRoleAffected($0, by: step) }
     var value =
       roles.isEmpty
       ? copy(for: step).item(
@@ -188,12 +189,13 @@ extension DescriptionEditing {
   }
 
   /// Adapts one entry of an existing machine, `step.machine`, for the new machine that is copied from it.
-  /// Returns `nil` unless the entry is a failure domain, a state or a role, to leave it to `SiblingCopy`.
-  func field(_ model: WrittenChild, of step: Step) -> SiblingCopy.Field? {
-    let value = model.value
-    guard let key = model.key?.text, value.kind != .mapping else { return nil }
+  /// Only a failure domain, a state or a role is adapted. `nil` leaves any other entry to `SiblingCopy`.
+  func field(_ entry: WrittenChild, of step: Step) -> SiblingCopy.Field? {
+    let value = entry.value
+    guard let key = entry.key?.text, value.kind != .mapping else { return nil }
     let keyTerms = MachineItem.terms(ofField: key)
 
+    // `zone: a` gets the zone of the new machine.
     let level = keyTerms?.level ?? MachineRow.types(of: key).first?.name
     if let domain = domain(of: step.machine, statedBy: value, level: level) {
       return .value(SiblingCopy.domain(domain.level, of: step.change, like: value, in: text))
@@ -228,18 +230,19 @@ extension DescriptionEditing {
   private func roleField(key: String, terms: KeyTerms, value: DataNode, of step: Step)
     -> SiblingCopy.Field?
   {
-    // A new node is also a worker only if all of its siblings are.
+    // A new control-plane node keeps an extra role, such as `worker`, only if all existing nodes have it.
     let siblingValues = siblings(of: step).map { $0.value[key]?.flowText }
     let isSameOnAllNodes =
       step.role == .nodes && siblingValues.count > 1 && Set(siblingValues).count == 1
 
     if let isOn = value.boolean, terms.subject != nil {
-      let isKept = isRole(terms.subjects, of: step) || isSameOnAllNodes
+      let isKept = isRoleAffected(terms.subjects, by: step) || isSameOnAllNodes
       return .value(isOn && !isKept ? "false" : value.text)
     }
 
+    // Roles are listed under `role`, or under a layout key such as `type`.
     guard terms.has(.role) || terms.has(.layout) else { return nil }
-    let keptRoles = roleWords(in: value).filter { isRole($0, of: step) || isSameOnAllNodes }
+    let keptRoles = roleWords(in: value).filter { isRoleAffected($0, by: step) || isSameOnAllNodes }
     if !keptRoles.isEmpty { return .value(roleValue(keptRoles, like: value)) }
     // A value that names none of these roles, as in `type: m5.large`, is copied as it is.
     return value.kind == .scalar ? .value(text.file.text(value.bodySpan)) : nil

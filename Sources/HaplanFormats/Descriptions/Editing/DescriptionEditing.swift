@@ -97,7 +97,7 @@ package struct DescriptionEditing {
   /// An edit to an inherited key would change the other clusters too.
   private func unlessInherited(_ edits: [TextEdit]?) -> [TextEdit]? {
     let isInherited = edits?.contains { edit in
-      cluster.description.shared.contains {
+      cluster.description.sharedValueSpans.contains {
         $0.start <= edit.span.start && edit.span.start <= $0.end + 1
       }
     }

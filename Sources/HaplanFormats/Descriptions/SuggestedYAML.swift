@@ -2,8 +2,8 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Chooses the example with which a warning shows how to restate a key of the vocabulary.
-struct SuggestedForm {
+/// Chooses the YAML that a warning suggests in place of an entry that haplan could not read.
+struct SuggestedYAML {
   let key: String
   /// The terms of the key itself.
   let keyTerms: KeyTerms
@@ -13,28 +13,33 @@ struct SuggestedForm {
   static let state = "{name: m3, status: retired}"
   private static let nodesWithRoles = "nodes: [{name: m1, role: master}]"
 
-  /// The form of the first topic that the key is about; `nil` if the key cannot change the verdict.
+  /// The example for the first topic that the key is about; `nil` if the key cannot change the verdict.
   var text: String? {
-    let topics: [(applies: Bool, form: String?)] = [
-      (keyTerms.has(.version), versionForm),
+    let topics: [(applies: Bool, example: String?)] = [
+      (keyTerms.has(.version), versionExample),
+      // Ports and workers never change the verdict, so they must not match a later topic.
       (keyTerms.has(.port) || pathTerms.subject == .worker, nil),
       (isWitness, "witness: {name: tie, zone: c}"),
       (pathTerms.has(.learner) || keyTerms.has(.voting), "{name: e3, voting: false}"),
-      (isInList && keyTerms.has(.state), Self.state),
-      (isOfBalancers && keyTerms.has(.role), "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"),
-      (isRole, roleForm),
-      (isOfBalancers && pathTerms.has(.backends), "loadBalancer: {backends: [m1, m2, m3]}"),
+      (isInMachineList && keyTerms.has(.state), Self.state),
+      // A load balancer lists the machines that it runs on, rather than their role.
+      (
+        isAboutBalancers && keyTerms.has(.role),
+        "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"
+      ),
+      (isRole, roleExample),
+      (isAboutBalancers && pathTerms.has(.backends), "loadBalancer: {backends: [m1, m2, m3]}"),
       (isVIP, "vip: 10.0.0.10"),
-      (keyTerms.has(.flags), flagsForm),
-      (isOfMembers && keyTerms.has(.election), "election_timeout_ms: 1000"),
-      (isLeaseTiming, leaseForm),
+      (keyTerms.has(.flags), flagsExample),
+      (isAboutEtcd && keyTerms.has(.election), "election_timeout_ms: 1000"),
+      (isLeaseTiming, leaseExample),
       (pathTerms.has(.election), "leader-elect: true"),
-      (keyTerms.level != nil, domainForm),
-      (isOfCluster && keyTerms.has(.endpoint), "endpoint: 10.0.0.10:6443"),
+      (keyTerms.level != nil, domainExample),
+      (isAboutCluster && keyTerms.has(.endpoint), "endpoint: 10.0.0.10:6443"),
       (isTopology, "etcd: stacked"),
-      (givesMachines, machinesForm),
+      (countsOrListsMachines, machinesExample),
     ]
-    return topics.first(where: \.applies)?.form
+    return topics.first(where: \.applies)?.example
   }
 
   // MARK: Topics
@@ -42,33 +47,34 @@ struct SuggestedForm {
   /// The terms of the key and of the keys above it.
   private var pathTerms: KeyTerms { context.terms + keyTerms }
   private var role: MachineEdit.List? { MachineEdit.List(pathTerms.subject) }
-  private var isInList: Bool { context.list != nil }
+  private var isInMachineList: Bool { context.list != nil }
   private var isNumber: Bool { value.number != nil }
-  private var isOfBalancers: Bool { role == .balancers }
-  private var isOfMembers: Bool { role == .members }
-  private var isOfCluster: Bool { role == .nodes || context.path.isEmpty }
+  private var isAboutBalancers: Bool { role == .balancers }
+  private var isAboutEtcd: Bool { role == .members }
+  private var isAboutCluster: Bool { role == .nodes || context.path.isEmpty }
   private var isWitness: Bool {
     keyTerms.has(.witness) || (pathTerms.has(.witness) && keyTerms.has(.name))
   }
   private var isVIP: Bool { keyTerms.has(.vip) || (pathTerms.has(.vip) && keyTerms.has(.address)) }
 
-  /// Whether the key is a role, or the name of a machine that got none.
+  /// Whether the key is `role`, or the `name` of a machine that was not read for lack of a role.
   private var isRole: Bool {
-    keyTerms.has(.role) || (keyTerms.has(.name) && context.terms.has(.machines) && !isInList)
+    keyTerms.has(.role) || (keyTerms.has(.name) && context.terms.has(.machines) && !isInMachineList)
   }
 
   private var isLeaseTiming: Bool {
     guard let timing = keyTerms.timing else { return false }
     if pathTerms.has(.election) || pathTerms.has(.timing(.lease)) { return true }
-    return timing == .renewDeadline && !keyTerms.hasOnly(.interval)
+    // Elsewhere, only a key with `renew` or `deadline` is specific to leader election.
+    return timing == .renewDeadline
   }
 
   private var isTopology: Bool {
-    if isOfCluster, key.inLowercase == "topology" { return true }
-    return isOfMembers && (keyTerms.topology ?? KeyTerms(phrase: value.text)?.topology) != nil
+    if isAboutCluster, key.inLowercase == "topology" { return true }
+    return isAboutEtcd && (keyTerms.topology ?? KeyTerms(phrase: value.text)?.topology) != nil
   }
 
-  private var givesMachines: Bool {
+  private var countsOrListsMachines: Bool {
     let hasOnlyMachineTerms = keyTerms.hasOnly(
       .count, .machines, .enabled, .address, .endpoint, .balancer(.haproxy),
       .balancer(.keepalived), .balancer(.kubeVIP))
@@ -76,36 +82,38 @@ struct SuggestedForm {
     if keyTerms.has(.count) { return isNumber }
 
     let namesMachines =
-      (keyTerms.has(.machines) && !isInList) || keyTerms.subject != nil || keyTerms.has(.enabled)
-    let isInKnownSection = context.path.suffix(1).allSatisfy { KeyTerms($0) != nil }
+      (keyTerms.has(.machines) && !isInMachineList) || keyTerms.subject != nil
+      || keyTerms.has(.enabled)
+    // Under an unknown key, a string such as `vault: {host: v1}` is probably about something else.
+    let isInKnownSection = context.path.last.map { KeyTerms($0) != nil } ?? true
     return namesMachines && (isInKnownSection || isNumber || value.kind != .scalar)
   }
 
-  // MARK: Forms
+  // MARK: Examples
 
-  private var versionForm: String? {
+  private var versionExample: String? {
     pathTerms.has(.kubernetes) && pathTerms.subject == nil ? "version: v1.33.2" : nil
   }
 
-  private var roleForm: String? {
+  private var roleExample: String? {
     context.terms.has(.machines) || role != nil ? Self.nodesWithRoles : nil
   }
 
-  private var flagsForm: String? {
+  private var flagsExample: String? {
     pathTerms.subject != nil || context.path.isEmpty ? "apiServer: {flags: [--NAME=VALUE]}" : nil
   }
 
-  private var leaseForm: String? {
-    // A load balancer's lease is not the one of the controllers.
-    guard let timing = keyTerms.timing, !isOfBalancers, !key.inLowercase.hasSuffix("time") else {
-      return nil
-    }
+  private var leaseExample: String? {
+    // The lease of kube-vip is not that of the controllers, and `renewTime` is not a duration.
+    let isTimestamp = key.inLowercase.hasSuffix("time")
+    guard let timing = keyTerms.timing, !isAboutBalancers, !isTimestamp else { return nil }
     return "\(timing.flag): \(GoDuration.format(timing.standard))"
   }
 
-  private var domainForm: String? {
+  private var domainExample: String? {
+    let isPlural = key.hasSuffix("s")
     // One site for the whole cluster changes nothing.
-    let isOnePlace = value.isString && role == nil && !isInList && !key.hasSuffix("s")
+    let isOnePlace = value.isString && role == nil && !isInMachineList && !isPlural
     guard let level = keyTerms.level, !isOnePlace, value.boolean == nil else { return nil }
     let list =
       switch role {
@@ -116,7 +124,7 @@ struct SuggestedForm {
     return "\(list): [{name: m1, \(level): a}]"
   }
 
-  private var machinesForm: String? {
+  private var machinesExample: String? {
     switch pathTerms.subject {
     case .controlPlane: "masters: [m1, m2, m3]"
     case .loadBalancer: "loadBalancers: {count: 2, vip: 10.0.0.10}"
