@@ -173,7 +173,7 @@ struct HAProxyReader {
     fact.kind = fact.isNodeLocal ? .nodeLocal : .haproxy
     fact.mayHaveMoreBackends = !pool.templates.isEmpty || pool.firstSkippedServer != nil
     fact.endsTLS = pool.endsTLS
-    fact.mismatch = pool.mismatch
+    fact.mismatch = pool.connectionFault
     fact.routeFault = pool.routeFault
     fact.idleTimeout = pool.idleTimeout
     var backends: [BackendFact] = []

@@ -23,7 +23,7 @@ struct HAProxyLayers {
     isFragment = Self.isFragment(config)
     lacksDefaultsAndGlobal = Self.lacksDefaultsAndGlobal(config)
     unnamedDefaults = HAProxySettings(
-      isIncomplete: lacksDefaultsAndGlobal && main == nil && !config.isLoadedFirst,
+      mayHaveUnseenDefaults: lacksDefaultsAndGlobal && main == nil && !config.isLoadedFirst,
       isKnownFragment: isFragment && main == nil)
     for section in main?.sections ?? [] where section.keyword == "defaults" {
       read(defaults: section)

@@ -26,7 +26,8 @@ struct HAProxyPool {
   let acceptsTLS: Bool
   /// The setting that prevents TLS passthrough: the pool's `mode http`, or `ssl` on a `bind` line.
   let endsTLS: Located<String>?
-  private(set) var mismatch: Located<ConnectionFault>?
+  /// The fault that keeps every client from reaching the servers.
+  private(set) var connectionFault: Located<ConnectionFault>?
   /// The fault in the conditions, if no frontend has a working route to the pool.
   private(set) var routeFault: Located<RouteFault>?
   /// Whether it is disabled, or its frontends are.
@@ -50,20 +51,22 @@ struct HAProxyPool {
   private static func pools(of layers: HAProxyLayers, includingDisabled: Bool) -> [HAProxyPool] {
     let routes = Routes(layers, includingDisabled: includingDisabled)
 
-    return layers.sections.compactMap { section, base in
+    return layers.sections.compactMap { section, defaults in
       guard isPool(section), !routes.isUnused(section) else { return nil }
 
-      var pool = HAProxyPool(section, base, routes.frontends(of: section))
+      var pool = HAProxyPool(section, defaults: defaults, frontends: routes.frontends(of: section))
       guard includingDisabled || !pool.settings.isDisabled else { return nil }
 
-      // Disabled pools are included only if no pool is enabled.
+      // `all` includes disabled pools only after it finds no enabled one, so this pool is disabled.
       pool.isPoolDisabled = includingDisabled
-      pool.mismatch = pool.reachabilityFault(routes: routes, layers: layers) ?? pool.mismatch
+      pool.connectionFault =
+        pool.reachabilityFault(routes: routes, layers: layers) ?? pool.connectionFault
       return pool
     }
   }
 
-  /// HAProxy rejects servers in a frontend, but they show that it was meant as a pool.
+  /// Returns true for a `backend` or `listen` section, and for a `frontend` with `server` lines,
+  /// which is invalid but was meant as a pool.
   private static func isPool(_ section: HAProxyConfig.Section) -> Bool {
     section.keyword != "frontend" || section.lines.contains { $0.keyword == "server" }
   }
@@ -81,47 +84,6 @@ struct HAProxyPool {
     return Located(.hasNoListener, frontend.header.span)
   }
 
-  /// The problem if a backend without a frontend has a `bind` line, which HAProxy ignores.
-  var ignoredBindProblem: InputProblem? {
-    guard section.keyword == "backend", sections.count == 1 else { return nil }
-    return section.lines.first { $0.keyword == "bind" }.map {
-      InputProblem(
-        "HAProxy ignores `bind` in a backend, so clients cannot connect; did you mean `listen`?",
-        $0.span)
-    }
-  }
-
-  /// Returns the references to undefined backends, resolvers and ACLs, which stop HAProxy from
-  /// starting.
-  static func undefinedReferenceProblems(in config: HAProxyConfig) -> [InputProblem] {
-    func names(_ keywords: String...) -> [String] {
-      config.sections.filter { keywords.contains($0.keyword) }.map(\.name)
-    }
-    let lines = config.sections.filter(\.isCoreSection).flatMap(\.lines)
-    let targets = lines.filter { ["default_backend", "use_backend"].contains($0.keyword) }
-      .compactMap(\.arguments.first)
-    let resolvers = lines.filter { $0.keyword.hasSubstring("server") }
-      .compactMap { $0.words.word(behind: "resolvers") }.uniqued(by: \.text)
-    return missing(targets, "backend", among: names("backend", "listen"))
-      + missing(resolvers, "resolvers section", among: names("resolvers") + ["default"])
-      + config.sections.filter(\.isCoreSection).flatMap(HAProxyConditions.problems)
-  }
-
-  private static func missing(
-    _ words: [ConfigWord], _ what: String, among names: [String]
-  ) -> [InputProblem] {
-    let known = Set(names)
-    return words.filter {
-      !known.contains($0.text) && !ValueConstraint.containsPlaceholder($0.text)
-    }
-    .prefix(SyntaxLimits.problems).map { word in
-      let meant = Spelling.nearest(to: word.text, among: names)
-      return InputProblem(
-        "HAProxy rejects the undefined \(what) `\(word.text.prefix(60))`"
-          + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
-    }
-  }
-
   /// The routes from a config's frontends to its backends.
   private struct Routes {
     /// The first API frontend that names no backend. It was probably meant for an unreferenced one.
@@ -132,8 +94,8 @@ struct HAProxyPool {
     private var areAllRoutesKnown = false
 
     init(_ layers: HAProxyLayers, includingDisabled: Bool) {
-      for (section, base) in layers.sections where section.keyword != "backend" {
-        var listener = Listener(section: section, settings: base.reading(section))
+      for (section, defaults) in layers.sections where section.keyword != "backend" {
+        var listener = Listener(section: section, settings: defaults.reading(section))
         listener.faults = listener.routeFaults(in: layers)
 
         let targets = Set(HAProxyPool.targets(of: section, listener.settings))
@@ -147,7 +109,9 @@ struct HAProxyPool {
       areAllRoutesKnown = !layers.isFragment && names.isSuperset(of: frontendsByTarget.keys)
       guard areAllRoutesKnown else { return }
 
-      let listeners = layers.sections.lazy.map { Listener(section: $0, settings: $1.reading($0)) }
+      let listeners = layers.sections.lazy.map { section, defaults in
+        Listener(section: section, settings: defaults.reading(section))
+      }
       frontendWithoutRoute = listeners.first(where: \.hasNoRoute)
     }
 
@@ -179,7 +143,7 @@ struct HAProxyPool {
     func routeFaults(in layers: HAProxyLayers) -> [String: Located<RouteFault>] {
       // A frontend without a `mode` may get one from defaults in another file.
       let isTCP = settings.mode.map { $0.text == "tcp" } ?? !layers.lacksDefaultsAndGlobal
-      guard isTCP, tls == nil else { return [:] }
+      guard isTCP, sslOption == nil else { return [:] }
 
       let routing = HAProxyRouting(
         section, defaultsHaveTCPRequestRules: layers.defaultsHaveTCPRequestRules)
@@ -191,121 +155,126 @@ struct HAProxyPool {
 
     /// Whether this is an API frontend that has no backend and serves no responses itself.
     var hasNoRoute: Bool {
-      let answers = ["server", "stats", "http-request", "redirect", "monitor-uri", "use-fcgi-app"]
+      let respondingKeywords = [
+        "server", "stats", "http-request", "redirect", "monitor-uri", "use-fcgi-app",
+      ]
       let ports = HAProxyPool.binds(of: section).compactMap { HAProxyAddress($0)?.port }
       return section.keyword == "frontend" && !settings.isDisabled
         && HAProxyPool.targets(of: section, settings).isEmpty
-        && !section.lines.contains { answers.contains($0.keyword) }
+        && !section.lines.contains { respondingKeywords.contains($0.keyword) }
         && APIPorts.isAPIServerPool(targets: [], binds: ports, names: [section.name])
     }
 
     /// The `ssl` option on one of its `bind` lines, if any.
-    var tls: Located<String>? {
+    var sslOption: Located<String>? {
       section.lines.filter { $0.keyword == "bind" }
         .compactMap { $0.arguments.dropFirst().first { $0.text == "ssl" } }.first?.located
     }
   }
 
   private init(
-    _ section: HAProxyConfig.Section, _ base: HAProxySettings, _ frontends: [Listener]
+    _ section: HAProxyConfig.Section, defaults: HAProxySettings, frontends: [Listener]
   ) {
     self.section = section
-    settings = base.reading(section)
-    (servers, firstSkippedServer) = Self.servers(of: section, base.serverOptions)
+    settings = defaults.reading(section)
+    (servers, firstSkippedServer) = Self.servers(of: section, defaults.serverOptions)
     templates = section.lines.filter { $0.keyword == "server-template" }
-    let isListener = section.keyword != "backend"
-    let frontendListeners =
-      (isListener ? [Listener(section: section, settings: settings)] : []) + frontends
-    binds = frontendListeners.flatMap { Self.binds(of: $0.section) }
     names = [section.name] + frontends.map(\.section.name)
     sections = [section] + frontends.map(\.section)
-    modes = [settings.mode].compactMap(\.self) + frontendListeners.compactMap(\.settings.mode)
+
+    // A `listen` section is its own frontend.
+    let isListener = section.keyword != "backend"
+    let listeners = (isListener ? [Listener(section: section, settings: settings)] : []) + frontends
+    binds = listeners.flatMap { Self.binds(of: $0.section) }
+    acceptsTLS = listeners.contains { $0.sslOption != nil }
+    idleTimeout = Self.idleTimeout(of: settings, behind: listeners)
+
+    let isTCP = settings.mode == nil || settings.mode?.text == "tcp"
+    let httpMode = settings.mode?.text == "http" ? settings.mode?.located : nil
+    modes = [settings.mode].compactMap(\.self) + listeners.compactMap(\.settings.mode)
     conflictingMode =
-      [nil, "tcp"].contains(settings.mode?.text)
-      ? frontends.compactMap(\.settings.mode).first { $0.text == "http" } : nil
-    acceptsTLS = frontendListeners.contains { $0.tls != nil }
-    let http = settings.mode.flatMap { $0.text == "http" ? $0.located : nil }
-    endsTLS = http ?? frontendListeners.firstResult(\.tls)
-    mismatch = Self.mismatch(frontendListeners, servers, http: http)
-    let faults = frontendListeners.compactMap { $0.faults[section.name] }
-    if mismatch == nil, http == nil, faults.count == frontendListeners.count {
-      routeFault = faults.first { !$0.value.isCertain } ?? faults.first
-      if let routeFault, routeFault.value.isCertain {
-        mismatch = Located(.neverRouted, routeFault.span)
-      }
-    }
-    // In TCP mode, `timeout tunnel` supersedes both timeouts (configuration manual 4.2).
-    idleTimeout =
-      (http == nil ? settings.timeout("tunnel") : nil)
-      ?? Self.shortestTimeout(
-        frontendListeners.map { $0.settings.timeout("client") } + [settings.timeout("server")])
+      isTCP ? frontends.compactMap(\.settings.mode).first { $0.text == "http" } : nil
+    endsTLS = httpMode ?? listeners.firstResult(\.sslOption)
+
+    connectionFault = protocolMismatch(with: listeners, httpMode: httpMode)
+    // Routing conditions are evaluated only for working TLS passthrough.
+    if connectionFault == nil, httpMode == nil { recordRouteFault(of: listeners) }
   }
 
-  /// Returns the TLS or PROXY protocol mismatch, if it affects all frontends and all servers.
-  private static func mismatch(
-    _ frontendListeners: [Listener], _ servers: [HAProxyServer], http: Located<String>?
-  ) -> Located<ConnectionFault>? {
-    let announcing = servers.compactMap(\.options.proxyProtocolOption)
-    if let word = announcing.first, announcing.count == servers.count {
-      return Located(.announces, word.span)
+  /// Records a fault if no listener has a working route to the pool.
+  private mutating func recordRouteFault(of listeners: [Listener]) {
+    let faults = listeners.compactMap { $0.faults[section.name] }
+    guard faults.count == listeners.count else { return }
+
+    // An uncertain fault takes precedence, because its route may still work.
+    routeFault = faults.first { !$0.value.isCertain } ?? faults.first
+    if let routeFault, routeFault.value.isCertain {
+      connectionFault = Located(.neverRouted, routeFault.span)
     }
-    let (tls, own) = (frontendListeners.compactMap(\.tls), servers.map(\.options.isTLS))
+  }
+
+  /// Returns the TLS or PROXY protocol mismatch, if it affects all listeners and all servers.
+  private func protocolMismatch(with listeners: [Listener], httpMode: Located<String>?) -> Located<
+    ConnectionFault
+  >? {
+    // `send-proxy` announces the client in a PROXY header, which API servers reject.
+    let sendProxyOptions = servers.compactMap(\.options.proxyProtocolOption)
+    if let option = sendProxyOptions.first, sendProxyOptions.count == servers.count {
+      return Located(.announces, option.span)
+    }
+
     // Clients on port 80 are not expected to use TLS.
-    let ports = Set(
-      frontendListeners.flatMap { binds(of: $0.section) }.map { HAProxyAddress($0)?.port })
-    if http != nil, ports == [80], own.allSatisfy(\.self) { return nil }
-    guard !frontendListeners.isEmpty, tls.isEmpty || tls.count == frontendListeners.count,
-      let sends = own.first,
-      own.allSatisfy({ $0 == sends }),
-      let mismatch = ConnectionFault(reads: http != nil, accepts: !tls.isEmpty, sends: sends)
-    else {
-      let binds = frontendListeners.flatMap(\.section.lines).filter { $0.keyword == "bind" }
-      let waiting = binds.compactMap { line in line.arguments.first { $0.text == "accept-proxy" } }
-      return waiting.count == binds.count
-        ? waiting.first.map { Located(.awaitsHeader, $0.span) } : nil
-    }
-    let word = servers.firstResult { $0.line.words.last { $0.text == "ssl" } }
-    let sign = http?.span ?? tls.first?.span ?? word?.span ?? servers[0].line.span
-    return Located(mismatch, sign)
+    let ports = Set(binds.map { HAProxyAddress($0)?.port })
+    if httpMode != nil, ports == [80], servers.allSatisfy(\.options.isTLS) { return nil }
+
+    return tlsMismatch(with: listeners, httpMode: httpMode) ?? Self.acceptProxyFault(of: listeners)
   }
 
-  /// Returns the server problems that stop HAProxy from starting: a duplicate name, a health check
-  /// without a port, or TLS without a CA. `isWhole` is true if no other file can add settings, and
-  /// `places` are the spans that are already reported.
-  func serverProblems(
-    isWhole: Bool, isVerifying: Bool, besides places: [Span]
-  ) -> [InputProblem] {
-    var names: Set<String> = []
-    let found = servers.compactMap { server -> InputProblem? in
-      let label = server.label
-      if !names.insert(label.value).inserted, !label.value.hasSubstring(PlaceholderWords.unknown) {
-        return InputProblem(
-          "HAProxy rejects the duplicate server name \(label.value)", label.span)
-      }
-      let isRefused = places.contains { $0.range.overlaps(server.line.span.range) }
-      guard isWhole, !isRefused else { return nil }
-      let options = server.options
-      if let address = server.address, address.port == nil, options.isChecked,
-        !options.isTracking, settings.healthCheck(of: server).port == nil,
-        !ValueConstraint.containsPlaceholder(server.line.words[2].text)
-      {
-        return InputProblem(
-          "HAProxy has no port for this health check; add one, such as `\(address.host):6443`",
-          address.span)
-      }
-      guard isVerifying,
-        options.isTLS || options.isChecked && (options.checkTLS == true || settings.checksByTLS),
-        [nil, "required"].contains(options.values["verify"]?.text),
-        options.values["ca-file"] == nil
-      else { return nil }
-      let word = server.line.words.last { ["ssl", "check-ssl"].contains($0.text) }
-      return InputProblem(
-        "HAProxy requires a CA to verify this server's certificate; add `verify none` or "
-          + "`ca-file FILE`", word?.span ?? server.line.span)
+  /// Returns the fault if the mode and the `ssl` options conflict, such as `ssl` only on `bind` lines.
+  private func tlsMismatch(with listeners: [Listener], httpMode: Located<String>?) -> Located<
+    ConnectionFault
+  >? {
+    guard !listeners.isEmpty, let firstServer = servers.first else { return nil }
+
+    // With mixed settings, some connections may work.
+    let bindSSLOptions = listeners.compactMap(\.sslOption)
+    let sendsTLS = firstServer.options.isTLS
+    let listenersAgree = bindSSLOptions.isEmpty || bindSSLOptions.count == listeners.count
+    let serversAgree = servers.allSatisfy { $0.options.isTLS == sendsTLS }
+    guard listenersAgree, serversAgree else { return nil }
+
+    let readsHTTP = httpMode != nil
+    guard let fault = ConnectionFault(reads: readsHTTP, accepts: acceptsTLS, sends: sendsTLS) else {
+      return nil
     }
-    return Array(found.uniqued(by: \.message).prefix(SyntaxLimits.problems))
+
+    let serverSSLOption = servers.firstResult { server in
+      server.line.words.last { $0.text == "ssl" }
+    }
+    let cause = httpMode?.span ?? bindSSLOptions.first?.span ?? serverSSLOption?.span
+    return Located(fault, cause ?? firstServer.line.span)
   }
 
+  /// Returns the fault if every `bind` line requires a PROXY header, which clients do not send.
+  private static func acceptProxyFault(of listeners: [Listener]) -> Located<ConnectionFault>? {
+    let bindLines = listeners.flatMap(\.section.lines).filter { $0.keyword == "bind" }
+    let options = bindLines.compactMap { line in line.arguments.first { $0.text == "accept-proxy" }
+    }
+    guard let option = options.first, options.count == bindLines.count else { return nil }
+    return Located(.awaitsHeader, option.span)
+  }
+
+  private static func idleTimeout(of settings: HAProxySettings, behind listeners: [Listener])
+    -> Fact<Int64>?
+  {
+    // In TCP mode, `timeout tunnel` supersedes the other timeouts (configuration manual 4.2).
+    if settings.mode?.text != "http", let tunnel = settings.timeout("tunnel") { return tunnel }
+
+    let clientTimeouts = listeners.map { $0.settings.timeout("client") }
+    return shortestTimeout(clientTimeouts + [settings.timeout("server")])
+  }
+
+  /// Returns the shortest timeout, or `nil` if any is unset.
   private static func shortestTimeout(_ times: [Fact<Int64>?]) -> Fact<Int64>? {
     let known = times.compactMap(\.self)
     guard known.count == times.count else { return nil }
@@ -314,17 +283,17 @@ struct HAProxyPool {
 
   /// Returns a section's servers. A `default-server` line applies only to the servers below it.
   private static func servers(
-    of section: HAProxyConfig.Section, _ base: HAProxyServerOptions
+    of section: HAProxyConfig.Section, _ defaults: HAProxyServerOptions
   ) -> (servers: [HAProxyServer], firstSkippedServer: Span?) {
-    var options = base
+    var options = defaults
     var servers: [HAProxyServer] = []
     for line in section.lines {
       if line.keyword == "default-server" { options.read(line.arguments) }
       // A misspelled `server` is reported elsewhere. Count it, because the fix will restore it.
-      guard
+      let isServerLine =
         line.keyword == "server"
-          || line.keyword.hasPrefix("s") && Spelling.distance(line.keyword, "server") == 1
-      else { continue }
+        || (line.keyword.hasPrefix("s") && Spelling.distance(line.keyword, "server") == 1)
+      guard isServerLine else { continue }
       guard servers.count < MachineLimit.most else { return (servers, line.span) }
       if let server = HAProxyServer(line, defaults: options) { servers.append(server) }
     }
@@ -341,17 +310,26 @@ struct HAProxyPool {
 
   /// Returns the addresses on `bind` lines, and on the section header as old versions allowed.
   private static func binds(of section: HAProxyConfig.Section) -> [Located<String>] {
-    let lines = section.lines.filter { $0.keyword == "bind" }.map(\.arguments)
-    let old = section.header.arguments.dropFirst().prefix(1).filter { $0.text.hasSubstring(":") }
-    return (lines + [old[...]]).flatMap { words -> [Located<String>] in
-      guard let word = words.first else { return [] }
-      // Without `v6only`, `::` includes all IPv4 addresses.
-      let every = words.contains { $0.text == "v6only" } ? ["*"] : ["*", "::"]
-      return word.text.split(separator: ",").compactMap { piece in
-        HAProxyAddress(Located(String(piece), word.located.span)).map {
-          Located(every.contains($0.host) ? ":\($0.port ?? 0)" : $0.text, word.located.span)
-        }
-      }
+    let bindArguments = section.lines.filter { $0.keyword == "bind" }.map(\.arguments)
+    // The address follows the name: `listen api 0.0.0.0:6443`.
+    let headerAddress = section.header.arguments.dropFirst().prefix(1).filter {
+      $0.text.hasSubstring(":")
+    }
+    return bindArguments.flatMap(listenAddresses) + listenAddresses(in: headerAddress[...])
+  }
+
+  /// Returns the addresses in `bind` arguments such as `*:6443,10.0.0.1:443 ssl`. A wildcard host is
+  /// omitted, as in `:6443`.
+  private static func listenAddresses(in arguments: ArraySlice<ConfigWord>) -> [Located<String>] {
+    guard let addressList = arguments.first else { return [] }
+
+    // Without `v6only`, `::` includes all IPv4 addresses.
+    let wildcards = arguments.contains { $0.text == "v6only" } ? ["*"] : ["*", "::"]
+    let span = addressList.located.span
+    return addressList.text.split(separator: ",").compactMap { text in
+      guard let address = HAProxyAddress(Located(String(text), span)) else { return nil }
+      let isWildcard = wildcards.contains(address.host)
+      return Located(isWildcard ? ":\(address.port ?? 0)" : address.text, span)
     }
   }
 }

@@ -43,8 +43,8 @@ struct HAProxyRequest {
 
   private var send: HAProxyConfig.Line? { rules.first { $0.begins("http-check", "send") } }
 
-  /// Whether a request is sent at all. If not, the health check times out.
-  var isSent: Bool { httpchkLine != nil || send != nil }
+  /// Whether `option httpchk` or `http-check send` defines a request. If not, the health check times out.
+  var isDefined: Bool { httpchkLine != nil || send != nil }
 
   /// The path of `http-check send`, else of `option httpchk`, else `/`.
   var path: Fact<String> {

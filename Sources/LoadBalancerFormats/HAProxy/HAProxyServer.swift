@@ -95,7 +95,8 @@ struct HAProxyServer {
   }
 
   var label: Located<String> { line.words[1].located }
-
+  /// The address as it is written.
+  var addressWord: ConfigWord { line.words[2] }
 }
 
 /// An address such as `10.0.0.1:6443`, `ipv4@10.0.0.1:6443`, `[::1]:6443`, `2001:db8::1:6443`, `m1`

@@ -9,13 +9,14 @@ struct HAProxySettings {
     case connection
     case http(HAProxyConfig.Line)
     case tls(Span)
+    /// `option tcp-check`, which runs a script of `tcp-check` lines.
     case rules(HAProxyConfig.Line)
     /// An unsupported type, with its name.
     case other(String, Span)
   }
 
   /// Whether a `defaults` section that is not in the input may add settings.
-  private let isIncomplete: Bool
+  private let mayHaveUnseenDefaults: Bool
   /// Whether the file is known to be a fragment, so that missing defaults may also enable TLS
   /// checks.
   private let isKnownFragment: Bool
@@ -33,8 +34,8 @@ struct HAProxySettings {
   /// Whether the proxy is `disabled`, and so handles no traffic.
   private(set) var isDisabled = false
 
-  init(isIncomplete: Bool = false, isKnownFragment: Bool = false) {
-    self.isIncomplete = isIncomplete
+  init(mayHaveUnseenDefaults: Bool = false, isKnownFragment: Bool = false) {
+    self.mayHaveUnseenDefaults = mayHaveUnseenDefaults
     self.isKnownFragment = isKnownFragment
   }
 
@@ -102,7 +103,9 @@ struct HAProxySettings {
   /// (configuration manual 5.2).
   func healthCheck(of server: HAProxyServer) -> HealthCheck {
     let options = server.options
-    if let name = options.values["healthcheck"] { return check(of: server, by: name) }
+    if let name = options.values["healthcheck"] {
+      return healthCheck(of: server, fromSection: name)
+    }
 
     var result = HealthCheck(
       kind: kind(of: server),
@@ -113,6 +116,7 @@ struct HAProxySettings {
     if options.values["fastinter"] != nil {
       result.retryInterval = options.time("fastinter", default: 2000)
     }
+    // Findings about slow failure detection suggest these settings.
     result.fastestDetectionSettings = "inter 1s fall 3"
     result.port = port(of: options)
     result.closesConnections = closesConnectionsWhenDown(options)
@@ -127,7 +131,7 @@ struct HAProxySettings {
     let checkTimeout = timeout("check")
     let connectTimeout = timeout("connect")
 
-    // Both default to the interval (configuration manual 4.2, `timeout check`).
+    // The response and connect timeouts default to the interval (configuration manual 4.2, `timeout check`).
     result.timeout = checkTimeout ?? result.interval
     result.connectTimeout = result.interval.value
     guard let connectMilliseconds = connectTimeout?.value else { return }
@@ -137,7 +141,7 @@ struct HAProxySettings {
     if checkTimeout != nil {
       result.connectTimeout = result.interval.value.map { min($0, connectMilliseconds) }
     }
-    // A connect timeout of a few milliseconds expires first.
+    // A tiny value, such as `timeout connect 5` (milliseconds), expires before any other timeout.
     if (1..<50).contains(connectMilliseconds) { result.timeout = connectTimeout }
   }
 
@@ -146,21 +150,31 @@ struct HAProxySettings {
     guard case .stated(let kind, _) = result.kind else { return }
     guard kind == .http || kind == .https || hasUnusedHTTPCheck(kind) else { return }
 
-    // A section with its own request inherits none from `defaults`.
-    result.path = request.isSent ? request.path : unknownIfDefaultsMissing(request.path)
-    result.method = request.isSent ? request.method : unknownIfDefaultsMissing(request.method)
     result.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
-    result.canNeverPass = !request.isSent && !isIncomplete && kind != .none
 
-    let mayInheritRequest = isIncomplete && !request.isSent
-    result.expectation =
-      mayInheritRequest ? .unknown : HAProxyExpect.expectation(of: rules, path: request.path.value)
+    let mayInheritRequest = mayHaveUnseenDefaults && !request.isDefined
+    if mayInheritRequest {
+      result.path = unknownIfDefaultsMissing(request.path)
+      result.method = unknownIfDefaultsMissing(request.method)
+      result.expectation = .unknown
+      return
+    }
+
+    result.path = request.path
+    result.method = request.method
+    result.expectation = HAProxyExpect.expectation(of: rules, path: request.path.value)
+
+    // A section's own `http-check expect` discards the request of an inherited `option httpchk`.
+    // The check then sends nothing, and times out waiting for a response.
+    let isCheckEnabled = kind != .none
+    result.canNeverPass = isCheckEnabled && !request.isDefined
   }
 
   /// Marks a check that can never pass because an API server only serves HTTP over TLS.
   private func markProtocolMismatch(in result: inout HealthCheck, options: HAProxyServerOptions) {
     switch check {
     case .rules where options.isChecked && !isTLS(options) && expectsImpossibleText:
+      // A scripted `tcp-check` normally has an unknown kind, but this one is known to fail.
       result.kind = .stated(.tcp, result.span)
       result.canNeverPass = true
     case .tls where isServerTLS(options):
@@ -174,17 +188,19 @@ struct HAProxySettings {
   private func closesConnectionsWhenDown(_ options: HAProxyServerOptions) -> Bool? {
     if options.values["on-marked-down"] != nil { return true }
     // A TCP user timeout also ends connections, at a time that is not modeled.
-    if isIncomplete || options.values["tcp-ut"] != nil { return nil }
+    if mayHaveUnseenDefaults || options.values["tcp-ut"] != nil { return nil }
     return false
   }
 
   /// Returns the check of the named `healthcheck` section, with the server's timings.
-  private func check(of server: HAProxyServer, by name: ConfigWord) -> HealthCheck {
+  private func healthCheck(of server: HAProxyServer, fromSection name: ConfigWord) -> HealthCheck {
     var settings = self
     let section = healthchecks[name.text]
     settings.check = section?.check ?? .other("healthcheck \(name.text)", name.span)
     settings.request = section?.request ?? HAProxyRequest()
     settings.tcpCheckRules = section?.tcpCheckRules ?? []
+
+    // Remove the reference, now that it is resolved, so that the recursion ends.
     var server = server
     server.options.values["healthcheck"] = nil
     return settings.healthCheck(of: server)
@@ -213,7 +229,9 @@ struct HAProxySettings {
   /// Returns the fact, but treats HAProxy's default as unknown if `defaults` may be in another
   /// file.
   private func unknownIfDefaultsMissing<Value>(_ fact: Fact<Value>) -> Fact<Value> {
-    if isIncomplete, case .defaulted = fact { return .unknown(Self.defaultsElsewhereReason) }
+    if mayHaveUnseenDefaults, case .defaulted = fact {
+      return .unknown(Self.defaultsElsewhereReason)
+    }
     return fact
   }
 
@@ -221,14 +239,18 @@ struct HAProxySettings {
     let options = server.options
     if options.isTracking { return .unknown("the server tracks another server's health check") }
     guard options.isChecked else {
-      return isIncomplete && options.checkSpan == nil
-        ? .unknown(Self.defaultsElsewhereReason) : .stated(.none, server.line.words[2].span)
+      // Unless `no-check` is explicit, an unseen `default-server check` may enable the check.
+      let mayInheritCheck = mayHaveUnseenDefaults && options.checkSpan == nil
+      if mayInheritCheck { return .unknown(Self.defaultsElsewhereReason) }
+      return .stated(.none, server.addressWord.span)
     }
-    let place = options.checkSpan ?? server.line.span
+
+    let checkSpan = options.checkSpan ?? server.line.span
     switch check {
-    case .connection where isIncomplete: return .unknown(Self.defaultsElsewhereReason)
-    case .connection: return .stated(isTLS(options) ? .tls : .tcp, place)
+    case .connection where mayHaveUnseenDefaults: return .unknown(Self.defaultsElsewhereReason)
+    case .connection: return .stated(isTLS(options) ? .tls : .tcp, checkSpan)
     case .http where isKnownFragment && !isTLS(options):
+      // The main file may have `default-server check-ssl`.
       return .unknown(Self.defaultsElsewhereReason)
     case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
     case .tls(let span): return .stated(.tls, span)
@@ -241,8 +263,10 @@ struct HAProxySettings {
   private func kindOfRules(
     _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
   ) -> Fact<HealthCheck.Kind> {
-    guard rules.allSatisfy({ !$0.words.dropFirst().prefix(1).contains { $0.text != "connect" } })
-    else { return .unknown("tcp-check sends a custom payload") }
+    let actions = rules.lazy.compactMap { $0.arguments.first?.text }
+    guard actions.allSatisfy({ $0 == "connect" }) else {
+      return .unknown("tcp-check sends a custom payload")
+    }
     return .stated(isTLS(options) ? .tls : .tcp, line.span)
   }
 
@@ -268,7 +292,7 @@ struct HAProxySettings {
 
   /// The first `http-check` step, if HAProxy ignores it for lack of `option httpchk`.
   var ignoredStep: Span? {
-    guard case .connection = check, !isIncomplete else { return nil }
+    guard case .connection = check, !mayHaveUnseenDefaults else { return nil }
     return request.rules.first?.span
   }
 
@@ -277,6 +301,7 @@ struct HAProxySettings {
     guard let words = connectStep?.words.dropFirst(2).map(\.text) else {
       return isServerTLS(options)
     }
+    // `connect default` opts back in to the server options.
     return words.contains("ssl") || (words.contains("default") && isServerTLS(options))
   }
 
@@ -305,7 +330,7 @@ struct HAProxySettings {
 
   /// Returns the span of the health check's option, or else of `check`, or else of the server.
   private func span(of server: HAProxyServer) -> Span {
-    guard server.options.isChecked else { return server.line.words[2].span }
+    guard server.options.isChecked else { return server.addressWord.span }
     return checkLine ?? server.options.checkSpan ?? server.line.span
   }
 }

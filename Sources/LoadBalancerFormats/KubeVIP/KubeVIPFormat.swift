@@ -32,8 +32,15 @@ package struct KubeVIPReader {
     let isPod: Bool
   }
 
+  /// The timings of leader election, in seconds.
+  private struct LeaseTimings {
+    let lease: Int64
+    let renewDeadline: Int64
+    let retryPeriod: Int64
+  }
+
   /// The accepted range of lease timings, chosen so that arithmetic on them cannot overflow.
-  private static let seconds: ClosedRange<Int64> = -10_000_000...10_000_000
+  private static let acceptedSeconds: ClosedRange<Int64> = -10_000_000...10_000_000
 
   private let facts: FactReader
   /// The path at which the manifest is installed.
@@ -64,15 +71,18 @@ package struct KubeVIPReader {
     let variables = environment(of: container)
     let address = variables["address"] ?? variables["vip_address"]
     let servesVIP = Self.servesControlPlane(variables, hasAddress: address != nil)
-    guard servesVIP || address != nil else { return nil }
+    let handlesOnlyServices = !servesVIP && address == nil
+    if handlesOnlyServices { return nil }
     guard let anchor = (container["name"] ?? container["image"])?.valueSpan else { return nil }
 
+    // An address with `cp_enable: false` is a mistake, and yields a fragment without a load balancer.
     if !servesVIP, let address, let setting = variables["cp_enable"] {
       facts.report(
         "kube-vip does not serve the control-plane VIP \(address.text) because cp_enable is false",
         setting.span)
     }
 
+    // Read the settings even if the VIP is not served, because reading records unresolved placeholders.
     var balancer = Self.balancer(for: workload, at: anchor)
     balancer.kubeVIP = settings(of: container, in: workload, variables: variables, at: anchor)
     balancer.vip = facts.fact(address, "address")
@@ -98,7 +108,10 @@ package struct KubeVIPReader {
 
   /// Returns a load balancer with the workload's readiness and node selection.
   private static func balancer(for workload: Workload, at anchor: Span) -> LoadBalancerFact {
-    var balancer = LoadBalancerFact(.kubeVIP, workload.isPod ? "" : "kube-vip", at: anchor)
+    // A Pod's load balancer has no name yet: it takes the name of its node when fragments are merged.
+    let name = workload.isPod ? "" : "kube-vip"
+    var balancer = LoadBalancerFact(.kubeVIP, name, at: anchor)
+
     let ready = workload.status?["conditions"]?.children.first { $0["type"]?.text == "Ready" }
     balancer.isRunning[.kubeVIP] = ready.map { $0["status"]?.text == "True" }
     balancer.placement = workload.isPod ? nil : NodeSelection(podSpec: workload.spec)
@@ -124,7 +137,7 @@ package struct KubeVIPReader {
     of container: DataNode, in workload: Workload, variables: [String: DataNode], at anchor: Span
   ) -> KubeVIPFact {
     var vip = KubeVIPFact(span: anchor)
-    let defaults = Self.standard(of: container)
+    let defaults = Self.defaultTimings(of: container)
     vip.lease = seconds(variables["vip_leaseduration"], default: defaults?.lease)
     vip.renewDeadline = seconds(variables["vip_renewdeadline"], default: defaults?.renewDeadline)
     vip.retryPeriod = seconds(variables["vip_retryperiod"], default: defaults?.retryPeriod)
@@ -138,7 +151,8 @@ package struct KubeVIPReader {
       container: container, pod: workload.spec, environment: variables, version: version)
     vip.leaseServer = lease.server
 
-    // k3s and RKE2 apply this directory through the API. Their static pods are in agent/pod-manifests.
+    // k3s and RKE2 apply server/manifests through the API, so a Pod there is not a static pod: the
+    // cluster runs one copy, however many nodes have the file.
     vip.isSinglePod =
       workload.isPod && ["k3s", "rke2"].contains { path.hasSubstring("\($0)/server/manifests/") }
     return vip
@@ -146,12 +160,14 @@ package struct KubeVIPReader {
 
   /// Adds whether kube-vip elects a leader, forwards connections and advertises routes.
   private func addModes(from variables: [String: DataNode], to vip: inout KubeVIPFact) {
-    // In ARP mode, kube-vip always elects a leader.
+    // In ARP mode, kube-vip elects a leader even without `vip_leaderelection`.
     let usesARP =
       flag(variables["vip_arp"]).value == true && flag(variables["bgp_enable"]).value == false
     let election = flag(variables["vip_leaderelection"])
-    vip.electsLeader = usesARP && election.value != true ? .defaulted(true) : election
+    let isElectionImplied = usesARP && election.value != true
+    vip.electsLeader = isElectionImplied ? .defaulted(true) : election
 
+    // With the default method, `local`, even `lb_enable` keeps connections on the leader.
     let method = variables["lb_fwdmethod"]?.text ?? ""
     if Placeholder.isUnknown(method) {
       vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
@@ -164,7 +180,7 @@ package struct KubeVIPReader {
   }
 
   /// The environment variables that kube-vip reads (pkg/kubevip/config_envvar.go).
-  private static let names = Keywords(
+  private static let knownVariables = Keywords(
     "kube-vip",
     usual: """
       vip_arp vip_interface vip_address vip_cidr vip_subnet vip_leaderelection vip_leasename \
@@ -184,14 +200,17 @@ package struct KubeVIPReader {
     "bgp_enable", "vip_ddns",
   ]
 
-  private func validateVariables(_ name: DataNode, _ value: DataNode) {
+  /// Reports a misspelled variable name, or a value of the wrong type.
+  private func validateVariable(_ name: DataNode, _ value: DataNode) {
     let text = value.text
     // Skip values such as `\"true\"`, which a shell unescapes first.
     guard value.kind == .scalar, !text.isEmpty, !text.hasSubstring("\\"),
       !ValueConstraint.containsPlaceholder(text)
     else { return }
+
+    // Only prefixed names such as `vip_arp` are spell-checked, not plain ones such as `port`.
     let word = ConfigWord(text: name.text, span: name.valueSpan)
-    if name.text.hasSubstring("_"), let problem = Self.names.problem(word) {
+    if name.text.hasSubstring("_"), let problem = Self.knownVariables.problem(word) {
       facts.report(problem.message, name.valueSpan)
     } else if Self.numericVariables.contains(name.text), Int32(text) == nil {
       facts.report(
@@ -208,8 +227,11 @@ package struct KubeVIPReader {
     for entry in facts.items(container["env"], "env") ?? [] {
       guard let name = entry["name"]?.text, let value = entry["value"] else { continue }
       values[name] = value
-      if let node = entry["name"] { validateVariables(node, value) }
-      if value.kind == .scalar, !value.isNull, !value.isString, !value.isTemplateExpression {
+      if let node = entry["name"] { validateVariable(node, value) }
+
+      let isNumberOrBoolean =
+        value.kind == .scalar && !value.isNull && !value.isString && !value.isTemplateExpression
+      if isNumberOrBoolean {
         facts.report(
           "the kubelet requires strings in env; put `\(value.text)` in quotes", value.span)
       }
@@ -219,32 +241,38 @@ package struct KubeVIPReader {
 
   /// Returns the default timings for the image's version, or `nil` if the version is unknown or
   /// command-line arguments set the timings.
-  private static func standard(
+  private static func defaultTimings(
     of container: DataNode
-  ) -> (lease: Int64, renewDeadline: Int64, retryPeriod: Int64)? {
+  ) -> LeaseTimings? {
     let arguments = ["command", "args"].compactMap { container[$0] }.flatMap(\.children)
-    let isSet = arguments.contains { $0.text.hasSubstring("-lease") }
-    guard !isSet, let version = version(of: container) else { return nil }
-    return version < KubernetesVersion(major: 1, minor: 1, patch: nil) ? (5, 3, 1) : (15, 10, 2)
+    let hasLeaseArgument = arguments.contains { $0.text.hasSubstring("-lease") }
+    guard !hasLeaseArgument, let version = version(of: container) else { return nil }
+
+    // kube-vip 1.1 raised the defaults. Its version numbers have the same form as Kubernetes's.
+    return version < KubernetesVersion(major: 1, minor: 1, patch: nil)
+      ? LeaseTimings(lease: 5, renewDeadline: 3, retryPeriod: 1)
+      : LeaseTimings(lease: 15, renewDeadline: 10, retryPeriod: 2)
   }
 
-  /// Returns the version in the image's tag.
+  /// Returns the version in the image's tag, as in `ghcr.io/kube-vip/kube-vip:v0.8.0@sha256:…`.
   private static func version(of container: DataNode) -> KubernetesVersion? {
     let image = container["image"]?.text.split(separator: "@").first
-    let tagged = image?.split(separator: "/").last ?? ""
-    guard let colon = tagged.firstIndex(of: ":") else { return nil }
-    return KubernetesVersion.parse(String(tagged[tagged.index(after: colon)...]))
+    let nameAndTag = image?.split(separator: "/").last ?? ""
+    guard let colon = nameAndTag.firstIndex(of: ":") else { return nil }
+    return KubernetesVersion.parse(String(nameAndTag[nameAndTag.index(after: colon)...]))
   }
 
-  private func seconds(_ node: DataNode?, default standard: Int64?) -> Fact<Int64> {
+  private func seconds(_ node: DataNode?, default defaultSeconds: Int64?) -> Fact<Int64> {
     guard let node, !node.isNull else {
-      return standard.map { .defaulted($0) } ?? .unknown("the kube-vip version is unknown")
+      return defaultSeconds.map { .defaulted($0) } ?? .unknown("the kube-vip version is unknown")
     }
     guard let text = facts.fact(node, "lease timing") else {
       return .unknown("the value is an unresolved placeholder")
     }
-    return Int64(text.value).flatMap { Self.seconds.contains($0) ? $0 : nil }
-      .map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
+    guard let seconds = Int64(text.value), Self.acceptedSeconds.contains(seconds) else {
+      return .unknown("`\(text.value)`")
+    }
+    return .stated(seconds, text.span)
   }
 
   private func flag(_ node: DataNode?) -> Fact<Bool> {

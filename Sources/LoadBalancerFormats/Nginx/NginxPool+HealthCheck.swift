@@ -26,21 +26,23 @@ extension NginxPool {
     return check
   }
 
-  func time(_ name: String, default standard: Int64) -> Fact<Int64> {
-    settings.values[name].map { $0.fact(NginxTime.milliseconds) } ?? .defaulted(standard)
+  func time(_ name: String, default defaultValue: Int64) -> Fact<Int64> {
+    settings.values[name].map { $0.fact(NginxTime.milliseconds) } ?? .defaulted(defaultValue)
   }
 
-  /// Reads an active check. NGINX Plus and the upstream check module each have their own directive.
+  /// Reads an active check. The directive is `health_check` in NGINX Plus, and `check` in the
+  /// third-party nginx_upstream_check_module.
   private func check(_ activeHealthCheck: BlockConfig.Directive) -> HealthCheck {
     let parameters = CheckParameters(activeHealthCheck)
     let isCheckModule = activeHealthCheck.name == "check"
     var check = isCheckModule ? moduleCheck(parameters) : nginxPlusCheck(parameters)
 
     if check.kind.value == .http || check.kind.value == .https {
-      check.path = parameters.fact("uri", default: "/") { $0 }
+      check.path = parameters.text("uri", default: "/")
     }
     if isCheckModule { addModuleRequest(to: &check) }
-    if parameters["port"] != nil { check.port = parameters.integer("port", default: 0) }
+    check.port = parameters.fact("port", parse: { Int($0) })
+    // A client certificate authenticates the check.
     check.isAnonymous = settings.values["proxy_ssl_certificate"] == nil
 
     let hasCustomExpectation =
@@ -53,11 +55,12 @@ extension NginxPool {
   private func nginxPlusCheck(_ parameters: CheckParameters) -> HealthCheck {
     var check = HealthCheck(
       kind: .stated(kind(of: parameters), parameters.span),
-      interval: parameters.fact("interval", default: 5000, parse: NginxTime.milliseconds),
+      interval: parameters.fact("interval", parse: NginxTime.milliseconds) ?? .defaulted(5000),
       fall: parameters.integer("fails", default: 1),
       rise: parameters.integer("passes", default: 1),
       span: parameters.span)
     check.timeout = time("health_check_timeout", default: 5000)
+    // Findings about slow failure detection suggest these settings.
     check.fastestDetectionSettings = "interval=1s fails=3"
     return check
   }
@@ -71,10 +74,12 @@ extension NginxPool {
       rise: parameters.integer("rise", default: 2),
       span: parameters.span)
     check.timeout = parameters.integer("timeout", default: 1000)
+    // Findings about slow failure detection suggest these settings.
     check.fastestDetectionSettings = "interval=1000 fall=3 timeout=2000"
     return check
   }
 
+  /// The check module states a `type`. For NGINX Plus, a `uri` implies an HTTP check.
   private func kind(of parameters: CheckParameters) -> HealthCheck.Kind {
     if parameters["type"] == "http" { return .http }
     if parameters["type"] == "ssl_hello" { return .tls }
@@ -107,14 +112,18 @@ private struct CheckParameters {
 
   subscript(name: String) -> String? { values[name]?.value }
 
-  func fact<Value>(_ name: String, default standard: Value, parse: (String) -> Value?) -> Fact<
-    Value
-  > {
-    guard let text = values[name] else { return .defaulted(standard) }
+  /// Returns a parameter's parsed value, or `nil` if the parameter is absent.
+  func fact<Value>(_ name: String, parse: (String) -> Value?) -> Fact<Value>? {
+    guard let text = values[name] else { return nil }
     return parse(text.value).map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
   }
 
-  func integer<Value: FixedWidthInteger>(_ name: String, default standard: Value) -> Fact<Value> {
-    fact(name, default: standard) { Value($0) }
+  func text(_ name: String, default defaultValue: String) -> Fact<String> {
+    values[name].map { .stated($0.value, $0.span) } ?? .defaulted(defaultValue)
+  }
+
+  func integer<Value: FixedWidthInteger>(_ name: String, default defaultValue: Value) -> Fact<Value>
+  {
+    fact(name, parse: { Value($0) }) ?? .defaulted(defaultValue)
   }
 }
