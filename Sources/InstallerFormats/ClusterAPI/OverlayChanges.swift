@@ -33,8 +33,8 @@ struct OverlayChanges {
   private static let evaluatedFields: Set = [
     "replicas", "version", "controlPlaneEndpoint", "extraArgs",
   ]
-  /// The other fields of Cluster API objects that haplan reads.
-  private static let otherFields: Set = [
+  /// The other fields of Cluster API objects that haplan reads. It cannot apply patches to them.
+  private static let unevaluatedFields: Set = [
     "topology", "failureDomains", "controlPlaneAvailabilityZones", "external", "storage",
     "externalDatastoreSecret", "controlPlaneLoadBalancer", "apiServerLoadBalancer", "maxSurge",
     "controlPlaneConfig", "$patch",
@@ -84,7 +84,8 @@ struct OverlayChanges {
       addTransformer(item, of: overlay)
     }
     for item in overlay.root["replicas"]?.children ?? [] {
-      append(Change(span: item.span, objects: objects.filter { $0.name == item["name"]?.text }))
+      appendIfItHasTargets(
+        Change(span: item.span, objects: objects.filter { $0.name == item["name"]?.text }))
     }
     // Without changes of its own, an overlay is the same as its base, which is checked by itself.
     guard !isTop || changes.count > inherited else { return changes = [] }
@@ -114,7 +115,7 @@ struct OverlayChanges {
     }
   }
 
-  private mutating func append(_ change: Change) {
+  private mutating func appendIfItHasTargets(_ change: Change) {
     if !change.objects.isEmpty { changes.append(change) }
   }
 
@@ -122,23 +123,31 @@ struct OverlayChanges {
   private func documents(of item: DataNode, in overlay: Overlay) -> (
     roots: [DataNode], path: String?
   ) {
+    // In `patchesStrategicMerge`, an entry is a bare string: a multi-line patch, or a file name.
     let inline = item["patch"] ?? (item.text.hasSubstring("\n") ? item : nil)
     if let inline {
       return (YAMLParser.parse(inline.mappedText, in: overlay.file).documents.map(\.root), nil)
     }
+
+    // An entry that names no file, such as an inline replacement, is itself the document.
     guard let name = (item["path"] ?? item).located?.value else { return ([item], nil) }
     let path = overlay.path(of: name)
     return (input.peek(path).map { YAMLParser.parse($0).documents.map(\.root) } ?? [], path)
   }
 
-  /// Returns the objects that a target or a partial object may select. A name may be a pattern or have a prefix.
+  /// Returns the objects that a patch's `target`, or a merge patch's own kind and name, may select.
   private func selected(by target: DataNode) -> [Object] {
+    // A kind that is absent, or a pattern such as `.*ControlPlane`, is assumed to match any object.
+    let kind = target["kind"]?.text
+    let isExactKind = kind?.allSatisfy(\.isLetter) ?? false
+    // A name may be a pattern or have a prefix, so it only serves to rule out other workloads.
     let name = (target["name"] ?? target["metadata"]?["name"])?.text
+    let mayNameKubeVIP = name?.hasSubstring("vip") ?? true
+
     return objects.filter { object in
-      let kind = target["kind"]?.text
-      let isKind = kind == nil || kind == object.kind || kind?.allSatisfy(\.isLetter) == false
-      return isKind
-        && (!["DaemonSet", "Pod"].contains(object.kind) || name?.hasSubstring("vip") != false)
+      if isExactKind, kind != object.kind { return false }
+      let isKubeVIP = ["DaemonSet", "Pod"].contains(object.kind)
+      return isKubeVIP ? mayNameKubeVIP : true
     }
   }
 
@@ -167,7 +176,7 @@ struct OverlayChanges {
 
     for root in roots {
       let patch = Patch(root: root, target: item["target"], path: path)
-      if let change = change(by: patch, of: overlay, at: span) { append(change) }
+      if let change = change(by: patch, of: overlay, at: span) { appendIfItHasTargets(change) }
     }
   }
 
@@ -177,11 +186,13 @@ struct OverlayChanges {
     var change = Change(span: span, objects: selected(by: patch.target ?? patch.root))
     change.fields = keys.intersection(Self.evaluatedFields)
 
+    // Unsupported content affects the control plane, but haplan cannot compute the patched result.
     let hasUnsupportedContent =
-      !change.objects.allSatisfy(\.isClusterAPI) || !keys.isDisjoint(with: Self.otherFields)
+      !change.objects.allSatisfy(\.isClusterAPI) || !keys.isDisjoint(with: Self.unevaluatedFields)
       || patch.root.flowText.hasSubstring("kube-vip")
     guard hasUnsupportedContent || !change.fields.isEmpty else { return nil }
 
+    // A merge patch in a file is read from that file, and any other patch from the kustomization.
     let kustomizationPath = overlay.path(of: overlay.file.name)
     let mergePatchPath = patch.isMergePatch ? patch.path : nil
     change.directory = PathName.directory(of: mergePatchPath ?? kustomizationPath)
@@ -214,7 +225,8 @@ struct OverlayChanges {
     (operation["path"]?.text ?? "").fields(at: "/").map { String($0) }
   }
 
-  /// `Overlay.containing` finds the kustomization from the patch's directory or the one above.
+  /// A patch file is applied only if its kustomization is in the same directory or the parent, because
+  /// `Overlay.containing` looks no further.
   private static func canFindKustomization(at path: String, from patchDirectory: String?) -> Bool {
     let directory = PathName.directory(of: path)
     return patchDirectory == directory || patchDirectory.flatMap(PathName.directory) == directory
@@ -224,7 +236,7 @@ struct OverlayChanges {
   private static func canEvaluate(mergePatch patch: Patch, on objects: [Object]) -> Bool {
     let name = patch.root["metadata"]?["name"]?.text
     let namesItsTarget = patch.target == nil || objects.contains { $0.name == name }
-    return namesItsTarget && !hasNull(patch.root)
+    return namesItsTarget && !deletesField(patch.root)
   }
 
   /// A JSON patch is evaluated if it is inline, targets a control plane, and changes the evaluated
@@ -237,6 +249,7 @@ struct OverlayChanges {
       let segments = pathSegments(of: operation)
       if evaluatedFields.isDisjoint(with: segments) { return true }
 
+      // A path addresses a list item by its index, or the end of the list by `-`.
       let editsListItem = segments.contains { $0 == "-" || Int($0) != nil }
       return ["add", "replace"].contains(operation["op"]?.text) && !editsListItem
     }
@@ -246,23 +259,27 @@ struct OverlayChanges {
   private mutating func addTransformer(_ item: DataNode, of overlay: Overlay) {
     let text = documents(of: item, in: overlay).roots.map { ($0["targets"] ?? $0).flowText }
       .joined()
-    let hasField = Self.evaluatedFields.union(Self.otherFields).contains(where: text.hasSubstring)
-    append(
+    let hasField = Self.evaluatedFields.union(Self.unevaluatedFields).contains(
+      where: text.hasSubstring)
+    appendIfItHasTargets(
       Change(
         span: item.span,
         objects: objects.filter { text.hasSubstring($0.kind) && (hasField || !$0.isClusterAPI) }))
   }
 
+  /// Returns the keys at any depth, without following YAML aliases.
   private static func keys(below node: DataNode) -> [String] {
     guard !node.isAlias else { return [] }
-    return node.children.flatMap(keys) + node.entries.flatMap { [$0.text] + keys(below: $1) }
+    return node.children.flatMap(keys)
+      + node.entries.flatMap { key, value in [key.text] + keys(below: value) }
   }
 
-  /// Returns whether a merge patch deletes a field.
-  private static func hasNull(_ node: DataNode) -> Bool {
+  /// Returns whether a merge patch sets a field to null, which deletes the field. Generated
+  /// manifests have a harmless `creationTimestamp: null`.
+  private static func deletesField(_ node: DataNode) -> Bool {
     !node.isAlias
       && node.entries.contains {
-        $0.key.text != "creationTimestamp" && ($0.value.isNull || hasNull($0.value))
+        $0.key.text != "creationTimestamp" && ($0.value.isNull || deletesField($0.value))
       }
   }
 }

@@ -22,7 +22,7 @@ package enum K3sDefaults {
   }
 
   /// Returns the API server flags of a server that has `disable-etcd` set.
-  static func withoutMember(at span: Span) -> FlagSet {
+  static func apiServerWithoutLocalEtcd(at span: Span) -> FlagSet {
     set(.apiServer, span, [anonymousAuthDisabled] + files)
   }
 
@@ -40,6 +40,11 @@ package enum K3sDefaults {
         absence: .isUnknown(reason), style: .derived, anchor: span, format: .k3s),
       set(.controllerManager, span, []), set(.scheduler, span, []),
     ]
+  }
+
+  /// Returns the flags of a server that uses SQLite, and so has no datastore endpoint.
+  static func sqlite(at span: Span) -> [FlagSet] {
+    elsewhere(at: span, "k3s uses SQLite as its datastore", isTold: false)
   }
 
   /// Anonymous auth is disabled, even for `/readyz`.

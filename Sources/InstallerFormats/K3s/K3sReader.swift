@@ -6,13 +6,14 @@ package import Syntax
 /// Reads the settings of one k3s or RKE2 server.
 package struct K3sReader {
   private let file: SourceFile
+  /// The sources of the settings: the config file, its drop-ins and the command line.
   private let layers: K3sLayers
   private let keys: Set<String>
   /// The span of the command that starts the server, or `nil` if there is only a config file.
-  private let server: Span?
+  private let serverCommand: Span?
   private let isKnownRKE2: Bool
-  /// Whether settings that are not in the input may name a server to join.
-  private let mayJoin: Bool
+  /// Whether the server may have settings that are not in the input, such as a `server` to join.
+  private let mayHaveUnseenSettings: Bool
   /// One reader per file, because spans in a drop-in refer to that file.
   private var readers: [FileID: FactReader] = [:]
 
@@ -21,8 +22,8 @@ package struct K3sReader {
     mayJoin: Bool = false
   ) {
     self.file = file
-    self.mayJoin = mayJoin
-    self.server = server
+    mayHaveUnseenSettings = mayJoin
+    serverCommand = server
     isKnownRKE2 = isRKE2
     self.layers = layers
     keys = layers.keys
@@ -37,21 +38,22 @@ package struct K3sReader {
   /// Returns the fragment for a server, or for an agent that connects to a single server. Returns
   /// `nil` if the file may belong to any other agent.
   package mutating func part() -> ClusterFragment? {
-    guard isServer, let anchor = server ?? firstKeySpan else { return agentPart() }
+    guard isServer, let anchor = serverCommand ?? firstKeySpan else { return agentPart() }
 
     var part = ClusterFragment(format: .k3s, anchor: anchor, isWhole: false)
     let node = readNode(into: &part)
     part.includedFiles = layers.layers.map(\.file.id).filter { $0 != file.id }
     // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, anchor)
-    part.stated.joined = joined()
+    part.stated.joined = joinedServer()
     part.stated.management = tool.map { Management($0, evidence: .config) }
-    part.stated.setups[MachineSetup.unnamed] = setup
+    part.stated.ownSetup = clusterResetSettings
 
+    readToken(into: &part)
     readDatastore(into: &part)
     readComponentArguments(into: &part)
     validateDisableEtcd()
-    removeDisabled(from: &part, node)
+    removeDisabledComponents(of: node, from: &part)
     addAPIAddresses(to: &part)
     part.stated.maintenance.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
 
@@ -62,7 +64,7 @@ package struct K3sReader {
   /// Whether the settings are a server's rather than an agent's.
   private var isServer: Bool {
     if hasServerCommand || !keys.isDisjoint(with: K3sKeys.server) { return true }
-    // Agents also name a `server` to join.
+    // A `server` to join, without any server-only key, is typical of an agent.
     if keys.contains("server") { return false }
 
     // If the keys are inconclusive, a file name such as `k3s_agent.yml` decides.
@@ -70,11 +72,15 @@ package struct K3sReader {
     return !["agent", "worker"].contains(where: name.hasSubstring)
   }
 
-  private var hasServerCommand: Bool { server != nil }
+  private var hasServerCommand: Bool { serverCommand != nil }
+
+  private var mayJoinServer: Bool { layers.has("server") || mayHaveUnseenSettings }
+
+  private var isDocumentation: Bool { PathName.isPage(file.path) }
 
   private var firstKeySpan: Span? {
     let layer = layers.layers.first { $0.file.id == file.id } ?? layers.layers.first
-    return layer?.document.entries.first { _ in true }?.key.span
+    return layer?.document.entries.firstResult { $0.key.span }
   }
 
   /// Returns a fragment only for an agent that turns off its built-in load balancer.
@@ -83,18 +89,20 @@ package struct K3sReader {
     return fact("server").map { .kubeletFragment(asking: $0, .k3s) }
   }
 
-  /// Returns the server's node. The fragment lists it only if it adds detail to the machine hint.
+  /// Identifies the fragment's machine by its name or address, and returns the machine's node.
   private func readNode(into part: inout ClusterFragment) -> NodeFact {
     let name = fact("node-name")
     let addresses = ownAddressKeys.compactMap { fact($0) }
     // A dual-stack value has one address per family. Use the first.
     part.machineHint = name ?? addresses.first?.map { text in String(text.prefix { $0 != "," }) }
 
+    // A node without a name is the fragment's own machine, which is named when fragments are merged.
     var node = NodeFact(name: "", span: part.anchor)
     node.address = addresses.first
     node.otherAddresses = Array(addresses.dropFirst())
     node.domains = layers.entries("node-label").flatMap { HostEntry.domains($0.value) }
 
+    // A lone name or address is already in `machineHint`, so list the node only if there is more.
     let hasNameAndAddress = name != nil && !addresses.isEmpty
     if hasNameAndAddress || addresses.count > 1 || !node.domains.isEmpty { part.nodes = [node] }
     return node
@@ -119,8 +127,8 @@ package struct K3sReader {
     guard let entry = layers.entry("disable-etcd"), layers.isOn("disable-etcd") == true else {
       return
     }
-    let joins = layers.has("server") || mayJoin
-    guard !joins || layers.has("datastore-endpoint") else { return }
+    let canUseJoinedEtcd = mayJoinServer && !layers.has("datastore-endpoint")
+    if canUseJoinedEtcd { return }
 
     let reason =
       layers.has("server") ? "together with `datastore-endpoint`" : "without a `server` to join"
@@ -137,14 +145,16 @@ package struct K3sReader {
     guard part.flagSets.contains(where: { $0.component == .apiServer }) else { return }
     // Documentation may show only part of a config, and k3sup adds the host that it connects to.
     let isComplete =
-      !mayJoin && !PathName.isPage(file.path) && !ByteSearch.contains("k3sup", in: file.bytes)
+      !mayHaveUnseenSettings && !isDocumentation && !ByteSearch.contains("k3sup", in: file.bytes)
     part.stated.servingNames = [
       layers.servingNames(isRKE2: isRKE2, isComplete: isComplete, at: part.anchor)
     ]
+
     guard let address = layers.entry("advertise-address")?.value.located,
       IPAddress.parse(address.value) != nil
     else { return }
     let flag = Flag("advertise-address", .text(address.value), at: address.span)
+    // Insert the flag first, so that `kube-apiserver-arg` overrides it.
     part.flagSets.insert(
       FlagSet(
         component: .apiServer, flags: [flag], style: .derived, anchor: part.anchor, format: .k3s),
@@ -159,7 +169,7 @@ package struct K3sReader {
   }
 
   /// Returns the server to join, unless it is a shared address listed in `tls-san`.
-  private func joined() -> Located<String>? {
+  private func joinedServer() -> Located<String>? {
     guard let server = fact("server"), let host = EndpointURL.parse(server.value)?.host else {
       return nil
     }
@@ -167,38 +177,43 @@ package struct K3sReader {
     return shared.contains { $0.value.hasSubstring(host) } ? nil : server
   }
 
-  /// Returns how the server bootstraps or joins, located at the deciding key or else at `anchor`.
-  private func start(or anchor: Span) -> Located<ServerStart>? {
-    guard layers.has("server") else { return bootstrap(or: anchor) }
-    guard let written = fact("server") else { return nil }
+  /// Returns how the server bootstraps or joins, located at the deciding key if there is one.
+  private func start(fallbackSpan: Span) -> Located<ServerStart>? {
+    guard layers.has("server") else { return bootstrap(fallbackSpan: fallbackSpan) }
+    // The value may be an unresolved placeholder.
+    guard let writtenURL = fact("server") else { return nil }
 
     let rules = K3sJoinURLRules(isK3s: isKnownK3s, isRKE2: isRKE2, isFromCommand: hasServerCommand)
-    let completeURL = rules.completing(written.value)
+    let completeURL = rules.completing(writtenURL.value)
     if let host = EndpointURL.parse(completeURL)?.host, isOwnHost(host) {
-      // A server cannot join itself, and there is no URL to suggest instead.
-      return Located(.joinAddressUnreachable(right: nil), written.span)
+      // A server cannot join itself, and there is no right URL to suggest.
+      return Located(.joinAddressUnreachable(right: nil), writtenURL.span)
     }
 
+    // A URL whose scheme or port needed a correction does not work as written.
     let correctURL = rules.correctingPort(of: completeURL)
-    guard written.value == correctURL else {
-      return Located(.joinAddressUnreachable(right: correctURL), written.span)
+    guard writtenURL.value == correctURL else {
+      return Located(.joinAddressUnreachable(right: correctURL), writtenURL.span)
     }
-    return Located(.joins(port: EndpointURL.parse(correctURL)?.port), written.span)
+    return Located(.joins(port: EndpointURL.parse(correctURL)?.port), writtenURL.span)
   }
 
   /// Returns how a server starts without a `server` key, or `nil` if the key may be set elsewhere.
-  private func bootstrap(or anchor: Span) -> Located<ServerStart>? {
+  private func bootstrap(fallbackSpan: Span) -> Located<ServerStart>? {
     if let bootstrapKey, let entry = layers.entry(bootstrapKey) {
       return Located(.startsNewCluster, entry.key.span)
     }
 
     // Documentation may show only part of a config.
-    let mayBeExcerpt = !hasServerCommand && PathName.isPage(file.path)
-    if mayJoin || mayBeExcerpt { return nil }
+    let mayBeExcerpt = !hasServerCommand && isDocumentation
+    if mayHaveUnseenSettings || mayBeExcerpt { return nil }
 
     // RKE2 runs etcd by default, but k3s needs `cluster-init`.
-    if isRKE2 { return Located(.startsNewCluster, anchor) }
-    return Located(.lacks("cluster-init", isInferred: !isKnownK3s && !layers.identifiesK3s), anchor)
+    if isRKE2 { return Located(.startsNewCluster, fallbackSpan) }
+
+    // A config that does not identify k3s may still be RKE2's, and then lacks nothing.
+    let isK3sAssumed = !isKnownK3s && !layers.identifiesK3s
+    return Located(.lacks("cluster-init", isInferred: isK3sAssumed), fallbackSpan)
   }
 
   /// The enabled key that starts embedded etcd. `disable-apiserver` makes a dedicated etcd node.
@@ -215,66 +230,85 @@ package struct K3sReader {
     (ownAddressKeys + ["node-name"]).contains { fact($0)?.value == host }
   }
 
-  /// The program that reads the config; `nil` if it fits both.
+  /// The program that reads the config; `nil` if the config fits both k3s and RKE2.
   private var tool: ManagingTool? {
+    if isRKE2 { return .rke2 }
+
     let isK3s =
-      server != nil || file.path.hasSubstring("k3s") || layers.identifiesK3s
+      hasServerCommand || file.path.hasSubstring("k3s") || layers.identifiesK3s
       || layers.has("cluster-init")
       || layers.entry("server")?.value.text.hasSuffix(":6443") == true
-    return isRKE2 ? .rke2 : isK3s ? .k3s : nil
+    return isK3s ? .k3s : nil
   }
 
-  /// A reset reads the config file, but not the unit's flags, and these select the peer URL.
-  private var setup: MachineSetup {
+  /// The settings that a suggested `--cluster-reset` command has to repeat.
+  private var clusterResetSettings: MachineSetup {
     func value(_ key: String) -> String? {
       layers.entry(key)?.value.located.flatMap { Placeholder.isUnknown($0.value) ? nil : $0.value }
     }
+
+    // A reset reads the config file by itself, so only command-line flags need repeating.
     let keys =
-      server == nil
-      ? [] : ["node-name", "node-ip", "advertise-address", "flannel-iface", "token-file"]
+      hasServerCommand
+      ? ["node-name", "node-ip", "advertise-address", "flannel-iface", "token-file"] : []
     return MachineSetup(
       dataDirectory: value("data-dir"),
       flags: keys.compactMap { key in value(key).map { "--\(key)=\($0)" } })
   }
 
+  /// Whether anything suggests RKE2, such as its registration port or a key that k3s lacks.
   private var isRKE2: Bool {
     let server = layers.entry("server")?.value.text ?? ""
     return isKnownRKE2 || file.path.hasSubstring("rke2") || server.hasSuffix(":9345")
       || !keys.isDisjoint(with: K3sKeys.rke2)
   }
 
-  private mutating func readDatastore(into part: inout ClusterFragment) {
-    let place = layers.entry("cluster-init")?.key.span ?? part.anchor
+  /// Records the join token, which must be the same on all servers.
+  private func readToken(into part: inout ClusterFragment) {
+    guard let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value)
+    else { return }
     // A full token has the CA hash before the secret: K10…::server:secret.
-    if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
-      part.stated.mustMatchSettings["token"] = token.map {
-        String($0.split(separator: ":").last ?? "")
-      }
+    part.stated.mustMatchSettings["token"] = token.map {
+      String($0.split(separator: ":").last ?? "")
     }
+  }
+
+  /// Reads whether the server uses an external datastore, embedded etcd or SQLite.
+  private mutating func readDatastore(into part: inout ClusterFragment) {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
-    let joins = layers.has("server") || mayJoin
-    part.stated.start = start(or: part.anchor)
+
+    part.stated.start = start(fallbackSpan: part.anchor)
     let settings = K3sCriticalValues(
-      layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
-    part.stated.mustMatchSettings.merge(settings.values) { token, _ in token }
-    if isRKE2 || joins || bootstrapKey != nil {
-      part.topology = Located(.stacked, place)
-      part.etcdAnchor = place
-      part.memberList = .onEachNode
-      // Documentation may show only part of a config.
-      for (setting, span) in PathName.isPage(file.path) ? [] : settings.doubtfulSettings {
-        part.stated.marks.append(
-          TextMark(kind: .serverSetting(setting), span: span, text: "", isInUnitOrManifest: true))
-      }
-      part.flagSets = K3sDefaults.embedded(at: place, startsNewCluster: !joins)
-    } else {
-      // A single k3s server uses SQLite (k3s pkg/cluster/storage.go).
-      part.flagSets = K3sDefaults.elsewhere(
-        at: place, "k3s uses SQLite as its datastore", isTold: false)
-      part.endpointPolicy = Located(.local, place)
-      addMissingFact(
-        "the datastore is SQLite if this is a k3s server that no other server joins", place)
+      layers: layers, isRKE2: isRKE2, isComplete: !mayHaveUnseenSettings, anchor: part.anchor)
+    part.stated.mustMatchSettings.merge(settings.values) { existing, _ in existing }
+
+    let span = layers.entry("cluster-init")?.key.span ?? part.anchor
+    let usesEmbeddedEtcd = isRKE2 || mayJoinServer || bootstrapKey != nil
+    guard usesEmbeddedEtcd else { return addSQLite(to: &part, at: span) }
+
+    part.topology = Located(.stacked, span)
+    part.etcdAnchor = span
+    part.memberList = .onEachNode
+    part.flagSets = K3sDefaults.embedded(at: span, startsNewCluster: !mayJoinServer)
+    markDoubtfulSettings(of: settings, in: &part)
+  }
+
+  /// Marks the settings that may keep this server from working with the others, for a rule to report.
+  private func markDoubtfulSettings(of settings: K3sCriticalValues, in part: inout ClusterFragment)
+  {
+    // Documentation may show only part of a config.
+    guard !isDocumentation else { return }
+    part.stated.marks += settings.doubtfulSettings.map { setting, span in
+      TextMark(kind: .serverSetting(setting), span: span, text: "", isInUnitOrManifest: true)
     }
+  }
+
+  /// A single k3s server uses SQLite (k3s pkg/cluster/storage.go).
+  private mutating func addSQLite(to part: inout ClusterFragment, at span: Span) {
+    part.flagSets = K3sDefaults.sqlite(at: span)
+    part.endpointPolicy = Located(.local, span)
+    addMissingFact(
+      "the datastore is SQLite if this is a k3s server that no other server joins", span)
   }
 
   /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.
@@ -292,17 +326,23 @@ package struct K3sReader {
         endpoints: text.value)
       return
     }
-    let place = text.value.split(separator: "@").last?.prefix { $0 != "/" } ?? ""
-    if text.value.hasPrefix("mysql://"), place.hasSubstring(":"), !place.hasSubstring("(") {
-      readers[file.id]?.report(
-        "k3s will not start: the MySQL driver requires the address as `tcp(\(place.prefix(60)))`",
-        text.span)
-    }
-    let database = text.value.split(separator: ":").first.map(String.init) ?? text.value
-    let name = text.value.hasSubstring("://") ? database : "a database"
+
+    validateMySQLAddress(in: text)
+    let scheme = text.value.split(separator: ":").first.map(String.init) ?? text.value
+    let name = text.value.hasSubstring("://") ? scheme : "a database"
     part.flagSets = K3sDefaults.elsewhere(at: text.span, "the datastore is \(name), not etcd")
     part.stated.otherDatastore = Located(name, text.span)
     addMissingFact("the datastore is \(name); its fault tolerance is unknown", text.span)
+  }
+
+  /// Reports `mysql://user@db:3306/k3s`, which must be `mysql://user@tcp(db:3306)/k3s`.
+  private func validateMySQLAddress(in endpoint: Located<String>) {
+    guard endpoint.value.hasPrefix("mysql://") else { return }
+    let address = endpoint.value.split(separator: "@").last?.prefix { $0 != "/" } ?? ""
+    guard address.hasSubstring(":"), !address.hasSubstring("(") else { return }
+    readers[file.id]?.report(
+      "k3s will not start: the MySQL driver requires the address as `tcp(\(address.prefix(60)))`",
+      endpoint.span)
   }
 
   private mutating func addMissingFact(_ message: String, _ span: Span) {
@@ -310,7 +350,7 @@ package struct K3sReader {
   }
 
   /// Removes disabled components, for dedicated etcd nodes and for servers without etcd.
-  private func removeDisabled(from part: inout ClusterFragment, _ node: NodeFact) {
+  private func removeDisabledComponents(of node: NodeFact, from part: inout ClusterFragment) {
     let switches: [(String, Component)] = [
       ("disable-etcd", .etcd), ("disable-apiserver", .apiServer),
       ("disable-controller-manager", .controllerManager), ("disable-scheduler", .scheduler),
@@ -321,13 +361,18 @@ package struct K3sReader {
       node.components.remove(component)
     }
     guard node.components != Component.all else { return }
-    if node.runsOnlyEtcd || !node.components.contains(.etcd) { part.topology = nil }
-    if !node.components.contains(.etcd), part.memberList == .onEachNode {
+
+    // If etcd and the API server are on separate nodes, one node does not show the topology.
+    let runsEtcd = node.components.contains(.etcd)
+    if node.runsOnlyEtcd || !runsEtcd { part.topology = nil }
+
+    let clusterHasEmbeddedEtcd = part.memberList == .onEachNode
+    if clusterHasEmbeddedEtcd, !runsEtcd {
       // The API server reaches all members through a local proxy (k3s pkg/etcd/etcdproxy.go).
       node.endpointPolicy = Located(.all, node.span)
       part.flagSets = part.flagSets.map { set in
-        set.component == .apiServer && set.style == .derived
-          ? K3sDefaults.withoutMember(at: node.span) : set
+        let isAPIServerDefaults = set.component == .apiServer && set.style == .derived
+        return isAPIServerDefaults ? K3sDefaults.apiServerWithoutLocalEtcd(at: node.span) : set
       }
     }
     part.nodes = [node]

@@ -13,19 +13,19 @@ struct KubeadmKeys {
     let path: String
     /// The valid keys of the value, if they are known.
     let children: [Key]?
-    let move: (since: KubeadmVersion, place: String)?
-    let since: KubeadmVersion?
-    let isRemoved: Bool
-    let values: KubeadmValues
+    let move: (since: KubeadmVersion, newPath: String)?
+    let introducedIn: KubeadmVersion?
+    let isRemovedInV1beta3: Bool
+    let valueRules: KubeadmValues
 
     init(_ name: String, in parent: String) {
       self.name = name
       path = "\(parent).\(name)"
       children = keys(at: path)
       move = movedKeys[name]
-      since = introducingVersions[name]
-      isRemoved = removedKeys.contains(name)
-      values = KubeadmValues(key: name)
+      introducedIn = introducingVersions[name]
+      isRemovedInV1beta3 = removedKeys.contains(name)
+      valueRules = KubeadmValues(key: name)
     }
   }
 
@@ -90,7 +90,8 @@ struct KubeadmKeys {
 
   private static let volume = "name hostPath mountPath readOnly pathType"
 
-  /// The keys of list items, keyed by the name of the list, wherever it appears.
+  /// The keys of list items, keyed by the name of the list, wherever it appears. The first key
+  /// identifies the item.
   private static let listItemKeys = [
     "extraArgs": "name value", "kubeletExtraArgs": "name value",
     "extraEnvs": "name value valueFrom",
@@ -98,7 +99,7 @@ struct KubeadmKeys {
   ].mapValues { $0.words(separatedBy: " ").map { Key($0, in: "") } }
 
   /// The keys that moved, with the version that moved them and their new path.
-  private static let movedKeys: [String: (since: KubeadmVersion, place: String)] = [
+  private static let movedKeys: [String: (since: KubeadmVersion, newPath: String)] = [
     "timeoutForControlPlane": (
       .v1beta4, "InitConfiguration.timeouts.controlPlaneComponentHealthCheck"
     ),
@@ -135,15 +136,16 @@ struct KubeadmKeys {
   /// Recursively marks the keys that kubeadm ignores. For Cluster API, marks only those whose
   /// intended key is known.
   func check(_ node: DataNode, _ path: String) {
-    check(node, path, keys: Self.documentKeys[path] ?? Self.keys(at: path), isItem: false)
+    check(node, path, keys: Self.documentKeys[path] ?? Self.keys(at: path), isListItem: false)
   }
 
   /// Checks a mapping, or each mapping in a list. `keys` are the valid keys at `path`, if known.
-  private func check(_ node: DataNode, _ path: String, keys: [Key]?, isItem: Bool) {
-    for item in node.items { check(item, path, keys: keys, isItem: true) }
+  private func check(_ node: DataNode, _ path: String, keys: [Key]?, isListItem: Bool) {
+    for item in node.items { check(item, path, keys: keys, isListItem: true) }
     guard node.kind == .mapping else { return }
 
-    if isItem, let itemKeys = Self.itemKeys(ofListAt: path) {
+    // Items of lists such as `extraArgs` have the same keys everywhere. Other items use `keys`.
+    if isListItem, let itemKeys = Self.itemKeys(ofListAt: path) {
       checkListItem(node, keys: itemKeys)
     } else if let keys {
       checkSection(node, at: path, keys: keys)
@@ -167,7 +169,7 @@ struct KubeadmKeys {
         checkVersion(of: key, at: entry.key.valueSpan)
         checkValue(entry, key)
         guard entry.value.kind != .scalar else { continue }
-        check(entry.value, key.path, keys: key.children, isItem: false)
+        check(entry.value, key.path, keys: key.children, isListItem: false)
       }
     }
   }
@@ -178,9 +180,10 @@ struct KubeadmKeys {
       switch lookUp(entry.key, among: keys) {
       case .moved(let newPath): markMoved(entry.key, to: newPath)
       case .unknown:
-        // An item without its `name` or `key`, such as `{v: "2"}`, is malformed as a whole.
-        let hasIdentifyingKey = item[keys[0].name] != nil
-        if hasIdentifyingKey { markUnknown(entry.key, in: item, validKeys: keys) }
+        // An item without its identifying key (`name`, or `key` in a taint), such as `{v: "2"}`, has
+        // the wrong shape rather than a misspelled key.
+        let identifyingKey = keys[0].name
+        if item[identifyingKey] != nil { markUnknown(entry.key, in: item, validKeys: keys) }
       case .known(let key): checkVersion(of: key, at: entry.key.valueSpan)
       }
     }
@@ -195,17 +198,18 @@ struct KubeadmKeys {
 
   private func lookUp(_ name: DataNode, among keys: [Key]) -> KeyStatus {
     let key = keys.first { name.textEquals($0.name) }
+    // A valid key caches its entry of `movedKeys`, which saves the lookup.
     let move = if let key { key.move } else { Self.movedKeys[name.text] }
 
-    if let move, version >= move.since { return .moved(to: move.place) }
+    if let move, version >= move.since { return .moved(to: move.newPath) }
     return key.map(KeyStatus.known) ?? .unknown
   }
 
   /// Marks a key that this API version does not have yet, or no longer has.
   private func checkVersion(of key: Key, at span: Span) {
-    if isReadByKubeadm, let since = key.since, version < since {
+    if isReadByKubeadm, let since = key.introducedIn, version < since {
       facts.mark(Located(key.name, span), .keyOfOtherVersion(since: since.rawValue))
-    } else if key.isRemoved, version >= .v1beta3 {
+    } else if key.isRemovedInV1beta3, version >= .v1beta3 {
       facts.mark(Located(key.name, span), .keyOfOtherVersion(since: nil))
     }
   }
@@ -218,10 +222,11 @@ struct KubeadmKeys {
   private func markUnknown(_ key: DataNode, in mapping: DataNode, validKeys: [Key]) {
     let name = key.text
     let intendedKeys = suggestions(of: name, among: validKeys.map(\.name))
-    // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
-    let isAlwaysReported =
+    // Some keys are reported only if there is a suggestion: Cluster API's, which may be valid there,
+    // the harmless `metadata`, and those with template syntax or other unusual characters.
+    let isClearlyWrong =
       isReadByKubeadm && name != "metadata" && name.utf8.allSatisfy(\.isNamePart)
-    guard isAlwaysReported || !intendedKeys.isEmpty else { return }
+    guard isClearlyWrong || !intendedKeys.isEmpty else { return }
 
     let hasIntendedKey = intendedKeys.contains { mapping[$0] != nil }
     facts.mark(
@@ -231,13 +236,15 @@ struct KubeadmKeys {
   /// Requires a single discovery method, and a CA hash or opt-out for a token (ValidateDiscovery).
   private func checkDiscovery(_ node: DataNode) {
     guard let token = node.entry("bootstrapToken"), !token.value.isNull else { return }
-    let place = Located(token.key.text, token.key.valueSpan)
-    if node["file"].map({ !$0.isNull }) == true {
-      facts.mark(place, .refusedValue(.form(.oneDiscovery)))
-    } else if token.value["token"] != nil, token.value["caCertHashes"] == nil,
-      token.value["unsafeSkipCAVerification"] == nil
-    {
-      facts.mark(place, .refusedValue(.form(.trust)))
+    let tokenKey = Located(token.key.text, token.key.valueSpan)
+
+    let alsoHasFile = node["file"]?.isNull == false
+    let hasCAHashOrOptOut =
+      token.value["caCertHashes"] != nil || token.value["unsafeSkipCAVerification"] != nil
+    if alsoHasFile {
+      facts.mark(tokenKey, .refusedValue(.form(.oneDiscovery)))
+    } else if token.value["token"] != nil, !hasCAHashOrOptOut {
+      facts.mark(tokenKey, .refusedValue(.form(.trust)))
     }
   }
 
@@ -245,12 +252,16 @@ struct KubeadmKeys {
   /// manager flags change the allocation (ValidatePodSubnetNodeMask).
   private func checkPodNetwork(_ node: DataNode) {
     guard let subnet = node["networking"]?["podSubnet"], subnet.kind == .scalar else { return }
-    let isWrong = subnet.text.fields(at: ",").contains { network in
-      (IPNetwork(String(network))?.hostBits).map { bits in
-        !(network.hasSubstring(":") ? 64...80 : 8...24).contains(bits)
-      } ?? false
+    let hasInvalidSize = subnet.text.fields(at: ",").contains { network in
+      guard let hostBits = IPNetwork(String(network))?.hostBits else { return false }
+      // The subnet must hold one node's range, and may be at most 16 bits larger.
+      let isIPv6 = network.hasSubstring(":")
+      let nodeBits = isIPv6 ? 64 : 8
+      return hostBits < nodeBits || hostBits > nodeBits + 16
     }
-    guard isWrong else { return }
+    guard hasInvalidSize else { return }
+
+    // `extraArgs` is a map before v1beta4, and a list of names and values since.
     let arguments = node["controllerManager"]?["extraArgs"]
     let names =
       (arguments?.entries.map(\.key.text) ?? [])
@@ -260,42 +271,58 @@ struct KubeadmKeys {
     }
   }
 
-  private func checkValue(_ entry: (key: DataNode, value: DataNode), _ known: Key) {
-    let key = known.name
-    if key == "kubeletExtraArgs", [.mapping, .sequence].contains(entry.value.kind),
-      (entry.value.kind == .sequence) != (version >= .v1beta4)
-        || entry.value.items.contains(where: { $0["name"] == nil })
-    {
-      let form: RefusedValue.Form = version >= .v1beta4 ? .argumentList : .argumentMap
-      facts.mark(Located(key, entry.key.valueSpan), .refusedValue(.form(form)))
+  /// Marks the values of a valid key that kubeadm rejects.
+  private func checkValue(_ entry: (key: DataNode, value: DataNode), _ key: Key) {
+    if key.name == "kubeletExtraArgs" {
+      checkShape(ofArguments: entry.value, at: Located(key.name, entry.key.valueSpan))
+      facts.markKubelet(flags: entry.value)
     }
-    if key == "kubeletExtraArgs" { facts.markKubelet(flags: entry.value) }
-    var faults = known.values.faults(in: entry.value)
-    if key == "endpoints" { faults += KubeadmValues.faults(inEndpoints: entry.value) }
+
+    var faults = key.valueRules.faults(in: entry.value)
+    if key.name == "endpoints" { faults += KubeadmValues.faults(inEndpoints: entry.value) }
     mark(faults, at: entry.key)
-    if key == "featureGates" {
-      for gate in entry.value.entries where entry.value.kind == .mapping {
-        facts.mark(Located(gate.key.text, gate.key.valueSpan), .kubeadmGate)
-        if gate.value.isString, !Placeholder.isUnknown(gate.value.text) {
-          facts.mark(Located(gate.value.text, gate.value.valueSpan), .refusedValue(.form(.truth)))
-        }
+
+    if key.name == "featureGates", entry.value.kind == .mapping { markFeatureGates(entry.value) }
+  }
+
+  /// Requires a map before v1beta4, and a list of `{name, value}` items since.
+  private func checkShape(ofArguments arguments: DataNode, at key: Located<String>) {
+    guard arguments.kind == .mapping || arguments.kind == .sequence else { return }
+
+    let requiresList = version >= .v1beta4
+    let isList = arguments.kind == .sequence
+    if isList == requiresList, arguments.items.allSatisfy({ $0["name"] != nil }) { return }
+    facts.mark(key, .refusedValue(.form(requiresList ? .argumentList : .argumentMap)))
+  }
+
+  /// Marks every gate, so that a rule can check whether the Kubernetes release supports the gate.
+  private func markFeatureGates(_ gates: DataNode) {
+    for (name, value) in gates.entries {
+      facts.mark(Located(name.text, name.valueSpan), .kubeadmGate)
+      // kubeadm requires a Boolean, and rejects a string such as `"true"`.
+      if value.isString, !Placeholder.isUnknown(value.text) {
+        facts.mark(Located(value.text, value.valueSpan), .refusedValue(.form(.truth)))
       }
     }
   }
 
+  /// Marks each fault at its value, or at the key if there is no single value to quote.
   private func mark(_ faults: [(DataNode, RefusedValue)], at key: DataNode) {
-    for (node, fault) in faults {
-      let place = fault == .noEndpoints || node.kind != .scalar ? key : node
-      facts.mark(Located(place.text, place.valueSpan), .refusedValue(fault))
+    for (value, fault) in faults {
+      let canQuoteValue = value.kind == .scalar && fault != .noEndpoints
+      let node = canQuoteValue ? value : key
+      facts.mark(Located(node.text, node.valueSpan), .refusedValue(fault))
     }
   }
 
   /// Returns the similarly spelled valid key or, failing that, the paths at which `key` is valid.
   private func suggestions(of key: String, among keys: [String]) -> [String] {
     if let near = Spelling.nearest(to: key, among: keys) { return [near] }
-    let places = Self.knownKeys.filter { path, keys in
+
+    // A volume's keys, such as `name`, are too generic to suggest `extraVolumes`.
+    let sections = Self.knownKeys.filter { path, keys in
       keys.words(separatedBy: " ").contains(key) && !path.hasSuffix("Volumes")
     }
-    return places.keys.sorted().map { "\($0).\(key)" }
+    return sections.keys.sorted().map { "\($0).\(key)" }
   }
 }

@@ -44,24 +44,28 @@ package struct TalosSettings {
 
   /// Applies one document of a machine config or of a strategic merge patch.
   mutating func apply(_ root: DataNode) {
-    let kind = root["kind"]?.text ?? ""
-    let isDeleted = root["$patch"]?.text == "delete"
+    guard let kind = root["kind"]?.text, !kind.isEmpty else {
+      // Only the main (v1alpha1) document has no `kind`.
+      return applyMachineSection(root["machine"])
+    }
 
+    let isDeleted = root["$patch"]?.text == "delete"
     switch kind {
-    case "": applyMachineSection(root["machine"])
-    case "Layer2VIPConfig", "HCloudVIPConfig": vip = isDeleted ? nil : root.known("name")
+    case "Layer2VIPConfig", "HCloudVIPConfig":
+      // The `name` of these documents is the IP address.
+      vip = isDeleted ? nil : root.known("name")
     case "KubePrismConfig": hasKubePrism = !isDeleted
-    case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
+    case "KubeNodeConfig": overrideDomains(with: HostEntry.domains(root["labels"]))
     case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
     case "KubeAuthenticationConfig": applyAuthentication(root, isDeleted: isDeleted)
     default: applyComponentDocument(root, kind: kind)
     }
   }
 
-  /// Applies the `machine` section of the main (v1alpha1) document, which has no `kind`.
+  /// Applies the `machine` section of the main document. Absent keys keep their earlier values.
   private mutating func applyMachineSection(_ machine: DataNode?) {
     hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
-    override(HostEntry.domains(machine?["nodeLabels"]))
+    overrideDomains(with: HostEntry.domains(machine?["nodeLabels"]))
 
     let interfaces = machine?["network"]?["interfaces"]?.children ?? []
     vip = interfaces.firstResult(Self.vip) ?? vip
@@ -113,23 +117,29 @@ package struct TalosSettings {
     var result = self
     result.hasKubePrism = later.hasKubePrism ?? hasKubePrism
     result.vip = later.vip ?? vip
-    result.override(later.domains)
+    result.overrideDomains(with: later.domains)
     result.isEnabled.merge(later.isEnabled) { $1 }
     result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument
     result.explicitHealthAccess = later.explicitHealthAccess ?? explicitHealthAccess
     return result
   }
 
-  private mutating func override(_ places: [FailureDomain]) {
-    domains = domains.filter { old in !places.contains { $0.level == old.level } } + places
+  /// Adds failure domains, each replacing any earlier one of its type, such as the zone.
+  private mutating func overrideDomains(with newDomains: [FailureDomain]) {
+    domains.removeAll { old in newDomains.contains { $0.level == old.level } }
+    domains += newDomains
   }
 
   /// Returns the access that an AuthenticationConfiguration grants to the health endpoints.
   private static func access(_ configuration: DataNode) -> HealthAccess {
+    // The API server allows anonymous requests by default.
     guard let anonymous = configuration["anonymous"], !anonymous.isNull else { return .open }
     guard let isEnabled = anonymous["enabled"]?.bool() else { return .unknown }
     guard isEnabled else { return .closed }
+
+    // Conditions limit anonymous access to their paths, which may omit the one that is probed.
     let paths = (anonymous["conditions"]?.children ?? []).compactMap { $0["path"]?.text }
-    return paths.isEmpty || healthPaths.isSubset(of: paths) ? .open : .unknown
+    let allowsAllHealthPaths = paths.isEmpty || healthPaths.isSubset(of: paths)
+    return allowsAllHealthPaths ? .open : .unknown
   }
 }
