@@ -68,21 +68,25 @@ package enum StaticPodFormat: Format {
 
 /// Reads pods that run control-plane components.
 enum StaticPodReader {
-  private static let keys = Keywords("the kubelet", " and ignores it", usual: "command args")
+  private static let containerKeywords = Keywords(
+    "the kubelet", " and ignores it", usual: "command args")
   private static let podKeywords = Keywords(
     "the kubelet", " and ignores it", usual: "containers initContainers ephemeralContainers")
 
-  /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
-  /// `apiVersion` are optional because some tools omit them.
+  /// Returns one fragment for the pod's node, an empty array for a component's pod that is broken or
+  /// skipped, or `nil` for an unrelated document.
   static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
+    // Some tools omit `apiVersion` and `kind`.
     let isPod = isAbsentOrEqual(pod["apiVersion"], "v1") && isAbsentOrEqual(pod["kind"], "Pod")
-    guard isPod, !HostedControlPlane.isWorkload(pod) else { return nil }
+    guard isPod else { return nil }
+    // A component that runs as an ordinary workload belongs to another, hosted cluster.
+    if HostedControlPlane.isWorkload(pod) { return nil }
 
     let containers = readContainers(of: pod, facts: facts)
     guard var part = containers.part else {
-      // A broken component manifest is still recognized, so that its problems are reported.
+      let isBrokenComponent = !containers.problems.isEmpty
       facts.add(containers.problems)
-      return containers.problems.isEmpty ? nil : []
+      return isBrokenComponent ? [] : nil
     }
 
     facts.add(podKeywords.problems(inKeysOf: pod["spec"]))
@@ -93,6 +97,7 @@ enum StaticPodReader {
     // Only a running pod names its node. For a manifest, the node is inferred from the flags.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint
     part.explicitMachine = facts.fact(pod["spec"]?["nodeName"], "nodeName")
+    // Record that the components were seen running, which proves that they start with these flags.
     if isReady(pod) { part.flagSets = part.flagSets.map(\.running) }
     return [part]
   }
@@ -113,12 +118,13 @@ enum StaticPodReader {
       guard var flags = reader.read() else {
         let hasComponentName = Component(rawValue: container["name"]?.text ?? "") != nil
         if hasComponentName {
-          problems += containerFacts.problems + keys.problems(inKeysOf: container)
+          problems += containerFacts.problems + containerKeywords.problems(inKeysOf: container)
         }
         continue
       }
 
       trimIfTruncated(&flags, of: container, facts: facts)
+      // Combine the flags with the environment, and skip a secondary scheduler.
       let layers = CommandLayers(
         flags, environment: reader.environment(besides: flags), facts: containerFacts)
       guard layers.isPrimaryComponent else { continue }
@@ -134,19 +140,19 @@ enum StaticPodReader {
     return (part, problems)
   }
 
-  /// Reports a file that ends inside the command, before `name` and `image`, and keeps only the flags
-  /// that are still reliable.
+  /// Reports a file that ends inside the command, and keeps only the flags that are still reliable.
+  /// Generated manifests sort their keys, so such a file also lacks `image` and `name`.
   private static func trimIfTruncated(
     _ set: inout FlagSet, of container: DataNode, facts: FactReader
   ) {
     guard container["name"] == nil, container["image"] == nil else { return }
-    guard let lastFlag = set.flags.last?.entrySpan else { return }
+    guard let lastFlagSpan = set.flags.last?.entrySpan else { return }
 
-    let isAtEndOfFile = Int(lastFlag.end) == facts.input.file.bytes.count
+    let isAtEndOfFile = Int(lastFlagSpan.end) == facts.input.file.bytes.count
     guard isAtEndOfFile, let reliable = TruncatedCommand.reliableFlags(of: set) else { return }
 
     set = reliable
-    facts.report("the file appears to be truncated here", lastFlag)
+    facts.report("the file appears to be truncated here", lastFlagSpan)
   }
 
   /// Records where etcd's data directory and the container's mounts are on the host.
@@ -177,25 +183,26 @@ enum StaticPodReader {
     return conditions.contains { $0["type"]?.text == "Ready" && $0["status"]?.text == "True" }
   }
 
-  /// Returns the path on the host that the innermost mount gives a path in a container.
+  /// Translates a path in a container to the host: with /mnt/etcd mounted at /data, /data/member is
+  /// /mnt/etcd/member. Returns `nil` if the path is not on a `hostPath` volume.
   private static func hostPath(of path: String, in container: DataNode, pod: DataNode) -> String? {
-    let components = path.words(separatedBy: "/")
-    func directory(_ mount: DataNode) -> [String] {
+    func mountSegments(_ mount: DataNode) -> [String] {
       (mount["mountPath"]?.text ?? "").words(separatedBy: "/")
     }
-    let mount = container["volumeMounts"]?.children.filter {
-      components.starts(with: directory($0))
+
+    let segments = path.words(separatedBy: "/")
+    let enclosingMounts = container["volumeMounts"]?.children.filter {
+      segments.starts(with: mountSegments($0))
     }
-    .max { directory($0).count < directory($1).count }
-    guard let mount,
-      let volume = pod["spec"]?["volumes"]?.children.first(where: {
-        $0["name"]?.text == mount["name"]?.text
-      }),
-      let root = volume["hostPath"]?.known("path")?.value
-    else { return nil }
-    let rest =
-      [mount["subPath"]?.text].compactMap(\.self) + components.dropFirst(directory(mount).count)
-    return ([root] + rest).joined(separator: "/")
+    let innermostMount = enclosingMounts?.max { mountSegments($0).count < mountSegments($1).count }
+    guard let mount = innermostMount else { return nil }
+
+    let volume = pod["spec"]?["volumes"]?.children.first { $0["name"]?.text == mount["name"]?.text }
+    guard let volumePath = volume?["hostPath"]?.known("path")?.value else { return nil }
+
+    let mountSource = [volumePath, mount["subPath"]?.text].compactMap(\.self)
+    let segmentsBelowMount = segments.dropFirst(mountSegments(mount).count)
+    return (mountSource + segmentsBelowMount).joined(separator: "/")
   }
 
   /// Whether a field is absent or equal to `text`.
