@@ -28,6 +28,7 @@ package struct TerraformMachines {
   /// Whether the load balancers are VMs, detected by settings such as memory that managed ones lack.
   private var hasBalancerMachines = false
 
+  /// The context that the config's vocabulary gives, such as whether it mentions Kubernetes.
   let words: TerraformWords
 
   init(facts: FactReader, words: TerraformWords) {
@@ -42,7 +43,7 @@ package struct TerraformMachines {
     let names = (arguments.reversed().map(\.name) + variables.compactMap(\.labels.first))
       .uniqued(by: \.value)
     hasBalancerMachines = names.contains { name in
-      let rest = kind(of: name.value, for: .balancer) ?? ""
+      let rest = nameWithoutRole(name.value, for: .balancer) ?? ""
       return ["memory", "ram", "config"].contains(where: rest.hasSubstring)
     }
     let descriptions = Dictionary(
@@ -53,7 +54,7 @@ package struct TerraformMachines {
       // `node_count` may be described as the "Number of control plane nodes".
       let described = descriptions[name.value]??.value.replacing(" ", with: "_")
       let aliases = value.int == nil ? [] : [name.value, described].compactMap(\.self)
-      return (Located(aliases.first { kind(of: $0) != nil } ?? name.value, name.span), value)
+      return (Located(aliases.first { nameWithoutRole($0) != nil } ?? name.value, name.span), value)
     }
   }
 
@@ -96,7 +97,7 @@ package struct TerraformMachines {
     let label = resources.first { $0.labels.last?.span == first.place }?.labels.last?.value ?? ""
     let isOne =
       controlPlaneNodes.entries.count == 1
-      && (kind(of: label)?.contains(where: \.isNumber) == true
+      && (nameWithoutRole(label)?.contains(where: \.isNumber) == true
         || Self.bootstrapOrderWords.contains(where: label.hasSubstring))
     return isCountUnknown || isOne || etcd.isCountUnknown
       ? marker(at: first.place)
@@ -115,7 +116,7 @@ package struct TerraformMachines {
       let (label, body) = (resource.labels[1], resource.body)
       guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
         !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring),
-        let rest = kind(of: label.value, for: role)?.filter(\.isLetter)
+        let rest = nameWithoutRole(label.value, for: role)?.filter(\.isLetter)
       else { continue }
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
       guard
@@ -258,12 +259,15 @@ package struct TerraformMachines {
     let items = Self.machines(setting.value)
     guard !items.isEmpty else { return nil }
 
-    let isNamedAfterRole = isNamed(setting, for: role)
+    let isNamedAfterRole = isNamed(setting, after: role)
     var list = HostList(field: setting.key.value)
     var isComplete = true
 
     for (index, item) in items.enumerated() {
-      let pool = Pool(key: item.key, value: item.value, number: items.count > 1 ? index + 1 : nil)
+      // A lone item is not numbered: its generated name is `etcd`, not `etcd-1`.
+      let position = items.count > 1 ? index + 1 : nil
+      let pool = Pool(key: item.key, value: item.value, position: position)
+
       // All items of `master_nodes` have the role. An item of `nodes` needs `role = "master"`.
       let hasRole =
         isNamedAfterRole
@@ -282,7 +286,7 @@ package struct TerraformMachines {
     let key: Located<String>?
     let value: HCLValue
     /// The item's position from 1, or `nil` if it is the only item.
-    let number: Int?
+    let position: Int?
 
     var fields: [Setting] {
       if case .object(let fields, _) = value { fields } else { [] }
@@ -304,7 +308,7 @@ package struct TerraformMachines {
         case .etcd: "etcd"
         case .balancer: "lb"
         }
-      return number.map { "\(prefix)-\($0)" } ?? prefix
+      return position.map { "\(prefix)-\($0)" } ?? prefix
     }
   }
 
@@ -313,16 +317,18 @@ package struct TerraformMachines {
   private func add(_ pool: Pool, as role: Role, to list: inout HostList) -> Bool {
     let fields = pool.fields
     let place = pool.value.span
+    // With Proxmox, `node_name` may name the hypervisor rather than the machine.
     let nameKeys = ["name", "hostname"] + (isHypervisorNodeName(fields) ? [] : ["node_name"])
     let nameField = fields.last { nameKeys.contains($0.key.value) }
     let name = Located(nameField?.value.text?.value ?? pool.defaultName(for: role), place)
 
+    // `rows` records the status of every pool, even one whose machines are not added.
     let row = row(fields, name: name, at: place)
     list.rows.append(row)
     guard row.outOfService == nil else { return true }
     guard let size = pool.size else { return false }
 
-    let hasDistinctName = nameField != nil || pool.key != nil || pool.number != nil
+    let hasDistinctName = nameField != nil || pool.key != nil || pool.position != nil
     return list.add(Located(size, place), named: name.value) { entry in
       entry.domains = row.domains
       guard size == 1 else { return }
@@ -338,17 +344,21 @@ package struct TerraformMachines {
     ["count", "node_count", "instance_count", "server_count"].contains(field.key.value)
   }
 
-  /// Whether a machine's field marks it as a control-plane node.
+  /// Whether a field marks a control-plane node, as `is_master = true` or `role = "master"` does.
   private func marksControlPlane(_ field: Setting) -> Bool {
-    if case .bool(let isTrue) = field.value {
-      return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
+    if case .bool(let flag) = field.value {
+      guard flag.value, let rest = nameWithoutRole(field.key.value) else { return false }
+      return rest.isEmpty || rest == "is"
     }
-    guard ServerColumn(heading: field.key.value) == .role, let role = field.value.text else {
-      return false
-    }
-    return RoleWords.isControlPlaneAnywhere(role.value)
-      || words.isAboutKubernetes && field.key.value != "type"
-        && RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)
+
+    let isRoleField = ServerColumn(heading: field.key.value) == .role
+    guard isRoleField, let role = field.value.text else { return false }
+    if RoleWords.isControlPlaneAnywhere(role.value) { return true }
+
+    // An ambiguous word such as `master` counts only in a config about Kubernetes, and not in a
+    // field as generic as `type`.
+    guard words.isAboutKubernetes, field.key.value != "type" else { return false }
+    return RoleWords.roles(inCell: role.value, skipsOtherWords: false).contains(.controlPlane)
   }
 
   /// Returns the entries of a list or map of machines. A pool or a count is a single entry.
@@ -362,7 +372,9 @@ package struct TerraformMachines {
         if case .object = $0.value { true } else { false }
       }
       return areMachines ? entries.map { ($0.key, $0.value) } : []
-    default: return (value.int?.value ?? 0) > 0 ? [(nil, value)] : []
+    default:
+      guard let count = value.int?.value, count > 0 else { return [] }
+      return [(nil, value)]
     }
   }
 }

@@ -5,7 +5,7 @@ package import Syntax
 /// The Ansible inventory format (INI or YAML) of kubespray, kubeasz and playbooks with similar
 /// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
 package enum AnsibleInventoryFormat: Format {
-  private static let topGroups = others.union(InventoryGroups.controlPlane)
+  private static let topGroups = parentGroups.union(InventoryGroups.controlPlane)
   private static let sections: Signature = .words(
     ["[kube", "[etcd", "[k8s", "[k0s", "[cp", "[master", "[control", "[all"], ignoringCase: true)
   private static let sectionEnds: Signature = .words(
@@ -43,7 +43,8 @@ package enum AnsibleInventoryFormat: Format {
     else {
       return .none
     }
-    return input.contains("hosts") && (isNamed(input) || hasControlPlaneKey(input.file))
+    return input.contains("hosts")
+      && (namesKubernetesGroup(input) || hasControlPlaneKey(input.file))
       ? .possible : .none
   }
 
@@ -86,15 +87,18 @@ package enum AnsibleInventoryFormat: Format {
   /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
   /// but YAML keys and `name = value` settings may not.
   package static func isINI(_ file: SourceFile) -> Bool {
-    let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A)
-    let first = lines.lazy.map { $0.drop(while: \.isWhitespace) }.first { line in
-      guard let first = line.first, !"#;".utf8.contains(first) else { return false }
-      let word = line.prefix { !$0.isWhitespace }
-      return first == UInt8(ascii: "[") || word.last == UInt8(ascii: ":")
-        || "{-".utf8.contains(first)
-        || line[word.endIndex...].starts(with: " = ".utf8)
+    let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: UInt8(ascii: "\n"))
+    for rawLine in lines {
+      let line = rawLine.drop(while: \.isWhitespace)
+      guard let first = line.first, !"#;".utf8.contains(first) else { continue }
+      if first == UInt8(ascii: "[") { return true }
+
+      let firstWord = line.prefix { !$0.isWhitespace }
+      let isYAML = firstWord.last == UInt8(ascii: ":") || "{-".utf8.contains(first)
+      let isSetting = line[firstWord.endIndex...].starts(with: " = ".utf8)
+      if isYAML || isSetting { return false }
     }
-    return first?.first == UInt8(ascii: "[")
+    return false
   }
 
   package static func read(_ input: FormatInput) -> ReadResult { read(input, groups: nil) }
@@ -106,25 +110,31 @@ package enum AnsibleInventoryFormat: Format {
       return skipped(note: "this is a dynamic inventory; to check its hosts, run `\(command)`")
     }
     guard let parsed = parse(input, hasDeclaredGroups: declared != nil) else {
-      return syntaxErrorResult(input)
+      return yamlSyntaxErrorsIfAny(input)
     }
     guard var inventory = mergingSiblings(of: input, into: parsed.inventory, declared: declared)
     else {
+      // Another file in the directory is the main one, and merges this file when it is read.
       return skipped(note: "read together with its inventory")
     }
 
+    // Read a group such as `kube_contol_plane` as intended, unless the user declared the names.
     let misspellings = declared == nil ? inventory.fixMisspelledGroups() : []
     let files = VariableFiles(input)
+    // Some inventories assign roles by a variable, such as `kubernetes_role`, instead of by group.
     if input.matches(Inventory.roleSignature) { inventory.addGroups(byRolesIn: files) }
     guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
-      return parsed.yamlDocument == nil ? ReadResult() : syntaxErrorResult(input)
+      // There is no cluster group. YAML with a syntax error parses only in part, which may be why.
+      if case .yaml = parsed.syntax { return yamlSyntaxErrorsIfAny(input) }
+      return ReadResult()
     }
 
     var result = ReadResult()
     result.isRecognized = true
+    // Parse problems take priority over misspelled group names.
     result.problems = parsed.problems.isEmpty ? misspellings : parsed.problems
     addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
-    checkSyntax(of: input, yamlDocument: parsed.yamlDocument, inventory: inventory, result: &result)
+    checkSyntax(of: input, as: parsed.syntax, inventory: inventory, result: &result)
     return result
   }
 
@@ -134,26 +144,31 @@ package enum AnsibleInventoryFormat: Format {
     return result
   }
 
+  private enum FileSyntax {
+    case ini
+    case yaml(document: Span)
+  }
+
   private struct ParsedFile {
     let inventory: Inventory
     let problems: [InputProblem]
-    /// The span of the YAML document, or `nil` for an INI file.
-    let yamlDocument: Span?
+    let syntax: FileSyntax
   }
 
   /// Parses the file as INI or YAML. Returns `nil` for YAML that cannot be an inventory.
   private static func parse(_ input: FormatInput, hasDeclaredGroups: Bool) -> ParsedFile? {
     if isINIInventory(input, hasDeclaredGroups: hasDeclaredGroups) {
       let reader = INIInventoryReader.read(input.file)
-      return ParsedFile(inventory: reader.inventory, problems: reader.problems, yamlDocument: nil)
+      return ParsedFile(inventory: reader.inventory, problems: reader.problems, syntax: .ini)
     }
 
+    // A document with `apiVersion` is a Kubernetes object.
     guard let root = input.documents.documents.first?.root, root.kind == .mapping,
       root["apiVersion"] == nil
     else { return nil }
     let reader = YAMLInventoryReader.read(root)
     return ParsedFile(
-      inventory: reader.inventory, problems: reader.problems, yamlDocument: root.span)
+      inventory: reader.inventory, problems: reader.problems, syntax: .yaml(document: root.span))
   }
 
   private static func isINIInventory(_ input: FormatInput, hasDeclaredGroups: Bool) -> Bool {
@@ -168,40 +183,47 @@ package enum AnsibleInventoryFormat: Format {
   ) -> Inventory? {
     let siblings = InventoryDirectory.others(beside: input)
     let siblingHasControlPlane = siblings.contains(where: \.hasControlPlane)
-    // Files with a control plane each describe separate clusters, unless ansible.cfg combines them.
-    let isCombined = siblingHasControlPlane && InventoryDirectory.isConfigured(around: input)
+    // If several files list a control plane, they are separate clusters, unless ansible.cfg makes the
+    // whole directory one inventory. The first such file is then the main one.
+    let isOneInventory = siblingHasControlPlane && InventoryDirectory.isConfigured(around: input)
 
     let isMainFile =
       inventory.hasControlPlane
-      && (!isCombined || InventoryDirectory.isFirstWithControlPlane(input))
+      && (!isOneInventory || InventoryDirectory.isFirstWithControlPlane(input))
     let hasDeclaredControlPlane = declared?.controlPlane.contains(where: inventory.has) == true
     guard isMainFile || hasDeclaredControlPlane else {
       return siblingHasControlPlane ? nil : inventory
     }
 
     var merged = inventory
-    for sibling in siblings where isCombined || !sibling.hasControlPlane { merged.merge(sibling) }
+    for sibling in siblings where isOneInventory || !sibling.hasControlPlane {
+      merged.merge(sibling)
+    }
     return merged
   }
 
   /// Adds YAML syntax problems and detects templates. A template's problems are dropped, because
   /// rendering may fix them.
   private static func checkSyntax(
-    of input: FormatInput, yamlDocument: Span?, inventory: Inventory, result: inout ReadResult
+    of input: FormatInput, as syntax: FileSyntax, inventory: Inventory, result: inout ReadResult
   ) {
-    if let yamlDocument {
-      result.addSyntaxProblems(of: input, detect: .certain, documents: [yamlDocument])
+    switch syntax {
+    case .yaml(let document):
+      result.addSyntaxProblems(of: input, detect: .certain, documents: [document])
       result.problems.removeAll { isRepeatedHost($0, inventory) }
-    } else {
+    case .ini:
       result.template = controlFlow(outsideValuesOf: input)
     }
 
     if result.template != nil { result.problems = [] }
   }
 
-  /// Returns the first control flow of an INI file that is not in a value, where Ansible evaluates it.
+  /// Returns the first Jinja statement, such as `{% for %}`, that makes an INI file a template.
+  /// Statements in `name=value` values do not count, because Ansible evaluates those itself.
   private static func controlFlow(outsideValuesOf input: FormatInput) -> InputProblem? {
     guard input.controlFlow != nil else { return nil }
+
+    // Blank out each line from its first `=`, unless a `{` comes first, and search again.
     var bytes = input.file.bytes
     for line in input.file.lines {
       let value = input.file.bytes[line].drop { $0 != UInt8(ascii: "=") && $0 != UInt8(ascii: "{") }
@@ -217,35 +239,50 @@ package enum AnsibleInventoryFormat: Format {
     of inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput,
     to result: inout ReadResult
   ) {
+    // Declared groups describe exactly one cluster. A lone cluster has no group name.
     let clusters =
-      groups.isDeclared ? [(nil, inventory)] : inventory.clusters(with: groups.controlPlane)
-    for (name, inventory) in clusters {
-      let own = name == nil ? groups : InventoryGroups(inventory, files: files) ?? groups
-      var reader = KubesprayReader(inventory, groups: own, files: files, input: input)
-      var part = reader.read()
-      // Other playbooks borrow these installers' group names, and then install the control plane themselves.
-      if [.kubespray, .kubeasz].contains(own.tool),
-        !hasKubesprayEvidence(inventory, files: files, input: input)
-      {
-        var custom = KubesprayReader(
-          inventory, groups: own.withoutInstaller, files: files, input: input)
-        let customPart = custom.read()
-        if !customPart.includedFiles.isEmpty {
-          reader = custom
-          part = customPart
-        }
-      }
-      part.name = part.name ?? name
-      if part.name == nil, let name = reader.clusterName {
+      groups.isDeclared
+      ? [(name: nil, inventory: inventory)] : inventory.clusters(with: groups.controlPlane)
+
+    for (groupName, clusterInventory) in clusters {
+      let isOneOfSeveral = groupName != nil
+      let clusterGroups = isOneOfSeveral ? InventoryGroups(clusterInventory, files: files) : nil
+      let cluster = readCluster(
+        clusterInventory, groups: clusterGroups ?? groups, files: files, input: input)
+
+      var part = cluster.part
+      part.name = part.name ?? groupName
+      if part.name == nil, let name = cluster.reader.clusterName {
         part.name = name
+        // Existing baselines may still refer to the cluster by its file name.
         part.stated.formerName = ClusterName(PathName.stem(input.file.name))
       }
       result.parts.append(part)
-      result.problems += reader.problems
+      result.problems += cluster.reader.problems
     }
   }
 
-  /// Returns whether the variables or the plays are kubespray's.
+  /// Returns one cluster's fragment, and the reader that holds the cluster's name and problems.
+  private static func readCluster(
+    _ inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput
+  ) -> (part: ClusterFragment, reader: KubesprayReader) {
+    var reader = KubesprayReader(inventory, groups: groups, files: files, input: input)
+    let part = reader.read()
+
+    // Custom playbooks borrow these installers' group names, but install the control plane themselves.
+    let mayBeCustomPlaybook =
+      [.kubespray, .kubeasz].contains(groups.tool)
+      && !hasKubesprayEvidence(inventory, files: files, input: input)
+    guard mayBeCustomPlaybook else { return (part, reader) }
+
+    // Read again without assuming an installer, and prefer that if it finds the playbook's configs.
+    var customReader = KubesprayReader(
+      inventory, groups: groups.withoutInstaller, files: files, input: input)
+    let customPart = customReader.read()
+    return customPart.includedFiles.isEmpty ? (part, reader) : (customPart, customReader)
+  }
+
+  /// Returns whether a variable, a nearby directory or an imported playbook is kubespray's.
   private static func hasKubesprayEvidence(
     _ inventory: Inventory, files: VariableFiles, input: FormatInput
   ) -> Bool {
@@ -253,63 +290,90 @@ package enum AnsibleInventoryFormat: Format {
       "kube_network_plugin", "kube_kubeadm_", "loadbalancer_apiserver", "etcd_member_name",
       "etcd_deployment_type", "kube_service_addresses",
     ]
-    return inventory.variableNames(files).contains { prefixes.contains(where: $0.hasPrefix) }
-      || files.searchDirectories.flatMap { [$0, "\($0)/roles"] }.contains { directory in
-        input.companionNames(inDirectory: directory).directories.contains {
-          $0.hasPrefix("kubespray")
-        }
-      }
-      || PlaybookFiles(input, homes: files.searchDirectories).plays.flatMap(\.play.entries).contains
-      {
-        $0.key.text.hasSuffix("import_playbook") && $0.value.text.hasSubstring("kubespray")
-      }
+    let hasVariable = inventory.variableNames(files).contains {
+      prefixes.contains(where: $0.hasPrefix)
+    }
+    if hasVariable { return true }
+
+    for directory in files.searchDirectories.flatMap({ [$0, "\($0)/roles"] }) {
+      let subdirectories = input.companionNames(inDirectory: directory).directories
+      if subdirectories.contains(where: { $0.hasPrefix("kubespray") }) { return true }
+    }
+
+    let plays = PlaybookFiles(input, homes: files.searchDirectories).plays
+    return plays.flatMap(\.play.entries).contains {
+      $0.key.text.hasSuffix("import_playbook") && $0.value.text.hasSubstring("kubespray")
+    }
   }
 
   /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.
-  private static func syntaxErrorResult(_ input: FormatInput) -> ReadResult {
+  private static func yamlSyntaxErrorsIfAny(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    if isNamed(input) { result.addSyntaxProblems(of: input, detect: .certain, documents: []) }
+    if namesKubernetesGroup(input) {
+      result.addSyntaxProblems(of: input, detect: .certain, documents: [])
+    }
     return result
   }
 
   /// Whether the file contains a group name that only Kubernetes inventories use.
-  private static func isNamed(_ input: FormatInput) -> Bool {
+  private static func namesKubernetesGroup(_ input: FormatInput) -> Bool {
     input.contains(oneOf: "kube_control_plane", "kube-master", "kube_master")
   }
 
   /// Whether the problem is a duplicate host, which Ansible only warns about and a rule reports.
   private static func isRepeatedHost(_ problem: InputProblem, _ inventory: Inventory) -> Bool {
+    // A duplicate key has a related location: the first occurrence.
     guard let span = problem.span, !problem.related.isEmpty else { return false }
     return inventory.groups.contains { group in group.hosts.contains { $0.span == span } }
   }
 
   /// The group names that count as supporting evidence of an inventory.
-  private static let others: Set<String> = ["all", "k8s_cluster", "k8s-cluster"]
+  private static let parentGroups: Set<String> = ["all", "k8s_cluster", "k8s-cluster"]
 
   /// Whether an INI file has a control-plane or etcd group plus a second sign of an inventory.
   /// Other programs also have an `[etcd]` section, but with `name = value` settings.
   private static func hasClusterSection(_ file: SourceFile) -> Bool {
-    let name = file.name.inLowercase
-    let isNamed = ["inventory", "hosts", ".ini"].contains { name.hasSubstring($0) }
-    var signs = (isNamed ? 1 : 0) + (ByteSearch.contains("ansible_", in: file.bytes) ? 1 : 0)
+    let hasInventoryName = ["inventory", "hosts", ".ini"].contains(
+      where: file.name.inLowercase.hasSubstring)
+    var signCount = hasInventoryName ? 1 : 0
+    if ByteSearch.contains("ansible_", in: file.bytes) { signCount += 1 }
+
     var hasClusterGroup = false
-    var isBegun = false
-    for line in file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A) {
-      let line = line.drop { $0 <= 0x20 }
-      if line.first == UInt8(ascii: "["),
-        let close = line.firstIndex(where: { $0 == UInt8(ascii: "]") || $0 == UInt8(ascii: ":") })
-      {
-        let name = String(decoding: line[(line.startIndex + 1)..<close], as: UTF8.self)
-          .inLowercase
-        isBegun = name == "etcd" || InventoryGroups.isControlPlane(name)
-        hasClusterGroup = hasClusterGroup || isBegun
-        if isBegun || InventoryGroups.isWorkers(name) || others.contains(name) { signs += 1 }
-        isBegun = isBegun && line[close] == UInt8(ascii: "]")
-      } else if let first = line.first, first != UInt8(ascii: "#"), first != UInt8(ascii: ";") {
-        if isBegun, line.drop(while: { $0 > 0x20 }).starts(with: " = ".utf8) { return false }
-        isBegun = false
+    var expectsFirstHost = false
+    let space = UInt8(ascii: " ")
+    for rawLine in file.bytes.dropFirst(file.byteOrderMarkLength).split(
+      separator: UInt8(ascii: "\n"))
+    {
+      let line = rawLine.drop { $0 <= space }
+      guard let first = line.first, first != UInt8(ascii: "#"), first != UInt8(ascii: ";") else {
+        continue
+      }
+
+      if let (group, listsHosts) = sectionHeader(in: line) {
+        let isClusterGroup = group == "etcd" || InventoryGroups.isControlPlane(group)
+        if isClusterGroup { hasClusterGroup = true }
+        if isClusterGroup || InventoryGroups.isWorkers(group) || parentGroups.contains(group) {
+          signCount += 1
+        }
+        expectsFirstHost = isClusterGroup && listsHosts
+      } else if expectsFirstHost {
+        let afterFirstWord = line.drop { $0 > space }
+        if afterFirstWord.starts(with: " = ".utf8) { return false }
+        expectsFirstHost = false
       }
     }
-    return hasClusterGroup && signs > 1
+    return hasClusterGroup && signCount > 1
+  }
+
+  /// Parses a header such as `[etcd]`, which lists hosts, or `[etcd:vars]`, which does not.
+  private static func sectionHeader(in line: ArraySlice<UInt8>) -> (
+    group: String, listsHosts: Bool
+  )? {
+    guard line.first == UInt8(ascii: "["),
+      let end = line.firstIndex(where: { $0 == UInt8(ascii: "]") || $0 == UInt8(ascii: ":") })
+    else { return nil }
+
+    let group = String(decoding: line[..<end].dropFirst(), as: UTF8.self).inLowercase
+    return (group, listsHosts: line[end] == UInt8(ascii: "]"))
   }
 }
