@@ -20,6 +20,9 @@ extension BalancerDrafts {
     /// Whether it serves only the clients on its own node.
     var isNodeLocal: Bool { fact.kind == .nodeLocal }
 
+    /// Whether it describes an instance on each of several nodes, as a DaemonSet does.
+    var describesAllInstances: Bool { fact.placement != nil }
+
     /// Whether an inventory or a template lists it as a host that may run HAProxy.
     var isListedProxyHost: Bool {
       guard format == .ansibleInventory || fact.template != nil else { return false }
@@ -40,18 +43,33 @@ extension BalancerDrafts {
 
     /// Returns whether another source describes the same program on the same machine.
     func isSameInstance(as other: Draft) -> Bool {
-      guard fact.span.file != other.fact.span.file, fact.kind.isSelfHosted,
-        other.fact.kind.isSelfHosted,
-        fact.placement == nil, mayHold(other.fact.vip)
-      else { return false }
-      let isSameMachine =
-        host != nil && host == other.host
-        || fact.address != nil && fact.address?.value == other.fact.address?.value
-          && fact.address?.value != fact.vip?.value
-      let kinds: Set = [fact.kind, other.fact.kind]
-      return isSameMachine
-        && (kinds.subtracting([.other, .keepalived]).count < 2
-          || fact.vip != nil && other.fact.vip != nil)
+      guard fact.span.file != other.fact.span.file, !describesAllInstances else { return false }
+      guard fact.kind.isSelfHosted, other.fact.kind.isSelfHosted else { return false }
+      guard mayHold(other.fact.vip), isOnSameMachine(as: other) else { return false }
+
+      // Different proxies, such as HAProxy and nginx, are one load balancer only if they share a VIP.
+      let proxyKinds = Set([fact.kind, other.fact.kind]).subtracting([.other, .keepalived])
+      return proxyKinds.count < 2 || (fact.vip != nil && other.fact.vip != nil)
+    }
+
+    private func isOnSameMachine(as other: Draft) -> Bool {
+      if let host, host == other.host { return true }
+
+      // A VIP moves between machines, so it identifies none.
+      guard let address = fact.address?.value, address != fact.vip?.value else { return false }
+      return address == other.fact.address?.value
+    }
+
+    /// Takes the name of a listed load balancer, so that `haproxy/api` becomes `lb-1/api`.
+    mutating func rename(after entry: Draft) {
+      name = fact.section.map { "\(entry.name)/\($0)" } ?? entry.name
+      program = program.map { LoadBalancer.Program(name: entry.name, place: $0.place) }
+    }
+
+    /// Clears the VRRP settings and process states, which do not apply to a copy on another machine.
+    mutating func clearMachineState() {
+      fact.vrrp = []
+      fact.isRunning = [:]
     }
 
     /// Adopts the node, address and failure domains of a declared load balancer.
@@ -64,5 +82,73 @@ extension BalancerDrafts {
       let levels = Set(fact.domains.map(\.level))
       fact.domains += described.fact.domains.filter { !levels.contains($0.level) }
     }
+  }
+}
+
+extension BalancerDrafts.Draft {
+  /// Creates the draft for one load balancer of a document.
+  init(_ fact: LoadBalancerFact, of document: Document, nodeNames: [String: String]) {
+    let machine = document.part.isWhole ? nil : document.machine
+    var fact = fact
+    var processName = fact.name
+    var configSpan = fact.template?.span
+
+    // A config such as haproxy.cfg does not name its load balancer, so its machine identifies it.
+    if fact.name.isEmpty {
+      processName = machine ?? fact.kind.rawValue
+      fact.address = fact.address ?? document.part.machineHint
+      configSpan = configSpan ?? document.part.anchor
+    }
+
+    // A template that is rendered on several nodes is not the config of one process.
+    let isTemplateForSeveralNodes = fact.template != nil && fact.placement != nil
+    let program = configSpan.map { LoadBalancer.Program(name: processName, place: $0) }
+    self.init(
+      name: fact.section.map { "\(processName)/\($0)" } ?? processName,
+      program: isTemplateForSeveralNodes ? nil : program, fact: fact,
+      format: fact.template?.value ?? document.part.format,
+      host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
+      isDeclared: document.part.declaresIntendedState)
+  }
+
+  /// Returns the configs with the names and machines of `entries`. The config of a single process is
+  /// copied for every entry, and several processes are paired with the entries in order.
+  static func assigning(_ configs: [Self], toEntries entries: [Self]) -> [Self] {
+    let processes = configs.map(\.process).uniqued.sorted()
+    if processes.count == 1 {
+      return entries.enumerated().flatMap { index, entry in
+        configs.map { $0.assigned(to: entry, isCopy: index > 0) }
+      }
+    }
+
+    var result: [Self] = []
+    for (index, process) in processes.enumerated() {
+      for var config in configs where config.process == process {
+        if index < entries.count {
+          config = config.assigned(to: entries[index], isCopy: false)
+        } else {
+          // A process without an entry keeps its name, and is assumed to share the last entry's VIP.
+          config.fact.vip = config.fact.vip ?? entries.last?.fact.vip
+        }
+        result.append(config)
+      }
+    }
+    return result
+  }
+
+  private func assigned(to entry: Self, isCopy: Bool) -> Self {
+    var config = self
+    config.fact.vip = fact.vip ?? entry.fact.vip
+    config.rename(after: entry)
+
+    // A copy runs on another machine than the config that was found.
+    if isCopy {
+      config.host = nil
+      config.fact.node = nil
+      config.fact.address = nil
+      config.clearMachineState()
+    }
+    config.adoptPlacement(like: entry)
+    return config
   }
 }

@@ -19,12 +19,16 @@ struct BalancerDrafts {
   private(set) var all: [Draft] = []
   private(set) var conflicts: [Conflict] = []
 
-  /// Starts with the load balancers whose config was found, and merges the described ones into them.
+  /// Starts with the load balancers whose config was found, and merges into them those that specs,
+  /// inventories and installers describe.
   ///
-  /// `endpoint` selects the API's VIP among several. `nodeNames` maps machine names to node names
-  /// if they differ. `declared` replaces the load balancers that inventories and installers list.
+  /// - Parameters:
+  ///   - documents: The documents of one cluster.
+  ///   - userList: The user's own list of load balancers, which replaces the described ones.
+  ///   - endpoint: The control-plane endpoint, which selects the API's VIP among several.
+  ///   - nodeNames: The node name of each machine whose directory has a different name.
   init(
-    _ documents: [Document], declared: [LoadBalancerFact]?, endpoint: Located<String>?,
+    _ documents: [Document], declared userList: [LoadBalancerFact]?, endpoint: Located<String>?,
     nodeNames: [String: String]
   ) {
     let sources = Self.sources(in: documents, nodeNames: nodeNames)
@@ -33,17 +37,18 @@ struct BalancerDrafts {
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
 
-    // A template stands for the config on the machines, unless that config is in the input.
+    // A template counts as a config, unless the real config of a shared load balancer was found.
     var described = sources.described
-    if all.allSatisfy(\.isNodeLocal) {
+    let lacksSharedConfig = all.allSatisfy(\.isNodeLocal)
+    if lacksSharedConfig {
       all += sources.templated
     } else {
       described += sources.templated
     }
 
     let remaining =
-      if let declared {
-        matchConfigs(toDeclared: declared, replacing: described)
+      if let userList {
+        matchConfigs(toUserList: userList, replacing: described)
       } else {
         matchConfigs(toDescribed: described)
       }
@@ -77,12 +82,14 @@ struct BalancerDrafts {
 
     var drafts: [Draft] = []
     for document in documents {
-      // A standalone script sets up a separate machine, and a page names its machine only in prose.
+      // The location of these files does not show their machine: a documentation page names it only in
+      // prose, and a script that starts no API server sets up some other machine.
       let isMachineUnknown =
         document.part.explicitMachine == nil
         && (document.isPage || (document.isScript && !apiServerFiles.contains(document.file)))
       for fact in document.part.balancers {
-        var draft = Self.draft(fact, of: document, nodeNames)
+        var draft = Draft(fact, of: document, nodeNames: nodeNames)
+        // The file may have been assigned to this cluster only by a guess.
         draft.fact.isGuessed = document.link.isGuess
         if let state = document.hostState { draft.fact.isRunning = state.isRunning }
         if isMachineUnknown { draft.host = fact.node?.value }
@@ -95,16 +102,16 @@ struct BalancerDrafts {
   /// Matches the configs with the user's own list, which replaces all of `described` except the
   /// node-local ones. Returns the drafts that are still to be added.
   private mutating func matchConfigs(
-    toDeclared declared: [LoadBalancerFact], replacing described: [Draft]
+    toUserList userList: [LoadBalancerFact], replacing described: [Draft]
   ) -> [Draft] {
     // If the user declares that there is none, those that were found serve something else.
-    if declared.isEmpty { all.removeAll { !$0.isNodeLocal } }
+    if userList.isEmpty { all.removeAll { !$0.isNodeLocal } }
 
-    let drafts = declared.map {
+    let drafts = userList.map {
       Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDeclared: true)
     }
     let nodeLocal = (described + drafts).filter(\.isNodeLocal)
-    return nodeLocal + matching(drafts.filter { !$0.isNodeLocal })
+    return nodeLocal + matchConfigs(toEntries: drafts.filter { !$0.isNodeLocal })
   }
 
   /// Matches the configs with the load balancers that inventories and specs list. Returns the drafts
@@ -114,140 +121,135 @@ struct BalancerDrafts {
 
     // A spec that only counts its load balancers does not say which is which.
     let areOnlyCounted = !described.isEmpty && described.allSatisfy(\.isOnlyCounted)
-    return areOnlyCounted ? matching(described) : described
+    return areOnlyCounted ? matchConfigs(toEntries: described) : described
   }
 
-  /// Matches declared load balancers with those that were found under other names, so that none is
-  /// counted twice. Returns the declared ones that are still to be added or merged by name.
-  private mutating func matching(_ declared: [Draft]) -> [Draft] {
-    // kube-vip runs once on each node, however many entries declare it.
-    let holder = declared.first { $0.fact.kind == .kubeVIP }
-    let holders = all.indices.filter {
-      all[$0].fact.kind == .kubeVIP && all[$0].mayHold(holder?.fact.vip)
+  /// Matches the entries of a list with configs that were found under other names, so that no load
+  /// balancer is counted twice. Returns the entries that are still to be added or merged by name.
+  private mutating func matchConfigs(toEntries entries: [Draft]) -> [Draft] {
+    let remaining = mergeKubeVIP(from: entries)
+    let unmatched = remaining.filter { entry in
+      entry.fact.kind != .kubeVIP
+        && !all.contains { $0.name == entry.name || $0.process == entry.name }
     }
-    var rest = declared
-    if let holder, holders.contains(where: { all[$0].fact.placement != nil || holder.host == nil })
-    {
-      for index in holders { all[index].fact.vip = all[index].fact.vip ?? holder.fact.vip }
-      rest.removeAll { $0.fact.kind == .kubeVIP }
+    let configs = candidateConfigs(for: unmatched, notNamedIn: remaining)
+    if configs.isEmpty { return remaining }
+
+    all.removeAll { draft in configs.contains { $0.name == draft.name } }
+    all += Draft.assigning(configs, toEntries: unmatched)
+
+    // The entry `lb-1` is already covered if it has become the sections `lb-1/api` and `lb-1/api-int`.
+    return remaining.filter { entry in
+      let isSplitIntoSections =
+        all.contains { $0.process == entry.name } && !all.contains { $0.name == entry.name }
+      return !isSplitIntoSections
     }
-    let open = rest.filter { draft in
-      draft.fact.kind != .kubeVIP
-        && !all.contains { $0.name == draft.name || $0.program?.name == draft.name }
+  }
+
+  /// Merges the kube-vip entries into the kube-vip configs, because it runs once on each node however many
+  /// entries list it. Returns the entries that were not merged.
+  private mutating func mergeKubeVIP(from entries: [Draft]) -> [Draft] {
+    guard let entry = entries.first(where: { $0.fact.kind == .kubeVIP }) else { return entries }
+    let configs = all.indices.filter {
+      all[$0].fact.kind == .kubeVIP && all[$0].mayHold(entry.fact.vip)
     }
-    let similar = all.filter { draft in
-      ![.nodeLocal, .kubeVIP].contains(draft.fact.kind)
-        && !rest.contains { $0.name == draft.process }
-        && open.contains { $0.fact.kind.isSelfHosted == draft.fact.kind.isSelfHosted }
+
+    // If both the entry and the configs are for single nodes, they are merged by machine later.
+    let isCovered = configs.contains { all[$0].describesAllInstances || entry.host == nil }
+    guard isCovered else { return entries }
+
+    for index in configs { all[index].fact.vip = all[index].fact.vip ?? entry.fact.vip }
+    return entries.filter { $0.fact.kind != .kubeVIP }
+  }
+
+  /// Returns the configs that may belong to the `unmatched` entries.
+  private func candidateConfigs(for unmatched: [Draft], notNamedIn entries: [Draft]) -> [Draft] {
+    let candidates = all.filter { config in
+      if config.isNodeLocal || config.fact.kind == .kubeVIP { return false }
+      if entries.contains(where: { $0.name == config.process }) { return false }
+      return unmatched.contains { $0.fact.kind.isSelfHosted == config.fact.kind.isSelfHosted }
     }
-    // If none has the declared VIP, those of the same kind disagree with the declaration.
-    let holding = similar.filter { draft in open.contains { draft.mayHold($0.fact.vip) } }
-    let found =
-      holding.isEmpty
-      ? similar.filter { draft in open.contains { $0.fact.kind == draft.fact.kind } } : holding
-    let processes = found.map(\.process).uniqued.sorted()
-    guard !processes.isEmpty else { return rest }
-    all.removeAll { draft in found.contains { $0.name == draft.name } }
-    // One config stands for all of the declared instances, and several are matched in order.
-    for index in 0..<max(processes.count, processes.count == 1 ? open.count : 0) {
-      let (entry, isCopy) = (open[min(index, open.count - 1)], index >= processes.count)
-      for var own in found where own.process == processes[index % processes.count] {
-        own.fact.vip = own.fact.vip ?? entry.fact.vip
-        if index < open.count {
-          own.name = own.fact.section.map { "\(entry.name)/\($0)" } ?? entry.name
-          own.program = own.program.map { .init(name: entry.name, place: $0.place) }
-          // A copy runs on another machine, which has its own VRRP priority.
-          if isCopy {
-            (own.host, own.fact.node, own.fact.address, own.fact.vrrp) = (nil, nil, nil, [])
-            own.fact.isRunning = [:]
-          }
-          own.adoptPlacement(like: entry)
-        }
-        all.append(own)
-      }
+
+    let matchingByVIP = candidates.filter { config in
+      unmatched.contains { config.mayHold($0.fact.vip) }
     }
-    return rest.filter { entry in
-      all.contains { $0.name == entry.name } || !all.contains { $0.process == entry.name }
-    }
+    if !matchingByVIP.isEmpty { return matchingByVIP }
+
+    // A config of the same kind is assumed to be the listed load balancer, with a conflicting VIP.
+    return candidates.filter { config in unmatched.contains { $0.fact.kind == config.fact.kind } }
   }
 
   /// Assigns unplaced configs to an inventory's load balancer hosts. A single config applies to all
   /// hosts, and an equal number of configs is assigned one each.
   private mutating func assignUnplacedConfigs(over hosts: [Draft]) {
-    if hosts.isEmpty { return }
-    let programs = Set(all.map(\.program)).sorted { ($0?.name ?? "") < ($1?.name ?? "") }
-    guard !programs.contains(nil), [1, hosts.count].contains(programs.count),
-      !hosts.contains(where: { host in all.contains { $0.host == host.name } })
-    else { return }
-    all = hosts.enumerated().flatMap { place, host in
-      all.filter { $0.program == programs[place % programs.count] }.map { draft in
-        var own = draft
-        own.name = draft.fact.section.map { "\(host.name)/\($0)" } ?? host.name
-        own.program = draft.program.map { .init(name: host.name, place: $0.place) }
-        own.adoptPlacement(like: host)
-        // Each host has its own VRRP priority, whatever the shared config says.
-        if programs.count == 1, place > 0 { (own.fact.vrrp, own.fact.isRunning) = ([], [:]) }
-        return own
+    guard !hosts.isEmpty, all.allSatisfy({ $0.program != nil }) else { return }
+    let isAnyPlaced = hosts.contains { host in all.contains { $0.host == host.name } }
+    if isAnyPlaced { return }
+
+    // Each program has one config file, and one draft for each section of that file.
+    let programs = Set(all.compactMap(\.program)).sorted { $0.name < $1.name }
+    let isSharedConfig = programs.count == 1
+    guard isSharedConfig || programs.count == hosts.count else { return }
+
+    var assigned: [Draft] = []
+    for (index, host) in hosts.enumerated() {
+      let program = programs[isSharedConfig ? 0 : index]
+      for var section in all where section.program == program {
+        section.rename(after: host)
+        section.adoptPlacement(like: host)
+        if isSharedConfig, index > 0 { section.clearMachineState() }
+        assigned.append(section)
       }
     }
+    all = assigned
   }
 
-  private static func draft(
-    _ fact: LoadBalancerFact, of document: Document, _ nodeNames: [String: String]
-  ) -> Draft {
-    let machine = document.part.isWhole ? nil : document.machine
-    let own = fact.name.isEmpty ? machine ?? fact.kind.rawValue : fact.name
-    var fact = fact
-    if fact.name.isEmpty { fact.address = fact.address ?? document.part.machineHint }
-    let config = fact.template?.span ?? (fact.name.isEmpty ? document.part.anchor : nil)
-    return Draft(
-      name: fact.section.map { "\(own)/\($0)" } ?? own,
-      program: fact.placement != nil && fact.template != nil
-        ? nil : config.map { .init(name: own, place: $0) }, fact: fact,
-      format: fact.template?.value ?? document.part.format,
-      host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
-      isDeclared: document.part.declaresIntendedState)
-  }
-
-  /// Merges each VIP-only keepalived into the proxies on its machine. A loopback-only proxy stays
-  /// node-local, unless the VIP is the cluster's endpoint.
+  /// Merges each VIP-only keepalived into the proxies on its machine.
   private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
     guard all.contains(where: Self.onlyHoldsAddresses) else { return }
     let endpointHost = endpoint.map { HostName.addressKey($0.value) }
-    var proxies: [String: [Int]] = [:]
+    var proxiesByHost: [String: [Int]] = [:]
     for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {
-      if let host = draft.host { proxies[host, default: []].append(index) }
+      if let host = draft.host { proxiesByHost[host, default: []].append(index) }
     }
+
     var merged: Set<Int> = []
-    for (index, draft) in all.enumerated() where Self.onlyHoldsAddresses(draft) {
-      guard let host = draft.host, let targets = proxies[host] else { continue }
-      for target in targets where all[target].fact.vrrp.isEmpty {
-        all[target].fact.vrrp = draft.fact.vrrp
-        let isAlone = targets.allSatisfy { all[$0].fact.kind == .nodeLocal }
-        let holdsEndpoint = draft.fact.vrrp.contains { instance in
-          instance.addresses.contains { HostName.key($0.value) == endpointHost }
-        }
-        if isAlone, holdsEndpoint {
-          all[target].fact.kind = all[target].format == .nginx ? .nginx : .haproxy
-        }
-      }
+    for (index, keepalived) in all.enumerated() where Self.onlyHoldsAddresses(keepalived) {
+      guard let host = keepalived.host, let proxies = proxiesByHost[host] else { continue }
+      addVIPs(of: keepalived, toProxies: proxies, endpointHost: endpointHost)
       merged.insert(index)
     }
     all = all.indices.filter { !merged.contains($0) }.map { all[$0] }
   }
 
+  private mutating func addVIPs(
+    of keepalived: Draft, toProxies proxies: [Int], endpointHost: String?
+  ) {
+    let holdsEndpoint = keepalived.fact.vrrp.contains { instance in
+      instance.addresses.contains { HostName.key($0.value) == endpointHost }
+    }
+    for proxy in proxies where all[proxy].fact.vrrp.isEmpty {
+      all[proxy].fact.vrrp = keepalived.fact.vrrp
+
+      // One proxy must be meant to serve the endpoint, even if all listen only on loopback.
+      if holdsEndpoint, proxies.allSatisfy({ all[$0].isNodeLocal }) {
+        all[proxy].fact.kind = all[proxy].format == .nginx ? .nginx : .haproxy
+      }
+    }
+  }
+
   /// Merges an AWS load balancer with its targets. They come from two outputs that do not refer to
   /// each other, so this works only if there is one of each.
   private mutating func mergeAWSOutputs() {
-    let dumps = all.indices.filter { all[$0].format == .aws }
-    let named = dumps.filter { all[$0].fact.backends == nil }
-    let targets = dumps.filter { all[$0].fact.backends != nil }
-    guard let balancer = named.first, let group = targets.first, dumps.count == 2,
-      named.count == 1
+    let outputs = all.indices.filter { all[$0].format == .aws }
+    guard outputs.count == 2,
+      let balancer = outputs.first(where: { all[$0].fact.backends == nil }),
+      let targetGroup = outputs.first(where: { all[$0].fact.backends != nil })
     else { return }
-    all[balancer].fact.backends = all[group].fact.backends
-    all[balancer].fact.mayHaveMoreBackends = all[group].fact.mayHaveMoreBackends
-    all.remove(at: group)
+
+    all[balancer].fact.backends = all[targetGroup].fact.backends
+    all[balancer].fact.mayHaveMoreBackends = all[targetGroup].fact.mayHaveMoreBackends
+    all.remove(at: targetGroup)
   }
 
   private static func onlyHoldsAddresses(_ draft: Draft) -> Bool {
@@ -258,7 +260,7 @@ struct BalancerDrafts {
   /// the value becomes unknown.
   private mutating func add(described draft: Draft) {
     guard
-      let twin = all.firstIndex(where: { $0.name == draft.name })
+      let match = all.firstIndex(where: { $0.name == draft.name })
         ?? all.firstIndex(where: { $0.isSameInstance(as: draft) })
     else {
       all.append(draft)
@@ -266,37 +268,38 @@ struct BalancerDrafts {
     }
 
     // The other sections of the same process run on the same machine.
-    let existing = all[twin].fact
-    let program = all[twin].program
+    let existing = all[match].fact
+    let program = all[match].program
     for index in all.indices
-    where index == twin || (program != nil && all[index].program == program) {
+    where index == match || (program != nil && all[index].program == program) {
       all[index].adoptPlacement(like: draft)
     }
 
     // The declared kind wins, because a loopback-only listener may be a mistake.
-    if existing.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
-    if existing.vrrp.isEmpty { all[twin].fact.vrrp = draft.fact.vrrp }
+    if existing.kind == .nodeLocal { all[match].fact.kind = draft.fact.kind }
+    if existing.vrrp.isEmpty { all[match].fact.vrrp = draft.fact.vrrp }
 
-    let areBothDeclared = all[twin].isDeclared
-    all[twin].fact.vip = choose(
+    let areBothDeclared = all[match].isDeclared
+    all[match].fact.vip = choose(
       "vip of \(draft.name)", existing: existing.vip, declared: draft.fact.vip,
-      hasEqualAuthority: areBothDeclared, changesCount: false, hosts: { [$0] })
-    all[twin].fact.backends = choose(
+      hasEqualAuthority: areBothDeclared, isMachineList: false, hosts: { [$0] })
+    all[match].fact.backends = choose(
       "backends of \(draft.name)", existing: existing.backends, declared: draft.fact.backends,
-      hasEqualAuthority: areBothDeclared, changesCount: true,
+      hasEqualAuthority: areBothDeclared, isMachineList: true,
       hosts: { backends in backends.filter { !$0.isBackup }.map(\.text.value) })
   }
 
   /// Returns the value to use for a fact that two sources may state, and records a conflict if they differ.
   ///
   /// - Parameters:
-  ///   - hasEqualAuthority: Whether a conflict makes the fact unknown. Otherwise `existing` wins.
-  ///   - changesCount: Whether the fact is a list of machines, so that a conflict affects their number.
+  ///   - hasEqualAuthority: Whether both sources are equally trusted, so that a conflict returns `nil`.
+  ///     Otherwise `existing` wins.
+  ///   - isMachineList: True for backends and false for a VIP. Conflicting lists put the count in doubt.
   ///   - hosts: Extracts the hosts to compare and to show in the conflict.
   private mutating func choose<Value>(
     _ factName: String, existing: Located<Value>?, declared: Located<Value>?,
     hasEqualAuthority: Bool,
-    changesCount: Bool, hosts: (Value) -> [String]
+    isMachineList: Bool, hosts: (Value) -> [String]
   ) -> Located<Value>? {
     guard let existing, let declared else { return existing ?? declared }
 
@@ -306,13 +309,13 @@ struct BalancerDrafts {
 
     func describe(_ value: Value) -> String {
       let names = hosts(value)
-      let isSingleValue = names.count == 1 && !changesCount
+      let isSingleValue = names.count == 1 && !isMachineList
       return isSingleValue ? names[0] : Conflict.list(names)
     }
     conflicts.append(
       Conflict(
         fact: factName, first: existing.map(describe), second: declared.map(describe),
-        changesCount: changesCount))
+        changesCount: isMachineList))
     return hasEqualAuthority ? nil : existing
   }
 }

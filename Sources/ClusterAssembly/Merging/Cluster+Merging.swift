@@ -10,85 +10,156 @@ extension Cluster {
     merging parts: [ClusterFragment], name: String, assuming machines: AssumedMachines? = nil,
     file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
-    let own = parts.firstResult { $0.name?.value }
+    let statedName = parts.firstResult { $0.name?.value }
     self.init(
-      merging: parts.map { Document($0) }, name: ClusterName(own ?? name), assuming: machines,
+      merging: parts.map { Document($0) }, name: ClusterName(statedName ?? name),
+      assuming: machines,
       file: file)
   }
 
-  /// Merges documents whose machines are already assigned. Each step builds on the earlier ones.
+  /// Merges documents whose machines are already assigned. The order of the steps matters: each builds
+  /// on the earlier ones, and appends its conflicts and assumptions to theirs.
   ///
   /// `machines` are the control-plane nodes to assume if no document gives their number. With
-  /// `isInferred`, a missing datastore is assumed to be stacked etcd.
+  /// `assumesDefaults`, a missing datastore is assumed to be stacked etcd.
   convenience init(
     merging documents: [Document], name: ClusterName, formerName: ClusterName? = nil,
     assuming machines: AssumedMachines?,
-    isInferred: Bool = false, file: @escaping @Sendable (FileID) -> SourceFile?
+    assumesDefaults: Bool = false, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
-    var builder = ClusterBuilder(documents: documents, isInferred: isInferred, file: file)
+    var builder = ClusterBuilder(documents: documents, assumesDefaults: assumesDefaults, file: file)
     builder.resolveMachines(assuming: machines)
-    let found = builder.resolveEndpoint()
-    let endpoint = builder.declaredEndpoint(overriding: found)
-    let lists = builder.endpointLists
-    let etcd = builder.buildEtcd(lists)
-    var overrides = builder.buildOverrides()
-    overrides += builder.buildFlagOverrides(overrides, main: etcd, lists)
-    let commands = Component.allCases.flatMap { builder.commands(of: $0) }
-    let matcher = EndpointMatcher(etcd: etcd, nodes: builder.nodes, hasEndpoints: !lists.isEmpty)
-    let apiServers = builder.buildAPIServers(commands, matcher)
-    let endpointNode = endpoint.flatMap {
-      builder.endpointNode($0.value) ?? builder.unaddressedEndpointNode($0)
-    }
-    let balancers = builder.buildBalancers(
-      apiServers: apiServers, members: etcd.members, endpoint: builder.resolving(endpoint))
-    builder.assumeForwarding(of: builder.resolving(endpoint), to: balancers)
-    builder.assumeOwnNetwork(of: etcd)
-    builder.assumeEtcdServers(of: apiServers, etcd)
+    let endpointInFiles = builder.resolveEndpoint()
+    let endpoint = builder.declaredEndpoint(overriding: endpointInFiles)
+    let components = builder.buildComponents(endpoint: endpoint)
+    builder.recordAssumptions(about: components)
     let kubernetesVersion = builder.resolveVersion()
     let levels = builder.levels
+
+    // `statedFacts` copies the assumptions, so they must be recorded by now.
     var stated = builder.statedFacts()
-    stated.isSupposed = isInferred
+    stated.isSupposed = assumesDefaults
     stated.countSource = builder.countSource(assuming: machines)
-    (stated.identity, stated.formerName) = (name, formerName)
+    stated.identity = name
+    stated.formerName = formerName
     stated.requirements = stated.requirements?.normalizingClassNames(levels)
-    builder.resolvePresence(
-      &stated, etcd: etcd, overrides: overrides, servers: apiServers, balancers: balancers)
-    stated.leader = builder.leader(stated, etcd)
-    stated.memberStatuses = builder.named(stated.memberStatuses, etcd)
-    stated.starts = builder.serverStarts()
-    builder.resolveDependencies(&stated, balancers: balancers)
-    stated.maintenance = builder.buildMaintenance(etcd: etcd)
-    let starts = documents.compactMap(\.part.stated.start)
-    stated.start = starts.first { $0.value == .lacks("cluster-init") }
-    if stated.balancersStatedAt == nil {
-      stated.balancersStatedAt = builder.completeHolderListSpan(
-        balancers, of: builder.resolving(endpoint))
-    }
-    let isCounted = !builder.isNodeCountUnknown
-    let areMembersUnplaced =
-      !apiServers.isEmpty && !etcd.members.isEmpty && etcd.members.allSatisfy { $0.node == nil }
-      && documents.contains(where: \.part.isLive)
-    let supposedMachines = isCounted ? machines : ClusterBuilder.defaultMachines
-    @Sendable func supposed() -> Cluster {
+    builder.addDerivedFacts(to: &stated, from: components)
+
+    let controllerManagers = builder.buildControllerInstances(
+      .controllerManager, components.commands, components.apiServers)
+    let schedulers = builder.buildControllerInstances(
+      .scheduler, components.commands, components.apiServers)
+    let commonAPIServer =
+      components.apiServers.isEmpty ? builder.commonAPIServer(components.matcher) : nil
+    let missingForRequirements =
+      stated.requirements?.missingFacts(levels, hasBalancers: !components.balancers.isEmpty) ?? []
+
+    // An incomplete cluster can be merged again on demand, with defaults for the missing facts.
+    let isLive = documents.contains(where: \.part.isLive)
+    let needsDefaults = builder.isTopologyIncomplete(components, isLive: isLive) && !assumesDefaults
+    let machinesToAssume = builder.isNodeCountUnknown ? ClusterBuilder.defaultMachines : machines
+    @Sendable func mergeWithDefaults() -> Cluster {
       Cluster(
-        merging: documents, name: name, assuming: supposedMachines, isInferred: true, file: file)
+        merging: documents, name: name, assuming: machinesToAssume, assumesDefaults: true,
+        file: file)
     }
-    let isIncomplete = !isCounted || areMembersUnplaced || builder.isDatastoreUnknown
+
     self.init(
       name: name.text, stated: stated, anchor: builder.anchor, files: builder.files,
       formats: documents.map(\.part.format).uniqued, kubernetesVersion: kubernetesVersion,
-      endpoint: endpoint, endpointNode: endpointNode, nodes: builder.nodesMarkingUnnamed,
-      controlPlaneBasis: builder.number.basis, controlPlaneStatedAt: builder.number.place,
-      etcd: etcd, overrides: overrides, apiServers: apiServers,
-      controllerManagers: builder.buildControllerInstances(
-        .controllerManager, commands, apiServers),
-      schedulers: builder.buildControllerInstances(.scheduler, commands, apiServers),
-      balancers: balancers,
-      commonAPIServer: apiServers.isEmpty ? builder.commonAPIServer(matcher) : nil,
-      flagSets: builder.flagSets, invocations: commands.map(\.invocation),
+      endpoint: endpoint, endpointNode: components.endpointNode, nodes: builder.nodesMarkingUnnamed,
+      controlPlaneBasis: builder.nodeCountEvidence.basis,
+      controlPlaneStatedAt: builder.nodeCountEvidence.span,
+      etcd: components.etcd, overrides: components.overrides, apiServers: components.apiServers,
+      controllerManagers: controllerManagers, schedulers: schedulers,
+      balancers: components.balancers, commonAPIServer: commonAPIServer,
+      flagSets: builder.flagSets, invocations: components.commands.map(\.invocation),
       machineGroups: builder.machineGroups, levels: levels,
-      missingFacts: builder.missingFacts
-        + (stated.requirements?.missingFacts(levels, hasBalancers: !balancers.isEmpty) ?? []),
-      conflicts: builder.conflicts, supposed: isIncomplete && !isInferred ? supposed : nil)
+      missingFacts: builder.missingFacts + missingForRequirements,
+      conflicts: builder.conflicts, supposed: needsDefaults ? mergeWithDefaults : nil)
+  }
+}
+
+/// The components that serve an API request, and the lookups that later steps reuse.
+private struct MergedComponents {
+  let etcd: EtcdCluster
+  /// The additional etcd clusters of `--etcd-servers-overrides`.
+  let overrides: [EtcdCluster]
+  let commands: [ClusterBuilder.Command]
+  let matcher: EndpointMatcher
+  let apiServers: [APIServer]
+  /// The node whose own address is the control-plane endpoint.
+  let endpointNode: Int?
+  /// The control-plane endpoint, with an address in place of its DNS name if an installer gives one.
+  let endpointAddress: Located<String>?
+  let balancers: [LoadBalancer]
+}
+
+extension ClusterBuilder {
+  /// Builds etcd, then the API servers that use etcd, then the load balancers in front of them.
+  fileprivate mutating func buildComponents(endpoint: Located<String>?) -> MergedComponents {
+    // External etcd members add their machines to `nodes`, which the later steps read.
+    let lists = endpointLists
+    let etcd = buildEtcd(lists)
+    var overrides = buildOverrides()
+    overrides += buildFlagOverrides(overrides, main: etcd, lists)
+
+    let commands = Component.allCases.flatMap { self.commands(of: $0) }
+    let matcher = EndpointMatcher(etcd: etcd, nodes: nodes, hasEndpoints: !lists.isEmpty)
+    let apiServers = buildAPIServers(commands, matcher)
+
+    let endpointNode = endpoint.flatMap {
+      self.endpointNode($0.value) ?? unaddressedEndpointNode($0)
+    }
+    let endpointAddress = resolving(endpoint)
+    let balancers = buildBalancers(
+      apiServers: apiServers, members: etcd.members, endpoint: endpointAddress)
+
+    return MergedComponents(
+      etcd: etcd, overrides: overrides, commands: commands, matcher: matcher,
+      apiServers: apiServers, endpointNode: endpointNode, endpointAddress: endpointAddress,
+      balancers: balancers)
+  }
+
+  fileprivate mutating func recordAssumptions(about components: MergedComponents) {
+    assumeForwarding(of: components.endpointAddress, to: components.balancers)
+    assumeOwnNetwork(of: components.etcd)
+    assumeEtcdServers(of: components.apiServers, components.etcd)
+  }
+
+  /// Adds the facts that refer to merged components, such as their health and the etcd leader's name.
+  fileprivate mutating func addDerivedFacts(
+    to stated: inout StatedFacts, from components: MergedComponents
+  ) {
+    let etcd = components.etcd
+    let balancers = components.balancers
+    resolvePresence(
+      &stated, etcd: etcd, overrides: components.overrides, servers: components.apiServers,
+      balancers: balancers)
+    stated.leader = leader(stated, etcd)
+    stated.memberStatuses = named(stated.memberStatuses, etcd)
+
+    stated.starts = serverStarts()
+    resolveDependencies(&stated, balancers: balancers)
+    stated.maintenance = buildMaintenance(etcd: etcd)
+
+    // A cluster's `start` is the reason why no server can join: k3s runs no etcd without `cluster-init`.
+    let starts = documents.compactMap(\.part.stated.start)
+    stated.start = starts.first { $0.value == .lacks("cluster-init") }
+
+    // If no file lists the load balancers, the machines that hold the VIP may be the complete list.
+    if stated.balancersStatedAt == nil {
+      stated.balancersStatedAt = completeHolderListSpan(balancers, of: components.endpointAddress)
+    }
+  }
+
+  /// Returns whether the node count, the datastore or the machines of a running etcd are unknown.
+  fileprivate func isTopologyIncomplete(_ components: MergedComponents, isLive: Bool) -> Bool {
+    if isNodeCountUnknown { return true }
+
+    let members = components.etcd.members
+    let areMembersUnplaced = !members.isEmpty && members.allSatisfy { $0.node == nil }
+    if isLive, areMembersUnplaced, !components.apiServers.isEmpty { return true }
+    return isDatastoreUnknown
   }
 }

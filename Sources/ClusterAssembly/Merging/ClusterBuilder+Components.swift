@@ -36,7 +36,7 @@ extension ClusterBuilder {
       return components.count == Component.all.count || components.contains(component)
     }
     // If the nodes were inferred, some of their files may be missing from the input.
-    if number.basis == .seen || number.basis == .assumed { return true }
+    if nodeCountEvidence.basis == .seen || nodeCountEvidence.basis == .assumed { return true }
     return !layers(of: component, on: nodes[index].name).isEmpty
   }
 
@@ -83,7 +83,8 @@ extension ClusterBuilder {
   }
 
   /// Returns an API server's etcd endpoints from the most specific source: `--etcd-servers`, an
-  /// installer's endpoint list, a spec's `etcdEndpoints` policy, or the default.
+  /// installer's endpoint list, a spec's `etcdEndpoints` policy, or the default. A `nil` node means the
+  /// settings that all API servers share.
   private func etcdServers(of invocation: Invocation, node: Int?, matcher: EndpointMatcher)
     -> EtcdServers
   {
@@ -91,12 +92,12 @@ extension ClusterBuilder {
       return matcher.servers(
         fromFlag: flag, flagSet: flagSet, file: file(flag.valueSpan.file), node: node)
     }
-    if let list = first({ $0.part.endpointList }) {
+    if let list = documents.firstResult({ $0.part.endpointList }) {
       return matcher.servers(fromList: list, node: node)
     }
 
     let nodePolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
-    if let policy = nodePolicy ?? first({ $0.part.endpointPolicy }) {
+    if let policy = nodePolicy ?? documents.firstResult({ $0.part.endpointPolicy }) {
       return matcher.servers(fromPolicy: policy, node: node)
     }
 
@@ -106,15 +107,16 @@ extension ClusterBuilder {
     return matcher.defaultServers(node: node)
   }
 
-  /// Returns whether an absent `--etcd-servers` is unknown or missing; `nil` if the default applies,
-  /// because the input has no command line for this node.
-  private func meaningOfAbsentEtcdServers(in invocation: Invocation, node: Int?) -> EtcdServers
-    .Source?
-  {
+  /// Explains an absent `--etcd-servers`: `.unknown` if part of the command line could not be read, and
+  /// `.missing` if a complete command line lacks the flag. Returns `nil` if the input has no command
+  /// line for this node, so that the default applies.
+  private func meaningOfAbsentEtcdServers(
+    in invocation: Invocation, node: Int?
+  ) -> EtcdServers.Source? {
     if let node, nodesWithoutFiles.contains(nodes[node].name) { return nil }
     if let reason = invocation.incompletenessReason { return .unknown(reason) }
 
-    let hasCommandLine = invocation.layers.contains { flagSets[$0].isCommandLine }
+    let hasCommandLine = invocation.layers.contains { setIndex in flagSets[setIndex].isCommandLine }
     return hasCommandLine ? .missing : nil
   }
 

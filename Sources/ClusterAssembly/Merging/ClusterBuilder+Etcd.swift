@@ -49,12 +49,13 @@ extension ClusterBuilder {
       unmatched.endpoints.count <= unmatched.members.count
     else { return members }
 
-    // A single name may be a load balancer in front of all members.
-    let isSingleName =
+    // A single DNS name may be a load balancer in front of all members.
+    let isSingleDNSName =
       unmatched.endpoints.count == 1 && EndpointURL.parse(firstEndpoint.value)?.isNamed == true
-    if isSingleName { return members }
+    if isSingleDNSName { return members }
 
-    // The order matters only if some members get no endpoint, and the user can tell them apart.
+    // Pairing in order is a guess. Report it only if it matters: some members get no endpoint, and the
+    // members have names or failure domains that set them apart.
     let skipsMembers = unmatched.endpoints.count < unmatched.members.count
     if skipsMembers, unmatched.members.contains(where: { isDistinguishable(members[$0]) }) {
       guesses.append(Located(.endpointsInOrder, firstEndpoint.span))
@@ -78,24 +79,30 @@ extension ClusterBuilder {
     let memberHosts = HostTable(members: members)
     let nodeHosts = hosts()
     var unknownEndpoints: [Located<String>] = []
-    var chanceMatches: [Located<String>] = []
+    var matchesOfGeneratedNames: [Located<String>] = []
     for (endpoint, host) in Self.distinctRemoteEndpoints(endpoints) {
-      let member = memberHosts[host]
-      let node = nodeHosts[host]
-      let match = freeMembers.first { $0 == member || (node != nil && members[$0].node == node) }
-      if member == nil, node == nil {
+      let namedMember = memberHosts[host]
+      let namedNode = nodeHosts[host]
+      if namedMember == nil, namedNode == nil {
         unknownEndpoints.append(endpoint)
-      } else if let match, !isNamed(members[match]) {
-        chanceMatches.append(endpoint)
-      } else {
+        continue
+      }
+
+      let match = freeMembers.first { index in
+        index == namedMember || (namedNode != nil && members[index].node == namedNode)
+      }
+      guard let match else { continue }
+      if hasStatedName(members[match]) {
         freeMembers.removeAll { $0 == match }
+      } else {
+        matchesOfGeneratedNames.append(endpoint)
       }
     }
 
-    // Of the hosts etcd-0, etcd-1 and etcd-2, two match the generated names etcd-1 to etcd-3 by chance.
-    // Such matches are trusted only if every endpoint matches.
+    // A host can match a generated name by chance: of the hosts etcd-0 to etcd-2, two match the generated
+    // etcd-1 to etcd-3. So if any endpoint is unknown, such matches count as unmatched too.
     if unknownEndpoints.isEmpty { return ([], []) }
-    return (unknownEndpoints + chanceMatches, freeMembers)
+    return (unknownEndpoints + matchesOfGeneratedNames, freeMembers)
   }
 
   /// Returns the first endpoint for each host and port, without invalid and loopback URLs.
@@ -119,13 +126,14 @@ extension ClusterBuilder {
   /// Returns whether the input gives a member or its machine a name or a failure domain.
   private func isDistinguishable(_ member: Member) -> Bool {
     let nodeDomains = member.node.map { nodes[$0].domains } ?? []
-    return isNamed(member) || !member.domains.isEmpty || !nodeDomains.isEmpty
+    return hasStatedName(member) || !member.domains.isEmpty || !nodeDomains.isEmpty
   }
 
   /// Returns whether the input names a member or its machine.
-  private func isNamed(_ member: Member) -> Bool {
+  private func hasStatedName(_ member: Member) -> Bool {
     if member.isNameStated { return true }
     guard let machine = machine(of: member) else { return false }
+    // A machine that was added for an external member only repeats the member's generated name.
     return machine != member.name && nodeFacts[machine]?.hasGeneratedName != true
   }
 
@@ -135,12 +143,14 @@ extension ClusterBuilder {
       var members = fact.members
       var membership = fact.memberList.statedAt.map(EtcdCluster.Membership.stated)
       if membership == nil, fact.topology?.value == .stacked {
-        members = nodes.filter { $0.isControlPlane && hostsMember($0) }.map { node in
+        members = nodes.filter { $0.isControlPlane && mayRunEtcd($0) }.map { node in
           var member = MemberFact(span: fact.span)
           member.node = Located(node.name, node.span)
           return member
         }
-        membership = number.place.map { .all(number.basis, $0, count: members.count) }
+        membership = nodeCountEvidence.span.map {
+          .all(nodeCountEvidence.basis, $0, count: members.count)
+        }
       }
       return EtcdCluster(
         name: fact.name, topology: fact.topology,

@@ -47,7 +47,8 @@ extension ClusterBuilder {
   private var mayLackNodeConfigs: Bool {
     // Nodes that a running cluster lists are assumed to be configured alike.
     let hasLiveNodeList = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
-    let areNodesInferred = number.basis == .assumed || (number.basis == .seen && !hasLiveNodeList)
+    let areNodesInferred =
+      nodeCountEvidence.basis == .assumed || (nodeCountEvidence.basis == .seen && !hasLiveNodeList)
     return areNodesInferred && flagSets.contains { $0.machines != .all }
   }
 

@@ -48,7 +48,8 @@ extension ClusterBuilder {
         MissingFact(about: "cluster", fact: "node", message: message, span: node.span))
     }
     // If the nodes were inferred, the backends have already been added as nodes.
-    if number.basis == .stated, let first = matcher.matchUnknownBackends(of: drafts.all) {
+    if nodeCountEvidence.basis == .stated, let first = matcher.matchUnknownBackends(of: drafts.all)
+    {
       missingFacts.append(
         MissingFact(
           about: "cluster", fact: "backends",
@@ -196,7 +197,7 @@ extension ClusterBuilder {
     if balancer.kubeVIP?.isSinglePod == true { return Array(servers.prefix(1)) }
     let isListed = balancer.kind == .kubeVIP && balancersStatedAt != nil
     guard let placement = balancer.placement else { return isListed ? servers : nil }
-    guard number.basis != .unknown else { return nil }
+    guard nodeCountEvidence.basis != .unknown else { return nil }
     let labels = nodeLabels
     let results = servers.map { placement.selects(labels[nodes[$0].name], isControlPlane: true) }
     let workers = documents.lazy.flatMap(\.part.stated.workerNames)
@@ -212,7 +213,7 @@ extension ClusterBuilder {
   /// of load balancers. That requires the config of every control-plane node that is not a holder, or of
   /// every unicast peer.
   func completeHolderListSpan(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
-    guard number.basis != .unknown, !balancers.isEmpty else { return nil }
+    guard nodeCountEvidence.basis != .unknown, !balancers.isEmpty else { return nil }
     let vips = balancers.compactMap(\.vip).map { HostName.addressKey($0.value) }.uniqued
     let stated = endpoint.map { HostName.addressKey($0.value) }
     // A DNS name is assumed to resolve to the only VIP, but only if that adds no outage.

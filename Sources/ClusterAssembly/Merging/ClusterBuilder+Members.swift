@@ -2,7 +2,8 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// Returns the members of the main etcd cluster, and the evidence for that list.
+  /// Returns the members of the main etcd cluster, and the evidence for that list. `lists` are the API
+  /// servers' etcd endpoints, which are used only if no source lists all members.
   mutating func memberFacts(
     _ lists: [EndpointList]
   ) -> ([MemberFact], EtcdCluster.Membership) {
@@ -13,16 +14,18 @@ extension ClusterBuilder {
 
     let table = MemberTable(sources, nodes: nodes, hosts: hosts())
     guard var comparison = MemberListComparison(sources, table: table) else {
-      return namedOrSeen(table, lists)
+      // No source is complete, so there is no reference to compare the others with.
+      return inferMembers(found: table, endpointLists: lists)
     }
 
-    // A node list shows only where members should be, so it can contradict a member list only if the
-    // config states the nodes and puts a member on each.
+    // Members derived from the nodes are only an expectation. They can contradict a real member list
+    // only if the config states the node count and puts a member on each node.
     let declaresMemberOnEachNode = documents.contains {
       $0.part.memberList == .onEachNode && !$0.part.isLive
     }
     for (index, source) in sources.enumerated() {
-      let isComparable = !source.isByNodes || (source.basis == .stated && declaresMemberOnEachNode)
+      let isComparable =
+        !source.isDerivedFromNodes || (source.basis == .stated && declaresMemberOnEachNode)
       if isComparable { comparison.compare(sourceAt: index) }
     }
 
@@ -34,107 +37,132 @@ extension ClusterBuilder {
 
   // MARK: Sources
 
-  /// The highest authority that any document can have, and so any fact derived from them.
-  private var highestAuthority: Authority {
-    documents.map(\.part.provenance.limit).max() ?? .observed
+  /// The precedence of a list that is derived from nodes or endpoints. It ranks like a spec, unless all
+  /// documents are less trusted, as documentation pages are.
+  private var derivedListPrecedence: Precedence {
+    Precedence(.declared, limit: documents.map(\.part.provenance.limit).max() ?? .observed)
   }
 
   /// Returns all sources of members, with the highest precedence first.
   private func memberSources() -> [MemberSource] {
-    let lists = InitialClusterLists(documents)
-    var sources = documents.indices.compactMap { source(of: documents[$0], lists.members(of: $0)) }
+    let memberLists = InitialClusterLists(documents)
+    var sources = documents.indices.compactMap { index in
+      source(of: documents[index], members: memberLists.members(of: index))
+    }
     Self.markListsOfStartedMembersPartial(in: &sources)
     if let source = sourceFromNodes() { sources.append(source) }
     if sources.count < 2 { return sources }
 
-    // Sources of equal precedence keep their order.
-    return sources.enumerated()
-      .sorted { ($1.element.precedence, $0.offset) < ($0.element.precedence, $1.offset) }
-      .map(\.element)
+    // The sort is stable, so sources of equal precedence stay in file order.
+    return sources.sorted { $0.precedence > $1.precedence }
   }
 
-  /// `etcdctl endpoint status --cluster` skips unstarted members, which have no client URL. Its list must
-  /// not contradict the output of `etcdctl member list`, which includes them.
+  /// `etcdctl endpoint status --cluster` skips unstarted members, which have no client URL. Marking its
+  /// list as partial avoids a false conflict with `etcdctl member list`, which includes them.
   private static func markListsOfStartedMembersPartial(in sources: inout [MemberSource]) {
-    let fullList = sources.first { $0.isComplete && !$0.facts.allSatisfy(\.isStarted) }
-    guard let fullList else { return }
+    let listWithUnstarted = sources.first {
+      $0.isComplete && $0.facts.contains { fact in !fact.isStarted }
+    }
+    guard let listWithUnstarted else { return }
 
-    let startedCount = fullList.facts.count(where: \.isStarted)
-    for (index, source) in sources.enumerated() where source.precedence == fullList.precedence {
-      let isEndpointList = source.facts.allSatisfy(\.peerURLs.isEmpty)
-      if isEndpointList, source.facts.count == startedCount { sources[index].isComplete = false }
+    let startedCount = listWithUnstarted.facts.count(where: \.isStarted)
+    for (index, source) in sources.enumerated()
+    where source.precedence == listWithUnstarted.precedence {
+      // `endpoint status` prints no peer URLs.
+      let isEndpointStatus = source.facts.allSatisfy(\.peerURLs.isEmpty)
+      if isEndpointStatus, source.facts.count == startedCount { sources[index].isComplete = false }
     }
   }
 
   /// Returns the members that stacked etcd implies, one per node; `nil` if the nodes imply none.
   private func sourceFromNodes() -> MemberSource? {
-    let isImplicitlyStacked = isImplicitlyStacked
+    // etcd is on each node if a file states it, if the API servers' config implies it, or by default.
+    let isImplicitlyStacked = self.isImplicitlyStacked
     let isStatedOnEachNode =
-      documents.contains { $0.part.memberList == .onEachNode } && !bootstrapSeparately
+      documents.contains { $0.part.memberList == .onEachNode } && !formsSeparateClusters
     let isOnEachNode =
-      isStatedOnEachNode || (isInferred && isDatastoreUnknown)
-      || (isImplicitlyStacked && !bootstrapSeparately)
-    // Machines without files are assumed to be like those with files.
+      isStatedOnEachNode || (isImplicitlyStacked && !formsSeparateClusters)
+      || (assumesDefaults && isDatastoreUnknown)
+
+    // Otherwise, if the nodes with files are stacked, the nodes without files are assumed to be too.
     guard isOnEachNode || (!nodesWithoutFiles.isEmpty && appearsStacked) else { return nil }
 
     let facts = nodesWithImpliedMember(isOnEachNode: isOnEachNode).map { node in
       var fact = MemberFact(span: node.span)
       fact.node = Located(node.name, node.span)
+      // Without an etcd config to name the member, use its node's name, as kubeadm does.
       if isImplicitlyStacked { fact.name = fact.node }
       return fact
     }
-    guard let span = number.place ?? facts.first?.span else { return nil }
+    guard let span = nodeCountEvidence.span ?? facts.first?.span else { return nil }
 
-    // A stated number of nodes is not a stated number of members if the topology is only inferred.
-    let isOnlyNodeCountStated = number.basis == .stated && !isStatedOnEachNode
+    // "3 nodes" states "3 members" only if a file also states that etcd is on each node.
+    let isOnlyNodeCountStated = nodeCountEvidence.basis == .stated && !isStatedOnEachNode
+    let memberCountBasis = isOnlyNodeCountStated ? Basis.seen : nodeCountEvidence.basis
+    let isComplete = isOnEachNode && nodeCountEvidence.basis != .unknown && !facts.isEmpty
     return MemberSource(
-      facts: facts, span: span, precedence: Precedence(.declared, limit: highestAuthority),
-      isComplete: isOnEachNode && number.basis != .unknown && !facts.isEmpty,
-      basis: isOnlyNodeCountStated ? .seen : number.basis, isByNodes: true)
+      facts: facts, span: span, precedence: derivedListPrecedence, isComplete: isComplete,
+      basis: memberCountBasis, isDerivedFromNodes: true)
   }
 
-  /// Returns every node that can run a member if `isOnEachNode`, and otherwise only those without files.
+  /// Returns every node that can run a member if `isOnEachNode`, and otherwise only the control-plane
+  /// nodes without files.
   private func nodesWithImpliedMember(isOnEachNode: Bool) -> [Node] {
     nodes.filter { node in
       if nodeFacts[node.name]?.runsOnlyEtcd == true { return isOnEachNode }
-      guard node.isControlPlane, hostsMember(node) else { return false }
+      guard node.isControlPlane, mayRunEtcd(node) else { return false }
       return isOnEachNode || nodesWithoutFiles.contains(node.name)
     }
   }
 
-  private func source(of document: Document, _ members: [MemberFact]) -> MemberSource? {
-    guard !members.isEmpty || document.part.memberList.statedAt != nil else { return nil }
-    let etcd = document.part.flagSets.last { $0.component == .etcd }
-    let span =
-      document.part.memberList.statedAt ?? etcd?.flag("initial-cluster")?.valueSpan
-      ?? members[0].span
-    let ownName = document.part.flagSets.filter { $0.component == .etcd }
-      .compactMap { $0.flag("name")?.text }.last
-    var facts = members
-    if let machine = node(of: document), etcd != nil, nodes.contains(where: { $0.name == machine })
-    {
-      // A machine with a copy of another node's etcd config does not run that member.
-      let isCopied = nodes.contains { $0.name == ownName && ownName != machine }
-      for index in facts.indices where facts[index].node == nil && !isCopied {
-        let isOwn = ownName.map { facts[index].name?.value == $0 } ?? (facts.count == 1)
-        if isOwn { facts[index].node = Located(machine, facts[index].span) }
-      }
-    }
-    let isComplete = document.part.memberList.statedAt != nil
-    // Node roles show where members should be, but only etcd's own list shows which exist.
-    let isByRoles = isComplete && !document.part.nodes.isEmpty
+  /// Returns a document's members as a source; `nil` if the document has no member list.
+  private func source(of document: Document, members: [MemberFact]) -> MemberSource? {
+    let completeListSpan = document.part.memberList.statedAt
+    let isComplete = completeListSpan != nil
+    guard isComplete || !members.isEmpty else { return nil }
+
+    let etcdFlags = document.part.flagSets.last { $0.component == .etcd }
+    let span = completeListSpan ?? etcdFlags?.flag("initial-cluster")?.valueSpan ?? members[0].span
+
+    // The roles in `kubectl get nodes` show only where members should be, so they rank as config, below
+    // etcd's own list.
+    let isFromLiveNodeRoles = document.part.isLive && isComplete && !document.part.nodes.isEmpty
+    let precedence =
+      isFromLiveNodeRoles
+      ? Precedence(.configured, limit: document.part.provenance.limit) : document.part.precedence
+
     return MemberSource(
-      facts: facts, span: span,
-      precedence: document.part.isLive && isByRoles
-        ? Precedence(.configured, limit: document.part.provenance.limit) : document.part.precedence,
-      isComplete: isComplete,
-      isBootstrapList: document.part.hasBootstrapList)
+      facts: placingLocalMember(of: document, among: members), span: span, precedence: precedence,
+      isComplete: isComplete, isBootstrapList: document.part.hasBootstrapList)
+  }
+
+  /// Places the member that a node's etcd config starts on that node. It is the member that `--name`
+  /// selects or, without that flag, the only member.
+  private func placingLocalMember(of document: Document, among members: [MemberFact])
+    -> [MemberFact]
+  {
+    let etcdFlagSets = document.part.flagSets.filter { $0.component == .etcd }
+    guard !etcdFlagSets.isEmpty, let machine = node(of: document),
+      nodes.contains(where: { $0.name == machine })
+    else { return members }
+
+    // A config on m2 with `--name m1` is a copy of m1's, so m2 does not run that member.
+    let localName = etcdFlagSets.compactMap { $0.flag("name")?.text }.last
+    let isCopiedConfig = localName != machine && nodes.contains { $0.name == localName }
+    if isCopiedConfig { return members }
+
+    var members = members
+    for index in members.indices where members[index].node == nil {
+      let isLocal = localName == nil ? members.count == 1 : members[index].name?.value == localName
+      if isLocal { members[index].node = Located(machine, members[index].span) }
+    }
+    return members
   }
 
   /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
   /// do not join each other.
-  private var bootstrapSeparately: Bool {
-    guard separate.isEmpty else { return true }
+  private var formsSeparateClusters: Bool {
+    if !unjoinedServers.isEmpty { return true }
     guard flagSets.count(where: { $0.component == .etcd }) > 1 else { return false }
     let members = commands(of: .etcd)
     return members.count > 1 && members.allSatisfy(\.invocation.hasNoPeers)
@@ -182,7 +210,8 @@ extension ClusterBuilder {
     }
   }
 
-  func hostsMember(_ node: Node) -> Bool {
+  /// Returns whether a node may run etcd, which it may unless its declared components omit etcd.
+  func mayRunEtcd(_ node: Node) -> Bool {
     nodeFacts[node.name]?.components.contains(.etcd) ?? true
   }
 
@@ -190,76 +219,114 @@ extension ClusterBuilder {
 
   /// Infers the members if no source lists them all: from the API servers' endpoints, or else from
   /// the members that were found.
-  private mutating func namedOrSeen(
-    _ seen: MemberTable, _ lists: [EndpointList]
-  ) -> ([MemberFact], EtcdCluster.Membership) {
-    if bootstrapSeparately, let place = documents.first?.part.anchor {
-      missingFacts.append(
-        MissingFact(
-          about: "etcd", topic: .members,
-          message: separate.isEmpty
-            ? "each etcd member bootstraps its own cluster; list all members in --initial-cluster"
-            : "these servers do not join the same cluster",
-          span: place))
-    }
-    let naming = seen.entries.count < 2 ? lists.filter { isOfAll($0, lists) } : []
-    let several = lists.filter { $0.endpoints.count >= 2 }
-    let named = membersNamed(by: several.isEmpty ? naming : several)
-    guard !named.isEmpty, let span = (several.first ?? naming.first)?.span,
-      named.count >= 2 || several.isEmpty
-    else {
-      let facts = removingFormerMembers(seen.entries.map(\.fact))
+  private mutating func inferMembers(found: MemberTable, endpointLists: [EndpointList]) -> (
+    [MemberFact], EtcdCluster.Membership
+  ) {
+    if formsSeparateClusters { noteSeparateClusters() }
+
+    guard let listed = sourceFromEndpoints(endpointLists, found: found) else {
+      let facts = removingFormerMembers(found.entries.map(\.fact))
       return (facts, membership(of: facts))
     }
-    if seen.entries.isEmpty { return (named.map(\.namedAfterHost), .namedByEndpoints(span)) }
-    // A unit whose settings are missing runs one of the listed members.
-    let hasAnonymousMember = seen.entries.contains(where: \.fact.isAnonymous)
-    let list = MemberSource(
-      facts: named, span: span, precedence: Precedence(.declared, limit: highestAuthority),
-      isComplete: hasAnonymousMember)
-    var table = seen
-    table.add(list)
-    let members = table.members[seen.members.count]
-    let others = table.entries.indices.filter {
-      !table.entries[$0].isByNodes && !members.contains($0)
+    if found.entries.isEmpty {
+      return (listed.facts.map(\.namedAfterHost), .namedByEndpoints(listed.span))
     }
-    // Members without a name or URL are among the listed ones.
-    let open = others.filter { table.entries[$0].fact.isAnonymous }.prefix(members.count)
-    let further = others.filter { !open.contains($0) }
-    // If a member was found besides the only endpoint, there may be more.
-    if several.isEmpty, !further.isEmpty {
-      return (seen.entries.map(\.fact), membership(of: seen.entries.map(\.fact)))
+
+    // A single endpoint is not the whole cluster if another member was found.
+    let merged = Self.merge(listed, into: found)
+    let hasOnlySingleEndpoints = endpointLists.allSatisfy { $0.endpoints.count < 2 }
+    if hasOnlySingleEndpoints, !merged.unlisted.isEmpty {
+      let facts = found.entries.map(\.fact)
+      return (facts, membership(of: facts))
     }
-    let facts = (members + further).map { table.entries[$0].fact.namedAfterHost }
-    return (facts, .namedByEndpoints(span))
+    return ((merged.listed + merged.unlisted).map(\.namedAfterHost), .namedByEndpoints(listed.span))
+  }
+
+  private mutating func noteSeparateClusters() {
+    guard let span = documents.first?.part.anchor else { return }
+    let message =
+      unjoinedServers.isEmpty
+      ? "each etcd member bootstraps its own cluster; list all members in --initial-cluster"
+      : "these servers do not join the same cluster"
+    missingFacts.append(MissingFact(about: "etcd", topic: .members, message: message, span: span))
+  }
+
+  /// Returns the members that the API servers list; `nil` if the lists do not show the whole cluster.
+  private func sourceFromEndpoints(_ lists: [EndpointList], found: MemberTable) -> MemberSource? {
+    // A single endpoint is usually just the local member, so such lists are only a fallback.
+    var usableLists = lists.filter { $0.endpoints.count >= 2 }
+    var minMemberCount = 2
+    if usableLists.isEmpty, found.entries.count < 2 {
+      usableLists = lists.filter { isSingleSharedAddress($0, among: lists) }
+      minMemberCount = 1
+    }
+
+    let facts = membersNamed(by: usableLists)
+    guard facts.count >= minMemberCount, let span = usableLists.first?.span else { return nil }
+
+    // An etcd unit without a name or URL runs one of the listed members. `MemberTable` pairs the two
+    // only if the list is marked as complete.
+    let hasAnonymousMember = found.entries.contains(where: \.fact.isAnonymous)
+    return MemberSource(
+      facts: facts, span: span, precedence: derivedListPrecedence, isComplete: hasAnonymousMember)
+  }
+
+  /// Returns the members of `source` with the facts found about them, and the found members that it omits.
+  private static func merge(_ source: MemberSource, into found: MemberTable) -> (
+    listed: [MemberFact], unlisted: [MemberFact]
+  ) {
+    var table = found
+    table.add(source)
+    let listed = table.members.last ?? []
+    let unmatched = table.entries.indices.filter {
+      !table.entries[$0].isDerivedFromNodes && !listed.contains($0)
+    }
+
+    // Each listed member can account for one found member that has no name or URL.
+    let presumedListed = unmatched.filter { table.entries[$0].fact.isAnonymous }.prefix(
+      listed.count)
+    let unlisted = unmatched.filter { !presumedListed.contains($0) }
+    return (listed.map { table.entries[$0].fact }, unlisted.map { table.entries[$0].fact })
   }
 
   /// Returns the membership of the members that were found. They are assumed to be all if there are
   /// two or more, or one on every node.
   private func membership(of facts: [MemberFact]) -> EtcdCluster.Membership {
-    let isDeclaredOpen =
-      number.basis != .assumed && documents.contains { $0.part.memberList == .open }
-    let followsUnknownNodes =
-      number.basis == .unknown && documents.contains { $0.part.memberList == .onEachNode }
-    let isOpen = isDeclaredOpen || followsUnknownNodes || bootstrapSeparately
-    let hosts = nodes.filter { $0.isControlPlane && hostsMember($0) }
-    let isOnAll = number.basis != .unknown && hosts.count == facts.count && appearsStacked
-    guard let place = facts.first?.span, !isOpen, facts.count >= 2 || isOnAll else {
+    let etcdNodeCount = nodes.count { $0.isControlPlane && mayRunEtcd($0) }
+    let isOnEveryNode =
+      nodeCountEvidence.basis != .unknown && etcdNodeCount == facts.count && appearsStacked
+    let appearsComplete = facts.count >= 2 || isOnEveryNode
+    guard appearsComplete, !mayHaveUnseenMembers, let span = facts.first?.span else {
       return .atLeast(max(1, facts.count))
     }
-    return .all(number.basis == .assumed ? .assumed : .seen, place, count: facts.count)
+    return .all(nodeCountEvidence.basis == .assumed ? .assumed : .seen, span, count: facts.count)
+  }
+
+  private var mayHaveUnseenMembers: Bool {
+    // An open list indicates more members, unless the user has supplied the count.
+    let isCountFromUser = nodeCountEvidence.basis == .assumed
+    let hasOpenList = !isCountFromUser && documents.contains { $0.part.memberList == .open }
+    let dependsOnUnknownNodeCount =
+      nodeCountEvidence.basis == .unknown
+      && documents.contains { $0.part.memberList == .onEachNode }
+    return hasOpenList || dependsOnUnknownNodeCount || formsSeparateClusters
   }
 
   /// Returns whether every API server uses the same single IP address, which makes that member a
   /// single point of failure. A host name does not qualify, because it may be a load balancer.
-  private func isOfAll(_ list: EndpointList, _ lists: [EndpointList]) -> Bool {
-    guard list.endpoints.count == 1, let text = list.endpoints.first,
-      !documents.contains(where: { $0.part.memberList == .onEachNode }),
-      let address = EndpointURL.parse(text.value).flatMap({ IPAddress.parse($0.host) })
-    else { return false }
-    if list.machine == nil { return true }
+  private func isSingleSharedAddress(_ list: EndpointList, among lists: [EndpointList]) -> Bool {
+    guard list.endpoints.count == 1 else { return false }
+    if documents.contains(where: { $0.part.memberList == .onEachNode }) { return false }
+
+    let url = list.endpoints[0].value
+    guard let host = EndpointURL.parse(url)?.host, let address = IPAddress.parse(host) else {
+      return false
+    }
+
+    let appliesToAllMachines = list.machine == nil
+    if appliesToAllMachines { return true }
     return !address.isLoopback && lists.count >= 2
-      && lists.allSatisfy { $0.endpoints.map(\.value) == [text.value] }
+      && lists.allSatisfy { $0.endpoints.map(\.value) == [url] }
   }
 
   /// Returns one member for each distinct endpoint that is not a loopback address.

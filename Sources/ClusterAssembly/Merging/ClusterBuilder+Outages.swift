@@ -11,24 +11,26 @@ extension ClusterBuilder {
     let isFullyCordoned: Bool
   }
 
-  /// Returns the outages of the control plane by the cluster's own names. The `observed` machines showed
-  /// a sign of life during this run.
+  /// Returns the outages of the control plane, with node and member names in place of addresses. The
+  /// `observed` machines showed a sign of life during this run.
   mutating func resolveOutages(
     _ stated: StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], observed: Set<String>
   ) -> ResolvedOutages {
     let evidence =
       (stated.outages ?? [])
       + unresponsiveMemberOutages(etcd, respondingEndpoints: stated.respondingEndpoints)
-      + unlistedServerOutages(serving: stated.serving) + absentNodeOutages()
-    var outages = evidence.flatMap { resolve($0, etcd, overrides: overrides) }
+      + unlistedServerOutages(serviceEndpoints: stated.serving) + absentNodeOutages()
+    var outages = evidence.flatMap { resolvingName(of: $0, etcd: etcd, overrides: overrides) }
 
+    // A machine that seems lost but showed a sign of life has lost only its kubelet.
     let losses = machineLosses(among: outages, presence: stated.presence, etcd: etcd)
     let silentKubelets = observed.filter { Self.isOnlyPresumedLost($0, losses: losses) }
     outages = outages.compactMap {
       corrected($0, losses: losses, silentKubelets: silentKubelets, etcd: etcd)
     }
-    outages += losses.filter { silentKubelets.contains($0.name) }.flatMap(
-      Self.unreportedControllers)
+    for loss in losses where silentKubelets.contains(loss.name) {
+      outages += Self.unreportedControllers(after: loss)
+    }
 
     // Cordoning every control-plane node keeps workloads off them, and is not maintenance.
     let hasCordon = outages.contains { $0.failureClass == .node && $0.cause == .cordoned }
@@ -47,25 +49,25 @@ extension ClusterBuilder {
   private func machineLosses(among outages: [Outage], presence: Presence, etcd: EtcdCluster)
     -> [Outage]
   {
-    // Only a live kubelet reports a stopped API server.
+    // `.silent` means that the API server was reported as stopped, which takes a live kubelet.
     let stoppedServers = outages.filter { $0.failureClass == .apiServer && $0.cause == .silent }
     // An API server cannot start on a learner.
     let learnerMachines = etcd.members.filter(\.isLearner).compactMap(machine(of:))
-    let explained = Set(stoppedServers.map(\.name) + learnerMachines)
+    let explainedMachines = Set(stoppedServers.map(\.name) + learnerMachines)
 
     return outages.filter { outage in
-      guard outage.cause == .unheard else { return outage.isNodeDown }
-      // A frozen member silences any API server that lists it, on whichever machine.
-      return !presence.hasHungEtcdReads && !explained.contains(outage.name)
+      guard outage.isUnheardAPIServer else { return outage.isNodeDown }
+      // Hung reads indicate a frozen etcd member, which also silences API servers on healthy machines.
+      return !presence.hasHungEtcdReads && !explainedMachines.contains(outage.name)
     }
   }
 
-  /// Returns whether a machine counts as lost only by inference or by a report. An observation outranks
-  /// both, so if such a machine responds, it has only lost its kubelet.
+  /// Returns whether all evidence for the loss of a machine is indirect: an unheard API server, or a
+  /// reported status such as NotReady.
   private static func isOnlyPresumedLost(_ machine: String, losses: [Outage]) -> Bool {
     let evidence = losses.filter { $0.name == machine }
     return !evidence.isEmpty
-      && evidence.allSatisfy { $0.cause == .unheard || $0.authority == .reported }
+      && evidence.allSatisfy { $0.isUnheardAPIServer || $0.authority == .reported }
   }
 
   /// Drops the outdated report of a silent kubelet, and turns the outage of an API server on a lost
@@ -73,12 +75,13 @@ extension ClusterBuilder {
   private func corrected(
     _ outage: Outage, losses: [Outage], silentKubelets: Set<String>, etcd: EtcdCluster
   ) -> Outage? {
-    if silentKubelets.contains(machine(of: outage, etcd) ?? "") {
+    if let machine = machine(of: outage, etcd), silentKubelets.contains(machine) {
+      // A cordon does not come from the kubelet, so it is still current.
       let isOutdated = outage.authority == .reported && outage.cause != .cordoned
       return isOutdated ? nil : outage
     }
 
-    let isMachineLost = outage.cause == .unheard && losses.contains(outage)
+    let isMachineLost = outage.isUnheardAPIServer && losses.contains(outage)
     return isMachineLost ? Outage(.node, outage.name, outage.cause, at: outage.span) : outage
   }
 
@@ -114,49 +117,60 @@ extension ClusterBuilder {
   }
 
   /// Returns the outage under the cluster's own names; nothing if it is outside the control plane.
-  private mutating func resolve(
-    _ outage: Outage, _ etcd: EtcdCluster, overrides: [EtcdCluster]
+  private mutating func resolvingName(
+    of outage: Outage, etcd: EtcdCluster, overrides: [EtcdCluster]
   ) -> [Outage] {
     let name: String?
     switch outage.cause {
     case .refusing:
+      // etcd as a whole rejects requests, so every member is affected.
       return etcd.members.isEmpty ? [outage.of("etcd")] : etcd.members.map { outage.of($0.name) }
     // Without a member list, the address is the only name that the member has.
     case .silent where outage.failureClass == .etcdMember && etcd.members.isEmpty:
       name = outage.name
-    case .notAMember: name = member(outage.name, of: etcd)?.name ?? outage.name
-    case .silentStore(let store):
-      let stores = overrides.filter { $0.name == store }
-      name = stores.first.flatMap { member(outage.name, of: $0)?.name }
+    case .notAMember:
+      // The outage has the name of a node that etcd does not list, so there may be no match.
+      name = member(outage.name, of: etcd)?.name ?? outage.name
+    case .silentStore(let clusterName):
+      // The member belongs to a secondary etcd cluster, such as `events`.
+      let secondary = overrides.first { $0.name == clusterName }
+      name = secondary.flatMap { member(outage.name, of: $0)?.name }
     default:
       name =
         outage.failureClass == .etcdMember
         ? member(outage.name, of: etcd)?.name : hosts()[outage.name].map { nodes[$0].name }
     }
-    return name.map { [outage.of($0)] } ?? []
+
+    guard let name else { return [] }
+    return [outage.of(name)]
   }
 
   /// Returns an outage for each declared control-plane node that the running cluster lacks. There
   /// is none if other nodes have replaced them.
   private mutating func absentNodeOutages() -> [Outage] {
-    func isList(_ part: ClusterFragment) -> Bool {
-      part.isLive && !part.stated.isPartialView
-        && (part.nodesStatedAt != nil || part.nodes.count > 1 && part.topology != nil)
+    func isLiveNodeList(_ part: ClusterFragment) -> Bool {
+      guard part.isLive, !part.stated.isPartialView else { return false }
+      // Output that shows several nodes and their etcd topology is assumed to show all nodes.
+      return part.nodesStatedAt != nil || (part.nodes.count > 1 && part.topology != nil)
     }
+
     let hosts = hosts()
-    func found(_ documents: [Document]) -> Set<Int> {
+    func nodeIndices(in documents: [Document]) -> Set<Int> {
       Set(
         documents.flatMap(\.part.nodes).compactMap { node in
           hosts[node.name] ?? node.addresses.firstResult { hosts[$0.value] }
         })
     }
-    let lists = documents.filter { isList($0.part) }
-    let running = found(lists)
-    let described = found(documents.filter { $0.part.nodesStatedAt != nil && !$0.part.isLive })
-    guard let place = lists.first?.part.anchor, !running.isEmpty, running.isSubset(of: described)
+
+    let liveLists = documents.filter { isLiveNodeList($0.part) }
+    let declaredLists = documents.filter { $0.part.nodesStatedAt != nil && !$0.part.isLive }
+    let running = nodeIndices(in: liveLists)
+    let declared = nodeIndices(in: declaredLists)
+    guard let span = liveLists.first?.part.anchor, !running.isEmpty, running.isSubset(of: declared)
     else { return [] }
-    return described.subtracting(running).sorted().filter { nodes[$0].isControlPlane }.map {
-      Outage(.node, nodes[$0].name, .absent, at: place)
+
+    return declared.subtracting(running).sorted().filter { nodes[$0].isControlPlane }.map {
+      Outage(.node, nodes[$0].name, .absent, at: span)
     }
   }
 
@@ -190,22 +204,25 @@ extension ClusterBuilder {
     let node = hosts()[host]
     return etcd.members.first { member in
       (member.clientURLs + member.peerURLs).contains { EndpointURL.parse($0.value)?.host == host }
-        || node != nil && member.node == node
+        || (node != nil && member.node == node)
     }
   }
 
   /// Returns an outage for each API server that has left the `kubernetes` Service. There is none if
   /// no endpoint matches a node, because some clouds publish other addresses.
-  private mutating func unlistedServerOutages(serving: [Located<String>]) -> [Outage] {
+  private mutating func unlistedServerOutages(serviceEndpoints: [Located<String>]) -> [Outage] {
     let hosts = hosts()
-    let up = Set(serving.compactMap { hosts[$0.value] })
-    guard let place = serving.first?.span, !up.isEmpty else { return [] }
-    let away = nodes.indices.filter { index in
-      nodes[index].isControlPlane && !nodes[index].addresses.isEmpty && !up.contains(index)
+    let listedNodes = Set(serviceEndpoints.compactMap { hosts[$0.value] })
+    guard let span = serviceEndpoints.first?.span, !listedNodes.isEmpty else { return [] }
+
+    // An empty entry marks a list that kubectl truncated, which may omit any node.
+    let isTruncated = serviceEndpoints.contains(where: \.value.isEmpty)
+    if isTruncated { return [] }
+
+    let unlistedNodes = nodes.indices.filter { index in
+      nodes[index].isControlPlane && !nodes[index].addresses.isEmpty && !listedNodes.contains(index)
     }
-    // kubectl truncated the list, so these may be among the omitted endpoints.
-    return serving.contains(where: \.value.isEmpty)
-      ? [] : away.map { Outage(.apiServer, nodes[$0].name, .unheard, at: place) }
+    return unlistedNodes.map { Outage(.apiServer, nodes[$0].name, .unheard, at: span) }
   }
 
   /// Returns an outage for each member that did not respond while several others did. A single
@@ -214,21 +231,26 @@ extension ClusterBuilder {
     _ etcd: EtcdCluster, respondingEndpoints: [Located<String>]
   ) -> [Outage] {
     let answered = respondingEndpoints.compactMap { url in member(url.value, of: etcd)?.name }
-    guard Set(answered).count > 1, let place = respondingEndpoints.first?.span else { return [] }
-    let wereAsked = documents.contains {
+    guard Set(answered).count > 1, let span = respondingEndpoints.first?.span else { return [] }
+
+    // Only etcdctl output counts as a direct observation of the members. Other sources are reports.
+    let isFromEtcdctl = documents.contains {
       $0.part.format == .etcdctl && !$0.part.stated.respondingEndpoints.isEmpty
     }
     return etcd.members.filter { !answered.contains($0.name) && $0.canVote }.map {
-      var outage = Outage(.etcdMember, $0.name, .silent, at: place)
-      if !wereAsked { outage.authority = .reported }
+      var outage = Outage(.etcdMember, $0.name, .silent, at: span)
+      if !isFromEtcdctl { outage.authority = .reported }
       return outage
     }
   }
 }
 
 extension Outage {
+  /// Whether an API server stopped renewing its lease or left the Service, for no reported reason.
+  fileprivate var isUnheardAPIServer: Bool { cause == .unheard }
+
   /// Whether a whole node is down, rather than only cordoned.
-  fileprivate var isNodeDown: Bool { failureClass == .node && cause != .cordoned }
+  var isNodeDown: Bool { failureClass == .node && cause != .cordoned }
 }
 
 extension Presence {

@@ -213,7 +213,7 @@ extension ClusterBuilder {
     let withRole = documents.filter { $0.part.isLive && $0.part.stated.presence.embedsDatastore }
       .flatMap(\.part.members).compactMap(\.node?.value)
     return servers.compactMap { server in
-      guard let node = server.node, hostsMember(nodes[node]),
+      guard let node = server.node, mayRunEtcd(nodes[node]),
         !etcd.members.contains(where: { $0.node == node })
       else { return nil }
       let endpoints = server.servers.endpoints.compactMap { EndpointURL.parse($0.text.value) }

@@ -15,7 +15,7 @@ struct ClusterBuilder {
   var nodeFacts: [String: NodeFact] = [:]
   var machineGroups: [MachineGroup] = []
   /// The evidence for the number of control-plane nodes, and its location.
-  var number: (basis: Basis, place: Span?) = (.unknown, nil)
+  var nodeCountEvidence: (basis: Basis, span: Span?) = (.unknown, nil)
   /// The number of control-plane nodes that the files show, if none of them states it.
   var seenNodeCount: Int?
   /// The names of the nodes that have no files, because they were inferred or assumed.
@@ -30,18 +30,20 @@ struct ClusterBuilder {
   var guesses: [Located<Assumption>]
 
   /// The servers that are not in the same cluster as the others.
-  var separate: [SeparateServer] = []
+  var unjoinedServers: [SeparateServer] = []
 
   /// Whether default assumptions replace the missing facts.
-  let isInferred: Bool
+  let assumesDefaults: Bool
   let file: (FileID) -> SourceFile?
 
-  init(documents: [Document], isInferred: Bool, file: @escaping @Sendable (FileID) -> SourceFile?) {
+  init(
+    documents: [Document], assumesDefaults: Bool, file: @escaping @Sendable (FileID) -> SourceFile?
+  ) {
     let (documents, guesses) = DomainNames.resolve(
       in: documents.withEtcdAnswersCompared.joinedByNode.withListedMembers.withServerTablesSettled)
     self.guesses = guesses
     self.documents = documents
-    self.isInferred = isInferred
+    self.assumesDefaults = assumesDefaults
     self.file = file
 
     conflicts = documents.flatMap { $0.part.conflicts }
@@ -55,7 +57,7 @@ struct ClusterBuilder {
   mutating func resolveMachines(assuming machines: AssumedMachines?) {
     gatherMachineGroups()
     gatherNodes()
-    separate = separateServers() + serversWithOtherTokens
+    unjoinedServers = separateServers() + serversWithOtherTokens
     completeNodes(assuming: machines)
     noteDeclaredCount()
 
@@ -92,7 +94,7 @@ struct ClusterBuilder {
     if !facts.workerNames.isEmpty { facts.workerNames.subtract(nodes.map(\.name)) }
 
     facts.leader = strongest { $0.part.stated.leader }
-    facts.separate = separate
+    facts.separate = unjoinedServers
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
 
     facts.declaration = declaration

@@ -141,7 +141,7 @@ extension ClusterBuilder {
 
   /// Records a conflict if the files list another number of nodes than the user has declared.
   mutating func noteDeclaredCount() {
-    guard let machines = declaration?.machines, let place = number.place else { return }
+    guard let machines = declaration?.machines, let place = nodeCountEvidence.span else { return }
     let names = nodes.filter(\.isControlPlane).map(\.name)
     guard machines.value.zones.count != names.count else { return }
     conflicts.append(
@@ -186,7 +186,7 @@ extension ClusterBuilder {
     guard declaration?.machines == nil, declaration?.confirmsCount != true else { return nil }
     let sources = documents.filter { $0.part.nodesStatedAt != nil }.map(\.countSource)
     let provisioned =
-      number.basis == .assumed && machines?.isFromProvisioner == true
+      nodeCountEvidence.basis == .assumed && machines?.isFromProvisioner == true
       ? first(\.provisionedSource) : nil
     guard !sources.contains(nil), var source = sources.first ?? provisioned,
       let text = file(source.span.file)

@@ -15,7 +15,7 @@ struct EndpointKey: Hashable {
 /// Matches the etcd endpoints of API servers to etcd members.
 struct EndpointMatcher {
   let etcd: EtcdCluster
-  private var clientURLs: [EndpointKey: Int] = [:]
+  private var memberByClientURL: [EndpointKey: Int] = [:]
   private var peerURLs: Set<EndpointKey> = []
   private var hosts = HostTable()
   /// Whether the address of any member is known.
@@ -67,14 +67,14 @@ struct EndpointMatcher {
     for (index, urls) in memberURLs.enumerated() where !urls.listen.isEmpty {
       let advertised = urls.client.map(EndpointKey.init)
       for key in urls.listen.map(EndpointKey.init) where advertised.contains(key) {
-        if clientURLs[key] == nil { clientURLs[key] = index }
+        if memberByClientURL[key] == nil { memberByClientURL[key] = index }
       }
     }
 
     for (index, urls) in memberURLs.enumerated() {
       for url in urls.listen + urls.client {
         let key = EndpointKey(url)
-        if clientURLs[key] == nil { clientURLs[key] = index }
+        if memberByClientURL[key] == nil { memberByClientURL[key] = index }
       }
     }
   }
@@ -94,7 +94,8 @@ struct EndpointMatcher {
     }
     hasNameOnlyMember = zip(etcd.members, memberURLs).contains { member, urls in
       guard urls.hasOnlyNames else { return false }
-      return member.node.map { !nodes[$0].hasIP } ?? true
+      guard let node = member.node else { return true }
+      return !nodes[node].hasIP
     }
   }
 
@@ -112,6 +113,7 @@ struct EndpointMatcher {
   private mutating func addURLHosts(_ memberURLs: [URLs]) {
     for (index, urls) in memberURLs.enumerated() {
       for url in urls.peer + urls.listen where !url.isLoopback { hosts.add(url.host, at: index) }
+      // A full client URL must match with its port, so only a bare host such as `10.0.0.1` is added.
       for address in etcd.members[index].clientURLs where EndpointURL.isBareHost(address.value) {
         hosts.add(address.value, at: index)
       }
@@ -120,21 +122,25 @@ struct EndpointMatcher {
 
   /// Assumes that a member without client URLs serves clients on its peer host, unless another
   /// member shares that host.
-  private mutating func addPeerHosts(_ urls: [URLs]) {
+  private mutating func addPeerHosts(_ memberURLs: [URLs]) {
     let peerOnlyMembers = etcd.members.indices.filter {
-      etcd.members[$0].clientURLs.isEmpty && !urls[$0].peer.isEmpty
+      etcd.members[$0].clientURLs.isEmpty && !memberURLs[$0].peer.isEmpty
     }
     if peerOnlyMembers.isEmpty { return }
-    var owners: [String: Set<Int>] = [:]
-    for (index, urls) in urls.enumerated() {
+
+    var membersByHost: [String: Set<Int>] = [:]
+    for (index, urls) in memberURLs.enumerated() {
       for url in urls.client + urls.peer {
-        owners[HostName.key(url.host), default: []].insert(index)
+        membersByHost[HostName.key(url.host), default: []].insert(index)
       }
     }
+
     for index in peerOnlyMembers {
-      for url in urls[index].peer
-      where owners[HostName.key(url.host)] == [index] && !url.isLoopback {
+      for url in memberURLs[index].peer where !url.isLoopback {
+        let isOnlyMemberOnHost = membersByHost[HostName.key(url.host)] == [index]
+        guard isOnlyMemberOnHost else { continue }
         hosts.add(url.host, at: index)
+        // The peer host now counts as the member's client address.
         hasKnownAddresses = true
       }
     }
@@ -150,7 +156,9 @@ struct EndpointMatcher {
     if url.isLoopback {
       return EtcdEndpoint(text: text, member: isPeerPort ? nil : node.flatMap { memberOnNode[$0] })
     }
-    if let member = clientURLs[EndpointKey(url)] { return EtcdEndpoint(text: text, member: member) }
+    if let member = memberByClientURL[EndpointKey(url)] {
+      return EtcdEndpoint(text: text, member: member)
+    }
     guard !isPeerPort, let member = hosts[url.host] else {
       return EtcdEndpoint(
         text: text, member: nil, isUnresolved: !isPeerPort && (url.isNamed || hasNameOnlyMember))
@@ -163,15 +171,15 @@ struct EndpointMatcher {
   /// not matter if the resolved endpoints include the local member, or more members than etcd can
   /// lose.
   func uncertaintyReason(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
-    guard let open = endpoints.first(where: \.isUnresolved), etcd.basis == .stated else {
+    guard let unresolved = endpoints.first(where: \.isUnresolved), etcd.basis == .stated else {
       return nil
     }
     let known = Set(endpoints.compactMap(\.member))
-    let hasOwn = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
-    if hasOwn || known.count > etcd.tolerance { return nil }
-    return EndpointURL.parse(open.text.value)?.isNamed == true
-      ? "\(open.text.value) is a DNS name that may resolve to any etcd member"
-      : "\(open.text.value) may belong to any etcd member that is listed only by name"
+    let listsLocalMember = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
+    if listsLocalMember || known.count > etcd.tolerance { return nil }
+    return EndpointURL.parse(unresolved.text.value)?.isNamed == true
+      ? "\(unresolved.text.value) is a DNS name that may resolve to any etcd member"
+      : "\(unresolved.text.value) may belong to any etcd member that is listed only by name"
   }
 
   /// Returns whether unmatched endpoints are certain to reach no member: all are loopback
@@ -184,7 +192,7 @@ struct EndpointMatcher {
   /// Returns the endpoints that a policy gives the API server on `node`, located at `span`.
   func endpoints(_ policy: EndpointPolicy, of node: Int?, at span: Span) -> [EtcdEndpoint] {
     let indices = etcd.members.indices.filter {
-      policy == .all || node != nil && etcd.members[$0].node == node
+      policy == .all || (node != nil && etcd.members[$0].node == node)
     }
     return indices.map {
       EtcdEndpoint(text: Located(etcd.members[$0].name, span), member: $0)

@@ -38,15 +38,19 @@ extension ClusterFragment {
 extension ClusterBuilder {
   /// Returns the sources without the members of bootstrap lists that match no node of a running cluster.
   mutating func withoutFormerMembers(_ sources: [MemberSource]) -> [MemberSource] {
-    guard sources.contains(where: \.isBootstrapList),
-      documents.contains(where: { $0.part.isLive && $0.part.nodesStatedAt != nil }),
-      !documents.contains(where: {
-        $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil
-      })
-    else { return sources }
+    guard sources.contains(where: \.isBootstrapList) else { return sources }
+
+    // If etcd's own member list is in the input, `withListedMembers` removes former members instead.
+    let hasLiveNodeList = documents.contains { $0.part.isLive && $0.part.nodesStatedAt != nil }
+    let hasEtcdctlList = documents.contains {
+      $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil
+    }
+    guard hasLiveNodeList, !hasEtcdctlList else { return sources }
+
     return sources.map { source in
       let facts = source.isBootstrapList ? removingFormerMembers(source.facts) : source.facts
       guard facts.count < source.facts.count else { return source }
+      // The outdated list may also lack the members that replaced the removed ones.
       return MemberSource(
         facts: facts, span: source.span, precedence: source.precedence, isComplete: false)
     }
@@ -57,12 +61,15 @@ extension ClusterBuilder {
   mutating func removingFormerMembers(_ facts: [MemberFact]) -> [MemberFact] {
     guard nodesStatedAt != nil, appearsStacked else { return facts }
     let hosts = hosts()
-    func isPlaced(_ fact: MemberFact) -> Bool {
-      let own = [fact.node?.value, fact.name?.value].compactMap(\.self)
-      return (own + Self.hosts(of: fact)).contains { hosts[$0] != nil }
+    func isOnKnownMachine(_ fact: MemberFact) -> Bool {
+      let names = [fact.node?.value, fact.name?.value].compactMap(\.self)
+      return (names + Self.hosts(of: fact)).contains { hosts[$0] != nil }
     }
-    guard facts.contains(where: isPlaced) else { return facts }
-    for fact in facts where !isPlaced(fact) {
+
+    // If no member matches, the list may only use other names for the same machines.
+    guard facts.contains(where: isOnKnownMachine) else { return facts }
+
+    for fact in facts where !isOnKnownMachine(fact) {
       let name = fact.name?.value ?? fact.peerURLs.first?.value ?? "a member"
       guard !missingFacts.contains(where: { $0.about == "etcd-member:\(name)" }) else { continue }
       missingFacts.append(
@@ -72,6 +79,6 @@ extension ClusterBuilder {
             "\(name) was an etcd member but runs on none of the machines; run "
             + "`etcdctl member list` to see if it still counts toward quorum", span: fact.span))
     }
-    return facts.filter(isPlaced)
+    return facts.filter(isOnKnownMachine)
   }
 }

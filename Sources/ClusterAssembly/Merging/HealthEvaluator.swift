@@ -15,6 +15,8 @@ struct HealthEvaluator {
   /// The strongest sighting by class and resolved name.
   let sightings: [FailureClass: [String: HealthEvidence]]
 
+  /// The name in a sighting that covers all members, such as the status of OpenShift's etcd operator.
+  private static let everyMember = ""
   private static let podListHint =
     "add the output of `kubectl get pods,leases -n kube-system -o yaml`"
   private static let notRenewed = State.unconfirmed(
@@ -88,15 +90,16 @@ struct HealthEvaluator {
   /// `clients` are the states of the API servers that depend on this member alone. A lease renewal by one
   /// of them proves that the member commits writes.
   private func state(of member: Member, clients: [State]) -> State {
+    // A learner, an unstarted member or one whose machine is gone adds no vote, so it counts as down.
     let isVoting = member.canVote && !member.isLearner
     if !isVoting || isDown(.etcdMember, member.name, on: member.node) { return .down }
     if let state = stateAfterFailedRequest(.etcdMember) { return state }
     if clients.contains(.up(.leaseRenewed)) { return .up(.committedRenewal) }
 
-    // A sighting without a name applies to every member.
-    let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[""]
-    // etcdctl output is conclusive only without a live query, whose evidence would be newer.
-    if evidence == .answered, stated.presence.query == nil { return .up(.answered) }
+    let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[Self.everyMember]
+    // In a saved dump, an answer to etcdctl is conclusive. A live query may have newer evidence.
+    let isSavedDump = stated.presence.query == nil
+    if isSavedDump, evidence == .answered { return .up(.answered) }
 
     return stateAfterHungReads(hasAnswered: evidence == .answered)
       ?? stateShown(byClients: clients, evidence: evidence)
@@ -106,7 +109,7 @@ struct HealthEvaluator {
   /// Returns `unconfirmed` if reads from etcd timed out and this member may be the cause.
   private func stateAfterHungReads(hasAnswered: Bool) -> State? {
     guard stated.presence.hasHungEtcdReads else { return nil }
-    // A member that is known to be down explains the timeouts only if the others responded.
+    // This member is not the cause if it answered and another member is known to be down.
     if hasAnswered, isAnyMemberDown { return nil }
 
     return .unconfirmed(
@@ -117,11 +120,15 @@ struct HealthEvaluator {
   /// Infers a member's state from the API servers that depend on it; `nil` if there are none.
   private func stateShown(byClients clients: [State], evidence: HealthEvidence?) -> State? {
     let isAnyClientUp = clients.contains { if case .up = $0 { true } else { false } }
-    if isAnyClientUp { return .up(max(.servesAPIServer, evidence ?? .servesAPIServer)) }
+    if isAnyClientUp {
+      let strongestEvidence = max(.servesAPIServer, evidence ?? .servesAPIServer)
+      return .up(strongestEvidence)
+    }
 
     if clients.contains(.down) {
       if evidence == .answered { return .up(.answered) }
-      // A frozen member fails its API server's probe in seconds, and its own only after 45 s.
+      // A Ready etcd pod proves nothing here. If etcd freezes, the API server's probe fails in seconds,
+      // but etcd's probe only after 45 s.
       return .unconfirmed(
         reason: "the API server that depends on it is not ready",
         remedy: "check etcd and the API server on that node")
@@ -133,8 +140,10 @@ struct HealthEvaluator {
 
   /// Returns the state that a member's own sighting or its node shows.
   private func stateWithoutClients(of member: Member, evidence: HealthEvidence?) -> State {
+    // Until the API server on the same node renews its lease, the node may have just failed.
     if let node = member.node, leases.verdicts[node] == .pending { return Self.notRenewed }
     if let evidence { return .up(evidence) }
+    // Embedded etcd, as in k3s, has no pod, so a Ready node is the best evidence.
     if stated.presence.embedsDatastore, isReady(member.node) { return .up(.nodeReady) }
     return .unconfirmed(reason: "the input does not show etcd's health", remedy: etcdctlHint)
   }
@@ -149,9 +158,9 @@ struct HealthEvaluator {
 
   private func isDown(_ failureClass: FailureClass, _ name: String, on node: Int?) -> Bool {
     (stated.outages ?? []).contains { outage in
-      outage.failureClass == failureClass && outage.name == name
-        || outage.failureClass == .node && outage.cause != .cordoned
-          && outage.name == node.map { nodes[$0].name }
+      if outage.failureClass == failureClass, outage.name == name { return true }
+      guard let node else { return false }
+      return outage.isNodeDown && outage.name == nodes[node].name
     }
   }
 
@@ -165,7 +174,8 @@ struct HealthEvaluator {
     node.flatMap { sightings[.node]?[nodes[$0].name] } != nil
   }
 
-  /// Returns the state of a component that a failed request could have shown to be down.
+  /// Returns `unconfirmed` if a request of the live query failed that could have revealed an outage of
+  /// this component type.
   private func stateAfterFailedRequest(_ failureClass: FailureClass) -> State? {
     stated.presence.query?.failures.first { $0.affects.contains(failureClass) }.map {
       .unconfirmed(reason: $0.reason, remedy: $0.remedy)

@@ -44,14 +44,18 @@ struct HostTable {
     let key = HostName.key(host)
     guard find(key) == nil else { return }
 
+    // Only a qualified name has a first label, such as `m1` in `m1.example.com`.
     if let shortName = HostName.label(key) { addShortName(shortName, at: index) }
     store(key, at: index)
   }
 
   /// Lets `m1` find `m1.a.example`, unless `m1.b.example` has another index.
   private mutating func addShortName(_ name: String, at index: Int) {
-    let isUnique = shortNames[name, default: index] == index
-    shortNames[name] = isUnique ? index : Self.ambiguous
+    if let existing = shortNames[name], existing != index {
+      shortNames[name] = Self.ambiguous
+    } else {
+      shortNames[name] = index
+    }
   }
 
   /// Stores a key in the list, and switches to the dictionary when the list is full.

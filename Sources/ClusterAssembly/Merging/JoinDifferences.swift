@@ -23,7 +23,7 @@ extension ClusterBuilder {
   /// Replaces each server that cannot join with one entry for every setting that it disagrees on. An
   /// entry gives both values, as in "flannel-backend is none on s1, but vxlan".
   mutating func describeJoinDifferences() {
-    guard !separate.isEmpty,
+    guard !unjoinedServers.isEmpty,
       let founder = documents.first(where: { $0.part.stated.start?.value == .startsNewCluster })
     else { return }
     let first = node(of: founder) ?? "the first server"
@@ -32,7 +32,7 @@ extension ClusterBuilder {
       guard let machine = node(of: document), settings[machine] == nil else { continue }
       settings[machine] = document.part.stated.mustMatchSettings
     }
-    separate = separate.flatMap { server -> [SeparateServer] in
+    unjoinedServers = unjoinedServers.flatMap { server -> [SeparateServer] in
       guard case .differs = server.start, let own = settings[server.machine] else {
         return [server]
       }

@@ -17,10 +17,11 @@ extension ClusterBuilder {
     if topology != .external, !facts.isEmpty, places.allSatisfy({ $0 == nil }) {
       places = placesByName(names) ?? places
     }
-    let membersWithoutMachines = membersWithoutMachines(facts, places: places, topology: topology)
+    let membersWithoutMachines = membersWithoutMachines(
+      facts, nodeOfMember: places, topology: topology)
     // With no evidence at all, assume the worst case: the members run on the control-plane nodes.
     let assumesWorstCase =
-      isInferred && isLive && topology == nil && places.allSatisfy { $0 == nil }
+      assumesDefaults && isLive && topology == nil && places.allSatisfy { $0 == nil }
       && !names.contains { hosts[$0] != nil }
     if topology == .stacked || assumesWorstCase
       || topology == nil && unseenNodesAreStacked(memberCount: facts.count)
@@ -91,7 +92,7 @@ extension ClusterBuilder {
     isStacked: Bool
   ) {
     var free = nodes.indices.filter {
-      nodes[$0].isControlPlane && hostsMember(nodes[$0]) && !places.contains($0)
+      nodes[$0].isControlPlane && mayRunEtcd(nodes[$0]) && !places.contains($0)
         && (isStacked || !nodes[$0].hasIP)
     }[...]
     for index in facts.indices
@@ -113,7 +114,8 @@ extension ClusterBuilder {
     let isAnyPlaced = places.contains { $0 != nil }
     let areAddressesConclusive = unmatchedAddressesAreElsewhere(isAnyPlaced: isAnyPlaced)
     let areNodesFull =
-      !hasLiveOutput && isAnyPlaced && number.basis != .unknown && coversControlPlane(places)
+      !hasLiveOutput && isAnyPlaced && nodeCountEvidence.basis != .unknown
+      && hasMemberOnEveryNode(places)
     for index in facts.indices where places[index] == nil && !membersWithoutMachines.contains(index)
     {
       let stated = facts[index].node
@@ -138,8 +140,8 @@ extension ClusterBuilder {
   }
 
   /// Returns whether every control-plane node has a member.
-  private func coversControlPlane(_ places: [Int?]) -> Bool {
-    nodes.indices.allSatisfy { !nodes[$0].isControlPlane || places.contains($0) }
+  private func hasMemberOnEveryNode(_ nodeOfMember: [Int?]) -> Bool {
+    nodes.indices.allSatisfy { !nodes[$0].isControlPlane || nodeOfMember.contains($0) }
   }
 
   private mutating func noteUnknownMachine(ofMember name: String, at span: Span) {
@@ -200,35 +202,39 @@ extension ClusterBuilder {
     let places = found.compactMap(\.self)
     let areOnControlPlane = places.allSatisfy { nodes[$0].isControlPlane }
     let areDistinct = Set(places).count == places.count
-    let isComplete = places.count == names.count || coversControlPlane(found)
+    let isComplete = places.count == names.count || hasMemberOnEveryNode(found)
     return !places.isEmpty && isComplete && areOnControlPlane && areDistinct ? found : nil
   }
 
   /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
     if documents.allSatisfy({ $0.part.workers.isEmpty }) { return nil }
-    let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
+    let hostKeys = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
     return documents.firstResult { document in
-      own.firstResult { document.part.workers[$0] }
+      hostKeys.firstResult { document.part.workers[$0] }
     }
   }
 
   /// Returns the members that a running etcd still counts, but whose machines no longer exist, as after
-  /// a node was deleted without `etcdctl member remove`.
+  /// a node was deleted without `etcdctl member remove`. `nodeOfMember` has the index of each member's
+  /// node, or `nil` if no node matched.
   private mutating func membersWithoutMachines(
-    _ facts: [MemberFact], places: [Int?], topology: EtcdCluster.Topology?
+    _ facts: [MemberFact], nodeOfMember: [Int?], topology: EtcdCluster.Topology?
   ) -> Set<Int> {
     guard areReportedByEtcd(facts), listsAllMachines(for: topology) else { return [] }
 
     // An unmatched member proves nothing unless every machine can be recognized by name or address.
-    let areMatchedByName = coversControlPlane(places) && areNamedAfterNodes(facts, places: places)
+    let areMatchedByName =
+      hasMemberOnEveryNode(nodeOfMember) && areNamedAfterNodes(facts, nodeOfMember: nodeOfMember)
     guard areMatchedByName || hasAddressForEveryMachine else { return [] }
 
     let machineHosts = hostKeysOfMachines(for: topology)
     let orphans = facts.indices.filter { index in
-      let isUnplaced = places[index] == nil && facts[index].node == nil
-      return isUnplaced && facts[index].isStarted
-        && isOutside(facts[index], machineHosts: machineHosts, comparingNames: areMatchedByName)
+      let hasMatchedOrStatedNode = nodeOfMember[index] != nil || facts[index].node != nil
+      // The machine of an unstarted member may not have joined yet.
+      guard !hasMatchedOrStatedNode, facts[index].isStarted else { return false }
+      return isOnNoKnownMachine(
+        facts[index], machineHosts: machineHosts, comparingNames: areMatchedByName)
     }
 
     // If no member matches, or an unmatched one responds, etcd runs on machines that are not nodes.
@@ -249,15 +255,17 @@ extension ClusterBuilder {
     if documents.contains(where: { $0.part.isLive && $0.part.stated.isPartialView }) {
       return false
     }
+
+    // Stacked etcd needs a complete node list, and external etcd a config that lists all members.
     guard topology == .external else { return nodesStatedAt != nil }
     return documents.contains { !$0.part.isLive && $0.part.memberList.statedAt != nil }
   }
 
   /// Returns whether every placed member is named after its node.
-  private mutating func areNamedAfterNodes(_ facts: [MemberFact], places: [Int?]) -> Bool {
+  private mutating func areNamedAfterNodes(_ facts: [MemberFact], nodeOfMember: [Int?]) -> Bool {
     facts.indices.allSatisfy { index in
-      guard let place = places[index] else { return true }
-      return place == node(ofMember: facts[index].name?.value ?? "")
+      guard let nodeIndex = nodeOfMember[index] else { return true }
+      return nodeIndex == node(ofMember: facts[index].name?.value ?? "")
     }
   }
 
@@ -282,7 +290,9 @@ extension ClusterBuilder {
 
   /// Returns whether a member's URLs show that it is neither on one of `machineHosts` nor on a worker.
   /// A DNS name may be an alias of any machine, so it counts only with `comparingNames`.
-  private func isOutside(_ fact: MemberFact, machineHosts: Set<String>, comparingNames: Bool)
+  private func isOnNoKnownMachine(
+    _ fact: MemberFact, machineHosts: Set<String>, comparingNames: Bool
+  )
     -> Bool
   {
     let memberHosts = Self.hosts(of: fact).filter { host in

@@ -11,7 +11,7 @@ struct MemberSource {
   /// The evidence for the count, if the list is complete.
   var basis = Basis.stated
   /// Whether the list is derived from the nodes, with one member per API server.
-  var isByNodes = false
+  var isDerivedFromNodes = false
   /// Whether the list comes from `--initial-cluster`.
   var isBootstrapList = false
 }
@@ -27,7 +27,7 @@ struct MemberTable {
     /// The last source that named it.
     fileprivate var source: Int
     /// Whether only sources derived from the nodes list the member.
-    var isByNodes: Bool
+    var isDerivedFromNodes: Bool
     /// Whether the member has no known address.
     fileprivate var lacksAddress: Bool
   }
@@ -89,7 +89,7 @@ struct MemberTable {
       } else if source.isComplete || fact.node != nil || !keys[index].isEmpty || entries.isEmpty {
         entries.append(
           Entry(
-            fact: fact, source: number, isByNodes: source.isByNodes,
+            fact: fact, source: number, isDerivedFromNodes: source.isDerivedFromNodes,
             lacksAddress: keys[index].lacksAddress))
         self.index(keys[index], at: entries.count - 1)
         places[index] = entries.count - 1
@@ -148,7 +148,8 @@ struct MemberTable {
     entries[entry].fact = known
     entries[entry].source = number
     entries[entry].lacksAddress = entries[entry].lacksAddress && keys.lacksAddress
-    entries[entry].isByNodes = entries[entry].isByNodes && source.isByNodes
+    entries[entry].isDerivedFromNodes =
+      entries[entry].isDerivedFromNodes && source.isDerivedFromNodes
     index(keys, at: entry)
   }
 

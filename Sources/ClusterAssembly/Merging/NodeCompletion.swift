@@ -15,7 +15,7 @@ extension ClusterBuilder {
         || document.part.flagSets.contains { $0.component != .etcd }
         || !document.part.nodes.isEmpty || !document.part.balancers.isEmpty
     }
-    return number.basis == .unknown && mayHaveMore && hasNonBalancerSource
+    return nodeCountEvidence.basis == .unknown && mayHaveMore && hasNonBalancerSource
   }
 
   /// Whether control-plane nodes are known, but their datastore is not.
@@ -32,7 +32,7 @@ extension ClusterBuilder {
   /// Determines the number of control-plane nodes, and adds those that have no files.
   mutating func completeNodes(assuming machines: AssumedMachines?) {
     if let place = nodesStatedAt {
-      number = (.stated, place)
+      nodeCountEvidence = (.stated, place)
       adoptMemberAddresses()
       // The files have the nodes, but may lack their zones.
       let declared = declaration?.machines?.value
@@ -49,16 +49,16 @@ extension ClusterBuilder {
     let machines = machines ?? (isConfirmed ? AssumedMachines(count: seen.count) : nil)
     let single = documents.compactMap(\.part.stated.start).first(where: \.value.isSingle)
     if let single, seen.count == 1 {
-      number = (.stated, single.span)
+      nodeCountEvidence = (.stated, single.span)
     } else if let machines,
       !machines.isFromProvisioner || seen.count < 2 || seen.count < machines.zones.count
     {
       assume(machines)
-      number = (.assumed, seen.first?.span ?? anchor)
+      nodeCountEvidence = (.assumed, seen.first?.span ?? anchor)
     } else if seen.count >= 2, !isViewPartial(of: seen),
       !isFirstMissing
     {
-      number = (.seen, seen[0].span)
+      nodeCountEvidence = (.seen, seen[0].span)
     }
   }
 

@@ -88,7 +88,7 @@ extension ClusterBuilder {
   /// loopback address means one member per node.
   private func isComplete(_ store: OverrideFlags.Store) -> Bool {
     let urls = store.endpoints.compactMap { EndpointURL.parse($0.url.value) }
-    if urls.contains(where: \.isLoopback) { return number.place != nil }
+    if urls.contains(where: \.isLoopback) { return nodeCountEvidence.span != nil }
     return urls.count > 1 || urls.allSatisfy { IPAddress.parse($0.host) != nil }
   }
 

@@ -54,24 +54,28 @@ struct BackupFilter {
   /// The name decides if it is conclusive. Otherwise the group is kept only if it describes something
   /// that the files in use do not.
   private func rule(ignoring group: SuspectGroup) -> AssemblyRule? {
+    // A symlink to a whole cluster would repeat it, but machines may share one config through symlinks.
     if group.backup?.isLink == true {
-      return group.documents.allSatisfy(\.part.isWhole) ? .symlink : nil
+      let describesWholeCluster = group.documents.allSatisfy(\.part.isWhole)
+      return describesWholeCluster ? .symlink : nil
     }
     if group.backup?.isAlwaysCopy == true { return .backup }
 
-    let related = inUse.related(to: group.documents, in: group.directory)
+    // Any real cluster supersedes an example, but only related files supersede a backup.
+    let relatedInUse = inUse.related(to: group.documents, in: group.directory)
     let isExample = group.isExample
-    let hasOriginal = isExample ? hasCluster : related.contains(where: \.describesMachines)
-    if group.isUsedWithoutOriginal, !hasOriginal { return nil }
+    let hasOriginal = isExample ? hasCluster : relatedInUse.contains(where: \.describesMachines)
+    if group.isUsableAsFallback, !hasOriginal { return nil }
 
-    // A haplan spec is never vendored, so one in `examples` may still be a real cluster.
+    // Examples usually come with third-party code, but a haplan spec may be the user's own cluster.
     if isExample, !group.hasSpec { return .example }
     if hasOriginal, group.isDecommissioned { return .backup }
-    // Only its content could show that it is a copy, and a cluster must not drop out by breaking.
-    if group.isBrokenCluster { return nil }
+
+    // An unreadable spec cannot be compared with the files in use. Keep it, so that its error is reported.
+    if group.isUnreadableSpec { return nil }
     if group.isDisabledNode { return .backup }
 
-    if group.describesOtherClusterOrMachine(than: related) { return nil }
+    if group.describesOtherClusterOrMachine(than: relatedInUse) { return nil }
     return isExample ? .example : .backup
   }
 
@@ -113,7 +117,7 @@ private struct SuspectGroup {
   }
 
   var backup: BackupMarker? { firstFile.backup }
-  var isBrokenCluster: Bool { firstFile.isBrokenCluster }
+  var isUnreadableSpec: Bool { firstFile.isBrokenCluster }
   var hasSpec: Bool { documents.contains { $0.part.format == .haplan } }
   /// The directory in which to look for the original.
   var directory: String { PathName.directory(of: backup?.path ?? firstFile.path) ?? "." }
@@ -121,10 +125,14 @@ private struct SuspectGroup {
   private var suspectName: String { PathName.base(backup?.path ?? "") }
 
   /// Whether it is a sample or a disabled file, which is better than no input at all.
-  var isUsedWithoutOriginal: Bool { backup?.isDisabledByName ?? true }
+  var isUsableAsFallback: Bool {
+    let isSample = backup == nil
+    return isSample || backup?.isDisabledByName == true
+  }
 
   var isExample: Bool {
-    if firstFile.limit == .sample { return true }
+    let isClassifiedAsSample = firstFile.limit == .sample
+    if isClassifiedAsSample { return true }
     guard PathClassifier.isExampleDirectory(suspectName) else { return false }
 
     // A guide that lists real addresses may describe the user's own cluster.
@@ -133,6 +141,7 @@ private struct SuspectGroup {
     return !hasRealNodes
   }
 
+  /// Whether the name marks a retired cluster, which is ignored even if it differs from those in use.
   var isDecommissioned: Bool {
     backup?.isCopyIfNameInUse == true && PathClassifier.isDecommissioned(suspectName)
   }
@@ -157,12 +166,12 @@ private struct SuspectGroup {
 
 /// The names and hosts that distinguish one cluster's documents from another's.
 private struct Fingerprint {
-  let names: Set<String>
+  let clusterNames: Set<String>
   let hosts: Set<String>
   let machines: Set<String>
 
   init(_ documents: [Document]) {
-    names = Set(documents.compactMap(\.distinctName))
+    clusterNames = Set(documents.compactMap(\.distinctName))
     hosts = Set(documents.flatMap(\.hosts))
     machines = Set(documents.compactMap(\.part.machineHint?.value))
   }
@@ -170,14 +179,19 @@ private struct Fingerprint {
   /// Whether any address is outside the ranges reserved for documentation.
   var hasRealAddress: Bool { hosts.contains { IPAddress.parse($0)?.isDocumentation == false } }
 
-  /// Addresses decide if both sides have some, because node names repeat across clusters.
   func isOtherCluster(than other: Fingerprint) -> Bool {
-    guard !names.isEmpty || !hosts.isEmpty, names.isDisjoint(with: other.names) else {
-      return false
+    let isIdentifiable = !clusterNames.isEmpty || !hosts.isEmpty
+    guard isIdentifiable, clusterNames.isDisjoint(with: other.clusterNames) else { return false }
+
+    // Addresses decide if both sides have some, because node names repeat across clusters.
+    let addresses = self.addresses
+    let otherAddresses = other.addresses
+    if !addresses.isEmpty, !otherAddresses.isEmpty {
+      return addresses.isDisjoint(with: otherAddresses)
     }
-    let (own, others) = (addresses, other.addresses)
-    if !own.isEmpty, !others.isEmpty { return own.isDisjoint(with: others) }
-    return !names.isEmpty && !other.names.isEmpty || hosts.isDisjoint(with: other.hosts)
+
+    let areBothNamed = !clusterNames.isEmpty && !other.clusterNames.isEmpty
+    return areBothNamed || hosts.isDisjoint(with: other.hosts)
   }
 
   private var addresses: Set<String> { hosts.filter { IPAddress.parse($0) != nil } }
