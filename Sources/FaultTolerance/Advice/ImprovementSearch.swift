@@ -31,7 +31,9 @@ struct ImprovementSearch: Sendable {
   /// Whether the failure domains that may be lost always contain at least half of the voting
   /// members.
   var hasTooFewDomains: Bool {
-    let count = layout.places.count { $0 != [""] }
+    // A cluster without failure domains has one unnamed placeholder.
+    let placeholder = [""]
+    let count = layout.places.count { $0 != placeholder }
     return count > 0 && test.maxDomainsLost > 0 && count <= 2 * test.maxDomainsLost
   }
 
@@ -91,8 +93,8 @@ struct ImprovementSearch: Sendable {
     var mayAddDomains = true
     /// Whether to reject an option that also works without one of its changes.
     var requiresMinimal = false
-    /// The machines that a candidate must not leave the endpoint on.
-    var endpointMachines: (type: Int, count: Int)?
+    /// Set if the endpoint is the address of a single load balancer, which a candidate must change.
+    var endpointMachines: EndpointMachines?
     /// The combination of changes that was already offered, as `kinds` returns it.
     var excludedKinds: [String]?
   }
@@ -114,9 +116,9 @@ struct ImprovementSearch: Sendable {
 
   /// Returns an option without new failure domains if `best` needs some. Otherwise returns one with
   /// other kinds of changes, and at most one change more.
-  private mutating func alternative(to best: Improvement.Option, atMost limit: Int?) -> Improvement
-    .Option?
-  {
+  private mutating func alternative(
+    to best: Improvement.Option, atMost limit: Int?
+  ) -> Improvement.Option? {
     var scope = Scope(maxAssessments: Self.maxAssessmentsForAlternative, requiresMinimal: true)
     if best.addsDomains {
       if hasTooFewDomains { return nil }
@@ -129,19 +131,19 @@ struct ImprovementSearch: Sendable {
   }
 
   private mutating func promotingLearners() -> Improvement.Option? {
+    // For a learner, `canVote` means that it has started and still has its machine.
     let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
-    return learners.isEmpty ? nil : option([.promote(learners)])
+    return learners.isEmpty ? nil : verifiedOption([.promote(learners)])
   }
 
   /// Removes the etcd members that are gone, and adds as few as possible on nodes that have none.
   private mutating func addingMembersToExistingNodes() -> Improvement.Option? {
     let freeNodes = layout.nodesWithoutEtcdMember
-    let members = layout.cluster.etcd.members
-    let removals = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
+    let removals = missingMemberRemovals
 
     for last in freeNodes.indices {
       let addition = TopologyChange.addStackedMembers(Array(freeNodes[...last]))
-      if let option = option(removals + [addition]) { return option }
+      if let option = verifiedOption(removals + [addition]) { return option }
     }
     return nil
   }
@@ -149,15 +151,17 @@ struct ImprovementSearch: Sendable {
   /// Returns the first candidate that meets the goals, trying those with the fewest changes first.
   /// Clears `isComplete` if a budget runs out.
   private mutating func search(_ scope: Scope, atMost limit: Int?) -> Improvement.Option? {
-    var spreads = SpreadSearch(layout, test, mayAddDomains: scope.mayAddDomains)
-    defer { isComplete = isComplete && spreads.isComplete }
+    var spreadSearch = SpreadSearch(layout, test, mayAddDomains: scope.mayAddDomains)
+    defer { isComplete = isComplete && spreadSearch.isComplete }
 
     let maxChanges = max(0, min(scope.maxChanges, limit ?? .max))
     var assessedCount = 0
     for changeCount in 0...maxChanges {
       // Those with more changes to settings come first, because they are less work.
       for settingCount in (0...changeCount).reversed() {
-        for draft in drafts(changeCount, settingCount: settingCount, &spreads) {
+        for draft in drafts(
+          changeCount: changeCount, settingCount: settingCount, using: &spreadSearch)
+        {
           guard assessedCount < scope.maxAssessments else {
             isComplete = false
             return nil
@@ -168,7 +172,7 @@ struct ImprovementSearch: Sendable {
           if let option = assess(changes, in: scope) { return option }
         }
       }
-      if !spreads.isComplete { break }
+      if !spreadSearch.isComplete { break }
     }
     return nil
   }
@@ -185,15 +189,17 @@ struct ImprovementSearch: Sendable {
   /// Returns the option to offer, or `nil` if the changes miss a goal or the scope rejects them.
   private mutating func assess(_ changes: [TopologyChange], in scope: Scope) -> Improvement.Option?
   {
-    guard let option = option(changes) else { return nil }
+    guard let option = verifiedOption(changes) else { return nil }
     if scope.requiresMinimal, !isMinimal(option) { return nil }
     return removingLeastUsedMachines(in: option)
   }
 
+  /// A candidate: changes to settings, and a distribution of the machines over failure domains.
   private struct Draft {
     let settings: [TopologyChange]
     let spread: Spread
 
+    /// Returns the changes in the order to apply them: member removals, machines, other settings.
     func changes(to layout: MachineLayout) -> [TopologyChange] {
       func isRemoval(_ change: TopologyChange) -> Bool {
         if case .forget = change { true } else { false }
@@ -203,43 +209,71 @@ struct ImprovementSearch: Sendable {
     }
   }
 
-  /// The type of the load balancer machine whose own address is the endpoint, and the number of
-  /// machines of that type, if a goal is to survive its loss.
-  private var endpointMachines: (type: Int, count: Int)? {
+  /// The machines of the same type as the load balancer whose own address is the endpoint.
+  private struct EndpointMachines {
+    let typeIndex: Int
+    let count: Int
+  }
+
+  /// `nil` unless the endpoint is one load balancer's own address, and a goal is to survive its loss.
+  private var endpointMachines: EndpointMachines? {
     guard let balancer = layout.cluster.endpointBalancers.first,
       let machine = layout.machines.first(where: { $0.balancers.contains(balancer) }),
       test.losesBalancer(on: machine)
     else { return nil }
-    return layout.types.firstIndex(of: machine.type).map { type in
-      (type, layout.machines.count { $0.type == machine.type })
+    guard let typeIndex = layout.types.firstIndex(of: machine.type) else { return nil }
+    return EndpointMachines(
+      typeIndex: typeIndex, count: layout.machines.count { $0.type == machine.type })
+  }
+
+  /// Returns whether a candidate leaves the endpoint on one machine. That machine stays a single point of
+  /// failure, so the candidate is not worth assessing.
+  private func keepsEndpoint(_ draft: Draft, on machines: EndpointMachines) -> Bool {
+    let sharesEndpoint = draft.settings.contains {
+      if case .shareEndpoint = $0 { true } else { false }
     }
+    if sharesEndpoint { return false }
+
+    let countsByDomain = draft.spread.loads[machines.typeIndex]
+    let removesMachine = countsByDomain.reduce(0, +) < machines.count
+    return !removesMachine
   }
 
-  /// Returns whether a candidate neither changes the endpoint nor removes a machine of that type.
-  /// It then fails wherever the machines are, so it needs no model.
-  private func keepsEndpoint(_ draft: Draft, on machines: (type: Int, count: Int)) -> Bool {
-    !draft.settings.contains { if case .shareEndpoint = $0 { true } else { false } }
-      && draft.spread.loads[machines.type].reduce(0, +) >= machines.count
-  }
-
-  /// Returns the candidates that pass the counting test, best first. They have `count` changes, of
-  /// which `settingCount` are to settings.
-  private func drafts(_ count: Int, settingCount: Int, _ spreads: inout SpreadSearch) -> [Draft] {
+  /// Returns the candidates that pass the counting test, best first.
+  ///
+  /// Each has `changeCount` changes. Of these, `settingCount` edit a setting or remove a missing member
+  /// from etcd, and the rest add, move or remove machines.
+  private func drafts(changeCount: Int, settingCount: Int, using spreadSearch: inout SpreadSearch)
+    -> [Draft]
+  {
+    let machineChangeCount = changeCount - settingCount
+    let removals = missingMemberRemovals
     var drafts: [Draft] = []
-    let forgotten = layout.gone.map { layout.cluster.etcd.members[$0].name }
-    for set in 0..<(1 << settings.count) {
-      let gone = settingCount - set.nonzeroBitCount
-      // etcd rejects a new member while a voting member is unreachable.
-      guard (0...forgotten.count).contains(gone), gone == forgotten.count || settingCount == count
-      else { continue }
-      let all =
-        settings.indices.filter { set >> $0 & 1 == 1 }.map { settings[$0] }
-        + forgotten.prefix(gone).map { .forget(member: $0) }
-      drafts += spreads.spreads(changes: count - settingCount, gone: forgotten.count - gone)
-        .map { Draft(settings: all, spread: $0) }
+
+    // Each bit mask selects a subset of `settings`. Removals make up the rest of `settingCount`.
+    for mask in 0..<(1 << settings.count) {
+      let removalCount = settingCount - mask.nonzeroBitCount
+      guard (0...removals.count).contains(removalCount) else { continue }
+
+      // Machines can change only after all missing members are removed, because etcd rejects a new
+      // member while a voting member is unreachable.
+      let stillMissingCount = removals.count - removalCount
+      if stillMissingCount > 0, machineChangeCount > 0 { continue }
+
+      let selected = settings.indices.filter { (mask >> $0) & 1 == 1 }.map { settings[$0] }
+      let settingChanges = selected + Array(removals.prefix(removalCount))
+      drafts += spreadSearch.spreads(changes: machineChangeCount, gone: stillMissingCount)
+        .map { Draft(settings: settingChanges, spread: $0) }
     }
+
+    // Without settings there is only one subset, whose spreads are already sorted.
     guard settingCount > 0 else { return drafts }
     return drafts.sorted { $0.spread.rank.lexicographicallyPrecedes($1.spread.rank) }
+  }
+
+  /// One `etcdctl member remove` for each member that is missing but still counts toward quorum size.
+  private var missingMemberRemovals: [TopologyChange] {
+    layout.gone.map { .forget(member: layout.cluster.etcd.members[$0].name) }
   }
 
   /// Returns the actions and machine kinds of the changes, without names.
@@ -249,7 +283,9 @@ struct ImprovementSearch: Sendable {
 
   // MARK: Evaluation
 
-  private mutating func option(_ changes: [TopologyChange]) -> Improvement.Option? {
+  /// Returns the changes as an option if the changed cluster meets the goals and they cause no errors.
+  /// Otherwise records the first rules that block a candidate, to explain an empty result.
+  private mutating func verifiedOption(_ changes: [TopologyChange]) -> Improvement.Option? {
     guard let cluster = TopologyEditor.result(of: changes, layout) else { return nil }
     let result = verifier.evaluate(cluster) { $0.keeps(goals) }
     if case .causesErrors(let rules) = result, blockingRules.isEmpty { blockingRules = rules }
@@ -266,12 +302,13 @@ struct ImprovementSearch: Sendable {
     var best = found
     for case (let index, .remove(let machine, _)) in found.changes.enumerated() {
       for removal in layout.removals(ofMachinesUsedLessThan: machine) {
-        if best.changes.contains(where: { $0.machine == removal.machine }) { continue }
+        let isAlreadyChanged = best.changes.contains { $0.machine == removal.machine }
+        if isAlreadyChanged { continue }
 
         var changes = best.changes
         changes[index] = removal
-        guard let other = option(changes) else { continue }
-        best = other
+        guard let improved = verifiedOption(changes) else { continue }
+        best = improved
         break
       }
     }
@@ -283,7 +320,7 @@ struct ImprovementSearch: Sendable {
     option.changes.indices.filter { option.changes[$0].requiresWork }.allSatisfy { index in
       var fewer = option.changes
       fewer.remove(at: index)
-      return self.option(fewer) == nil
+      return verifiedOption(fewer) == nil
     }
   }
 

@@ -6,20 +6,20 @@ struct DependencyDrain {
   private(set) var objections: [DrainVerdict?] = []
   private(set) var unchecked: [DrainDecision.Unchecked] = []
   /// The remaining nodes that run a webhook, whose leases must be watched.
-  private(set) var hosts: [String] = []
+  private(set) var nodesToWatch: [String] = []
 
-  private let machines: [String]
+  private let drainedMachines: [String]
   private let cluster: Cluster
   private var watch: LiveQuery.Watch? { cluster.stated.presence.query?.watch }
 
   init(_ machines: [String], in cluster: Cluster) {
-    self.machines = machines
+    drainedMachines = machines
     self.cluster = cluster
     for dependency in cluster.dependencies { objections.append(objection(to: dependency)) }
     for webhook in cluster.stated.presence.possibleWebhooks {
       objections.append(objection(to: webhook).map { Self.doubt(about: webhook, $0) })
     }
-    hosts = hosts.uniqued
+    nodesToWatch = nodesToWatch.uniqued
     unchecked = unchecked.uniqued(by: \.text)
   }
 
@@ -38,6 +38,8 @@ struct DependencyDrain {
     let running = runningReplicas(of: dependency)
     let hasLostAllReplicas = running.isEmpty && !dependency.replicas.isEmpty
     if dependency.hasFailed || hasLostAllReplicas {
+      // The drain cannot break a dependency that is already down, but a failed webhook may block the
+      // requests that the drain needs.
       return dependency.isWebhook ? .refused(.webhooks, [dependency].outageSentence) : nil
     }
 
@@ -48,8 +50,9 @@ struct DependencyDrain {
           + "`kubectl get endpointslices -A -o yaml`")
     }
 
-    // A replica without a machine is outside the cluster, where no drain reaches it.
-    let runsOutsideCluster = running.isEmpty || running.contains { $0.machine == nil }
+    // If no replica is listed, or one has no machine, the dependency is assumed to run outside the
+    // cluster, where a drain cannot affect it.
+    let runsOutsideCluster = dependency.replicas.isEmpty || running.contains { $0.machine == nil }
     if runsOutsideCluster {
       if dependency.isWebhook {
         unchecked.append((.webhooks, "\(dependency.title) (its machines are unknown)"))
@@ -73,7 +76,7 @@ struct DependencyDrain {
   private mutating func objection(to dependency: Dependency, runningOn replicaHosts: [String])
     -> DrainVerdict?
   {
-    let undrained = replicaHosts.filter { !machines.contains($0) }
+    let undrained = replicaHosts.filter { !drainedMachines.contains($0) }
     let losesReplica = undrained.count < replicaHosts.count
 
     // A cordoned node may be drained next, so it cannot make up for a lost replica.
@@ -84,9 +87,10 @@ struct DependencyDrain {
     }
 
     guard dependency.isWebhook else { return nil }
-    hosts += remaining
-    return doubt(
-      about: remaining, of: dependency.title, needsProof: losesReplica && dependency.isCritical)
+    nodesToWatch += remaining
+    return livenessDoubt(
+      about: remaining, running: dependency.title, needsProof: losesReplica && dependency.isCritical
+    )
   }
 
   /// Decides a drain that leaves no replica, except those on `cordonedHosts`.
@@ -94,7 +98,7 @@ struct DependencyDrain {
     toLosingLastReplicaOf dependency: Dependency, cordonedHosts: [String]
   ) -> DrainVerdict? {
     if dependency.isCritical {
-      var reason = "without \(Words.listed(machines)), \([dependency].outageSentence)"
+      var reason = "without \(Words.listed(drainedMachines)), \([dependency].outageSentence)"
       if !cordonedHosts.isEmpty {
         let verb = cordonedHosts.count == 1 ? "is" : "are"
         reason += "; \(Words.listed(cordonedHosts)) \(verb) cordoned"
@@ -115,20 +119,26 @@ struct DependencyDrain {
     return nil
   }
 
-  /// Returns a doubt unless one of the nodes is alive. Without `needsProof`, a node counts as alive
-  /// unless its lease was seen to stop.
-  private mutating func doubt(about nodes: [String], of title: String, needsProof: Bool)
-    -> DrainVerdict?
-  {
-    guard let watch, watch.renewedNodes.isDisjoint(with: nodes) else { return nil }
-    let subject = "\(title) runs on \(Words.listed(nodes))"
-    let isPresumed = nodes.contains {
-      needsProof ? watch.nodesWithoutLease.contains($0) : !watch.silentNodes.contains($0)
+  /// Returns "cannot tell" unless one of the nodes that run a webhook is seen or presumed to be alive.
+  private mutating func livenessDoubt(
+    about nodes: [String], running title: String, needsProof: Bool
+  ) -> DrainVerdict? {
+    // Only a live query watches node leases.
+    guard let watch else { return nil }
+    if nodes.contains(where: watch.renewedNodes.contains) { return nil }
+
+    let isAnyPresumedAlive = nodes.contains { node in
+      // The proof is a lease renewal, so only a node that has no lease is exempt.
+      if needsProof { return watch.nodesWithoutLease.contains(node) }
+      return !watch.silentNodes.contains(node)
     }
-    if isPresumed {
+    if isAnyPresumedAlive {
       unchecked.append((.leases, "a recent failure of \(Words.listed(nodes)), which runs \(title)"))
       return nil
     }
+
+    let subject = "\(title) runs on \(Words.listed(nodes))"
+    // If the query skipped the node leases, it has the more specific remedy.
     let remedy =
       cluster.stated.presence.query?.omissions.first { $0.subject == LiveQuery.nodeLeases }?.remedy
     return .unknown(

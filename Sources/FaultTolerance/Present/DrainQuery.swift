@@ -33,7 +33,7 @@ package struct DrainQuery: Sendable {
     decision.verdict =
       raised.first { $0.answer == .no } ?? raised.first { $0.answer == .unknown } ?? verdict
     decision.reason = reason(for: decision.verdict, described)
-    decision.watch = watch(decision, nodes: dependencies.hosts, probes: reach.needsProbes)
+    decision.watch = watch(decision, nodes: dependencies.nodesToWatch, probes: reach.needsProbes)
     guard decision.verdict.answer == .yes else { return decision }
     decision.reached = reach.remaining
     decision.runningBalancers = reach.running

@@ -38,12 +38,13 @@ struct MigrationElement {
 }
 
 extension MigrationElement {
-  /// Creates the element for an etcd member. `tool` overrides the one that the input shows.
+  /// Creates the element for an etcd member. `tool` overrides the managing tool that the input shows.
   init(_ member: Member, in cluster: Cluster, tool: ManagingTool? = nil) {
     let node = member.node.map { cluster.nodes[$0] }
     let knownURL = Self.identifyingURL(of: member)
     let host = node?.address?.value ?? knownURL?.host ?? node?.name ?? member.name
 
+    // These values are printed in commands, so `Visible.text` escapes their control characters.
     name = Visible.text(member.name)
     self.host = Visible.text(host)
     hasAddress = knownURL != nil || node?.address != nil
@@ -52,8 +53,10 @@ extension MigrationElement {
 
     self.node = node.map { Visible.text($0.name) }
     isStacked = node?.isControlPlane ?? false
-    nodeName = Self.nodeObjectName(of: member, in: cluster, tool: tool ?? cluster.managingTool).map(
-      Visible.text)
+    let kubernetesName = Self.nodeObjectName(
+      of: member, in: cluster, tool: tool ?? cluster.managingTool)
+    nodeName = kubernetesName.map(Visible.text)
+    // If both have a failure domain of one type, such as a zone, the member's takes precedence.
     domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
 
     setIdentity(of: member, on: node, in: cluster)
@@ -93,6 +96,7 @@ extension MigrationElement {
   private mutating func setIdentity(of member: Member, on node: Node?, in cluster: Cluster) {
     id = member.id
     isNameStated = member.isNameStated
+    // A member with a generated name such as `etcd-2` has its node's name as an alias.
     usesNodeName = isStacked && cluster.memberAliases[member.name] != nil
     configuredName = isNameStated ? nil : cluster.configuredName(of: member).map(Visible.text)
 
@@ -102,14 +106,16 @@ extension MigrationElement {
     }
   }
 
-  /// Returns whether the member is known only by its address, so that `label` is unlikely to be its name
-  /// in etcd.
+  /// Returns whether commands need a placeholder such as `MEMBER_2`, because the input gives the member's
+  /// address but neither its ID nor its name in etcd.
   private func needsNamePlaceholder(on node: Node?) -> Bool {
     guard configuredName == nil, id == nil, hasAddress else { return false }
 
+    // A stacked member usually has its node's name, which is usable if the input states that name.
     let isNamedAfterNode = isStacked && label == machine && node?.isNameInferred == false
     let isNameGenerated = !isNameStated && !isNamedAfterNode
-    return isNameGenerated || IPAddress.parse(label) != nil
+    let isNameAnAddress = IPAddress.parse(label) != nil
+    return isNameGenerated || isNameAnAddress
   }
 
   /// The member with its client address in place of a loopback peer address.
