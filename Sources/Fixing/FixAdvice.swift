@@ -69,14 +69,15 @@ package struct FixAdvice {
       after: result.report, clusters: result.reading.describedClusters)
   }
 
-  /// Returns whether the run may apply unsafe fixes. Notes alone do not justify them. One fix may
-  /// cause a finding whose fix is unsafe, so the command has the flag only if the run turns out to use it.
+  /// Returns whether the run may apply unsafe fixes: always, unless only notes need them.
   private func allowsUnsafeFixes(_ report: CheckReport) -> Bool {
-    let unsafe = report.findings.filter(\.needsUnsafeFix)
-    return unsafe.isEmpty || unsafe.contains { $0.severity > .note }
+    let needingUnsafeFix = report.findings.filter(\.needsUnsafeFix)
+    // An edit may still cause such a finding. The command gets `--unsafe-fixes` only if that happens.
+    if needingUnsafeFix.isEmpty { return true }
+    return needingUnsafeFix.contains { $0.severity > .note }
   }
 
-  /// Runs `improve --write`, if a spec, a description or an inventory needs another topology.
+  /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
   private func improvement(of report: CheckReport) -> Run? {
     let topologyFindings = report.findings.filter {
       $0.callsForOtherTopology && $0.severity > .note
@@ -86,14 +87,18 @@ package struct FixAdvice {
     if candidates.isEmpty { return nil }
 
     let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
-    let files = candidates.map(\.cluster.anchor.file).uniqued.filter {
-      clustersByFile[$0, default: []].count <= CheckReport.maxFixes && !reading.isRepeated(path($0))
+    let files = candidates.map(\.cluster.anchor.file).uniqued.filter { file in
+      // Each cluster in the file costs a search.
+      let hasFewClusters = clustersByFile[file, default: []].count <= CheckReport.maxFixes
+      return hasFewClusters && !hasCopy(path(file))
     }
     if files.isEmpty { return nil }
 
-    // The run's own paths are shorter than several files, and cover the fixes in other files.
+    // If several files need edits, reuse the paths of `check`: `improve --write .` is shorter than a
+    // list of files, and also applies the fixes in files whose topology is fine.
     let fixableFiles = report.findings.filter(\.hasApplicableFix).map(\.span.file)
-    if Set(files + fixableFiles).count > 1, canImproveAllInputs(of: report) {
+    let editsSeveralFiles = Set(files + fixableFiles).count > 1
+    if editsSeveralFiles, canImproveAllInputs(of: report) {
       let paths = options.paths.isEmpty ? ["."] : options.paths
       return improve(report.clusters, at: paths, changingOnly: faulty, of: report)
     }
@@ -104,17 +109,24 @@ package struct FixAdvice {
 
   /// Returns whether the clusters are few and fully known, and all files are local and have no copy.
   private func canImproveAllInputs(of report: CheckReport) -> Bool {
-    report.clusters.count <= CheckReport.maxFixes
-      && report.clusters.allSatisfy { $0.cluster.isControlPlaneComplete && !$0.cluster.hasSupposed }
-      && reading.files.allSatisfy { !reading.isRepeated($0.path) && isLocal($0.path) }
+    func isTopologyKnown(_ cluster: Cluster) -> Bool {
+      cluster.isControlPlaneComplete && !cluster.hasSupposed
+    }
+    return report.clusters.count <= CheckReport.maxFixes
+      && report.clusters.allSatisfy { isTopologyKnown($0.cluster) }
+      && reading.files.allSatisfy { !hasCopy($0.path) && isLocal($0.path) }
   }
 
-  /// Returns the first faulty clusters that are in a file which `improve` may write.
+  /// Returns whether another input lists the same machines. Editing only one would make them disagree.
+  private func hasCopy(_ path: String) -> Bool { reading.isRepeated(path) }
+
+  /// Returns up to `maxFixes` faulty clusters whose file `improve` may write.
   private func editableClusters(of report: CheckReport, among faulty: Set<String>)
     -> [ClusterReport]
   {
     let clusters = report.clusters.filter {
-      faulty.contains($0.name) && $0.cluster.hasEditableFormat && $0.cluster.stated.outages == nil
+      let hasLiveState = $0.cluster.stated.outages != nil
+      return faulty.contains($0.name) && $0.cluster.hasEditableFormat && !hasLiveState
     }
     if clusters.isEmpty { return [] }
 
@@ -138,24 +150,28 @@ package struct FixAdvice {
   ) -> Run? {
     var improveOptions = options.withoutCheckOptions
     improveOptions.paths = paths
-    let configured = improveOptions.withConfiguredBaseline
-    let isSameRun = configured == options
-    let improveList = isSameRun ? list : Reading.gather(improveOptions)
-    let improveReading = isSameRun ? reading : Reading.read(improveList, options: improveOptions)
+    let optionsWithBaseline = improveOptions.withConfiguredBaseline
+
+    // Read the files again only if `improve` has other paths or options than `check`.
+    let matchesCheck = optionsWithBaseline == options
+    let improveList = matchesCheck ? list : Reading.gather(improveOptions)
+    let improveReading = matchesCheck ? reading : Reading.read(improveList, options: improveOptions)
     guard isValidForImprove(improveReading), improveReading.hasSameClusters(as: clusters) else {
       return nil
     }
 
     let result = Fixer.fix(
-      improveList, reading: improveReading, options: configured,
+      improveList, reading: improveReading, options: optionsWithBaseline,
       way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
       refusal: FixedFiles.refusal(for: improveList, standardInput: nil))
     let changed = result.topologyChanges.map(\.cluster)
     guard !changed.isEmpty, faulty.isSuperset(of: changed), result.isConclusive else { return nil }
 
-    improveOptions.survive = options.survive
-    let command = improveOptions.command(["improve", "--write"] + result.unsafeFlag)
-    guard isSameRun else { return recheck(after: command, result: result) }
+    // The fixer took `--survive` as its goal, so the printed command needs that flag too.
+    var printedOptions = improveOptions
+    printedOptions.survive = options.survive
+    let command = printedOptions.command(["improve", "--write"] + result.unsafeFlag)
+    guard matchesCheck else { return recheck(after: command, result: result) }
     return Run(
       command: command, result: result, after: result.report,
       clusters: result.reading.describedClusters)
@@ -167,7 +183,9 @@ package struct FixAdvice {
 
   /// Checks the original inputs again, with the edits of a command that had other paths or options.
   private func recheck(after command: SuggestedCommand, result: FixResult) -> Run {
-    let unaffected = options.usesShortcuts ? standaloneSpecs.subtracting(result.texts.keys) : []
+    // Skip the specs that the edits cannot affect. Only tests turn this shortcut off.
+    let editedPaths = result.texts.keys
+    let unaffected = options.usesShortcuts ? standaloneSpecs.subtracting(editedPaths) : []
     let after = FixState(list.without(unaffected), options: options, texts: result.texts)
     return Run(
       command: command, result: result, after: after.report,

@@ -7,8 +7,9 @@ import SystemCalls
 enum CheckFastPath {
   /// Returns the request if the arguments are only `check`, paths, `-o FORMAT` and `-j COUNT`.
   static func check(_ arguments: [String]) -> CheckRequest? {
-    guard arguments.first == "check", System.environment("HAPLAN_PROFILE") == nil,
-      System.environment("HAPLAN_CONFIG") == nil
+    guard arguments.first == "check" else { return nil }
+    // These variables set options, which only the full parser applies.
+    guard System.environment("HAPLAN_PROFILE") == nil, System.environment("HAPLAN_CONFIG") == nil
     else { return nil }
 
     var request = CheckRequest()
@@ -22,6 +23,7 @@ enum CheckFastPath {
         guard let jobs = rest.popFirst().flatMap({ Int($0) }), jobs >= 1 else { return nil }
         request.input.options.jobs = jobs
       default:
+        // A lone `-` is the path of standard input.
         let isFlag = word.hasPrefix("-") && word != "-"
         if isFlag { return nil }
         request.input.options.paths.append(word)

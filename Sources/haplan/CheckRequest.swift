@@ -102,9 +102,15 @@ struct CheckRequest {
   {
     var report = Checking.report(of: reading, options: input.options)
     for notice in report.notices { Output.notice(notice) }
-    if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
+    if let newBaseline {
+      try writeBaseline(of: report, to: newBaseline)
+      // Every finding is in the baseline now, so none fails this run.
+      report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }
+      report.findings = []
+    }
 
-    // To recommend a command, `FixAdvice` applies its fixes in memory and checks the result.
+    // Recommend a command that fixes the findings. Trying one in memory takes time, so
+    // machine-readable output gets a command only for topology changes.
     let advice = FixAdvice(list, reading: reading, options: input.options)
     report = advice.added(to: report, isTopologyOnly: !hasHumanReadableOutput)
 
@@ -155,30 +161,30 @@ struct CheckRequest {
   }
 
   /// Writes the findings as a baseline, keeping the details of existing entries.
-  private func writeBaselineFile(_ report: inout CheckReport, in path: String) throws(ExitStatus) {
-    let known = try System.kind(of: path) == .file ? Baseline.readOrExit(path) : Baseline()
+  private func writeBaseline(of report: CheckReport, to path: String) throws(ExitStatus) {
+    let previous = try System.kind(of: path) == .file ? Baseline.readOrExit(path) : Baseline()
     let count = Words.counted(report.findings.count, "finding")
-    let text = known.updated(with: report).write()
+    let text = previous.updated(with: report).write()
     guard text.count <= Baseline.maxBytes else {
       Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
     }
 
-    try Output.deliver(text, to: path, from: known.text)
+    try Output.deliver(text, to: path, from: previous.text)
     Output.notice("wrote \(count) to the baseline \(path)")
-    report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }
-    report.findings = []
+  }
+
+  /// The options for the summaries and the result line, which `--quiet` omits.
+  private var textFooter: CheckText.Footer? {
+    if input.isQuiet { return nil }
+    return .init(failOn: failingSeverity, isWhole: input.isVerbose, isAfterFix: isEdited)
   }
 
   private func render(_ report: CheckReport, _ format: CheckFormat) -> [UInt8] {
     if showsStatistics, format == .text { return CheckStatistics.text(report) }
     if showsStatistics, format == .json { return CheckStatistics.json(report) }
     return switch format {
-    case .text:
-      CheckText.render(
-        report.mergingDuplicates, on: input.terminal,
-        ending: input.isQuiet
-          ? nil : .init(failOn: failingSeverity, isWhole: input.isVerbose, isAfterFix: isEdited))
+    case .text: CheckText.render(report.mergingDuplicates, on: input.terminal, ending: textFooter)
     case .concise: CheckConcise.render(report)
     case .json: CheckJSON.form(report.files).render(report)
     case .sarif: CheckSARIF.render(report, root: Repository.root)

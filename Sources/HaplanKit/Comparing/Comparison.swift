@@ -118,7 +118,8 @@ package struct Comparison {
       return entry
     }
     let files = FindingChanges(
-      base: base, nil, head: head, nil, acceptance: Acceptance(base: base, nil, head: head, nil))
+      base: base, oldName: nil, head: head, newName: nil,
+      acceptance: Acceptance(base: base, nil, head: head, nil))
     if !files.new.isEmpty || !files.gone.isEmpty {
       entries.append(
         .init(
@@ -184,7 +185,8 @@ package struct Comparison {
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
     let findings = FindingChanges(
-      base: base, before?.name, head: head, after?.name, acceptance: acceptance, hidden: hidden)
+      base: base, oldName: before?.name, head: head, newName: after?.name, acceptance: acceptance,
+      hidden: hidden)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let isSame =
       facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }

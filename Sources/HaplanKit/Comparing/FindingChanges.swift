@@ -14,26 +14,32 @@ struct FindingChanges {
   /// The findings that the change introduces or alters, and suppresses.
   private(set) var accepted: [SuppressedFinding] = []
 
-  /// `before` and `after` are the cluster's names, or `nil` on the side that lacks it. With neither,
-  /// the findings outside the clusters are compared. `hidden` is `nil` if the change can reveal no finding.
+  /// Pairs the findings before a change (`base`) with those after it (`head`), and classifies the rest.
+  ///
+  /// `oldName` is `nil` for an added cluster, and `newName` for a removed one. Without either name, the
+  /// findings that belong to no cluster are compared. `hidden` recognizes the `revealed` findings.
   init(
-    base: Comparison.Side, _ before: String?, head: Comparison.Side, _ after: String?,
+    base: Comparison.Side, oldName: String?, head: Comparison.Side, newName: String?,
     acceptance: Acceptance, hidden: HiddenFindings? = nil
   ) {
-    var unpaired = UnpairedFindings(base: base, before: before, head: head, after: after)
+    var unpaired = UnpairedFindings(base: base, oldName: oldName, head: head, newName: newName)
+    let hasNewSuppression = acceptance.isNew
 
-    // Pair the closest matches first, so that a looser one cannot take their counterpart.
+    // Pair the unchanged findings first, so that a looser match cannot take their counterparts.
     unpaired.removePairs { old, new in old.message == new.message && new.isNoWorse(than: old) }
-    accepted = unpaired.newSuppressed.filter(acceptance.isNew)
+
+    // A new suppression of an altered finding is listed even if the finding is paired below.
+    accepted = unpaired.newSuppressed.filter(hasNewSuppression)
     unpaired.removePairs { old, new in new.isNoWorse(than: old) }
     unpaired.removePairs { old, new in new.isSpecificForm(of: old) }
 
+    // `# haplan: ignore[regression]` also accepts the findings that an old suppression covers.
     if acceptance.acceptsAllRegressions {
-      accepted += unpaired.newSuppressed.filter { !acceptance.isNew($0) }
+      accepted += unpaired.newSuppressed.filter { !hasNewSuppression($0) }
     }
     unpaired.removeAccepted(by: acceptance)
 
-    // Each remaining finding is a regression, even if an old suppression covers it.
+    // The remaining findings were not accepted, so they are listed even if they are suppressed.
     for (finding, suppression) in unpaired.allNew {
       var located = head.located(finding)
       located.oldSuppression = suppression
@@ -55,15 +61,16 @@ private struct UnpairedFindings {
   private var newReported: [Finding] = []
   private(set) var newSuppressed: [SuppressedFinding] = []
 
-  init(base: Comparison.Side, before: String?, head: Comparison.Side, after: String?) {
-    let isOutsideClusters = before == nil && after == nil
-    if before != nil || isOutsideClusters {
-      oldReported = base.findings[before] ?? []
-      oldSuppressed = (base.suppressed[before] ?? []).map(\.finding)
+  init(base: Comparison.Side, oldName: String?, head: Comparison.Side, newName: String?) {
+    // The findings that belong to no cluster are stored under the name `nil`.
+    let isOutsideClusters = oldName == nil && newName == nil
+    if oldName != nil || isOutsideClusters {
+      oldReported = base.findings[oldName] ?? []
+      oldSuppressed = (base.suppressed[oldName] ?? []).map(\.finding)
     }
-    if after != nil || isOutsideClusters {
-      newReported = head.findings[after] ?? []
-      newSuppressed = head.suppressed[after] ?? []
+    if newName != nil || isOutsideClusters {
+      newReported = head.findings[newName] ?? []
+      newSuppressed = head.suppressed[newName] ?? []
     }
   }
 
@@ -71,8 +78,8 @@ private struct UnpairedFindings {
     newReported.map { ($0, nil) } + newSuppressed.map { ($0.finding, $0) }
   }
 
-  /// Removes each new finding that matches an old one, along with that one. A reported finding does
-  /// not match one that used to be suppressed.
+  /// Removes each new finding that matches an old one, along with its match. A finding that has lost
+  /// its suppression stays unpaired, because it is newly reported.
   mutating func removePairs(where isSame: (_ old: Finding, _ new: Finding) -> Bool) {
     var unmatchedReported: [Finding] = []
     for finding in newReported {
@@ -97,20 +104,23 @@ private struct UnpairedFindings {
       acceptance.isNew(entry) || acceptance.acceptsAllRegressions
     }
     for entry in newSuppressed where isAccepted(entry) {
-      _ = oldReported.takeSmallest { $0.hasSubject(of: entry.finding) }
+      _ = oldReported.takeSmallest { $0.hasSameSubject(as: entry.finding) }
     }
     newSuppressed.removeAll(where: isAccepted)
   }
 
   /// Removes and returns the old finding that has worsened into this one, if there is one.
   mutating func takeMilderForm(of finding: Finding) -> Finding? {
-    oldReported.takeSmallest { $0.hasSubject(of: finding) }
-      ?? oldSuppressed.takeSmallest { $0.hasSubject(of: finding) && !finding.isNoWorse(than: $0) }
+    oldReported.takeSmallest { $0.hasSameSubject(as: finding) }
+      ?? oldSuppressed.takeSmallest {
+        $0.hasSameSubject(as: finding) && !finding.isNoWorse(than: $0)
+      }
   }
 }
 
 extension [Finding] {
-  /// Removes and returns the matching finding with the smallest extent.
+  /// Removes and returns the matching finding with the smallest extent, such as the fewest machines.
+  /// That leaves the larger old findings to match the larger new ones.
   fileprivate mutating func takeSmallest(where matches: (Finding) -> Bool) -> Finding? {
     let candidates = indices.filter { matches(self[$0]) }
     guard let index = candidates.min(by: { self[$0].risk.extent < self[$1].risk.extent }) else {
@@ -121,24 +131,23 @@ extension [Finding] {
 }
 
 extension Finding {
-  /// Returns whether both findings have one rule and one subject, apart from names.
-  fileprivate func hasSubject(of other: Finding) -> Bool {
+  /// Returns whether both findings have the same rule and the same type of subject, such as `zone`.
+  fileprivate func hasSameSubject(as other: Finding) -> Bool {
     rule == other.rule && risk.type == other.risk.type
   }
 
   fileprivate func isNoWorse(than old: Finding) -> Bool {
-    hasSubject(of: old) && severity <= old.severity && risk.extent <= old.risk.extent
+    hasSameSubject(as: old) && severity <= old.severity && risk.extent <= old.risk.extent
   }
 
-  /// Returns whether this finding replaces a general one for the same risk, as happens when a
-  /// cluster goes from one zone to two.
-  fileprivate func isSpecificForm(of general: Finding) -> Bool {
-    guard general.rule == OutageCause.fallbackRule, general.severity >= severity else {
-      return false
-    }
+  /// Returns whether this failure-domain finding replaces a general `single-point-of-failure` finding,
+  /// as happens when a cluster goes from one zone to two.
+  fileprivate func isSpecificForm(of old: Finding) -> Bool {
+    let wasGeneral = old.rule == OutageCause.fallbackRule
+    guard wasGeneral, severity <= old.severity, category == .failureDomain else { return false }
 
-    let isSameRisk = [risk.type, FailureClass.machine.name].contains(general.risk.type)
-    return isSameRisk && category == .failureDomain
-      && OutageCause.canExplain(rule, lossOf: .domain(""))
+    // If a machine was a single point of failure, so was its failure domain.
+    let isSameRisk = old.risk.type == risk.type || old.risk.type == FailureClass.machine.name
+    return isSameRisk && OutageCause.canExplain(rule, lossOf: .domain(risk.type))
   }
 }

@@ -43,7 +43,8 @@ package enum Improving {
     return reading.evaluate(reading.clusters, findings: findings).map { assessment in
       let cluster = assessment.cluster
       let isSkipped = isSelective && !needsChanges(cluster, faults: faults[cluster.name] ?? [])
-      let entry = entry(assessment, asked, isDetailed: isDetailed, isSkipped: isSkipped)
+      let entry = entry(
+        for: assessment, surviving: asked, isDetailed: isDetailed, isSkipped: isSkipped)
       if case .change(_, let best, _) = entry.answer {
         assessment.rules?.usedNames?.reserve(namesOf: best)
       }
@@ -79,40 +80,50 @@ package enum Improving {
   package static func answer(
     for assessment: Assessment, surviving asked: [Requirements.Survive]
   ) -> ImproveReport.Answer {
-    entry(assessment, asked, isDetailed: true).answer
+    entry(for: assessment, surviving: asked, isDetailed: true).answer
   }
 
-  /// Returns one cluster's entry in the report. With `isSkipped`, no changes are searched for.
+  /// Returns one cluster's entry in the report. `described` is the cluster as the input gives it, and
+  /// `asked` holds the `--survive` flags. With `isSkipped`, unmet goals cause no search for changes.
   private static func entry(
-    _ described: Assessment, _ asked: [Requirements.Survive], isDetailed: Bool,
+    for described: Assessment, surviving asked: [Requirements.Survive], isDetailed: Bool,
     isSkipped: Bool = false
   ) -> ImproveReport.Entry {
+    // Use the cluster's own names for its failure-domain types.
     let asked = asked.named(like: described.cluster.levels)
-    // Startup failures are for the rules' fixes to resolve, so they are assumed to be fixed.
-    let supposed =
-      described.cluster.isControlPlaneComplete ? described.assumingTypicalTopology : nil
-    let assessment = described.onceStarted ?? supposed?.assessment ?? described
-    func entry(_ answer: ImproveReport.Answer, goals: ImprovementGoals? = nil)
+    func makeEntry(_ answer: ImproveReport.Answer, goals: ImprovementGoals? = nil)
       -> ImproveReport.Entry
     {
       .init(assessment: described, asked: phrases(for: goals, orElse: asked), answer: answer)
     }
 
-    if let answer = answerUnlessUp(assessment, described: described) { return entry(answer) }
+    let assessment = startingPoint(for: described)
+    if let answer = answerUnlessUp(assessment, described: described) { return makeEntry(answer) }
 
-    let goals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
-    if isSkipped, goals != nil {
-      var skipped = entry(.kept(open: nil))
+    let unmetGoals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
+    if isSkipped, unmetGoals != nil {
+      var skipped = makeEntry(noChanges)
       skipped.isSkipped = true
       return skipped
     }
 
-    let outcome = search(assessment, for: goals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
-    var result = entry(outcome.answer, goals: outcome.goals)
+    let outcome = search(
+      assessment, for: unmetGoals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
+    var result = makeEntry(outcome.answer, goals: outcome.goals)
     if isDetailed, case .change(_, let best, _) = outcome.answer {
       result.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
     }
     return result
+  }
+
+  private static var noChanges: ImproveReport.Answer { .kept(open: nil) }
+
+  /// Returns the cluster to search from. Startup failures count as fixed, because the rules have fixes
+  /// for them. A typical topology may fill in facts about etcd, but not the control-plane nodes.
+  private static func startingPoint(for described: Assessment) -> Assessment {
+    let areAllNodesKnown = described.cluster.isControlPlaneComplete
+    let typical = areAllNodesKnown ? described.assumingTypicalTopology : nil
+    return described.onceStarted ?? typical?.assessment ?? described
   }
 
   /// Returns the unmet goals in words, such as `any 1 zone`. Without goals, those `asked` are used.
@@ -131,7 +142,7 @@ package enum Improving {
     -> ImproveReport.Answer?
   {
     // A node whose address has changed needs a repair, not another topology.
-    if case .moved = described.damage { return .kept(open: nil) }
+    if case .moved = described.damage { return noChanges }
     if case .reported(let error, let next) = described.damage {
       return .unknown("\(error.meaning). First \(next).")
     }
@@ -151,6 +162,7 @@ package enum Improving {
   private static func search(
     _ assessment: Assessment, for goals: ImprovementGoals?, areImplicit: Bool, isDetailed: Bool
   ) -> Outcome {
+    // Only a cluster of kind (Kubernetes in Docker) is on one computer.
     if assessment.cluster.isOnOneComputer, goals != nil {
       let reason = "kind runs every node and its one load balancer as containers on a single host."
       return (.impossible(reason), goals)
@@ -160,17 +172,20 @@ package enum Improving {
         ofTolerant: assessment, goals: goals, areImplicit: areImplicit, isDetailed: isDetailed)
     }
 
+    // The search can assign missing failure domains, but cannot supply any other missing fact.
     let unplaceable = goals.unmet.filter { !assessment.canBePlaced($0) }
-    if let answer = unknown(unplaceable, assessment) { return (answer, goals) }
+    if let answer = unknownAnswer(for: unplaceable, in: assessment) { return (answer, goals) }
 
+    // The assessment caches the search for its implicit goals.
     let improvement = areImplicit ? assessment.improvement : Improvement(assessment, goals)
     let answer =
-      bestChange(of: improvement, isDetailed: isDetailed) ?? reason(assessment, goals, improvement)
+      bestChange(of: improvement, isDetailed: isDetailed)
+      ?? explainFailure(of: improvement, goals: goals, in: assessment)
     return (answer, goals)
   }
 
-  /// Returns the outcome for a cluster that already survives the failures. The only possible goal
-  /// is an odd number of etcd members.
+  /// Returns the outcome for a cluster that already survives the failures. The only goal that can
+  /// still be unmet is an odd number of etcd members.
   private static func outcome(
     ofTolerant assessment: Assessment, goals: ImprovementGoals?, areImplicit: Bool, isDetailed: Bool
   ) -> Outcome {
@@ -182,6 +197,7 @@ package enum Improving {
       return (change, goals)
     }
 
+    // Nothing has to change, but machines whose failure domain is unknown may need a placement.
     let placement = areImplicit && isDetailed ? domainImprovement(assessment) : nil
     return (.kept(open: placement), nil)
   }
@@ -199,18 +215,18 @@ package enum Improving {
     let unmet = assessment.requirements.filter { $0.status == .notMet }
     guard !unmet.isEmpty else { return nil }
     let steps = unmet.compactMap(assessment.remedy).map(\.text)
-    let rest = steps.count < unmet.count ? " Run `haplan check` for the details." : ""
-    return .impossible(
-      "no topology change meets the requirements."
-        + (steps.isEmpty ? "" : " Instead, \(steps.joined(separator: "; ")).") + rest)
+    var text = "no topology change meets the requirements."
+    if !steps.isEmpty { text += " Instead, \(steps.joined(separator: "; "))." }
+    if steps.count < unmet.count { text += " Run `haplan check` for the details." }
+    return .impossible(text)
   }
 
   /// Returns the answer for a control plane whose status is unknown.
   private static func answer(
     unknownFor reason: String, _ assessment: Assessment, described: Assessment
   ) -> ImproveReport.Answer {
-    if let runner = assessment.cluster.stated.managedProvider {
-      return .unknown("\(runner.value) manages the control plane and does not expose its layout.")
+    if let provider = assessment.cluster.stated.managedProvider {
+      return .unknown("\(provider.value) manages the control plane and does not expose its layout.")
     }
     if described.isStandaloneServer {
       return .impossible("no other server can join until this one is started with --cluster-init.")
@@ -221,25 +237,29 @@ package enum Improving {
   /// Returns advice for an input that describes only an etcd cluster that tolerates no failure.
   private static func etcdOnlyAdvice(_ cluster: Cluster) -> String {
     let etcd = cluster.etcd
-    let isAlone = cluster.controlPlaneNodes.isEmpty && cluster.invocations(of: .apiServer).isEmpty
-    return isAlone && etcd.isComplete && !etcd.voters.isEmpty && etcd.tolerance == 0
+    let isEtcdOnly =
+      cluster.controlPlaneNodes.isEmpty && cluster.invocations(of: .apiServer).isEmpty
+    guard isEtcdOnly, etcd.isComplete, !etcd.voters.isEmpty else { return "" }
+    return etcd.tolerance == 0
       ? " With 3 voting members, etcd would survive the loss of any 1." : ""
   }
 
   /// Returns the changes needed to survive any one failure domain, if it is unknown whether the
   /// cluster does.
   private static func domainImprovement(_ assessment: Assessment) -> Improvement? {
-    guard assessment.standing == .open else { return nil }
+    let isUndecided = assessment.standing == .open
+    guard isUndecided else { return nil }
+
     let level = assessment.cluster.mainLevel ?? "zone"
-    let one = Requirements.Survive(
+    let anyOneDomain = Requirements.Survive(
       failures: [.init(className: level, count: 1)], service: .controlPlane,
       span: assessment.cluster.anchor)
-    return assessment.goals(asking: [one]).map { Improvement(assessment, $0) }
+    return assessment.goals(asking: [anyOneDomain]).map { Improvement(assessment, $0) }
   }
 
   /// Returns an `unknown` answer for the first goal that cannot be evaluated.
-  private static func unknown(
-    _ goals: [Requirements.Survive], _ assessment: Assessment
+  private static func unknownAnswer(
+    for goals: [Requirements.Survive], in assessment: Assessment
   ) -> ImproveReport.Answer? {
     for goal in goals {
       if case .unknown(let reason) = assessment.survives(goal.failures, service: goal.service) {
@@ -249,10 +269,11 @@ package enum Improving {
     return nil
   }
 
-  private static func reason(
-    _ assessment: Assessment, _ goals: ImprovementGoals, _ improvement: Improvement?
+  /// Returns the answer for a search that found no change, with the most specific reason available.
+  private static func explainFailure(
+    of improvement: Improvement?, goals: ImprovementGoals, in assessment: Assessment
   ) -> ImproveReport.Answer {
-    if let open = unknown(goals.unmet, assessment) { return open }
+    if let answer = unknownAnswer(for: goals.unmet, in: assessment) { return answer }
     if let advice = improvement.flatMap(assessment.advice) {
       let cause =
         advice.topology == nil
@@ -263,6 +284,7 @@ package enum Improving {
     if let obstacle = improvement.flatMap(ImprovementWording.obstacle) {
       return .impossible("\(obstacle).")
     }
+
     let blocked =
       improvement.map(ImprovementWording.blockedGoals)
       ?? "none of the changes that haplan tried meets the requirements."

@@ -24,6 +24,7 @@ package enum Checking {
     let settings = RuleSettings(options, reading)
     let checker = ClusterChecker(reading, settings: settings, detail: detail)
     let clusters = checker.checkModels(jobs: options.jobs)
+    // A nested `.haplan.yaml` can hide the requirements of an outer one, which are then unproven.
     let hiddenPolicies = HiddenPolicies(reading, options, settings)
     let templates = checker.checkTemplates()
 
@@ -31,21 +32,26 @@ package enum Checking {
     if let emptyRun = EmptyRun.finding(reading, options, settings) { findings.append(emptyRun) }
     findings += templates.flatMap(\.findings)
     demoteDocumentationFixes(in: &findings, of: reading)
+
     let suppressed = applySuppressions(
       to: &findings, of: reading, settings: settings,
       profiles: profilesByFile(of: clusters, templates: templates, in: reading),
       singleDomainFiles: Set(clusters.filter(\.acceptsSingleDomain).flatMap(\.cluster.files)))
 
     var summaries = clusters.compactMap(\.report)
-    let strayTemplates = nameUncheckedTemplates(of: reading, in: &summaries)
+    let unattachedTemplates = attachUncheckedTemplates(of: reading, to: &summaries)
     var report = CheckReport(
       version: HaplanVersion.text, clusters: summaries, findings: deduplicated(findings, reading),
       problems: problems(of: reading), skipped: reading.skipped, fileCount: reading.fileCount,
       rules: checker.rules.map { $0.about }, suppressed: suppressed)
-    report.unprovenCount = clusters.reduce(hiddenPolicies.findings.count) { $0 + $1.unprovenCount }
-    report.unchecked = reading.unchecked + strayTemplates.map { ($0.path, $0.reason) }
+    report.unprovenCount =
+      clusters.map(\.unprovenCount).reduce(0, +) + hiddenPolicies.findings.count
+    report.unchecked = reading.unchecked + unattachedTemplates.map { ($0.path, $0.reason) }
 
-    if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
+    if let baseline = options.baseline {
+      let baselineNotices = baseline.apply(to: &report)
+      report.notices = baselineNotices
+    }
     report.notices += hiddenPolicies.notices
     if detail == .complete,
       let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs)
@@ -69,6 +75,7 @@ package enum Checking {
   /// Turns the fixes that would edit notes or transcripts into suggestions. Such files record what
   /// someone did, so a scan never edits them.
   private static func demoteDocumentationFixes(in findings: inout [Finding], of reading: Reading) {
+    // An install script may count as documentation too, but it runs again, so it is worth fixing.
     let notes = reading.inputs.filter {
       $0.limit == .documentation && !$0.file.name.hasSuffix(".sh")
     }
@@ -78,8 +85,8 @@ package enum Checking {
     for index in findings.indices { findings[index].suggestFixes(thatEdit: files) }
   }
 
-  /// Returns the profile that each file was checked with. A cluster that owns the file takes
-  /// precedence over one that only reads it as a companion, and both over a template.
+  /// Returns the profile that each file was checked with. The first choice is the cluster that owns the
+  /// file, then a cluster that reads it as a companion (such as group_vars), then a template.
   private static func profilesByFile(
     of clusters: [CheckedCluster], templates: [CheckedCluster], in reading: Reading
   ) -> [FileID: Profile] {
@@ -99,27 +106,36 @@ package enum Checking {
     return profiles
   }
 
-  /// Adds each template that was not checked in full to the summary of the nearest cluster. Returns
-  /// those that have no such cluster and were not checked at all.
-  private static func nameUncheckedTemplates(of reading: Reading, in reports: inout [ClusterReport])
+  /// Adds each template that was not checked in full to the summary of its cluster. Returns
+  /// those that have no cluster and were not checked at all.
+  private static func attachUncheckedTemplates(
+    of reading: Reading, to reports: inout [ClusterReport]
+  )
     -> [UncheckedTemplate]
   {
-    reading.templates.unchecked.uniqued(by: \.template.path).compactMap { template, inventory in
-      let owner = reports.indices.first {
-        reports.count == 1 || inventory.map(reading.describedClusters[$0].files.contains) == true
+    var unattached: [UncheckedTemplate] = []
+    for (template, inventory) in reading.templates.unchecked.uniqued(by: \.template.path) {
+      // The reports are in the same order as `describedClusters`.
+      func usesInventory(_ index: Int) -> Bool {
+        guard let inventory else { return false }
+        return reading.describedClusters[index].files.contains(inventory)
       }
-      guard let owner else { return template.isPartlyChecked ? nil : template }
+      let owner = reports.count == 1 ? 0 : reports.indices.first(where: usesInventory)
+      guard let owner else {
+        if !template.isPartlyChecked { unattached.append(template) }
+        continue
+      }
 
-      let listed = reading.describedClusters[owner].stated.uncheckedTemplates
-      if !listed.contains(where: { $0.path == template.path }) {
+      let alreadyListed = reading.describedClusters[owner].stated.uncheckedTemplates
+      if !alreadyListed.contains(where: { $0.path == template.path }) {
         reports[owner].summary.notChecked.append(.template(template))
       }
-      return nil
     }
+    return unattached
   }
 
-  /// Removes the findings in spans that parse differently than intended. Of the remaining fixes,
-  /// only safe ones that involve no such file are kept.
+  /// Removes the findings in `misread` spans. If there is such a span, the other findings keep only
+  /// their safe fixes, and only those that involve no misread file.
   private static func removingUnreliable(_ findings: [Finding], _ misread: [Span]) -> [Finding] {
     let files = Set(misread.map(\.file))
     if files.isEmpty { return findings }
@@ -136,32 +152,36 @@ package enum Checking {
   }
 
   /// Removes the findings that comments suppress, and adds findings for faulty or unused
-  /// suppressions.
+  /// suppressions. Returns the removed findings. `singleDomainFiles` belong to the clusters whose
+  /// profile and requirements permit a single failure domain.
   private static func applySuppressions(
     to findings: inout [Finding], of reading: Reading, settings: RuleSettings,
     profiles: [FileID: Profile], singleDomainFiles: Set<FileID>
   ) -> [SuppressedFinding] {
     let files = profiles.keys.sorted().compactMap { reading.file($0) }
-    var review = SuppressionReview(files: files) {
-      CalendarDay(daysSince1970: System.daysSince1970)
-    }
+    let today = { CalendarDay(daysSince1970: System.daysSince1970) }
+    var review = SuppressionReview(files: files) { today() }
     guard !review.isEmpty else { return [] }
     findings = review.filter(findings)
 
-    let broken = Set(reading.problems.map(\.path))
-    let grade: (RuleMetadata, FileID) -> Severity? = { about, file in
+    func severity(of rule: RuleMetadata, in file: FileID) -> Severity? {
       guard let profile = profiles[file] else { return nil }
-      return settings.severity(
-        of: about, in: file, graded: about.grades.first?.severity(in: profile))
+      return settings.severity(of: rule, in: file, graded: rule.grades.first?.severity(in: profile))
     }
-    findings += review.findings(profileGrade: grade) { name, file in
-      guard let rule = Catalog.rule(named: name),
-        !broken.contains(reading.file(file)?.path ?? "")
-      else { return false }
-      // The `prod` profile would report the single failure domain, and so need the suppression.
+
+    // A suppression counts as unused only if its rule could have reported a finding.
+    let pathsWithProblems = Set(reading.problems.map(\.path))
+    func couldReport(ruleNamed name: String, in file: FileID) -> Bool {
+      let path = reading.file(file)?.path ?? ""
+      guard let rule = Catalog.rule(named: name), !pathsWithProblems.contains(path) else {
+        return false
+      }
+      // A single failure domain is permitted in this run, but `--profile prod` needs the suppression.
       if rule.about.tradeoff == .fewDomains, singleDomainFiles.contains(file) { return false }
       return settings.isEnabled(rule.about, in: file)
     }
+
+    findings += review.findings(profileGrade: severity, wasAsked: couldReport)
     return review.accepted
   }
 
@@ -171,8 +191,7 @@ package enum Checking {
   }
 
   /// Deduplicates file-level findings, which repeat if a file holds several clusters. Also drops
-  /// findings on a line that has an input problem, which is the real mistake, unless the two are
-  /// far apart on a long line.
+  /// findings next to an input problem, such as a syntax error, because they only follow from it.
   private static func deduplicated(_ findings: [Finding], _ reading: Reading) -> [Finding] {
     let problemSpans = reading.problems.compactMap(\.problem.span)
     var spansByRule: [String: Set<Span>] = [:]

@@ -6,34 +6,42 @@ internal import Syntax
 
 /// Decides how far the content of a scanned file can be trusted.
 extension FileReading {
-  /// Returns the highest authority that a file's facts can have. Only scanned files are limited.
+  /// Returns the highest authority that a file's facts can have. `root` is the directory whose scan
+  /// found the file, or `nil` if no scan did. Only scanned files are limited.
   static func authorityLimit(
     of input: FormatInput, _ result: ReadResult, root: String?
   ) -> Authority {
-    guard let root else { return .observed }
+    let unlimited = Authority.observed
+    guard let root else { return unlimited }
+
     if isDocumentation(input, result: result, below: root) { return .documentation }
-    return isSample(input.file, result: result, below: root) ? .sample : .observed
+    return isSample(input.file, result: result, below: root) ? .sample : unlimited
   }
 
   /// Returns whether a file explains, records or tests a setup, rather than configuring a cluster.
   private static func isDocumentation(_ input: FormatInput, result: ReadResult, below root: String)
     -> Bool
   {
-    if input.isPage || PathClassifier.isNote(input.file.name) { return true }
-    if isGenericInstallScript(result.parts) || definesJobs(input) || hasCommands(input.file) {
+    let isProse = input.isPage || PathClassifier.isNote(input.file.name)
+    if isProse { return true }
+    if isGenericInstallScript(result.parts) || definesJobs(input) || isShellNotes(input.file) {
       return true
     }
 
     guard result.isRecognized else { return false }
-    return isPlainTextNote(input, parts: result.parts, below: root) || Formats.isTransient(input)
+    if isPlainTextNote(input, parts: result.parts, below: root) { return true }
+    // A log or a Compose file may show a state that no longer exists.
+    return Formats.isTransient(input)
   }
 
   /// Returns whether a script names neither a machine nor an address, and so only shows how to install.
   private static func isGenericInstallScript(_ parts: [ClusterFragment]) -> Bool {
     guard !parts.isEmpty else { return false }
     return parts.allSatisfy { part in
-      guard part.format == .commandLine, part.topology?.value == .stacked else { return false }
-      return part.machineHint == nil && part.endpoint == nil && !part.isWhole
+      let installsStackedNode = part.format == .commandLine && part.topology?.value == .stacked
+      let namesMachineOrAddress = part.machineHint != nil || part.endpoint != nil
+      let describesWholeCluster = part.isWhole
+      return installsStackedNode && !namesMachineOrAddress && !describesWholeCluster
     }
   }
 
@@ -44,7 +52,7 @@ extension FileReading {
     let path = input.file.path
     guard PathClassifier.isPlainText(path) else { return false }
 
-    let isHowTo = input.hasHeredoc || parts.contains { isTyped($0, in: input.file) }
+    let isHowTo = input.hasHeredoc || parts.contains { followsPrompt($0, in: input.file) }
     return isHowTo || PathClassifier.isInGuide(path, below: root)
       || PathClassifier.isAmongNotes(path, below: root)
   }
@@ -52,33 +60,34 @@ extension FileReading {
   /// Returns whether a file is an inventory without hosts, or its path marks it as an example.
   private static func isSample(_ file: SourceFile, result: ReadResult, below root: String) -> Bool {
     let parts = result.parts
+    let isTemplate = result.template != nil
     let isEmptyInventory =
-      result.template == nil && parts.first?.format == .ansibleInventory
-      && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
-    if isEmptyInventory { return true }
+      !parts.isEmpty && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
+    if isEmptyInventory, !isTemplate { return true }
 
-    // `kk create config` writes this name, and people fill the file in.
+    // KubeKey names every new config `config-sample.yaml`, so that name does not mark an example.
     let hasDefaultName = parts.first?.format == .kubekey && file.name == "config-sample.yaml"
     let path = hasDefaultName ? file.path.replacing("config-sample", with: "config") : file.path
     return PathClassifier.isSample(path, below: root)
   }
 
   /// Returns whether a component's command follows a shell prompt, as it does in a transcript.
-  private static func isTyped(_ part: ClusterFragment, in file: SourceFile) -> Bool {
-    guard part.format == .commandLine, !part.isLive, part.anchor.file == file.id else {
-      return false
-    }
+  private static func followsPrompt(_ part: ClusterFragment, in file: SourceFile) -> Bool {
+    let isWrittenCommand = part.format == .commandLine && !part.isLive
+    guard isWrittenCommand, part.anchor.file == file.id else { return false }
+
     let before = file.bytes.prefix(Int(part.anchor.start))
     return ["$ ", "$ sudo "].contains { before.suffix($0.utf8.count).elementsEqual($0.utf8) }
   }
 
   /// Returns whether a file without an extension or a shebang holds notes with shell commands.
-  private static func hasCommands(_ file: SourceFile) -> Bool {
-    !file.name.hasSubstring(".") && !file.bytes.starts(with: "#!".utf8)
-      && file.lines.contains { line in
-        let text = file.bytes[line]
-        return text.first?.isLowercase == true && commands.contains { text.starts(with: $0.utf8) }
-      }
+  private static func isShellNotes(_ file: SourceFile) -> Bool {
+    if file.name.hasSubstring(".") || file.bytes.starts(with: "#!".utf8) { return false }
+    return file.lines.contains { line in
+      let text = file.bytes[line]
+      // Testing the first byte rules out most lines quickly.
+      return text.first?.isLowercase == true && commands.contains { text.starts(with: $0.utf8) }
+    }
   }
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
@@ -86,7 +95,8 @@ extension FileReading {
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func definesJobs(_ input: FormatInput) -> Bool {
     if PathClassifier.isPipeline(input.file.path) { return true }
-    guard input.hasHeredoc, !input.isShellScript else { return false }
+    let embedsScript = input.hasHeredoc && !input.isShellScript
+    guard embedsScript else { return false }
 
     let keys = ["jobs", "steps", "stages", "pipelines"]
     let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]

@@ -54,7 +54,7 @@ package struct Baseline: Sendable, Equatable {
 
   // MARK: Reading
 
-  /// Reads a baseline file. `bytes` replaces the contents on disk.
+  /// Reads a baseline file. If `bytes` is given, as for an older commit, the disk is not read.
   package static func read(_ path: String, bytes: [UInt8]? = nil) throws(ConfigurationFinder.Fault)
     -> Baseline
   {
@@ -90,18 +90,19 @@ package struct Baseline: Sendable, Equatable {
       throw .init(file: file, problems: [InputProblem("the file is empty", nil)])
     }
 
+    // `name` is the key of the checked node, and the root has no key.
     let problems = ShapeCheck.problems(of: root, shape: shape, name: "")
     guard problems.isEmpty else { throw .init(file: file, problems: problems) }
     return root
   }
 
   private static func expiryProblem(in item: DataNode) -> InputProblem? {
-    guard let expires = item["expires"], !expires.isNull, CalendarDay(expires.text) == nil else {
-      return nil
-    }
+    guard let expires = item["expires"], !expires.isNull else { return nil }
+    if CalendarDay(expires.text) != nil { return nil }
     return InputProblem("`\(expires.text)` is not a date such as 2027-01-31", expires.span)
   }
 
+  /// Converts an item that has passed the shape check, so its required keys are present.
   private static func readEntry(_ item: DataNode) -> Entry {
     func text(_ key: String) -> String? {
       item[key].flatMap { $0.isNull ? nil : $0.text }

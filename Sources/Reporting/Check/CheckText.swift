@@ -24,7 +24,9 @@ package enum CheckText {
   package static func render(
     _ report: CheckReport, on terminal: Terminal, ending: Footer?
   ) -> [UInt8] {
-    let findings = FindingBlock.all(in: report, groups: ending?.isWhole != true)
+    // Similar findings share one block, unless each is to be shown in full.
+    let showsEachInFull = ending?.isWhole ?? false
+    let findings = FindingBlock.all(in: report, groups: !showsEachInFull)
     let entries = report.problems.entries + findings.map { $0.entry(report.files) }
     var blocks = entries.map { block(for: $0, files: report.files, on: terminal) }
 
@@ -54,7 +56,7 @@ package enum CheckText {
     -> [String]
   {
     var blocks: [String] = []
-    if !report.unchecked.isEmpty { blocks.append(unchecked(report, terminal)) }
+    if !report.unchecked.isEmpty { blocks.append(uncheckedBlock(of: report, on: terminal)) }
     if let fix = report.fixCommand {
       let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
       blocks.append("\(invitation(fix, report))\n  \(command)\n")
@@ -65,7 +67,7 @@ package enum CheckText {
   private static func summaryBlock(of report: CheckReport, on terminal: Terminal, ending: Footer)
     -> String?
   {
-    // The finding for an unedited starter spec says all that there is to say about it.
+    // An unedited spec from `haplan init` describes no real cluster, so its finding is enough.
     let isStarter =
       report.clusters.allSatisfy(\.cluster.stated.isStarter) && !report.findings.isEmpty
     guard !report.clusters.isEmpty, !isStarter else { return nil }
@@ -74,15 +76,18 @@ package enum CheckText {
   }
 
   /// Returns the files that belong to no cluster and were not checked, grouped by the reason.
-  private static func unchecked(_ report: CheckReport, _ terminal: Terminal) -> String {
+  private static func uncheckedBlock(of report: CheckReport, on terminal: Terminal) -> String {
     let label = "Not checked  "
     let indent = Terminal.padded("", label.count)
-    let paths = Dictionary(grouping: report.unchecked, by: \.reason).mapValues { $0.map(\.path) }
-    return report.unchecked.map(\.reason).uniqued.enumerated().flatMap { index, reason in
-      terminal.fitted(
-        "\(paths[reason, default: []].joined(separator: ", ")): \(reason)",
-        first: index == 0 ? label : indent, rest: indent)
-    }.joined(separator: "\n") + "\n"
+    let filesByReason = Dictionary(grouping: report.unchecked, by: \.reason)
+
+    var lines: [String] = []
+    for (index, reason) in report.unchecked.map(\.reason).uniqued.enumerated() {
+      let paths = filesByReason[reason, default: []].map(\.path).joined(separator: ", ")
+      lines += terminal.fitted(
+        "\(paths): \(reason)", first: index == 0 ? label : indent, rest: indent)
+    }
+    return lines.joined(separator: "\n") + "\n"
   }
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.
@@ -90,7 +95,7 @@ package enum CheckText {
     -> String
   {
     func line(_ result: String, _ role: Theme.Role, _ text: String) -> String {
-      // A script may read the last line, so it is wrapped only for a width that the user has.
+      // A script may read the last line, so it is wrapped only if the terminal's width is known.
       let device = terminal.isWidthKnown ? terminal : Terminal(width: .max, theme: terminal.theme)
       return device.labeled(result, role, text, indent: 2).joined(separator: "\n") + "\n"
     }
@@ -102,7 +107,8 @@ package enum CheckText {
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
       return line("failed", .error, counts + caveats(report))
     }
-    if report.fileCount > 0, report.skipped.count == report.fileCount, !report.hasRequirements {
+    let isEveryFileSkipped = report.fileCount > 0 && report.skipped.count == report.fileCount
+    if isEveryFileSkipped, !report.hasRequirements {
       return line("nothing checked", .warning, "only templates were recognized")
     }
 
@@ -145,13 +151,17 @@ package enum CheckText {
       entry.marks.isEmpty
       ? ["  \(theme.paint("-->", .place)) \(Visible.text(entry.path))"]
       : Snippet.lines(entry.marks, files: files, theme: theme, role: role, width: terminal.width)
+
+    // Later lines align with the text after a label such as `  = also: `.
+    let labelWidth = "  = also: ".count
     for (index, location) in entry.otherLocations.enumerated() {
-      let label = index == 0 ? theme.paint("  = also", .place) + ": " : Terminal.padded("", 10)
-      lines += terminal.fitted(location, first: label, rest: Terminal.padded("", 12))
+      let label =
+        index == 0 ? theme.paint("  = also", .place) + ": " : Terminal.padded("", labelWidth)
+      lines += terminal.fitted(location, first: label, rest: Terminal.padded("", labelWidth + 2))
     }
 
     for note in entry.notes {
-      lines += terminal.labeled("  = note", .place, note, indent: 10)
+      lines += terminal.labeled("  = note", .place, note, indent: labelWidth)
     }
     if let help = entry.help { lines += terminal.labeled("help", .help, help, indent: 6) }
 
@@ -184,7 +194,7 @@ package enum CheckText {
     let counts = [
       (report.problems.problems.count, "problem"), (report.count(.error), "error"),
       (report.count(.warning), "warning"), (report.count(.note), "note"),
-    ].filter { $0.0 > 0 }.map { Words.counted($0, $1) }
+    ].filter { count, _ in count > 0 }.map { count, noun in Words.counted(count, noun) }
     return (counts.isEmpty ? "no findings" : counts.joined(separator: ", "))
       + " in \(Words.counted(report.fileCount, "file"))"
   }

@@ -100,11 +100,18 @@ package struct StatusReport {
 extension Assessment {
   fileprivate static let everythingIsUp = "everything is up"
 
+  /// Whether the input shows what is running, and not only config.
+  private var hasLiveState: Bool { now != nil }
+
+  /// Whether a service is down, or is close to going down.
   fileprivate var isAtRisk: Bool {
-    isEndangered || cluster.refusal != nil || cluster.needsUrgentMaintenance
+    isEndangered || etcdRejectsWrites || cluster.needsUrgentMaintenance
       || !failedWebhooks.isEmpty || reportedError?.provesOutage == true
   }
 
+  private var etcdRejectsWrites: Bool { cluster.refusal != nil }
+
+  /// The error message in the input, if it is the first fault to repair.
   private var reportedError: KnownError? {
     if case .reported(let error, _) = damage { error } else { nil }
   }
@@ -116,18 +123,20 @@ extension Assessment {
 
   /// A clause for each webhook whose pods are all on one machine and would block their own replacement.
   private var irreplaceablePodClauses: [String] {
-    cluster.dependencies.filter { $0.kind == .webhook && $0.recovery != nil }.compactMap {
-      webhook in
-      guard webhook.replicas.count == 1, let machine = webhook.replicas[0].machine else {
+    cluster.dependencies.filter { $0.kind == .webhook }.compactMap { webhook in
+      let needsManualRecovery = webhook.recovery != nil
+      guard needsManualRecovery, webhook.replicas.count == 1,
+        let machine = webhook.replicas[0].machine
+      else {
         return nil
       }
       return "webhook \(webhook.name) runs only on \(machine), and cannot restart without it"
     }
   }
 
-  /// A clause for each machine that the kubelet of another one cannot do without.
+  /// A clause for each machine whose loss would disconnect the kubelets on other machines.
   private var dependentKubeletClauses: [String] {
-    guard now != nil else { return [] }
+    guard hasLiveState else { return [] }
     return elements(of: .machine).compactMap { machine in
       let names = kubeletsCutOff(by: [machine])
       return names.isEmpty
@@ -135,45 +144,58 @@ extension Assessment {
     }
   }
 
-  /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
+  /// The design's summary plus the present state. Urgent trouble replaces the headline, and any other
+  /// state goes into the `Now` line.
   fileprivate var statusSummary: Summary {
     let design = designSummary
-    let current = summaryWithoutFix
-    var summary = Summary(
-      standing: presentStanding(designed: design.standing), headline: design.headline,
-      unmet: design.unmet,
-      errors: design.errors, source: design.source, readAs: design.readAs, notRead: design.notRead,
-      onceFixed: design.onceFixed, hypothetical: design.hypothetical,
-      assumed: design.assumed + [cluster.dumpAssumption].compactMap(\.self),
-      unknown: healthQuestions.map(\.unknown) + current.unknown, unasked: current.unasked,
-      notChecked: uncheckedHealth,
-      next: Array(statusSteps(from: current).uniqued.prefix(NextSteps.limit)),
-      demands: design.demands, isSurvival: design.isSurvival, incidentalKeys: design.incidentalKeys)
+    var summary = addingHealth(to: design)
 
-    // A config that cannot start keeps its headline, whatever is down now.
-    let trouble = troubleSentence
     let isUrgent = reportedError != nil || isAtRisk || !cluster.failures.isEmpty
-    if let trouble, isUrgent, design.onceFixed == nil {
-      let isDesignTolerant = design.standing != .fatal && !cluster.hasSupposed
-      summary.headline = trouble
-      summary.onceFixed = isDesignTolerant ? design.headline : nil
-      summary.isSurvival = false
-      summary.awaitsRepair = true
-    } else {
+    // A config that cannot start keeps its headline, whatever is down now.
+    let canConfigStart = design.onceFixed == nil
+    let trouble = troubleSentence
+    guard let trouble, isUrgent, canConfigStart else {
       summary.now = nowLine(trouble: trouble)
+      return summary
     }
+
+    // The headline no longer says what the cluster survives: that becomes the outlook after the repair.
+    let isTopologyKnown = !cluster.hasSupposed
+    let isDesignTolerant = isTopologyKnown && design.standing != .fatal
+    summary.headline = trouble
+    summary.isSurvival = false
+    summary.onceFixed = isDesignTolerant ? design.headline : nil
+    summary.awaitsRepair = true
     return summary
   }
 
-  /// Returns the grade of the design, lowered if the cluster is at risk or its health is uncertain.
+  /// Returns the design's summary with the grade, caveats and next steps of the running cluster.
+  private func addingHealth(to design: Summary) -> Summary {
+    let checkSummary = summaryWithoutFix
+    let standing = presentStanding(designed: design.standing)
+    let assumed = design.assumed + [cluster.dumpAssumption].compactMap(\.self)
+    let unknown = healthQuestions.map(\.unknown) + checkSummary.unknown
+    let next = Array(statusSteps(from: checkSummary).uniqued.prefix(NextSteps.limit))
+
+    return Summary(
+      standing: standing, headline: design.headline, unmet: design.unmet, errors: design.errors,
+      source: design.source, readAs: design.readAs, notRead: design.notRead,
+      onceFixed: design.onceFixed, hypothetical: design.hypothetical, assumed: assumed,
+      unknown: unknown, unasked: checkSummary.unasked, notChecked: uncheckedHealth, next: next,
+      demands: design.demands, isSurvival: design.isSurvival, incidentalKeys: design.incidentalKeys)
+  }
+
+  /// Returns the design's grade, lowered to `fatal` if the cluster is at risk, or to `open` (undecided)
+  /// if its health is unknown.
   private func presentStanding(designed: VerdictLevel) -> VerdictLevel {
     if isAtRisk { return .fatal }
-    return designed == .sound && !isHealthKnown ? .open : designed
+    if designed == .sound, !isHealthKnown { return .open }
+    return designed
   }
 
   /// Whether the input shows the state of every API server and of the datastore.
   private var isHealthKnown: Bool {
-    guard now != nil, reportedError == nil, cluster.failedRequests.isEmpty else { return false }
+    guard hasLiveState, reportedError == nil, cluster.failedRequests.isEmpty else { return false }
 
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
     return isStoreKnown && cluster.stated.presence.unconfirmed.doubts.isEmpty
@@ -182,21 +204,23 @@ extension Assessment {
   /// The unconfirmed components and failed requests, each with the step that would resolve it.
   private var healthQuestions: [(unknown: Unknown, step: NextStep)] {
     var questions = cluster.stated.presence.unconfirmed.doubts
+    // A failed request for a component's state is reported through that component instead.
     for request in cluster.failedRequests where request.affects.isEmpty {
       questions.append((.failedRequest(reason: request.reason), .collect(remedy: request.remedy)))
     }
     return questions
   }
 
-  /// The API, if only hosts were queried, and the load balancers whose state was not seen.
+  /// The parts whose state was not queried: load balancers, and the API if only hosts were collected.
   private var uncheckedHealth: [Unchecked] {
     let hasOnlyHosts = cluster.stated.site?.hasHosts == true && !cluster.formats.contains(.nodeDump)
-    let balancers = now == nil ? [] : cluster.unseenBalancers
+    let balancers = hasLiveState ? cluster.unseenBalancers : []
     return hasOnlyHosts ? [.api] + balancers : balancers
   }
 
   /// Everything that is down or needs maintenance, or `nil` if there is nothing.
   private var troubleSentence: String? {
+    // Skip the webhook that the design's headline already names.
     let inHeadline = Headline(self).failedDependency
     let webhooks = failedWebhooks.filter { $0.failure != inHeadline?.failure }
     let webhookOutage = webhooks.isEmpty ? nil : webhooks.outageSentence
@@ -206,10 +230,10 @@ extension Assessment {
     return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
   }
 
-  /// The most that the evidence supports if no trouble was found; `nil` if a webhook is down.
+  /// The state to report if no trouble was found; `nil` if a webhook is down.
   private var noTroubleSentence: String? {
     guard failedWebhooks.isEmpty else { return nil }
-    guard now != nil else { return "the input does not show what is running" }
+    guard hasLiveState else { return "the input does not show what is running" }
     return isHealthKnown && cluster.unseenBalancers.isEmpty
       ? Self.everythingIsUp : "nothing is known to be down"
   }
@@ -224,13 +248,15 @@ extension Assessment {
   /// Returns the `Next` steps. A repair comes first, and otherwise the questions about health do.
   private func statusSteps(from summary: Summary) -> [NextStep] {
     let questions = healthQuestions.map(\.step)
-    if damage != nil { return summary.next + questions }
-    if now == nil { return questions + summary.next }
+    let needsRepair = damage != nil
+    if needsRepair { return summary.next + questions }
+    if !hasLiveState { return questions + summary.next }
 
     var steps = questions + summary.next.filter { !$0.isAboutDesign }
     let presence = cluster.stated.presence
     let isQueriedWithoutSSH = presence.query != nil && presence.hosts.isEmpty
-    if isQueriedWithoutSSH, summary.unknown.contains(.clientAccess(balancersFound: 0)) {
+    let foundNoBalancer = summary.unknown.contains(.clientAccess(balancersFound: 0))
+    if isQueriedWithoutSSH, foundNoBalancer {
       steps.append(.collect(remedy: "pass --ssh with the load balancer hosts"))
     }
     return steps
@@ -238,10 +264,14 @@ extension Assessment {
 
   /// The things that are missing now and their consequence; `nil` if nothing is known to be missing.
   private var outageSentence: String? {
-    guard now != nil else { return nil }
+    guard hasLiveState else { return nil }
     if let presentSentence { return presentSentence }
+
+    // No outage is known, but an etcd member that cannot vote also lowers the fault tolerance.
     let clauses = cluster.nonVoters.map(\.clause)
-    return clauses.isEmpty ? nil : "\(Words.listed(clauses)): \(confirmedMargin.spoken(nil))"
+    if clauses.isEmpty { return nil }
+    let remainingTolerance = confirmedMargin.spoken(nil)
+    return "\(Words.listed(clauses)): \(remainingTolerance)"
   }
 }
 

@@ -21,19 +21,24 @@ extension SecretScanner {
     let sign: Int
   }
 
+  private static let nameLengthLimit = 100
+
   /// Records the value of the name around `offset`, if that name suggests a secret, as `K3S_TOKEN` does.
   mutating func scanName(around offset: Int) {
     func isPart(_ byte: UInt8) -> Bool { byte.isNamePart || byte.isOne(of: "-.") }
     let range = start(before: offset, while: isPart)..<end(from: offset, while: isPart)
+    // The scan resumes after the name, even if it suggests no secret.
     cursor = range.upperBound
-    guard range.count < 100, let name = SecretName(bytes[range]) else { return }
+    guard range.count < Self.nameLengthLimit, let name = SecretName(bytes[range]) else { return }
 
+    // Skip a closing quote, which may be escaped: `"token"` or `\"token\"`.
     let afterQuote = end(from: range.upperBound, limit: 2) { $0.isQuote || $0 == .backslash }
     let sign = end(from: afterQuote, while: \.isBlank)
 
-    // In a message, anything but `name=value` is prose.
-    if self[sign] == UInt8(ascii: "="), source == .file || sign == range.upperBound {
-      scanAssignment(name, range, sign: sign)
+    // In a message, only `name=value` without spaces counts. Anything else is prose.
+    let isSignAdjacent = sign == range.upperBound
+    if self[sign] == UInt8(ascii: "="), source == .file || isSignAdjacent {
+      scanAssignment(to: name, at: range, sign: sign)
     } else if source == .file {
       scanValueInFile(of: name, at: NamePosition(range: range, afterQuote: afterQuote, sign: sign))
     }
@@ -75,6 +80,7 @@ extension SecretScanner {
   /// Returns whether only blanks separate a name from its value, as in keepalived and HAProxy.
   private func isDirective(_ position: NamePosition, after before: ArraySlice<UInt8>) -> Bool {
     guard position.sign > position.afterQuote else { return false }
+    // HAProxy's `user admin password x`.
     if before.drop(while: \.isBlank).begins("user ") { return true }
     if ["auth_pass", "insecure-password"].contains(where: bytes[position.range].ends) {
       return true
@@ -94,40 +100,70 @@ extension SecretScanner {
     return self[end(from: word.upperBound) { $0.isBlank || $0.isQuote }].isLineBreak
   }
 
-  private mutating func scanAssignment(_ name: SecretName, _ range: Range<Int>, sign: Int) {
+  /// Finds the value after the `=` at `sign`. The spacing shows the notation.
+  private mutating func scanAssignment(to name: SecretName, at nameRange: Range<Int>, sign: Int) {
+    let isComparison = hasText("== ", at: sign)
+    if isComparison { return }
+
     let value = end(from: sign + 1, while: \.isBlank)
-    if hasText("== ", at: sign) { return }
     if value == sign + 1 {
-      // An assignment can be quoted as a whole: Environment="PASSWORD=two words".
-      let quote = self[range.lowerBound - 1]
-      guard quote.isQuote, sign == range.upperBound, !self[value].isOne(of: "\"'\\") else {
-        return addValue(at: value, of: name, notation: .word)
-      }
-      let text = value..<end(from: value) { $0 != quote && !$0.isLineBreak }
-      let word = valueRange(at: value, notation: .word)
-      guard name.holdsSecret(bytes[word]) else { return cursor = max(cursor, word.upperBound) }
-      add(bytes[range].begins("-") ? word : text)
-    } else if bytes[range].begins("--") {
+      // `TOKEN=x`
+      scanShellAssignment(to: name, at: nameRange, sign: sign)
+    } else if bytes[nameRange].begins("--") {
+      // `--token= x`
       scanNextArgument(name, after: sign + 1)
-    } else if sign > range.upperBound {
-      addValue(at: value, of: name, notation: isInBrackets(range.lowerBound) ? .flow : .line)
+    } else if sign > nameRange.upperBound {
+      // `token = x`
+      addValue(at: value, of: name, notation: mayBeInBrackets(nameRange.lowerBound) ? .flow : .line)
     } else if source == .file {
-      addValue(at: value, of: .possible, notation: .word)
+      // In `TOKEN= x`, the word may be a command, so it is a secret only if it looks generated.
+      addValue(at: value, of: SecretName.possible, notation: .word)
     }
   }
 
-  /// Finds the argument after a flag: on the same line, a continued line, or in the next list item.
-  private mutating func scanNextArgument(_ name: SecretName, after flag: Int) {
-    var next = end(from: flag, limit: 1, while: \.isQuote)
-    next = end(from: next) { $0.isBlank || $0 == UInt8(ascii: ",") }
-    let isContinued = self[next] == .backslash || self[next - 1] == UInt8(ascii: ",")
-    if isContinued || self[next].isLineBreak {
-      next = end(from: next) { $0.isWhitespace || $0 == .backslash }
-      guard isContinued || hasText("- ", at: next) else { return }
-      if !isContinued { next = end(from: next + 1, while: \.isBlank) }
+  /// Finds the value in `TOKEN=x`, which may be quoted as a whole: `Environment="PASSWORD=two words"`.
+  private mutating func scanShellAssignment(
+    to name: SecretName, at nameRange: Range<Int>, sign: Int
+  ) {
+    let value = sign + 1
+    let quote = self[nameRange.lowerBound - 1]
+    let isQuotedAsWhole =
+      quote.isQuote && sign == nameRange.upperBound && !self[value].isOne(of: "\"'\\")
+    guard isQuotedAsWhole else { return addValue(at: value, of: name, notation: .word) }
+
+    let upToQuote = value..<end(from: value) { $0 != quote && !$0.isLineBreak }
+    let firstWord = valueRange(at: value, notation: .word)
+    guard name.holdsSecret(bytes[firstWord]) else {
+      cursor = max(cursor, firstWord.upperBound)
+      return
     }
-    let first = self[next].isQuote ? self[next + 1] : self[next]
-    if next > flag, !first.isOne(of: "-|&;>") { addValue(at: next, of: name, notation: .word) }
+
+    // Other flags may follow a flag within the quotes: `"--token=x --debug"`.
+    let isFlag = bytes[nameRange].begins("-")
+    add(isFlag ? firstWord : upToQuote)
+  }
+
+  /// Finds the argument after a flag: on the same line, a continued line, or in the next list item.
+  private mutating func scanNextArgument(_ name: SecretName, after flagEnd: Int) {
+    guard let argument = startOfArgument(after: flagEnd), argument > flagEnd else { return }
+
+    let firstByte = self[argument].isQuote ? self[argument + 1] : self[argument]
+    let isFlagOrShellOperator = firstByte.isOne(of: "-|&;>")
+    if !isFlagOrShellOperator { addValue(at: argument, of: name, notation: .word) }
+  }
+
+  private func startOfArgument(after flagEnd: Int) -> Int? {
+    let afterQuote = end(from: flagEnd, limit: 1, while: \.isQuote)
+    let next = end(from: afterQuote) { $0.isBlank || $0 == UInt8(ascii: ",") }
+
+    // `--token \` and `"--token",` may continue on the next line.
+    let isContinued = self[next] == .backslash || self[next - 1] == UInt8(ascii: ",")
+    guard isContinued || self[next].isLineBreak else { return next }
+    let nextText = end(from: next) { $0.isWhitespace || $0 == .backslash }
+    if isContinued { return nextText }
+
+    let isListItem = hasText("- ", at: nextText)
+    return isListItem ? end(from: nextText + 1, while: \.isBlank) : nil
   }
 
   /// Returns whether the name is itself a value, as in `name: K3S_TOKEN` or `variable "token"`.
@@ -137,16 +173,22 @@ extension SecretScanner {
     return text.ends("name") || text.ends("variable")
   }
 
-  /// Finds the `value` or `default` that belongs to a label.
+  /// Finds the `value` or `default` key that follows a label, before the next `name` key or `}`.
   private mutating func scanSiblingValue(_ name: SecretName, after label: Int) {
-    for offset in label..<min(bytes.count, label + Self.maxSearchDistance)
-    where !self[offset - 1].isNamePart {
+    for offset in label..<min(bytes.count, label + Self.maxSearchDistance) {
+      let isInsideWord = self[offset - 1].isNamePart
+      if isInsideWord { continue }
       if self[offset] == UInt8(ascii: "}") { return }
-      let stop = end(from: offset, limit: 8, while: \.isLetter)
-      let sign = end(from: stop, limit: 20) { $0.isBlank || $0.isQuote }
-      guard stop > offset, self[sign].isOne(of: ":=") else { continue }
+
+      // The keys of interest are short, so the limits only save time.
+      let keyEnd = end(from: offset, limit: 8, while: \.isLetter)
+      let sign = end(from: keyEnd, limit: 20) { $0.isBlank || $0.isQuote }
+      let isKey = keyEnd > offset && self[sign].isOne(of: ":=")
+      guard isKey else { continue }
       if hasText("name", at: offset) { return }
-      if hasText("value", at: offset) && stop == offset + 5 || hasText("default", at: offset) {
+
+      let isValueKey = hasText("value", at: offset) && keyEnd - offset == "value".utf8.count
+      if isValueKey || hasText("default", at: offset) {
         return scanMappingValue(name, after: sign, key: offset)
       }
     }
@@ -154,87 +196,128 @@ extension SecretScanner {
 
   /// Finds the scalar after a YAML or JSON key, on the key's line or indented below it.
   private mutating func scanMappingValue(_ name: SecretName, after sign: Int, key: Int) {
-    var value = end(from: sign + 1, while: \.isBlank)
-    // An anchor or a tag precedes the value.
-    for _ in 0..<2 where self[value].isOne(of: "&!") {
-      let next = end(
-        from: end(from: value, limit: Self.maxSearchDistance) { !$0.isWhitespace }, while: \.isBlank
-      )
-      if self[next].isLineBreak { break }
-      value = next
+    let value = skippingAnchorAndTag(from: end(from: sign + 1, while: \.isBlank))
+    if isNestedMapping(at: value) { return }
+
+    let isBlockScalar = isBlockScalarHeader(at: value)
+    let startsOnKeyLine = !isBlockScalar && !self[value].isLineBreak && !hasText("# ", at: value)
+    if startsOnKeyLine {
+      if mayBeInBrackets(key) { return addValue(at: value, of: name, notation: .flow) }
+      addValue(at: value, of: name, notation: .line)
     }
-    let header = end(from: value, limit: 3) { $0.isOne(of: "|>+-") || $0.isDigit }
-    let isBlock = self[value].isOne(of: "|>") && self[header].isWhitespace
-    if self[value] == UInt8(ascii: "{"), !hasText("{{", at: value) {
-      let first = end(from: value + 1, limit: Self.maxSearchDistance) { !$0.isOne(of: ":=}\n") }
-      if self[first].isOne(of: ":=") || !bytes[value..<first].contains(where: \.isNamePart) {
-        return
-      }
+    scanIndentedLines(name, below: value, key: key, isBlockScalar: isBlockScalar)
+  }
+
+  /// Returns the offset of `x` in `&anchor !tag x`. The last word of a line is never skipped, because
+  /// a password may start with `&` or `!`.
+  private func skippingAnchorAndTag(from start: Int) -> Int {
+    var offset = start
+    for _ in 0..<2 where self[offset].isOne(of: "&!") {
+      let wordEnd = end(from: offset, limit: Self.maxSearchDistance) { !$0.isWhitespace }
+      let nextWord = end(from: wordEnd, while: \.isBlank)
+      if self[nextWord].isLineBreak { break }
+      offset = nextWord
     }
-    let isBelow = isBlock || self[value].isLineBreak || hasText("# ", at: value)
-    if !isBelow { addValue(at: value, of: name, notation: isInBrackets(key) ? .flow : .line) }
-    let column = line(before: key).count
-    guard column < Self.maxSearchDistance, isBelow || !isInBrackets(key) else { return }
-    var stop = end(from: value) { !$0.isLineBreak }
-    while stop < bytes.count {
-      let first = end(from: stop, while: \.isWhitespace)
-      let text = first..<end(from: first) { !$0.isLineBreak }
-      guard line(before: first).count > column, isBlock || !isEntry(bytes[text]) else { return }
-      if name.holdsSecret(bytes[text]), !bytes[text].begins("-----") { add(text) }
-      stop = text.upperBound
+    return offset
+  }
+
+  /// Returns whether a value is a mapping such as `{a: b}` or `{}`, unlike `{{ template }}` or `{s3cret}`.
+  private func isNestedMapping(at value: Int) -> Bool {
+    guard self[value] == UInt8(ascii: "{"), !hasText("{{", at: value) else { return false }
+    let keyEnd = end(from: value + 1, limit: Self.maxSearchDistance) { !$0.isOne(of: ":=}\n") }
+    return self[keyEnd].isOne(of: ":=") || !bytes[value..<keyEnd].contains(where: \.isNamePart)
+  }
+
+  /// Returns whether a value is a YAML header such as `|`, `>-` or `|+2`.
+  private func isBlockScalarHeader(at value: Int) -> Bool {
+    let headerEnd = end(from: value, limit: 3) { $0.isOne(of: "|>+-") || $0.isDigit }
+    return self[value].isOne(of: "|>") && self[headerEnd].isWhitespace
+  }
+
+  /// Records the lines that continue a value, which are indented more than its key.
+  private mutating func scanIndentedLines(
+    _ name: SecretName, below value: Int, key: Int, isBlockScalar: Bool
+  ) {
+    let keyColumn = line(before: key).count
+    guard keyColumn < Self.maxSearchDistance else { return }
+
+    var lineEnd = end(from: value) { !$0.isLineBreak }
+    while lineEnd < bytes.count {
+      let textStart = end(from: lineEnd, while: \.isWhitespace)
+      let text = textStart..<end(from: textStart) { !$0.isLineBreak }
+      guard line(before: textStart).count > keyColumn else { return }
+      if !isBlockScalar, isCommentOrMappingEntry(bytes[text]) { return }
+
+      let isPEMBoundary = bytes[text].begins("-----")
+      if name.holdsSecret(bytes[text]), !isPEMBoundary { add(text) }
+      lineEnd = text.upperBound
     }
   }
 
-  private func isEntry(_ line: ArraySlice<UInt8>) -> Bool {
+  private func isCommentOrMappingEntry(_ line: ArraySlice<UInt8>) -> Bool {
     line.begins("#")
       || line.indices.contains { line[$0] == UInt8(ascii: ":") && self[$0 + 1].isWhitespace }
   }
 
-  private func isInBrackets(_ offset: Int) -> Bool {
+  /// Returns whether an offset seems to be in `{…}` or `[…]`. A very long line is assumed to be JSON.
+  private func mayBeInBrackets(_ offset: Int) -> Bool {
     let before = line(before: offset)
     return before.count == Self.maxSearchDistance || before.contains { $0.isOne(of: "{[,") }
   }
 
+  /// Records the value at an offset, if it is a secret.
   mutating func addValue(at offset: Int, of name: SecretName, notation: Notation) {
     let range = valueRange(at: offset, notation: notation)
     if name.holdsSecret(bytes[range]) {
       add(range)
     } else if range.count > Self.maxSearchDistance {
-      // A short value is scanned again, because it may be a URL or a list of assignments.
+      // Skip most of a long value, to keep the scan linear. Any other value is scanned again,
+      // because it may be a URL or a list of assignments.
       cursor = max(cursor, range.upperBound - Self.maxSearchDistance)
     }
   }
 
-  /// Returns the value at an offset without its quotes. An open quote runs to the end of the line.
+  /// Returns the value at an offset without its quotes. An unclosed quote runs to the end of the line.
   func valueRange(at offset: Int, notation: Notation) -> Range<Int> {
     let offset = min(offset, bytes.count)
-    if self[offset] == .backslash, self[offset + 1].isQuote {
+    let hasEscapedQuotes = self[offset] == .backslash && self[offset + 1].isQuote
+    if hasEscapedQuotes {
       return offset + 2..<end(from: offset + 2) { $0 != .backslash && !$0.isLineBreak }
     }
-    let quote = self[offset]
-    var stop = offset
-    if quote.isQuote {
-      stop += 1
-      // A quote that a letter or another quote follows is part of the value.
-      while !self[stop].isLineBreak,
-        self[stop] != quote || self[stop + 1].isNamePart || self[stop + 1] == quote
-      {
-        let isPair = self[stop] == .backslash || self[stop] == quote
-        stop += isPair && !self[stop + 1].isLineBreak ? 2 : 1
-      }
-      return offset + 1..<stop
-    }
+    if self[offset].isQuote { return offset + 1..<closingQuote(forQuoteAt: offset) }
+
+    // The braces of a template must not end the value, as they would in flow notation.
     let isTemplate = hasText("{{", at: offset) || hasText("${", at: offset)
-    while !self[stop].isLineBreak, !endsValue(at: stop, isTemplate ? .word : notation) { stop += 1 }
+    let notation = isTemplate ? .word : notation
+    var stop = offset
+    while !self[stop].isLineBreak, !endsValue(at: stop, notation) { stop += 1 }
+
+    // Drop trailing blanks and separators.
     while stop > offset, self[stop - 1].isBlank || self[stop - 1].isOne(of: ";,\\") { stop -= 1 }
     return offset..<stop
+  }
+
+  /// Returns the offset of the closing quote, or else of the end of the line.
+  private func closingQuote(forQuoteAt opening: Int) -> Int {
+    let quote = self[opening]
+    var offset = opening + 1
+    while !self[offset].isLineBreak {
+      let byte = self[offset]
+      let next = self[offset + 1]
+      // The inner quotes of `'it's'` and `'it''s'` are part of the value.
+      if byte == quote, !next.isNamePart, next != quote { break }
+
+      let escapesNext = (byte == .backslash || byte == quote) && !next.isLineBreak
+      offset += escapesNext ? 2 : 1
+    }
+    return offset
   }
 
   private func endsValue(at offset: Int, _ notation: Notation) -> Bool {
     let (byte, next) = (self[offset], self[offset + 1])
     if source == .message, byte == UInt8(ascii: "`") { return true }
     switch notation {
-    case .word: return byte.isBlank || byte.isQuote && !next.isNamePart
+    case .word: return byte.isBlank || (byte.isQuote && !next.isNamePart)
     case .line: return byte.isBlank && next == UInt8(ascii: "#")
     case .flow: return byte.isOne(of: ",}]") && !next.isNamePart
     }

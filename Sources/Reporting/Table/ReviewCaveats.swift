@@ -11,24 +11,26 @@ struct ReviewCaveats {
   /// The inputs that would settle an assumption or an unknown, and other notes for the author.
   private(set) var hints: [String] = []
 
-  /// `components` is `nil` if the input covers only a part of the cluster.
+  /// Sorts the caveats into the top of the page, its end, and the hints for its author.
   init(
-    _ assessment: Assessment, summary: Summary, components: ComponentTable?, failures: FailureList
+    _ assessment: Assessment, summary: Summary, failures: FailureList, hasFailoverTimes: Bool
   ) {
-    let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: components != nil)
+    let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: hasFailoverTimes)
     hints =
       lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
 
-    let condition = summary.isSurvival ? Self.domainCondition(failures) : nil
-    if let condition { opening.append(condition) }
+    // A verdict such as "survives the loss of any 1 machine" may extend to zones, on one condition.
+    let domainSentence = summary.isSurvival ? Self.conditionalDomainSentence(failures) : nil
+    if let domainSentence { opening.append(domainSentence) }
     closing = Self.labeled([("Assumed", lists.assumptions)])
 
-    // The unknowns follow the verdict only if they leave it open.
+    let areDomainsExplained = domainSentence != nil
     let doubts = Self.labeled([
-      ("Unknown", lists.unknowns(includingDomains: condition == nil)),
+      ("Unknown", lists.unknowns(includingDomains: !areDomainsExplained)),
       ("Source", [summary.source].compactMap(\.self)),
     ])
-    if summary.standing == .open {
+    let isVerdictUndecided = summary.standing == .open
+    if isVerdictUndecided {
       opening += doubts.map { "\($0.label): \($0.text)" }
     } else {
       closing += doubts
@@ -41,8 +43,9 @@ struct ReviewCaveats {
     ])
   }
 
-  /// Returns the sentence on failure domains, if only the location of the load balancers leaves them open.
-  private static func domainCondition(_ failures: FailureList) -> String? {
+  /// Returns a sentence if surviving the loss of a failure domain depends only on the load balancers,
+  /// whose failure domains the input does not give.
+  private static func conditionalDomainSentence(_ failures: FailureList) -> String? {
     guard let level = failures.cluster.mainLevel else { return nil }
     let causes = failures.singles(of: .domain(level)).flatMap(\.effect.causes).uniqued
     guard causes.count == 1, case .unplaced(let machines, .all) = causes[0],
@@ -54,8 +57,11 @@ struct ReviewCaveats {
       "It survives the loss of any 1 \(noun) if the load balancers are in different \(Words.plural(noun))."
   }
 
-  private static func labeled(_ lists: [(String, [String])]) -> [ReviewFacts.Fact] {
-    lists.filter { !$1.isEmpty }.map { ($0, $1.joined(separator: "; ") + ".") }
+  /// Joins the clauses of each label into a sentence, and drops the labels that have none.
+  private static func labeled(_ lists: [(label: String, clauses: [String])]) -> [ReviewFacts.Fact] {
+    lists.filter { !$0.clauses.isEmpty }.map {
+      ($0.label, $0.clauses.joined(separator: "; ") + ".")
+    }
   }
 }
 
@@ -73,7 +79,7 @@ private struct CaveatLists {
     self.assessment = assessment
     self.summary = summary
     timed = hasFailoverTimes ? (assessment.typicalTopology?.assessment ?? assessment) : nil
-    gaps = assessment.unknowns.filter { !Self.mentions(summary, $0, of: assessment) }
+    gaps = assessment.unknowns.filter { !Self.isReported($0, in: summary, of: assessment) }
   }
 
   /// The assumptions about the cluster. Those about the meaning of a file are `authorNotes`.
@@ -114,7 +120,7 @@ private struct CaveatLists {
 
   /// The parts of the cluster and of the input that the verdict does not cover.
   var uncoveredParts: [String] {
-    // A verdict without the load balancer says so itself, and is certain as far as it goes.
+    // List a missing load balancer even if the summary does not count it as an unknown.
     var unknowns = summary.unknown
     if gaps.contains(where: isMissingBalancerGap) {
       unknowns.append(.clientAccess(balancersFound: 0))
@@ -135,12 +141,13 @@ private struct CaveatLists {
 
   /// Returns the gaps that appear nowhere else on the page, and the caveats on failover times.
   func remainingCaveats(besides failures: FailureList) -> [String] {
-    // The placement shows the machines that lack a failure domain, and the failures a VIP that may stay.
+    // The placement table already shows missing failure domains, and the failure table may have a
+    // row for a VIP that is not released.
     let hasVIPRow = failures.singles.contains { $0.effect.causes == [.vipMayStay] }
-    let shown = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
+    let factsShownElsewhere = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
 
     let remaining = gaps.filter {
-      !isLocalEtcdGap($0) && !isMissingBalancerGap($0) && !shown.contains($0.fact)
+      !isLocalEtcdGap($0) && !isMissingBalancerGap($0) && !factsShownElsewhere.contains($0.fact)
     }
     let timeCaveats = timed.map { ReviewFacts.timeCaveats($0) } ?? []
     return remaining.map(\.message).uniqued + timeCaveats
@@ -167,33 +174,15 @@ private struct CaveatLists {
   }
 
   /// Returns whether the summary already reports a gap, verbatim or by its topic.
-  private static func mentions(_ summary: Summary, _ gap: MissingFact, of assessment: Assessment)
+  private static func isReported(_ gap: MissingFact, in summary: Summary, of assessment: Assessment)
     -> Bool
   {
+    // `conditions` lists the node and etcd member counts that no file states, which covers this gap.
     let isAboutCount = gap.topic == .nodeCount || gap.topic == .members
     if isAboutCount, !assessment.cluster.conditions.isEmpty { return true }
-    let isAssumed = summary.assumed.contains { assumption in
-      switch assumption {
-      case .allEtcdEndpoints: gap.topic == .etcdEndpoints
-      case .datastoreStaysUp: gap.topic == .datastore
-      case .clientAccess(let own): own.message == gap.message
-      case .sharedAddress: gap == assessment.missingClientAccessFact
-      default:
-        gap.topic == nil
-          && assessment.cluster.stated.guesses.contains(Located(assumption, gap.span))
-      }
-    }
-    return isAssumed || Headline(assessment).reports(gap)
-      || summary.unknown.contains { unknown in
-        switch unknown {
-        case .input(let own): own.message == gap.message
-        case .nodeCount: gap.topic == .nodeCount
-        case .clientAccess, .externalClients, .balancerRedundancy, .endpoint:
-          gap.topic == .clientAccess
-        case .tolerance(let level, _, let reason): gap.fact == level || reason == gap.message
-        default: false
-        }
-      }
+
+    return summary.assumed.contains { $0.fills(gap, of: assessment) }
+      || Headline(assessment).reports(gap) || summary.unknown.contains { $0.describes(gap) }
   }
 }
 
@@ -208,6 +197,16 @@ extension Cluster {
 }
 
 extension Unknown {
+  fileprivate func describes(_ gap: MissingFact) -> Bool {
+    switch self {
+    case .input(let missing): missing.message == gap.message
+    case .nodeCount: gap.topic == .nodeCount
+    case .clientAccess, .externalClients, .balancerRedundancy, .endpoint: gap.topic == .clientAccess
+    case .tolerance(let domainType, _, let reason): gap.fact == domainType || gap.message == reason
+    default: false
+    }
+  }
+
   /// The part of the cluster that the verdict leaves out, if this is one.
   fileprivate var uncoveredPart: String? {
     switch self {
@@ -221,6 +220,18 @@ extension Unknown {
 }
 
 extension Assumption {
+  /// Returns whether this assumption was made in place of the missing fact.
+  fileprivate func fills(_ gap: MissingFact, of assessment: Assessment) -> Bool {
+    switch self {
+    case .allEtcdEndpoints: gap.topic == .etcdEndpoints
+    case .datastoreStaysUp: gap.topic == .datastore
+    case .clientAccess(let missing): missing.message == gap.message
+    case .sharedAddress: gap == assessment.missingClientAccessFact
+    // A gap without a topic is matched by its location in the input.
+    default: gap.topic == nil && assessment.cluster.stated.guesses.contains(Located(self, gap.span))
+    }
+  }
+
   /// Whether the assumption is about the meaning of a file's keys, which only its author can confirm.
   fileprivate var isAboutReading: Bool {
     switch self {

@@ -11,21 +11,20 @@ package enum RuleEngine {
 
   /// Returns the findings, sorted by location and then by rule.
   ///
-  /// `loudness` is applied before rules supersede each other, and a finding about a default value
-  /// is at most a note. `edits` converts a fix to text edits. A fix without edits is dropped unless
-  /// it is a suggestion.
+  /// - `loudness` applies the user's severity settings. A rule that it turns off supersedes no other rule.
+  /// - `edits` converts a fix to text edits. A fix without edits is dropped unless it is a suggestion.
   package static func findings(
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
-    loudness: Loudness = { $2 }, edits: (Fix) -> [TextEdit]
+    loudness: Loudness = { _, _, defaultSeverity in defaultSeverity }, edits: (Fix) -> [TextEdit]
   ) -> [Finding] {
     var entries: [Entry] = []
-    // This rule reads the results of the others, so it runs last.
-    let last = SinglePointOfFailure.self
-    for rule in rules where rule != last {
+    // This rule reports the outages that no other rule explains, so it runs last.
+    let fallbackRule = SinglePointOfFailure.self
+    for rule in rules where rule != fallbackRule {
       evaluate(rule, in: view, loudness: loudness, into: &entries)
     }
-    if rules.contains(where: { $0 == last }) {
-      evaluate(last, in: view, loudness: loudness, into: &entries)
+    if rules.contains(where: { $0 == fallbackRule }) {
+      evaluate(fallbackRule, in: view, loudness: loudness, into: &entries)
     }
     if entries.isEmpty { return [] }
 
@@ -63,6 +62,7 @@ package enum RuleEngine {
     let violations = view.run(rule)
     if violations.isEmpty { return }
 
+    // A violation in rendered text is reported at its place in the template.
     let located = mergingListItems(violations, view).locatedInTemplates(view.files)
     entries += located.compactMap { entry(for: $0, of: rule.about, in: view, loudness: loudness) }
   }
@@ -71,18 +71,25 @@ package enum RuleEngine {
   private static func entry(
     for violation: Violation, of about: RuleMetadata, in view: ClusterView, loudness: Loudness
   ) -> Entry? {
+    // A grade gives a severity for each profile. A rule's first grade is its default.
     assert(violation.grade.map(about.grades.contains) ?? true, "\(about.name) lacks a grade")
+    let profileSeverity = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
 
-    // Every cap lowers the default severity, but only some lower the one that the user has set.
+    // A cap limits the severity: a finding about a default value, for example, is at most a note.
     let caps = SeverityCap.allCases.filter { $0.applies(to: violation, of: about, in: view) }
-    let grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
-    let cappedGrade = grade.map { caps.map(\.limit).reduce($0, min) }
-    guard let chosen = loudness(about, violation.span.file, cappedGrade) else { return nil }
-    let severity = caps.filter(\.outranksSettings).map(\.limit).reduce(chosen, min)
+    let defaultSeverity = profileSeverity.map { limiting($0, by: caps) }
+
+    // The user's setting replaces the default, but some caps apply to that setting too.
+    guard let configured = loudness(about, violation.span.file, defaultSeverity) else { return nil }
+    let severity = limiting(configured, by: caps.filter(\.outranksSettings))
 
     var violation = violation
     violation.message += caps.map(\.suffix).joined()
     return Entry(about: about, severity: severity, violation: violation)
+  }
+
+  private static func limiting(_ severity: Severity, by caps: [SeverityCap]) -> Severity {
+    caps.map(\.limit).reduce(severity, min)
   }
 
   /// Removes the entries whose rule is superseded by another rule's entry for the same subject.
@@ -99,17 +106,17 @@ package enum RuleEngine {
   {
     guard violations.count > 1 else { return violations }
     var result: [Violation] = []
-    var end = violations[0].span
+    var previousSpan = violations[0].span
     for violation in violations {
-      if let last = result.last, areAdjacent(end, violation.span, view),
+      if let last = result.last, areInSameList(previousSpan, violation.span, view),
         similarityKey(last, view) == similarityKey(violation, view),
-        let whole = last.with(violation)
+        let merged = last.with(violation)
       {
-        result[result.count - 1] = whole
+        result[result.count - 1] = merged
       } else {
         result.append(violation)
       }
-      end = violation.span
+      previousSpan = violation.span
     }
     return result
   }
@@ -123,16 +130,17 @@ package enum RuleEngine {
     ]
   }
 
-  /// Returns whether two ranges are items of one list, with only separators or other single-word
-  /// items between them.
-  private static func areAdjacent(_ first: Span, _ second: Span, _ view: ClusterView) -> Bool {
-    guard first.file == second.file, first.end < second.start, let file = view.file(first.file),
-      second.start <= file.bytes.count
-    else { return false }
+  /// Returns whether two ranges are items of one list, as `a` and `c` are in `a,b,c`, or on
+  /// consecutive lines of a YAML list.
+  private static func areInSameList(_ first: Span, _ second: Span, _ view: ClusterView) -> Bool {
+    guard first.file == second.file, first.end < second.start else { return false }
+    guard let file = view.file(first.file), second.start <= file.bytes.count else { return false }
 
+    func isSpacing(_ byte: UInt8) -> Bool { byte <= UInt8(ascii: " ") }
     let between = file.bytes[Int(first.end)..<Int(second.start)]
-    let isCommaSeparated = between.contains(UInt8(ascii: ",")) && between.allSatisfy { $0 > 0x20 }
-    return isCommaSeparated || between.allSatisfy { $0 <= 0x20 || ",-\"'".utf8.contains($0) }
+    let isCommaSeparated =
+      between.contains(UInt8(ascii: ",")) && !between.contains(where: isSpacing)
+    return isCommaSeparated || between.allSatisfy { isSpacing($0) || ",-\"'".utf8.contains($0) }
   }
 
   /// Returns the rule and subject pairs that this entry supersedes.
@@ -154,9 +162,9 @@ package enum RuleEngine {
   ) -> Finding {
     let violation = entry.violation
     let fixes = violation.fixes.compactMap { fix -> Finding.FixEdits? in
-      let exact = edits(fix)
-      guard !exact.isEmpty || fix.safety == .suggestion else { return nil }
-      return Finding.FixEdits(title: fix.title, safety: fix.safety, edits: exact)
+      let textEdits = edits(fix)
+      guard !textEdits.isEmpty || fix.safety == .suggestion else { return nil }
+      return Finding.FixEdits(title: fix.title, safety: fix.safety, edits: textEdits)
     }
     let needsGeneralHelp = fixes.isEmpty && entry.severity > .note
 

@@ -163,7 +163,8 @@ struct PlanCommand: ClusterCommand {
 
     """
 
-  private var file: String? { input.paths.first }
+  /// The server list, plan request or cluster to plan from.
+  var file: String? { input.paths.first }
   private var outputFile: String? { input.outputFile }
 
   func validate() throws {
@@ -193,8 +194,9 @@ struct PlanCommand: ClusterCommand {
   func run() throws {
     try requireSomethingToPlan()
     let inputRequest = input.request(live)
-    var inputs = try PlanInput(inputRequest, from: from.map { live.paths([$0])[0] })
-    let request = try request(from: &inputs)
+    let existingClusterPath = from.flatMap { live.paths([$0]).first }
+    var inputs = try PlanInput(inputRequest, from: existingClusterPath)
+    let request = try readRequest(from: &inputs)
 
     let progress = SearchProgressLine()
     let plan =
@@ -202,27 +204,49 @@ struct PlanCommand: ClusterCommand {
       ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: progress.show)
     progress.end()
     if format != .text { printDiagnostics(plan) }
-    let migrationReport = try inputs.origin.flatMap {
-      try MigrationRun(from: [], migrator: migration.migrator).report(from: $0, to: plan)
-    }
+    let migrationReport = try planMigration(from: inputs.origin, to: plan)
 
-    let writer = try emission.writer(for: plan)
-    try inputs.protect(from: (writer?.paths ?? []) + [outputFile].compactMap(\.self))
-    // Without -o, the list of generated files is the only output.
-    if let writer, output == nil, outputFile == nil {
-      try emission.write(writer, list: .results)
+    let emitter = try emission.writer(for: plan)
+    let outputPaths = (emitter?.paths ?? []) + [outputFile].compactMap(\.self)
+    try inputs.protect(from: outputPaths)
+
+    if let emitter, output == nil, outputFile == nil {
+      // With --emit alone, the list of generated files is printed instead of the plan.
+      try emission.write(emitter, list: .results)
     } else {
       let bytes = render(plan, migration: migrationReport, for: inputRequest, progress: progress)
-      if plan.best != nil || format != .yaml { try Output.deliver(bytes, to: outputFile) }
-      guard plan.isFeasible else { throw refusal(plan, format) }
-      if let writer { try emission.write(writer, list: .notices) }
+      try deliver(bytes, of: plan)
+      if let emitter { try emission.write(emitter, list: .notices) }
       if let migrationReport { try requireSafePath(migrationReport) }
     }
 
     if !plan.meetsEveryRequirement { throw ExitStatus.found }
   }
 
-  /// The format from `-o`, or else text on a terminal and a YAML spec elsewhere.
+  /// Returns the steps from the `--from` cluster to the planned one, or `nil` if there are none to show.
+  private func planMigration(from existing: Reading?, to plan: Plan) throws -> MigrationReport? {
+    guard let existing else { return nil }
+    // The cluster has been read already, so the run needs no paths.
+    return try MigrationRun(from: [], migrator: migration.migrator).report(from: existing, to: plan)
+  }
+
+  /// Writes the rendered plan, and then throws an exit status if the plan is not feasible.
+  private func deliver(_ bytes: [UInt8], of plan: Plan) throws {
+    // Text and JSON can explain a failed search, but a YAML spec cannot.
+    let isEmptySpec = format == .yaml && plan.best == nil
+    if !isEmptySpec { try Output.deliver(bytes, to: outputFile) }
+    if plan.isFeasible { return }
+
+    let didSearchFinish = plan.isProven
+    if format == .yaml {
+      let answer = didSearchFinish ? plan.refusal : "no plan found"
+      Output.notice("\(answer): \(plan.reason ?? "")")
+    }
+    // Exit 1 if no plan exists, and 2 if the search was cut short.
+    throw didSearchFinish ? ExitStatus.found : ExitStatus.impossible
+  }
+
+  /// The format from `-o`, or else a YAML spec. On a terminal without `--emit`, the default is text.
   private var format: PlanFormat {
     let isTerminalOutput = outputFile == nil && System.isTerminal(1)
     return output ?? (isTerminalOutput && emission.emit.isEmpty ? .text : .yaml)
@@ -250,9 +274,8 @@ struct PlanCommand: ClusterCommand {
     case .yaml: return PlannedSpec.render(plan)
     case .json: return PlanJSON.form(MigrationJSON.form).render((plan, migration))
     case .text:
-      let next = PlanNextCommand(after: plan, invocation: Self.invocation) {
-        System.kind(of: $0) != nil
-      }
+      func fileExists(_ path: String) -> Bool { System.kind(of: path) != nil }
+      let next = PlanNextCommand(after: plan, invocation: Self.invocation) { fileExists($0) }
       let text = PlanText(plan, on: request.terminal).render(
         next: next, isVerbose: request.isVerbose, progress: progress.show)
       guard let migration else { return text }
@@ -269,120 +292,28 @@ struct PlanCommand: ClusterCommand {
 
   /// The command line of this run, without the options that select its output.
   private static var invocation: String {
-    let options = ["-o", "--output", "--output-file"]
-    let words = zip(CommandLine.arguments, CommandLine.arguments.dropFirst()).filter {
-      previous, word in
-      !options.contains(previous) && !options.contains(where: word.hasPrefix)
-        && !["-v", "--verbose"].contains(word)
+    let outputOptions = ["-o", "--output", "--output-file"]
+    var words = ["haplan"]
+    for (previous, word) in zip(CommandLine.arguments, CommandLine.arguments.dropFirst()) {
+      let isOutputOption = outputOptions.contains(where: word.hasPrefix)
+      let isOutputValue = outputOptions.contains(previous)
+      if isOutputOption || isOutputValue || ["-v", "--verbose"].contains(word) { continue }
+      words.append(ShellWord.quoted(word))
     }
-    return (["haplan"] + words.map { ShellWord.quoted($0.1) }).joined(separator: " ")
-  }
-
-  /// Returns the exit status when no plan was found, and prints the reason if the output lacks it.
-  private func refusal(_ plan: Plan, _ output: PlanFormat) -> ExitStatus {
-    if output == .yaml {
-      let answer = plan.isProven ? plan.refusal : "no plan found"
-      Output.notice("\(answer): \(plan.reason ?? "")")
-    }
-    // A search that was cut short does not prove that no plan exists.
-    return plan.isProven ? .found : .impossible
+    return words.joined(separator: " ")
   }
 
   /// Prints to standard error the notes that only the text format includes.
   private func printDiagnostics(_ plan: Plan) {
     for note in plan.requestNotes { Output.notice(note.sentence) }
-    if zones != nil, endpoint == nil, !input.quiet, let note = plan.clientAccessNote {
+    let hasZonesWithoutEndpoint = zones != nil && endpoint == nil
+    if hasZonesWithoutEndpoint, !input.quiet, let note = plan.clientAccessNote {
       Output.notice(note.sentence)
     }
-    if let proof = plan.proof, !plan.isProven || plan.needsConfigChange { Output.notice(proof) }
+
+    let hasCaveat = !plan.isProven || plan.needsConfigChange
+    if hasCaveat, let searchOutcome = plan.proof { Output.notice(searchOutcome) }
     for finding in plan.remainingFindings { Output.notice("not fixed by this plan: \(finding)") }
     for note in plan.notes where !input.quiet { Output.notice(note) }
-  }
-
-  /// Returns the request from the file, with the flags applied on top.
-  private func request(from inputs: inout PlanInput) throws -> PlanRequest {
-    var goals = ClusterPlanRequest.Goals()
-    goals.survive = survive
-    goals.hasAvailability = availability != nil
-    goals.isFewestChanges = fewestChanges
-    goals.isAsWritten = asWritten
-    goals.virtualAddress = virtualAddress
-    var request = try inputs.request(file == nil ? [] : live.paths(input.paths), goals: goals)
-    try resolveZones(of: &request)
-    if !survive.isEmpty { request.survive = survive.named(like: request.existing?.levels ?? []) }
-    if zones != nil, file == nil, request.existing?.levels.isEmpty ?? true {
-      request.inferDomainType()
-    }
-    request.unavailability = availability ?? request.unavailability
-    request.layout = topology ?? request.layout
-    request.endpoints =
-      etcdEndpoints.flatMap { EndpointPolicy(rawValue: $0.rawValue) } ?? request.endpoints
-    if let loadBalancers { request.placeBalancers(loadBalancers) }
-    request.limit(members: members, nodes: nodes)
-    for entry in cost { request.costs[entry.name] = entry.cost }
-    if !assume.isEmpty {
-      request.assumptions = Assumptions(
-        classes: Dictionary(assume.map { ($0.name, $0.failing) }) { $1 }, elements: [:])
-    }
-    request.kubernetesVersion = kubernetesVersion ?? request.kubernetesVersion
-    if let virtualAddress { request.setVirtualAddress(virtualAddress) }
-    request.endpoint = endpoint ?? request.endpoint
-    if !asWritten { request.assumeGoalsIfNone() }
-    request.changesRunningCluster = from != nil
-    request.complete(for: try emission.tools())
-    if fewestChanges { request.minimizeChanges() }
-    let classes = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
-    if let objection = classes.compactMap(request.objection).first { throw Refusal(objection) }
-    return request
-  }
-
-  private func resolveZones(of request: inout PlanRequest) throws(Refusal) {
-    if file == nil, from == nil, zones == nil, witness == nil {
-      // Use enough zones that a quorum remains outside the failed ones.
-      let failing = survive.flatMap(\.failures).filter { $0.className == request.level }
-      let count = min(2 * (failing.map(\.count).max() ?? 0) + 1, PlanRequest.maxZones)
-      request.zones = Self.defaultZoneNames(count).map { PlanRequest.Zone(name: $0) }
-      let names = request.zones.map(\.name).joined(separator: ", ")
-      Output.notice(
-        count == 1
-          ? "assumed a single zone; pass --zones to use your own"
-          : "assumed zones \(names); pass --zones to use your own")
-    }
-    if let zones {
-      // Keep the machines and settings of the named zones, unless a cluster is planned from scratch.
-      let isListed = request.existing == nil || request.servers != nil || from != nil
-      let known = request.zones.filter { fewestChanges || isListed && !$0.machines.isEmpty }
-      let count = Int(zones).flatMap { $0 > 1 ? $0 : nil }
-      request.zones = (count.map(Self.defaultZoneNames) ?? Self.list(zones)).map { name in
-        known.first { $0.name == name } ?? PlanRequest.Zone(name: name)
-      }
-    }
-    if let witness {
-      let names = Self.list(witness)
-      let known = request.zones.map(\.name)
-      request.zones += names.filter { !known.contains($0) }.map { PlanRequest.Zone(name: $0) }
-      for index in request.zones.indices {
-        request.zones[index].isWitness = names.contains(request.zones[index].name)
-      }
-    }
-    let names = request.zones.map(\.name)
-    if let twice = names.first(where: { name in names.count { $0 == name } > 1 }) {
-      throw Refusal("zone \(twice) is listed twice")
-    }
-    guard names.count <= PlanRequest.maxZones || request.servers != nil || asWritten else {
-      throw Refusal("plan supports at most \(PlanRequest.maxZones) zones")
-    }
-    guard request.zones.contains(where: { !$0.isWitness }) else {
-      throw Refusal("no zone can hold control-plane nodes; add a non-witness zone with --zones")
-    }
-  }
-
-  /// Returns the default zone names `a`, `b`, `c` and so on.
-  private static func defaultZoneNames(_ count: Int) -> [String] {
-    "abcdefghijklmnopqrstuvwxyz".prefix(count).map(String.init)
-  }
-
-  private static func list(_ text: String) -> [String] {
-    text.split(separator: ",").map(\.trimmingBlanks).filter { !$0.isEmpty }
   }
 }

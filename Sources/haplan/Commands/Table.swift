@@ -106,11 +106,15 @@ struct Table: ClusterCommand {
     // The review runs `check` and `improve` in memory, which is too slow to do unless it is needed.
     lazy var designReview = DesignReview(list, reading: reading, options: request.options)
     var report = tableReport(of: reading, for: request)
+    // `--check --exact` compares whole pages, so it needs the review too.
     if isForReview || exact { report = designReview.added(to: report) }
     if isForReview { printNotesForAuthor(of: report) }
 
-    if let path = check ?? update {
-      let document = try TableDocument(at: path, report, request.options) { designReview.check }
+    if let documentPath = check ?? update {
+      // The document calls the closure only if it needs the findings of `haplan check`.
+      let document = try TableDocument(at: documentPath, report, request.options) {
+        designReview.check
+      }
       let isCurrent = try checkOrUpdate(document, report)
       try Output.exitOnProblems(of: reading)
       if !isCurrent { throw ExitStatus.found }
@@ -140,8 +144,9 @@ struct Table: ClusterCommand {
 
   /// Returns the tables, and prints a notice if the inputs are too incomplete for any.
   private func tableReport(of reading: Reading, for request: InputRequest) -> TableReport {
+    let printsAdvice = check == nil && format == .json
     var report = TableReporter.report(
-      of: reading, jobs: request.options.jobs, advises: check == nil && format == .json)
+      of: reading, jobs: request.options.jobs, advises: printsAdvice)
     report.isDetailed = request.isVerbose
     if report.clusters.isEmpty, !reading.fragments.isEmpty {
       Output.notice("the files describe no control plane, so there is no table")
@@ -152,12 +157,14 @@ struct Table: ClusterCommand {
   /// Prints the next steps and the unread keys on standard error, to keep them out of the page.
   private func printNotesForAuthor(of report: TableReport) {
     for step in report.nextSteps { Output.notice(step) }
-    if report.isDetailed { return }
 
+    // Only a detailed page names the unread keys that cannot change a result.
+    if report.isDetailed { return }
     for cluster in report.clusters.map(\.cluster) {
-      // The page itself names only the keys that could change a result.
-      let keys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
-      if !keys.isEmpty { Output.notice("\(cluster.name): not read: \(Words.few(keys))") }
+      let harmlessKeys = cluster.stated.unreadKeys.filter { $0.concern == nil }.map(\.name.value)
+      if !harmlessKeys.isEmpty {
+        Output.notice("\(cluster.name): not read: \(Words.few(harmlessKeys))")
+      }
     }
   }
 
@@ -201,6 +208,7 @@ struct Table: ClusterCommand {
     }
   }
 
+  /// Returns the tables, or `nil` after a notice if the Open-PSA export is not possible.
   private func render(
     _ report: TableReport, _ format: TableFormat, _ terminal: Terminal
   ) -> [UInt8]? {
@@ -235,6 +243,8 @@ struct Table: ClusterCommand {
   private func checkOrUpdate(_ document: TableDocument, _ report: TableReport) throws -> Bool {
     guard check != nil else { return try document.update() }
     guard exact else { return document.factsAreCurrent() }
+
+    // Without -o, pass no expected text: the document renders it in its own format.
     guard let output else { return document.matchesExactly(nil) }
     guard let expected = render(report, output, Terminal()) else { throw ExitStatus.impossible }
     return document.matchesExactly(expected)

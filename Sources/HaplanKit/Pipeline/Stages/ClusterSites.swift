@@ -28,9 +28,9 @@ struct ClusterSites {
   /// By file: the inputs whose facts are located in it. A unit's facts may all be in its drop-in.
   private var inputs: [FileID: [Input]] = [:]
   /// By input: the clusters that use its documents.
-  private var users: [FileID: [Cluster]] = [:]
+  private var clustersByInput: [FileID: [Cluster]] = [:]
   /// By path: the inputs that assembly left out in its favor.
-  private var inactive: [String: [Input]] = [:]
+  private var supersededInputs: [String: [Input]] = [:]
   /// The most clusters of one inventory that a step declares together.
   private static let maxNeighbors = 4
   /// By directory: the number of files in or below it that have facts.
@@ -86,10 +86,12 @@ struct ClusterSites {
       guard let disposition = outcomes.dispositions[input.file.id], disposition.rule == .inactive,
         let path = disposition.supersededBy
       else { continue }
-      inactive[path, default: []].append(Input(input))
+      supersededInputs[path, default: []].append(Input(input))
     }
     for cluster in models.all {
-      for input in inputs(of: cluster) { users[input.file.id, default: []].append(cluster) }
+      for input in inputs(of: cluster) {
+        clustersByInput[input.file.id, default: []].append(cluster)
+      }
     }
     for (id, disposition) in outcomes.dispositions where disposition.rule != .ansibleTemplate {
       for directory in files[id].map({ PathName.ancestorDirectories(from: $0.path) }) ?? [] {
@@ -117,20 +119,23 @@ struct ClusterSites {
   }
 
   /// Returns the place where the user can state more facts: the cluster's spec, its entry in
-  /// `.haplan.yaml`, or else a new entry if one can list exactly this cluster's files.
+  /// `.haplan.yaml`, or else a new entry if one can list exactly this cluster's files. The result is
+  /// `.shared` if no entry can separate this cluster from others. Only the cache in `finder` is mutated.
   private mutating func home(of cluster: Cluster, inputs: [Input]) -> ClusterSite.Home {
     if let path = specPath(of: cluster, among: inputs) { return .spec(path: path) }
     if let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path {
+      // The entry exists already, so no paths have to be added.
       return .entry(.init(config: config, existing: .entry, name: name.value, paths: []))
     }
 
     guard let neighbors = declarableNeighbors(of: cluster, sharing: inputs) else { return .shared }
-    guard inputs.allSatisfy(isStored), !isMerged, let first = inputs.first else {
-      return .mergedSpec
-    }
-    guard let paths = entryPaths(of: inputs, mainInput: first) else { return .shared }
 
-    var entry = newEntry(for: cluster, listing: paths, mainInput: first)
+    // An entry cannot list live or merged inputs, so their facts go into a spec passed with `--merge`.
+    let canListInputs = inputs.allSatisfy(isOnDisk) && !isMerged
+    guard canListInputs, let mainInput = inputs.first else { return .mergedSpec }
+    guard let paths = entryPaths(of: inputs, mainInput: mainInput) else { return .shared }
+
+    var entry = newEntry(for: cluster, listing: paths, mainInput: mainInput)
     entry.others = neighbors
     return .entry(entry)
   }
@@ -151,12 +156,17 @@ struct ClusterSites {
   private func declarableNeighbors(of cluster: Cluster, sharing clusterInputs: [Input])
     -> [ClusterSite.Neighbor]?
   {
-    let sharedInput = clusterInputs.first { !$0.documents.isEmpty && users[$0.file.id]?.count != 1 }
+    let sharedInput = clusterInputs.first { input in
+      let belongsToOneCluster = clustersByInput[input.file.id]?.count == 1
+      return !input.documents.isEmpty && !belongsToOneCluster
+    }
     guard let sharedInput else { return [] }
 
-    let clusters = users[sharedInput.file.id] ?? []
-    guard clusters.count <= Self.maxNeighbors,
-      clusters.allSatisfy({ $0.stated.countSource?.groups != nil && inputs(of: $0).count == 1 })
+    func isDefinedByInventoryGroups(_ cluster: Cluster) -> Bool {
+      cluster.stated.countSource?.groups != nil && inputs(of: cluster).count == 1
+    }
+    let clusters = clustersByInput[sharedInput.file.id] ?? []
+    guard clusters.count <= Self.maxNeighbors, clusters.allSatisfy(isDefinedByInventoryGroups)
     else { return nil }
 
     return clusters.filter { $0 !== cluster }.map {
@@ -165,17 +175,19 @@ struct ClusterSites {
   }
 
   /// Returns whether an input is a file on disk, which a config can list.
-  private func isStored(_ input: Input) -> Bool {
+  private func isOnDisk(_ input: Input) -> Bool {
     let index = Int(input.file.id.rawValue)
-    return !list.inputs.indices.contains(index) || list.inputs[index].freshness == .stored
+    // A file that is not in the list was read from disk along with another input.
+    guard list.inputs.indices.contains(index) else { return true }
+    return list.inputs[index].freshness == .stored
   }
 
   /// Returns the absolute paths for a new entry, or `nil` if no paths select only these inputs.
   private mutating func entryPaths(of inputs: [Input], mainInput: Input) -> [String]? {
-    // A file that one of these replaces would otherwise become a cluster of its own.
-    let listed = inputs + inputs.flatMap { inactive[$0.file.path] ?? [] }
+    // List the files that these inputs supersede too, or they would become clusters of their own.
+    let listed = inputs + inputs.flatMap { supersededInputs[$0.file.path] ?? [] }
 
-    // A scanned directory can stand for the cluster, unless it is the whole repository.
+    // The entry may list the scanned directory itself, unless that is the config's own directory.
     var allowsRoot = false
     if let root = mainInput.origin.root, let configuration = configurations[mainInput.file.id] {
       allowsRoot = configuration.directory != finder.absolute(root)
@@ -197,8 +209,9 @@ struct ClusterSites {
 
     // A second entry of the same name would make the config invalid.
     let isNameTaken = configuration.clusters.contains { $0.name.value == cluster.name }
+    let existingPart: ClusterSite.Entry.Existing = configuration.hasClustersKey ? .section : .file
     return ClusterSite.Entry(
-      config: configuration.path, existing: configuration.hasClustersKey ? .section : .file,
+      config: configuration.path, existing: existingPart,
       name: isNameTaken ? "\(cluster.name)-\(PathName.stem(mainInput.file.path))" : cluster.name,
       paths: relativePaths(paths, to: configuration.directory))
   }
@@ -221,8 +234,10 @@ struct ClusterSites {
     return PathName.common(paths.map { PathName.directory(of: $0) ?? "/" })
   }
 
-  /// Returns the files to list. A directory replaces them if it holds no other file with facts. A
-  /// template is a problem if it is listed itself, so the result is `nil` if one has no such directory.
+  /// Returns paths that select exactly these inputs: `prod` for `prod/a.yaml` and `prod/b.yaml`, if that
+  /// directory has no other file with facts. `allowsRoot` permits the scanned directory itself.
+  ///
+  /// Listing a template by name is an input error, so the result is `nil` if no directory can replace one.
   private func paths(of inputs: [Input], allowsRoot: Bool) -> [String]? {
     if inputs.count == 1, !inputs[0].isTemplate { return [inputs[0].file.path] }
 
@@ -235,6 +250,7 @@ struct ClusterSites {
       guard let root = input.origin.root, holdsNoOtherFile else { return false }
 
       let isBelowRoot = root == "." ? directory != "." : directory.hasPrefix(root + "/")
+      // A template needs a directory. Other files get one only if that shortens the list.
       if input.isTemplate { return isBelowRoot || directory == root }
       let isAllowed = isBelowRoot || (allowsRoot && directory == root)
       return isAllowed && inputCounts[directory, default: 0] > 1
@@ -243,9 +259,9 @@ struct ClusterSites {
     var paths: [String] = []
     for input in inputs {
       let ancestors = PathName.ancestorDirectories(from: input.file.path).dropFirst()
-      let directory = ancestors.last { canReplace(input, with: $0) }
-      if input.isTemplate, directory == nil { return nil }
-      paths.append(directory ?? input.file.path)
+      let outermost = ancestors.last { canReplace(input, with: $0) }
+      if input.isTemplate, outermost == nil { return nil }
+      paths.append(outermost ?? input.file.path)
     }
     return paths.uniqued
   }
