@@ -251,7 +251,7 @@ extension System {
       let isPreserved = names.allSatisfy { name in
         let value = attribute(name, of: path)
         return value == attribute(name, of: new.path)
-          || value.map { setxattr(new.path, name, $0, UInt($0.count), 0) == 0 } ?? false
+          || value.map { setxattr(new.path, name, $0, numericCast($0.count), 0) == 0 } ?? false
       }
     #endif
     guard isPreserved else {
@@ -266,7 +266,7 @@ extension System {
       let count = listxattr(path, nil, 0)
       guard count > 0 else { return [] }
       var names = [CChar](repeating: 0, count: count)
-      guard listxattr(path, &names, UInt(count)) == count else { return [] }
+      guard listxattr(path, &names, numericCast(count)) == count else { return [] }
       return names.split(separator: 0).map {
         String(decoding: $0.map(UInt8.init(bitPattern:)), as: UTF8.self)
       }
@@ -277,7 +277,7 @@ extension System {
       let count = getxattr(path, name, nil, 0)
       guard count >= 0 else { return nil }
       var value = [UInt8](repeating: 0, count: count)
-      return getxattr(path, name, &value, UInt(count)) == count ? value : nil
+      return getxattr(path, name, &value, numericCast(count)) == count ? value : nil
     }
   #endif
 }
