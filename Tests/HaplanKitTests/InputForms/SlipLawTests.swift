@@ -3,6 +3,7 @@ import FaultTolerance
 import HaplanKit
 import Reporting
 import Rules
+import Syntax
 import TestSupport
 import Testing
 
