@@ -10,6 +10,7 @@ import Testing
   @Test(arguments: [
     ("a.yaml", "a: it's # one\n# two", "a: it's #    \n#    "),
     ("a.yaml", "a: |\n  it's\n  # one\nb: 1 # two", "a: |\n  it's\n  #    \nb: 1 #    "),
+    ("a.yaml", "a: |\n x\nb: 'y\n z'\n# one", "a: |\n x\nb: 'y\n z'\n#    "),
     ("a.tf", "/* one\ntwo */\na = 1 // x", "/*    \n    */\na = 1 //  "),
     ("hosts", "; one\nm1 ip=1 # two", ";    \nm1 ip=1 #    "),
     ("keepalived.conf.j2", "! one\n# two", "!    \n#    "),

@@ -126,8 +126,10 @@ private struct LineCommentScanner {
     let text = textStart..<line.upperBound
     let indent = textStart - line.lowerBound
     if let scalarIndent, indent > scalarIndent {
-      return comment(after: scanBlockScalarLine(text), in: line)
+      // A block scalar embeds a file in an unknown language, so only whole lines count as comments.
+      return comment(after: marker(at: textStart, in: text), in: line)
     }
+    scalarIndent = nil
 
     let marker = scanToMarker(in: text)
     if !syntax.isYAML {
@@ -138,17 +140,6 @@ private struct LineCommentScanner {
       scalarIndent = Self.blockScalarIndent(bytes[line.lowerBound..<codeEnd])
     }
     return comment(after: marker, in: line)
-  }
-
-  /// Returns the marker that starts a line of a block scalar. The scalar embeds a file in an unknown
-  /// language, so only whole lines count as comments.
-  private mutating func scanBlockScalarLine(_ text: Range<Int>) -> Range<Int>? {
-    guard let quote = openQuote else { return marker(at: text.lowerBound, in: text) }
-
-    // A quoted string that directly follows a block scalar gets here too, because `scalarIndent` is
-    // not updated while a quote is open. A string has no comments.
-    if bytes[text.lowerBound] == quote { openQuote = nil }
-    return nil
   }
 
   /// Returns the first marker outside a string, and tracks the quotes before it.
