@@ -187,7 +187,7 @@ struct BalancerDrafts {
     if isAnyPlaced { return }
 
     // Each program has one config file, and one draft for each section of that file.
-    let programs = Set(all.compactMap(\.program)).sorted { $0.name < $1.name }
+    let programs = all.compactMap(\.program).uniqued.sorted { $0.name < $1.name }
     let isSharedConfig = programs.count == 1
     guard isSharedConfig || programs.count == hosts.count else { return }
 
