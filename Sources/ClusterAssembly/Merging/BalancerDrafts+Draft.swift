@@ -5,17 +5,17 @@ extension BalancerDrafts {
   /// A load balancer whose backends are not resolved yet.
   struct Draft {
     var name: String
-    /// The process whose config contains this section.
+    /// The program, such as one HAProxy instance, whose config contains this section.
     var program: LoadBalancer.Program?
     @CopyOnWrite var fact: LoadBalancerFact
     let format: FormatName
     /// The name of the node that it may run on.
     var host: String?
     /// Whether it comes from a spec or inventory rather than from its own config.
-    let isDeclared: Bool
+    let isDescribed: Bool
 
-    /// The name of the process, which the sections of one config share.
-    var process: String { program?.name ?? name }
+    /// The name of the program, which the sections of one config share.
+    var programName: String { program?.name ?? name }
 
     /// Whether it serves only the clients on its own node.
     var isNodeLocal: Bool { fact.kind == .nodeLocal }
@@ -90,44 +90,44 @@ extension BalancerDrafts.Draft {
   init(_ fact: LoadBalancerFact, of document: Document, nodeNames: [String: String]) {
     let machine = document.part.isWhole ? nil : document.machine
     var fact = fact
-    var processName = fact.name
+    var programName = fact.name
     var configSpan = fact.template?.span
 
     // A config such as haproxy.cfg does not name its load balancer, so its machine identifies it.
     if fact.name.isEmpty {
-      processName = machine ?? fact.kind.rawValue
+      programName = machine ?? fact.kind.rawValue
       fact.address = fact.address ?? document.part.machineHint
       configSpan = configSpan ?? document.part.anchor
     }
 
-    // A template that is rendered on several nodes is not the config of one process.
+    // A template that is rendered on several nodes is not the config of one program.
     let isTemplateForSeveralNodes = fact.template != nil && fact.placement != nil
-    let program = configSpan.map { LoadBalancer.Program(name: processName, place: $0) }
+    let program = configSpan.map { LoadBalancer.Program(name: programName, place: $0) }
     self.init(
-      name: fact.section.map { "\(processName)/\($0)" } ?? processName,
+      name: fact.section.map { "\(programName)/\($0)" } ?? programName,
       program: isTemplateForSeveralNodes ? nil : program, fact: fact,
       format: fact.template?.value ?? document.part.format,
       host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
-      isDeclared: document.part.declaresIntendedState)
+      isDescribed: document.part.declaresIntendedState)
   }
 
-  /// Returns the configs with the names and machines of `entries`. The config of a single process is
-  /// copied for every entry, and several processes are paired with the entries in order.
+  /// Returns the configs with the names and machines of `entries`. The config of a single program is
+  /// copied for every entry, and several programs are paired with the entries in order.
   static func assigning(_ configs: [Self], toEntries entries: [Self]) -> [Self] {
-    let processes = configs.map(\.process).uniqued.sorted()
-    if processes.count == 1 {
+    let programNames = configs.map(\.programName).uniqued.sorted()
+    if programNames.count == 1 {
       return entries.enumerated().flatMap { index, entry in
         configs.map { $0.assigned(to: entry, isCopy: index > 0) }
       }
     }
 
     var result: [Self] = []
-    for (index, process) in processes.enumerated() {
-      for var config in configs where config.process == process {
+    for (index, programName) in programNames.enumerated() {
+      for var config in configs where config.programName == programName {
         if index < entries.count {
           config = config.assigned(to: entries[index], isCopy: false)
         } else {
-          // A process without an entry keeps its name, and is assumed to share the last entry's VIP.
+          // A program without an entry keeps its name, and is assumed to share the last entry's VIP.
           config.fact.vip = config.fact.vip ?? entries.last?.fact.vip
         }
         result.append(config)

@@ -60,9 +60,10 @@ extension BalancerDrafts {
 
   /// Returns whether a draft is a proxy whose known ports all differ from the API server's.
   private func listensOnlyOnOtherPorts(_ draft: Draft) -> Bool {
-    let ports = all.filter { $0.process == draft.process }.flatMap(\.fact.listenAddresses).map {
-      $0.value.split(separator: ":").last.flatMap { Int($0) }
-    }
+    let ports = all.filter { $0.programName == draft.programName }.flatMap(\.fact.listenAddresses)
+      .map {
+        $0.value.split(separator: ":").last.flatMap { Int($0) }
+      }
     return draft.format.has(.configuresProxy) && !ports.isEmpty
       && ports.allSatisfy { $0 != nil && $0 != StandardPort.apiServer }
   }

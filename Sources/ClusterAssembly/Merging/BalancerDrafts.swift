@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Merges the load balancer facts of a cluster's documents.
 ///
-/// keepalived and a proxy on one machine become one load balancer with a VIP. A declared load
+/// keepalived and a proxy on one machine become one load balancer with a VIP. A described load
 /// balancer is merged with its actual config, which takes precedence.
 struct BalancerDrafts {
   /// The load balancers of the documents, by the kind of file that shows them.
@@ -28,31 +28,31 @@ struct BalancerDrafts {
   ///   - endpoint: The control-plane endpoint, which selects the API's VIP among several.
   ///   - nodeNames: The node name of each machine whose directory has a different name.
   init(
-    _ documents: [Document], declared userList: [LoadBalancerFact]?, endpoint: Located<String>?,
+    _ documents: [Document], userList: [LoadBalancerFact]?, endpoint: Located<String>?,
     nodeNames: [String: String]
   ) {
     let sources = Self.sources(in: documents, nodeNames: nodeNames)
     all = sources.configured
-    mergeKeepalived(endpoint)
+    mergeKeepalivedIntoProxies(endpoint: endpoint)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
 
-    // A template counts as a config, unless the real config of a shared load balancer was found.
+    // A template counts as a config, unless a real config was found. Those of node-local proxies do
+    // not count, because each serves only its own node.
     var described = sources.described
-    let lacksSharedConfig = all.allSatisfy(\.isNodeLocal)
-    if lacksSharedConfig {
+    if all.allSatisfy(\.isNodeLocal) {
       all += sources.templated
     } else {
       described += sources.templated
     }
 
-    let remaining =
+    let draftsToAdd =
       if let userList {
         matchConfigs(toUserList: userList, replacing: described)
       } else {
         matchConfigs(toDescribed: described)
       }
-    for draft in remaining { add(described: draft) }
+    for draft in draftsToAdd { add(described: draft) }
   }
 
   private static func sources(in documents: [Document], nodeNames: [String: String]) -> Sources {
@@ -66,7 +66,7 @@ struct BalancerDrafts {
 
       if draft.fact.template != nil {
         sources.templated.append(draft)
-      } else if draft.isDeclared {
+      } else if draft.isDescribed {
         sources.described.append(draft)
       } else {
         sources.configured.append(draft)
@@ -108,7 +108,7 @@ struct BalancerDrafts {
     if userList.isEmpty { all.removeAll { !$0.isNodeLocal } }
 
     let drafts = userList.map {
-      Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDeclared: true)
+      Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDescribed: true)
     }
     let nodeLocal = (described + drafts).filter(\.isNodeLocal)
     return nodeLocal + matchConfigs(toEntries: drafts.filter { !$0.isNodeLocal })
@@ -130,7 +130,7 @@ struct BalancerDrafts {
     let remaining = mergeKubeVIP(from: entries)
     let unmatched = remaining.filter { entry in
       entry.fact.kind != .kubeVIP
-        && !all.contains { $0.name == entry.name || $0.process == entry.name }
+        && !all.contains { $0.name == entry.name || $0.programName == entry.name }
     }
     let configs = candidateConfigs(for: unmatched, notNamedIn: remaining)
     if configs.isEmpty { return remaining }
@@ -141,7 +141,7 @@ struct BalancerDrafts {
     // The entry `lb-1` is already covered if it has become the sections `lb-1/api` and `lb-1/api-int`.
     return remaining.filter { entry in
       let isSplitIntoSections =
-        all.contains { $0.process == entry.name } && !all.contains { $0.name == entry.name }
+        all.contains { $0.programName == entry.name } && !all.contains { $0.name == entry.name }
       return !isSplitIntoSections
     }
   }
@@ -166,7 +166,7 @@ struct BalancerDrafts {
   private func candidateConfigs(for unmatched: [Draft], notNamedIn entries: [Draft]) -> [Draft] {
     let candidates = all.filter { config in
       if config.isNodeLocal || config.fact.kind == .kubeVIP { return false }
-      if entries.contains(where: { $0.name == config.process }) { return false }
+      if entries.contains(where: { $0.name == config.programName }) { return false }
       return unmatched.contains { $0.fact.kind.isSelfHosted == config.fact.kind.isSelfHosted }
     }
 
@@ -205,7 +205,7 @@ struct BalancerDrafts {
   }
 
   /// Merges each VIP-only keepalived into the proxies on its machine.
-  private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
+  private mutating func mergeKeepalivedIntoProxies(endpoint: Located<String>?) {
     guard all.contains(where: Self.onlyHoldsAddresses) else { return }
     let endpointHost = endpoint.map { HostName.addressKey($0.value) }
     var proxiesByHost: [String: [Int]] = [:]
@@ -267,7 +267,7 @@ struct BalancerDrafts {
       return
     }
 
-    // The other sections of the same process run on the same machine.
+    // The other sections of the same program run on the same machine.
     let existing = all[match].fact
     let program = all[match].program
     for index in all.indices
@@ -279,13 +279,13 @@ struct BalancerDrafts {
     if existing.kind == .nodeLocal { all[match].fact.kind = draft.fact.kind }
     if existing.vrrp.isEmpty { all[match].fact.vrrp = draft.fact.vrrp }
 
-    let areBothDeclared = all[match].isDeclared
+    let areBothDescribed = all[match].isDescribed
     all[match].fact.vip = choose(
       "vip of \(draft.name)", existing: existing.vip, declared: draft.fact.vip,
-      hasEqualAuthority: areBothDeclared, isMachineList: false, hosts: { [$0] })
+      hasEqualAuthority: areBothDescribed, isMachineList: false, hosts: { [$0] })
     all[match].fact.backends = choose(
       "backends of \(draft.name)", existing: existing.backends, declared: draft.fact.backends,
-      hasEqualAuthority: areBothDeclared, isMachineList: true,
+      hasEqualAuthority: areBothDescribed, isMachineList: true,
       hosts: { backends in backends.filter { !$0.isBackup }.map(\.text.value) })
   }
 

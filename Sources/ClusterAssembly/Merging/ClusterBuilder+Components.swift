@@ -89,8 +89,8 @@ extension ClusterBuilder {
     -> EtcdServers
   {
     if let (flag, flagSet) = invocation.flag("etcd-servers") {
-      return matcher.servers(
-        fromFlag: flag, flagSet: flagSet, file: file(flag.valueSpan.file), node: node)
+      let fileWithFlag = file(flag.valueSpan.file)
+      return matcher.servers(fromFlag: flag, flagSet: flagSet, file: fileWithFlag, node: node)
     }
     if let list = documents.firstResult({ $0.part.endpointList }) {
       return matcher.servers(fromList: list, node: node)
@@ -101,8 +101,8 @@ extension ClusterBuilder {
       return matcher.servers(fromPolicy: policy, node: node)
     }
 
-    if let source = meaningOfAbsentEtcdServers(in: invocation, node: node) {
-      return EtcdServers(source: source, span: invocation.anchor, endpoints: [])
+    if let missingOrUnknown = meaningOfAbsentEtcdServers(in: invocation, node: node) {
+      return EtcdServers(source: missingOrUnknown, span: invocation.anchor, endpoints: [])
     }
     return matcher.defaultServers(node: node)
   }

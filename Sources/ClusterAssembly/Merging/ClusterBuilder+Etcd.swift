@@ -31,7 +31,7 @@ extension ClusterBuilder {
       "etcd topology", { isPlaced && !$0.determinesMemberPlacement ? nil : $0.part.topology }
     ) { $0.rawValue }
     let place = first { $0.part.etcdAnchor } ?? lists.first?.span ?? documents.first?.part.anchor
-    let (facts, membership) = memberFacts(lists)
+    let (facts, membership) = memberFacts(endpointLists: lists)
     let members = resolve(facts, prefix: "etcd", topology: topology?.value)
     return EtcdCluster(
       name: nil, topology: topology,
@@ -45,8 +45,9 @@ extension ClusterBuilder {
     _ endpoints: [Located<String>], to members: [Member]
   ) -> [Member] {
     let unmatched = findUnmatched(endpoints: endpoints, members: members)
+    // Each endpoint needs a member of its own.
     guard let firstEndpoint = unmatched.endpoints.first,
-      unmatched.endpoints.count <= unmatched.members.count
+      unmatched.endpoints.count <= unmatched.memberIndices.count
     else { return members }
 
     // A single DNS name may be a load balancer in front of all members.
@@ -56,13 +57,13 @@ extension ClusterBuilder {
 
     // Pairing in order is a guess. Report it only if it matters: some members get no endpoint, and the
     // members have names or failure domains that set them apart.
-    let skipsMembers = unmatched.endpoints.count < unmatched.members.count
-    if skipsMembers, unmatched.members.contains(where: { isDistinguishable(members[$0]) }) {
+    let skipsMembers = unmatched.endpoints.count < unmatched.memberIndices.count
+    if skipsMembers, unmatched.memberIndices.contains(where: { isDistinguishable(members[$0]) }) {
       guesses.append(Located(.endpointsInOrder, firstEndpoint.span))
     }
 
     var members = members
-    for (index, endpoint) in zip(unmatched.members, unmatched.endpoints) {
+    for (index, endpoint) in zip(unmatched.memberIndices, unmatched.endpoints) {
       members[index] = members[index].with(guessedURL: endpoint)
     }
     return members
@@ -71,10 +72,10 @@ extension ClusterBuilder {
   /// Returns the endpoints that name no member or node, and the indices of the members without an
   /// address that no endpoint names. Both are empty if there is nothing to assign.
   private mutating func findUnmatched(endpoints: [Located<String>], members: [Member]) -> (
-    endpoints: [Located<String>], members: [Int]
+    endpoints: [Located<String>], memberIndices: [Int]
   ) {
-    var freeMembers = members.indices.filter { lacksAddress(members[$0]) }
-    if freeMembers.isEmpty || endpoints.isEmpty { return ([], []) }
+    var unmatchedMembers = members.indices.filter { lacksAddress(members[$0]) }
+    if unmatchedMembers.isEmpty || endpoints.isEmpty { return ([], []) }
 
     let memberHosts = HostTable(members: members)
     let nodeHosts = hosts()
@@ -88,12 +89,12 @@ extension ClusterBuilder {
         continue
       }
 
-      let match = freeMembers.first { index in
+      let match = unmatchedMembers.first { index in
         index == namedMember || (namedNode != nil && members[index].node == namedNode)
       }
       guard let match else { continue }
       if hasStatedName(members[match]) {
-        freeMembers.removeAll { $0 == match }
+        unmatchedMembers.removeAll { $0 == match }
       } else {
         matchesOfGeneratedNames.append(endpoint)
       }
@@ -102,7 +103,7 @@ extension ClusterBuilder {
     // A host can match a generated name by chance: of the hosts etcd-0 to etcd-2, two match the generated
     // etcd-1 to etcd-3. So if any endpoint is unknown, such matches count as unmatched too.
     if unknownEndpoints.isEmpty { return ([], []) }
-    return (unknownEndpoints + matchesOfGeneratedNames, freeMembers)
+    return (unknownEndpoints + matchesOfGeneratedNames, unmatchedMembers)
   }
 
   /// Returns the first endpoint for each host and port, without invalid and loopback URLs.

@@ -38,7 +38,7 @@ extension ClusterBuilder {
     var matcher = BackendMatcher(
       hosts: hosts(), nodes: nodes, apiServers: apiServers, members: members)
     let drafts = BalancerDrafts(
-      documents, declared: declared, endpoint: endpoint, nodeNames: machineNames)
+      documents, userList: declared, endpoint: endpoint, nodeNames: machineNames)
     conflicts += drafts.conflicts
     for node in declared?.compactMap(\.node) ?? [] where matcher.hosts[node.value] == nil {
       let message =
@@ -98,12 +98,12 @@ extension ClusterBuilder {
     guard fact.kind.isSelfHosted,
       documents.contains(where: { $0.hostState != nil || $0.part.isLive || !$0.blankHosts.isEmpty })
     else { return }
-    let machine = node.map { nodes[$0].name } ?? draft.process
-    let peers = all.filter { !$0.isDeclared && $0.mayHold(fact.vip) && $0.fact.kind.isSelfHosted }
+    let machine = node.map { nodes[$0].name } ?? draft.programName
+    let peers = all.filter { !$0.isDescribed && $0.mayHold(fact.vip) && $0.fact.kind.isSelfHosted }
     if fact.kind == .kubeVIP {
       // A list of pods that shows kube-vip on other nodes would show it on this one too.
       let lists = Set(peers.filter { $0.fact.isRunning[.kubeVIP] != nil }.map(\.fact.span.file))
-      guard draft.isDeclared,
+      guard draft.isDescribed,
         documents.contains(where: { lists.contains($0.file) && self.node(of: $0) == machine })
       else { return }
       fact.programs = [.kubeVIP]
@@ -117,7 +117,7 @@ extension ClusterBuilder {
       HostName.areEquivalent($0.name, machine) || $0.state.addresses.contains(address ?? "")
     }?.state
     guard let state,
-      let proxy = draft.isDeclared
+      let proxy = draft.isDescribed
         ? FormatName(rawValue: fact.kind.rawValue) ?? peers.first?.format : draft.format
     else { return }
     let needsKeepalived =

@@ -2,10 +2,10 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterBuilder {
-  /// Returns the members of the main etcd cluster, and the evidence for that list. `lists` are the API
-  /// servers' etcd endpoints, which are used only if no source lists all members.
+  /// Returns the members of the main etcd cluster, and the evidence for that list, and records conflicts
+  /// between the sources. The API servers' `endpointLists` are used only if no source lists all members.
   mutating func memberFacts(
-    _ lists: [EndpointList]
+    endpointLists: [EndpointList]
   ) -> ([MemberFact], EtcdCluster.Membership) {
     let sources = withoutFormerMembers(memberSources())
     if sources.count == 1, let source = sources.first, source.isComplete {
@@ -14,8 +14,8 @@ extension ClusterBuilder {
 
     let table = MemberTable(sources, nodes: nodes, hosts: hosts())
     guard var comparison = MemberListComparison(sources, table: table) else {
-      // No source is complete, so there is no reference to compare the others with.
-      return inferMembers(found: table, endpointLists: lists)
+      // The comparison needs one complete list to check the others against, and there is none.
+      return inferMembers(found: table, endpointLists: endpointLists)
     }
 
     // Members derived from the nodes are only an expectation. They can contradict a real member list
@@ -45,21 +45,22 @@ extension ClusterBuilder {
 
   /// Returns all sources of members, with the highest precedence first.
   private func memberSources() -> [MemberSource] {
+    // An older `--initial-cluster` flag may still name members that were removed since.
     let memberLists = InitialClusterLists(documents)
     var sources = documents.indices.compactMap { index in
-      source(of: documents[index], members: memberLists.members(of: index))
+      source(of: documents[index], members: memberLists.currentMembers(ofDocumentAt: index))
     }
-    Self.markListsOfStartedMembersPartial(in: &sources)
+    Self.markEndpointStatusAsPartial(in: &sources)
     if let source = sourceFromNodes() { sources.append(source) }
-    if sources.count < 2 { return sources }
 
     // The sort is stable, so sources of equal precedence stay in file order.
-    return sources.sorted { $0.precedence > $1.precedence }
+    sources.sort { $0.precedence > $1.precedence }
+    return sources
   }
 
   /// `etcdctl endpoint status --cluster` skips unstarted members, which have no client URL. Marking its
   /// list as partial avoids a false conflict with `etcdctl member list`, which includes them.
-  private static func markListsOfStartedMembersPartial(in sources: inout [MemberSource]) {
+  private static func markEndpointStatusAsPartial(in sources: inout [MemberSource]) {
     let listWithUnstarted = sources.first {
       $0.isComplete && $0.facts.contains { fact in !fact.isStarted }
     }

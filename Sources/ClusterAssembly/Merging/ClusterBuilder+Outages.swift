@@ -11,10 +11,11 @@ extension ClusterBuilder {
     let isFullyCordoned: Bool
   }
 
-  /// Returns the outages of the control plane, with node and member names in place of addresses. The
-  /// `observed` machines showed a sign of life during this run.
+  /// Returns the outages of the control plane, with node and member names in place of addresses.
+  /// `overrides` are the additional etcd clusters of `--etcd-servers-overrides`.
   mutating func resolveOutages(
-    _ stated: StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], observed: Set<String>
+    _ stated: StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster],
+    machinesSeenAlive: Set<String>
   ) -> ResolvedOutages {
     let evidence =
       (stated.outages ?? [])
@@ -24,10 +25,11 @@ extension ClusterBuilder {
 
     // A machine that seems lost but showed a sign of life has lost only its kubelet.
     let losses = machineLosses(among: outages, presence: stated.presence, etcd: etcd)
-    let silentKubelets = observed.filter { Self.isOnlyPresumedLost($0, losses: losses) }
+    let silentKubelets = machinesSeenAlive.filter { Self.isOnlyPresumedLost($0, losses: losses) }
     outages = outages.compactMap {
       corrected($0, losses: losses, silentKubelets: silentKubelets, etcd: etcd)
     }
+    // Only the kubelet would show whether the controller manager and scheduler still run.
     for loss in losses where silentKubelets.contains(loss.name) {
       outages += Self.unreportedControllers(after: loss)
     }

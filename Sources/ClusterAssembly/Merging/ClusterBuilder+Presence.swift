@@ -38,7 +38,8 @@ extension ClusterBuilder {
     let observed = Set(
       documents.compactMap(\.host).map { machineNames[$0] ?? $0 }
         + answering.compactMap(machine(of:)))
-    let resolved = resolveOutages(stated, etcd: etcd, overrides: overrides, observed: observed)
+    let resolved = resolveOutages(
+      stated, etcd: etcd, overrides: overrides, machinesSeenAlive: observed)
     stated.outages = resolved.outages
     stated.presence.isFullyCordoned = resolved.isFullyCordoned
     let silent = resolved.silentKubelets

@@ -56,9 +56,9 @@ struct EndpointMatcher {
     noteAddressCoverage(urls, nodes: nodes)
 
     // A host belongs to the first member that adds it, so the order of these steps matters.
-    addPeerHosts(urls)
+    addHostsOfMembersWithoutClientURLs(urls)
     addMemberAndNodeHosts(nodes)
-    addURLHosts(urls)
+    addRemainingURLHosts(urls)
   }
 
   /// Maps each client URL to its member. A member that both listens on and advertises a URL takes
@@ -110,7 +110,7 @@ struct EndpointMatcher {
   }
 
   /// Adds the hosts of the members' URLs, so that a member without a node matches regardless of port.
-  private mutating func addURLHosts(_ memberURLs: [URLs]) {
+  private mutating func addRemainingURLHosts(_ memberURLs: [URLs]) {
     for (index, urls) in memberURLs.enumerated() {
       for url in urls.peer + urls.listen where !url.isLoopback { hosts.add(url.host, at: index) }
       // A full client URL must match with its port, so only a bare host such as `10.0.0.1` is added.
@@ -122,7 +122,7 @@ struct EndpointMatcher {
 
   /// Assumes that a member without client URLs serves clients on its peer host, unless another
   /// member shares that host.
-  private mutating func addPeerHosts(_ memberURLs: [URLs]) {
+  private mutating func addHostsOfMembersWithoutClientURLs(_ memberURLs: [URLs]) {
     let peerOnlyMembers = etcd.members.indices.filter {
       etcd.members[$0].clientURLs.isEmpty && !memberURLs[$0].peer.isEmpty
     }

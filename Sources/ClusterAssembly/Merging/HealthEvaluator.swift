@@ -66,7 +66,7 @@ struct HealthEvaluator {
   /// Returns the state that pods, leases and endpoints show; `nil` if none of them mentions the server.
   private func observedState(of server: APIServer) -> State? {
     if isDown(.apiServer, server.name, on: server.node) { return .down }
-    if let state = stateAfterFailedRequest(.apiServer) { return state }
+    if let state = stateIfLiveQueryFailed(for: .apiServer) { return state }
     let verdict = server.node.flatMap { leases.verdicts[$0] }
     switch verdict {
     case .renewed: return .up(.leaseRenewed)
@@ -91,12 +91,12 @@ struct HealthEvaluator {
   /// of them proves that the member commits writes.
   private func state(of member: Member, clients: [State]) -> State {
     // A learner, an unstarted member or one whose machine is gone adds no vote, so it counts as down.
-    let isVoting = member.canVote && !member.isLearner
+    let isVoting = !member.isLearner && member.isStarted && !member.isMachineGone
     if !isVoting || isDown(.etcdMember, member.name, on: member.node) { return .down }
-    if let state = stateAfterFailedRequest(.etcdMember) { return state }
+    if let state = stateIfLiveQueryFailed(for: .etcdMember) { return state }
     if clients.contains(.up(.leaseRenewed)) { return .up(.committedRenewal) }
 
-    let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[Self.everyMember]
+    let evidence = directEvidence(for: member)
     // In a saved dump, an answer to etcdctl is conclusive. A live query may have newer evidence.
     let isSavedDump = stated.presence.query == nil
     if isSavedDump, evidence == .answered { return .up(.answered) }
@@ -104,6 +104,11 @@ struct HealthEvaluator {
     return stateAfterHungReads(hasAnswered: evidence == .answered)
       ?? stateShown(byClients: clients, evidence: evidence)
       ?? stateWithoutClients(of: member, evidence: evidence)
+  }
+
+  /// Returns the evidence that this member is up, or else the evidence that all members are.
+  private func directEvidence(for member: Member) -> HealthEvidence? {
+    sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[Self.everyMember]
   }
 
   /// Returns `unconfirmed` if reads from etcd timed out and this member may be the cause.
@@ -138,7 +143,7 @@ struct HealthEvaluator {
     return clients.first
   }
 
-  /// Returns the state that a member's own sighting or its node shows.
+  /// Returns the state that a member's direct evidence or its node shows.
   private func stateWithoutClients(of member: Member, evidence: HealthEvidence?) -> State {
     // Until the API server on the same node renews its lease, the node may have just failed.
     if let node = member.node, leases.verdicts[node] == .pending { return Self.notRenewed }
@@ -176,7 +181,7 @@ struct HealthEvaluator {
 
   /// Returns `unconfirmed` if a request of the live query failed that could have revealed an outage of
   /// this component type.
-  private func stateAfterFailedRequest(_ failureClass: FailureClass) -> State? {
+  private func stateIfLiveQueryFailed(for failureClass: FailureClass) -> State? {
     stated.presence.query?.failures.first { $0.affects.contains(failureClass) }.map {
       .unconfirmed(reason: $0.reason, remedy: $0.remedy)
     }

@@ -33,7 +33,7 @@ struct InitialClusterLists {
   }
 
   /// Returns the members of a document that are still current.
-  func members(of index: Int) -> [MemberFact] {
+  func currentMembers(ofDocumentAt index: Int) -> [MemberFact] {
     membersWithOlderLists[index].map { [$0] } ?? documents[index].part.members
   }
 

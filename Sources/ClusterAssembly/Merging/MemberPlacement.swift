@@ -229,7 +229,7 @@ extension ClusterBuilder {
     guard areMatchedByName || hasAddressForEveryMachine else { return [] }
 
     let machineHosts = hostKeysOfMachines(for: topology)
-    let orphans = facts.indices.filter { index in
+    let unmatched = facts.indices.filter { index in
       let hasMatchedOrStatedNode = nodeOfMember[index] != nil || facts[index].node != nil
       // The machine of an unstarted member may not have joined yet.
       guard !hasMatchedOrStatedNode, facts[index].isStarted else { return false }
@@ -238,16 +238,16 @@ extension ClusterBuilder {
     }
 
     // If no member matches, or an unmatched one responds, etcd runs on machines that are not nodes.
-    let orphanHosts = orphans.flatMap { Self.hosts(of: facts[$0]) }
+    let unmatchedHosts = unmatched.flatMap { Self.hosts(of: facts[$0]) }
     let runsElsewhere =
-      orphans.count == facts.count || !respondingHosts.isDisjoint(with: orphanHosts)
-    return runsElsewhere ? [] : Set(orphans)
+      unmatched.count == facts.count || !respondingHosts.isDisjoint(with: unmatchedHosts)
+    return runsElsewhere ? [] : Set(unmatched)
   }
 
   /// Returns whether the members come from a running etcd, which alone assigns member IDs.
   private func areReportedByEtcd(_ facts: [MemberFact]) -> Bool {
     facts.contains { $0.id != nil }
-      || documents.contains { $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil }
+      || documents.contains { $0.part.format == .etcdctl && $0.listsAllMembers }
   }
 
   /// Returns whether the input has a complete list of the machines that should run etcd.
@@ -257,8 +257,9 @@ extension ClusterBuilder {
     }
 
     // Stacked etcd needs a complete node list, and external etcd a config that lists all members.
-    guard topology == .external else { return nodesStatedAt != nil }
-    return documents.contains { !$0.part.isLive && $0.part.memberList.statedAt != nil }
+    let listsAllNodes = nodesStatedAt != nil
+    guard topology == .external else { return listsAllNodes }
+    return documents.contains { !$0.part.isLive && $0.listsAllMembers }
   }
 
   /// Returns whether every placed member is named after its node.
@@ -328,4 +329,8 @@ extension ClusterBuilder {
         domains: fact?.domains ?? [], isControlPlane: false, span: fact?.span ?? span))
     return nodes.count - 1
   }
+}
+
+extension Document {
+  fileprivate var listsAllMembers: Bool { part.memberList.statedAt != nil }
 }

@@ -359,7 +359,7 @@ extension ClusterBuilder {
   /// Returns the machines in `--initial-cluster` and `--etcd-servers` lists.
   private func machinesOfMembers() -> [NamedMachine] {
     let lists = InitialClusterLists(documents)
-    let members = documents.indices.flatMap { lists.members(of: $0) }
+    let members = documents.indices.flatMap { lists.currentMembers(ofDocumentAt: $0) }
     let own = members.compactMap { member -> NamedMachine? in
       let urls = (member.peerURLs + member.clientURLs).compactMap { text in
         EndpointURL.parse(text.value).map { (text, $0) }

@@ -6,7 +6,7 @@ internal import Syntax
 struct BackupFilter {
   private let inUse: Neighborhood
   /// Whether any file in use describes machines.
-  private let hasCluster: Bool
+  private let isAnyClusterInUse: Bool
 
   /// Returns the files to ignore.
   static func exclusions(in files: [InputFile]) -> [Exclusion] {
@@ -42,7 +42,7 @@ struct BackupFilter {
 
   private init(_ files: [InputFile]) {
     inUse = Neighborhood(files.flatMap(\.documents))
-    hasCluster = files.contains(where: \.describesMachines)
+    isAnyClusterInUse = files.contains(where: \.describesMachines)
   }
 
   private static func isInUse(_ file: InputFile) -> Bool {
@@ -55,16 +55,18 @@ struct BackupFilter {
   /// that the files in use do not.
   private func rule(ignoring group: SuspectGroup) -> AssemblyRule? {
     // A symlink to a whole cluster would repeat it, but machines may share one config through symlinks.
-    if group.backup?.isLink == true {
+    if group.isSymlink {
       let describesWholeCluster = group.documents.allSatisfy(\.part.isWhole)
       return describesWholeCluster ? .symlink : nil
     }
-    if group.backup?.isAlwaysCopy == true { return .backup }
+    if group.hasConclusiveBackupName { return .backup }
 
-    // Any real cluster supersedes an example, but only related files supersede a backup.
+    // Any real cluster supersedes an example, but only related files supersede a backup: those
+    // that are nearby, or share a host or cluster name with it.
     let relatedInUse = inUse.related(to: group.documents, in: group.directory)
     let isExample = group.isExample
-    let hasOriginal = isExample ? hasCluster : relatedInUse.contains(where: \.describesMachines)
+    let hasOriginal =
+      isExample ? isAnyClusterInUse : relatedInUse.contains(where: \.describesMachines)
     if group.isUsableAsFallback, !hasOriginal { return nil }
 
     // Examples usually come with third-party code, but a haplan spec may be the user's own cluster.
@@ -73,7 +75,7 @@ struct BackupFilter {
 
     // An unreadable spec cannot be compared with the files in use. Keep it, so that its error is reported.
     if group.isUnreadableSpec { return nil }
-    if group.isDisabledNode { return .backup }
+    if group.isDisabledConfigOfOneMachine { return .backup }
 
     if group.describesOtherClusterOrMachine(than: relatedInUse) { return nil }
     return isExample ? .example : .backup
@@ -117,6 +119,8 @@ private struct SuspectGroup {
   }
 
   var backup: BackupMarker? { firstFile.backup }
+  var isSymlink: Bool { backup?.isLink == true }
+  var hasConclusiveBackupName: Bool { backup?.isAlwaysCopy == true }
   var isUnreadableSpec: Bool { firstFile.isBrokenCluster }
   var hasSpec: Bool { documents.contains { $0.part.format == .haplan } }
   /// The directory in which to look for the original.
@@ -126,8 +130,9 @@ private struct SuspectGroup {
 
   /// Whether it is a sample or a disabled file, which is better than no input at all.
   var isUsableAsFallback: Bool {
-    let isSample = backup == nil
-    return isSample || backup?.isDisabledByName == true
+    // A group that is not marked as a backup is suspect only because it is a sample.
+    guard let backup else { return true }
+    return backup.isDisabledByName
   }
 
   var isExample: Bool {
@@ -143,11 +148,13 @@ private struct SuspectGroup {
 
   /// Whether the name marks a retired cluster, which is ignored even if it differs from those in use.
   var isDecommissioned: Bool {
-    backup?.isCopyIfNameInUse == true && PathClassifier.isDecommissioned(suspectName)
+    // Only the files in an archive directory get this marker.
+    let isArchived = backup?.isCopyIfNameInUse == true
+    return isArchived && PathClassifier.isDecommissioned(suspectName)
   }
 
   /// Whether it is the disabled config of a single machine, such as `etcd.service.off`.
-  var isDisabledNode: Bool {
+  var isDisabledConfigOfOneMachine: Bool {
     backup?.isDisabledByName == true && !documents.contains(where: \.part.isWhole)
       && Fingerprint(documents).machines.count < 2
   }

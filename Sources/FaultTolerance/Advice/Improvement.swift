@@ -80,10 +80,10 @@ package struct Improvement: Sendable {
     domains = layout.places.count { $0.count == 1 && $0 != [""] }
     var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
-    var best = search.first(besides: nil, atMost: limit)
+    var best = search.bestOption(atMost: limit)
     if let count = best?.count, let stricter = goals.requiringPreferred {
       var other = ImprovementSearch(layout, stricter, verifier)
-      if let option = other.first(besides: nil, atMost: count), option.count == count,
+      if let option = other.bestOption(atMost: count), option.count == count,
         !option.addsDomains
       {
         best = option
@@ -125,7 +125,7 @@ package struct Improvement: Sendable {
       if let option = Improvement(original, other, verifier: search.verifier).best { return option }
     }
     var search = search
-    return search.first(besides: best)
+    return search.alternative(to: best)
   }
 
   /// Returns the values of an option that no input gives: new failure domains, the domains of machines

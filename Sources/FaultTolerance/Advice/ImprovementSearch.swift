@@ -92,20 +92,16 @@ struct ImprovementSearch: Sendable {
     let maxAssessments: Int
     var mayAddDomains = true
     /// Whether to reject an option that also works without one of its changes.
-    var requiresMinimal = false
+    var rejectsNeedlessChanges = false
     /// Set if the endpoint is the address of a single load balancer, which a candidate must change.
     var endpointMachines: EndpointMachines?
     /// The combination of changes that was already offered, as `kinds` returns it.
     var excludedKinds: [String]?
   }
 
-  /// Returns the best option or, if `best` is given, the best one of a different kind. It does not look
-  /// for more than `limit` changes.
-  mutating func first(besides best: Improvement.Option?, atMost limit: Int? = nil)
-    -> Improvement.Option?
-  {
-    if let best { return alternative(to: best, atMost: limit) }
-
+  /// Returns the option that meets the goals with the least work. It does not search for options with
+  /// more than `limit` changes.
+  mutating func bestOption(atMost limit: Int?) -> Improvement.Option? {
     // Using the machines that already exist is the least work.
     if let option = promotingLearners() ?? addingMembersToExistingNodes() { return option }
 
@@ -116,10 +112,9 @@ struct ImprovementSearch: Sendable {
 
   /// Returns an option without new failure domains if `best` needs some. Otherwise returns one with
   /// other kinds of changes, and at most one change more.
-  private mutating func alternative(
-    to best: Improvement.Option, atMost limit: Int?
-  ) -> Improvement.Option? {
-    var scope = Scope(maxAssessments: Self.maxAssessmentsForAlternative, requiresMinimal: true)
+  mutating func alternative(to best: Improvement.Option) -> Improvement.Option? {
+    var scope = Scope(
+      maxAssessments: Self.maxAssessmentsForAlternative, rejectsNeedlessChanges: true)
     if best.addsDomains {
       if hasTooFewDomains { return nil }
       scope.mayAddDomains = false
@@ -127,12 +122,13 @@ struct ImprovementSearch: Sendable {
       scope.maxChanges = best.count + 1
       scope.excludedKinds = Self.kinds(best.changes)
     }
-    return search(scope, atMost: limit)
+    return search(scope, atMost: nil)
   }
 
   private mutating func promotingLearners() -> Improvement.Option? {
-    // For a learner, `canVote` means that it has started and still has its machine.
-    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
+    let learners = layout.cluster.etcd.members.filter {
+      $0.isLearner && $0.isStarted && !$0.isMachineGone
+    }.map(\.name)
     return learners.isEmpty ? nil : verifiedOption([.promote(learners)])
   }
 
@@ -190,7 +186,7 @@ struct ImprovementSearch: Sendable {
   private mutating func assess(_ changes: [TopologyChange], in scope: Scope) -> Improvement.Option?
   {
     guard let option = verifiedOption(changes) else { return nil }
-    if scope.requiresMinimal, !isMinimal(option) { return nil }
+    if scope.rejectsNeedlessChanges, !isMinimal(option) { return nil }
     return removingLeastUsedMachines(in: option)
   }
 

@@ -32,15 +32,17 @@ struct DependencyDrain {
         + "match requests of the control plane; run a pod on another node, or pass --skip webhooks")
   }
 
-  /// Returns the reason not to drain the machines, or `nil` if the dependency allows the drain. Also
-  /// records the nodes to watch and anything that could not be checked.
+  /// Returns the reason not to drain the machines, or `nil` if the dependency, such as an admission
+  /// webhook, allows the drain. Also records the nodes to watch and anything that could not be checked.
   private mutating func objection(to dependency: Dependency) -> DrainVerdict? {
     let running = runningReplicas(of: dependency)
     let hasLostAllReplicas = running.isEmpty && !dependency.replicas.isEmpty
     if dependency.hasFailed || hasLostAllReplicas {
       // The drain cannot break a dependency that is already down, but a failed webhook may block the
       // requests that the drain needs.
-      return dependency.isWebhook ? .refused(.webhooks, [dependency].outageSentence) : nil
+      guard dependency.isWebhook else { return nil }
+      let failedWebhooks = [dependency]
+      return .refused(.webhooks, failedWebhooks.outageSentence)
     }
 
     if dependency.hasUnknownReplicas {
@@ -73,17 +75,17 @@ struct DependencyDrain {
   }
 
   /// Checks that a replica remains after the drain, and for a webhook, that its node is alive.
-  private mutating func objection(to dependency: Dependency, runningOn replicaHosts: [String])
+  private mutating func objection(to dependency: Dependency, runningOn replicaMachines: [String])
     -> DrainVerdict?
   {
-    let undrained = replicaHosts.filter { !drainedMachines.contains($0) }
-    let losesReplica = undrained.count < replicaHosts.count
+    let undrained = replicaMachines.filter { !drainedMachines.contains($0) }
+    let losesReplica = undrained.count < replicaMachines.count
 
     // A cordoned node may be drained next, so it cannot make up for a lost replica.
     let cordoned = cluster.cordonedMachines
     let remaining = losesReplica ? undrained.filter { !cordoned.contains($0) } : undrained
     if remaining.isEmpty {
-      return objection(toLosingLastReplicaOf: dependency, cordonedHosts: undrained)
+      return objection(toLosingLastReplicaOf: dependency, cordonedMachines: undrained)
     }
 
     guard dependency.isWebhook else { return nil }
@@ -93,15 +95,15 @@ struct DependencyDrain {
     )
   }
 
-  /// Decides a drain that leaves no replica, except those on `cordonedHosts`.
+  /// Decides a drain that leaves no replica, except those on `cordonedMachines`.
   private mutating func objection(
-    toLosingLastReplicaOf dependency: Dependency, cordonedHosts: [String]
+    toLosingLastReplicaOf dependency: Dependency, cordonedMachines: [String]
   ) -> DrainVerdict? {
     if dependency.isCritical {
       var reason = "without \(Words.listed(drainedMachines)), \([dependency].outageSentence)"
-      if !cordonedHosts.isEmpty {
-        let verb = cordonedHosts.count == 1 ? "is" : "are"
-        reason += "; \(Words.listed(cordonedHosts)) \(verb) cordoned"
+      if !cordonedMachines.isEmpty {
+        let verb = cordonedMachines.count == 1 ? "is" : "are"
+        reason += "; \(Words.listed(cordonedMachines)) \(verb) cordoned"
       }
       return .refused(dependency.drainCheck, reason)
     }

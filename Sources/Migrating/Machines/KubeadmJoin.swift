@@ -20,7 +20,7 @@ struct KubeadmJoin {
   var node: KubeadmNode {
     let version = clusters.firstResult(\.kubernetesVersion)
     var node = KubeadmNode(
-      name: machine.nodeName, address: clusters.last?.address(of: machine) ?? machine.host,
+      name: machine.kubernetesName, address: clusters.last?.address(of: machine) ?? machine.host,
       domains: machine.domains, version: version.flatMap { KubernetesVersion.parse($0.value) })
     node.port = clusters.apiServerPort(on: machine)
     node.settings = (ownSettings ?? commonSettings)?.withoutPlaceholders

@@ -49,7 +49,7 @@ struct RepairSubjects {
     func machine(_ name: String) -> MigrationElement {
       MigrationElement(
         name: name, host: "\(name)_IP", clientURL: "https://\(name)_IP:2379",
-        peerURL: "https://\(name)_IP:2380", nodeName: name)
+        peerURL: "https://\(name)_IP:2380", kubernetesName: name)
     }
     let survivor = machine("SURVIVOR")
     return RepairSubjects(

@@ -50,7 +50,7 @@ extension MigrationElement {
   /// Returns a shell word for the name of its Node, after a prefix. An unknown name is looked up by address,
   /// and kubectl rejects the empty result of a failed lookup.
   func nodeWord(after prefix: String = "", kubectl: String = "kubectl") -> String {
-    if let nodeName { return ShellWord.quoted(prefix + nodeName) }
+    if let kubernetesName { return ShellWord.quoted(prefix + kubernetesName) }
     return "\"\(prefix)$(\(kubectl) get nodes -o wide | awk -v host=\(ShellWord.quoted(host)) "
       + "'$1 == host || $6 == host { print $1 }')\""
   }

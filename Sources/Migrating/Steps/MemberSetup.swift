@@ -5,7 +5,7 @@ extension Cluster {
   /// Returns a machine's own settings, completed by those of every machine.
   func setup(of machine: MigrationElement) -> MachineSetup {
     let keys = [
-      machine.machine, machine.name, machine.nodeName, machine.host, MachineSetup.unnamed,
+      machine.machine, machine.name, machine.kubernetesName, machine.host, MachineSetup.unnamed,
     ]
     return keys.compactMap { $0.flatMap { stated.setups[$0] } }.reduce(into: MachineSetup()) {
       $0.merge($1)

@@ -97,7 +97,7 @@ struct MigrationContext {
   /// reliable.
   func key(_ index: Int) -> String {
     let member = member(index)
-    if isStackedByKubeadm(index), let node = member.nodeName { return ShellWord.quoted(node) }
+    if isStackedByKubeadm(index), let node = member.kubernetesName { return ShellWord.quoted(node) }
     return ShellWord.quoted(
       member.hasAddress || !member.isNameStated ? member.peerURL : member.name)
   }

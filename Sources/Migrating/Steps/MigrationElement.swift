@@ -29,7 +29,7 @@ struct MigrationElement {
   /// The word that stands for the member's name, if haplan has only a position or an address.
   var namePlaceholder: String?
   /// The name of its machine's Node object; `nil` if that is unknown.
-  var nodeName: String?
+  var kubernetesName: String?
 
   /// The name in text.
   var label: String { configuredName ?? (usesNodeName ? machine : name) }
@@ -42,21 +42,22 @@ extension MigrationElement {
   init(_ member: Member, in cluster: Cluster, tool: ManagingTool? = nil) {
     let node = member.node.map { cluster.nodes[$0] }
     let knownURL = Self.identifyingURL(of: member)
-    let host = node?.address?.value ?? knownURL?.host ?? node?.name ?? member.name
+    // ssh prefers the machine's address, but etcd may listen on another one.
+    let sshHost = node?.address?.value ?? knownURL?.host ?? node?.name ?? member.name
+    let etcdHost = knownURL?.host ?? sshHost
 
     // These values are printed in commands, so `Visible.text` escapes their control characters.
     name = Visible.text(member.name)
-    self.host = Visible.text(host)
+    host = Visible.text(sshHost)
     hasAddress = knownURL != nil || node?.address != nil
     setURLs(
-      of: member, defaultScheme: knownURL?.scheme ?? "https", defaultHost: knownURL?.host ?? host)
+      of: member, defaultScheme: knownURL?.scheme ?? "https", defaultHost: etcdHost)
 
     self.node = node.map { Visible.text($0.name) }
     isStacked = node?.isControlPlane ?? false
-    let kubernetesName = Self.nodeObjectName(
-      of: member, in: cluster, tool: tool ?? cluster.managingTool)
-    nodeName = kubernetesName.map(Visible.text)
-    // If both have a failure domain of one type, such as a zone, the member's takes precedence.
+    let tool = tool ?? cluster.managingTool
+    kubernetesName = Self.kubernetesName(of: member, in: cluster, tool: tool).map(Visible.text)
+    // At each level, such as zone or rack, the member's failure domain overrides its node's.
     domains = (member.domains + (node?.domains ?? [])).uniqued(by: \.level)
 
     setIdentity(of: member, on: node, in: cluster)
@@ -71,7 +72,7 @@ extension MigrationElement {
   }
 
   /// Returns the name of the Kubernetes Node that a member runs on; `nil` if it is unknown.
-  private static func nodeObjectName(of member: Member, in cluster: Cluster, tool: ManagingTool?)
+  private static func kubernetesName(of member: Member, in cluster: Cluster, tool: ManagingTool?)
     -> String?
   {
     if let index = member.node, cluster.nodes[index].isControlPlane {
@@ -161,7 +162,7 @@ extension MigrationElement {
 
   /// Marks the machine as a new one, which gets its names from the runbook unless they are addresses.
   mutating func markAsNew() {
-    nodeName = IPAddress.parse(machine) == nil ? machine : nil
+    kubernetesName = IPAddress.parse(machine) == nil ? machine : nil
     if IPAddress.parse(label) == nil { namePlaceholder = nil }
   }
 
@@ -169,7 +170,7 @@ extension MigrationElement {
   mutating func renameMachine(to other: String) {
     let old = node ?? name
     node = other
-    nodeName = other
+    kubernetesName = other
     guard !hasAddress else { return }
     host = other
     peerURL = peerURL.replacing("//\(old):", with: "//\(other):")
@@ -179,7 +180,7 @@ extension MigrationElement {
   /// Creates the element for a control-plane node whose Node object a command refers to.
   init(_ node: Node, in cluster: Cluster, tool: ManagingTool? = nil) {
     self.init(node)
-    nodeName = cluster.kubernetesName(of: node, tool: tool ?? cluster.managingTool).map(
+    kubernetesName = cluster.kubernetesName(of: node, tool: tool ?? cluster.managingTool).map(
       Visible.text)
   }
 

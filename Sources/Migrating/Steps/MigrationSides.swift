@@ -139,7 +139,7 @@ struct MigrationSides {
     element.isNameStated = old.isNameStated
     element.usesNodeName = old.usesNodeName
     element.id = old.id
-    element.nodeName = old.nodeName ?? new.nodeName
+    element.kubernetesName = old.kubernetesName ?? new.kubernetesName
     return element
   }
 
