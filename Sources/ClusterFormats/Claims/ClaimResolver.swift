@@ -30,16 +30,17 @@ struct ClaimResolver {
   private var isMeantForHaplan: Bool { isPassedExplicitly || input.hasOurHeader }
   /// Whether the user, or a file name such as `cluster.yaml`, suggests that the file describes a cluster.
   private var expectsDescription: Bool { isMeantForHaplan || input.isNamedCluster }
+  private var hasHaplanAPIVersion: Bool { HaplanFormat.hasSpec(input) }
   private var allDocuments: [DataNode] { input.documents.documents.map(\.root) }
 
-  /// The formats' result, extended or replaced by any descriptions in the file. Its `outcomes` say why
-  /// each possible description was used or skipped.
+  /// The result of the formats with a fixed schema, extended or replaced by any descriptions (free-form
+  /// YAML such as `masters: 3`). Its `outcomes` say why each possible description was used or skipped.
   var result: ReadResult {
     var result = formatResult
-    result.isOwnFormat = HaplanFormat.hasSpec(input)
-    guard mayHaveDescription else { return result }
+    result.isOwnFormat = hasHaplanAPIVersion
+    guard isWorthParsing else { return result }
     guard input.documents.problems.isEmpty else {
-      // A format reports its own syntax errors, and the pipeline reports those of a file passed explicitly.
+      // A format reports its own syntax errors, and those of a file passed explicitly are reported later.
       let isReportedElsewhere = isClaimedByFormat || isPassedExplicitly
       return isReportedElsewhere ? result : resultForSyntaxError
     }
@@ -47,9 +48,10 @@ struct ClaimResolver {
     let documents = allDocuments.filter(isUnclaimed)
     guard expectsDescription || mentionsCluster(documents) else { return result }
 
+    // A file that another tool owns, such as Helm values, is unrelated unless a description is found in it.
     let owner = owner(of: documents)
     result.outcomes = unrelatedOutcomes(for: documents, ownedBy: owner)
-    guard isWorthReading(ownedBy: owner) else { return result }
+    guard canDescribeCluster(ownedBy: owner) else { return result }
 
     return addingDescriptions(in: documents, owner: owner, to: result)
   }
@@ -62,7 +64,7 @@ struct ClaimResolver {
     return [DocumentOutcome(kind: .unrelated, evidence: owner.rawValue, span: first.span)]
   }
 
-  private func isWorthReading(ownedBy owner: DocumentOwner?) -> Bool {
+  private func canDescribeCluster(ownedBy owner: DocumentOwner?) -> Bool {
     // Both list `hosts`, but never describe a cluster.
     if owner == .playbook || owner == .certificateRequest { return false }
     return expectsDescription || !DescriptionFormat.hasOnlyUnknownKeys(input)
@@ -129,7 +131,7 @@ struct ClaimResolver {
   }
 
   /// Whether it is worth parsing the file for a description.
-  private var mayHaveDescription: Bool {
+  private var isWorthParsing: Bool {
     if isClaimedByFormat, input.hasObjects, !hasFreeFormDocument { return false }
 
     // `mayBe` also applies the quick signature filter, which is only for scanned files.
@@ -145,13 +147,13 @@ struct ClaimResolver {
 
   /// Whether a document is not an object or, in a file of specs, has no `spec` key.
   private var hasFreeFormDocument: Bool {
-    if HaplanFormat.hasSpec(input) { return input.outline.contains { !$0.has("spec") } }
+    if hasHaplanAPIVersion { return input.outline.contains { !$0.has("spec") } }
     return input.outline.contains { !$0.isObject }
   }
 
   /// Returns whether a document may be read as a description, because no other format has taken it.
   private func isUnclaimed(_ root: DataNode) -> Bool {
-    guard input.hasObjects, isClaimedByFormat || HaplanFormat.hasSpec(input) else { return true }
+    guard input.hasObjects, isClaimedByFormat || hasHaplanAPIVersion else { return true }
 
     if let apiVersion = root["apiVersion"] { return apiVersion.text.hasPrefix("haplan.dev/") }
     return !formatResult.parts.contains { $0.anchor.overlaps(root.span) }

@@ -30,7 +30,7 @@ enum PasteCleanup {
     if whole.exceedsLimit { return whole }
     if input.isPage { return readConcatenatedObjects(text, whole: whole) ?? whole }
     // A manifest of an unrelated kind is not a paste.
-    if !input.isNamed, !whole.isRecognized, text.outline.isManifest { return whole }
+    if !input.isPassedExplicitly, !whole.isRecognized, text.outline.isManifest { return whole }
     // Neither is a file with nothing but valid specs.
     if text.hasOnlySpecs, whole.isValid, LookalikeCharacters.indentation(in: text.file) == nil {
       return whole
@@ -117,10 +117,7 @@ enum PasteCleanup {
     // Remove an email's `> ` quoting, one layer per reply, until the text is valid or has none left.
     var input = input
     for _ in 0..<maxLayers {
-      let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
-      if isScript { return nil }
-      let mayMatchAnyFormat = input.hasSignature
-      guard mayMatchAnyFormat else { return nil }
+      guard mayBeReadablePaste(input) else { return nil }
       guard let unquoted = PastedText.quotedEmailText(in: input.file) else { break }
 
       input = input.with(unquoted)
@@ -135,13 +132,19 @@ enum PasteCleanup {
     return isBetter ? result : nil
   }
 
+  /// Rules out a script, whose commands only resemble a terminal session, and text that no format can read.
+  private static func mayBeReadablePaste(_ input: FormatInput) -> Bool {
+    let isScript = input.file.bytes.starts(with: "#!".utf8) || input.isShellScript
+    return !isScript && input.mayMatchAnyFormat
+  }
+
   /// Returns whether a YAML or JSON file is evidently not a paste, which saves the slow search for
   /// prompts and titles.
   private static func isOrdinaryDataFile(_ input: FormatInput) -> Bool {
-    guard input.isData else { return false }
+    guard input.hasYAMLOrJSONExtension else { return false }
 
     // A well-formed file passed on the command line is a paste only if other text surrounds a document.
-    if input.isNamed {
+    if input.isPassedExplicitly {
       return isWellFormed(input.documents) && PastedDocument.ranges(in: input.file).isEmpty
     }
     let isTemplate = input.controlFlow != nil
@@ -207,6 +210,12 @@ enum PasteCleanup {
     documents.problems.isEmpty && !documents.documents.isEmpty
       && documents.documents.allSatisfy { $0.root.kind == .mapping || $0.root.isPlaybook }
   }
+}
+
+extension FormatInput {
+  fileprivate var mayMatchAnyFormat: Bool { hasSignature }
+  fileprivate var hasYAMLOrJSONExtension: Bool { isData }
+  fileprivate var isPassedExplicitly: Bool { isNamed }
 }
 
 extension DataNode {

@@ -5,6 +5,7 @@ internal import Syntax
 /// A control-plane pod, such as `etcd-m1`, from a table row or a Pod object.
 struct ComponentPod {
   let component: Component
+  /// The name of the node that runs the pod.
   let machine: Located<String>
   /// The pod's IP, which is the node's because the pod uses the host network.
   private var address: Located<String>?
@@ -27,13 +28,14 @@ struct ComponentPod {
       return
     }
 
-    guard let podName = Self.podName(in: row), let name = Self.split(podName.value),
-      Self.isStaticPod(row, onNode: name.node)
+    // A static pod is named `<component>-<node>`, as in `kube-apiserver-m1`.
+    guard let podName = Self.podName(in: row), let nameParts = Self.parsePodName(podName.value),
+      Self.isStaticPod(row, onNode: nameParts.node)
     else { return nil }
 
-    component = name.component
-    secondaryEtcd = name.secondaryEtcd
-    machine = row["NODE"] ?? Located(name.node, podName.span)
+    component = nameParts.component
+    secondaryEtcd = nameParts.secondaryEtcd
+    machine = row["NODE"] ?? Located(nameParts.node, podName.span)
     if let ip = row["IP"], IPAddress.parse(ip.value) != nil { address = ip }
     hasStatus = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
     isRunning = Self.isRunning(row)
@@ -75,10 +77,10 @@ struct ComponentPod {
   init?(_ object: DataNode) {
     guard object["kind"]?.text == "Pod", let podName = object["metadata"]?["name"]?.text,
       let machine = object["spec"]?.located("nodeName"), let status = object["status"],
-      let name = Self.split(podName), name.node == machine.value
+      let nameParts = Self.parsePodName(podName), nameParts.node == machine.value
     else { return nil }
-    component = name.component
-    secondaryEtcd = name.secondaryEtcd
+    component = nameParts.component
+    secondaryEtcd = nameParts.secondaryEtcd
     self.machine = machine
     let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
     hasStatus = ready != nil || status["phase"] != nil
@@ -88,19 +90,19 @@ struct ComponentPod {
   }
 
   /// The parts of a static pod's name, such as `kube-apiserver-m1`.
-  private struct Name {
+  private struct NameParts {
     let component: Component
     let node: String
     var secondaryEtcd: String?
   }
 
   /// Splits a static pod's name into component and node name.
-  private static func split(_ name: String) -> Name? {
+  private static func parsePodName(_ name: String) -> NameParts? {
     // kOps names its etcd pods `etcd-manager-<cluster>-<node>`, and has other clusters besides `main`.
     for secondaryEtcd in ["events", "leases"] where name.hasPrefix("etcd-manager-\(secondaryEtcd)-")
     {
       let node = String(name.dropFirst("etcd-manager-\(secondaryEtcd)-".count))
-      return Name(component: .etcd, node: node, secondaryEtcd: secondaryEtcd)
+      return NameParts(component: .etcd, node: node, secondaryEtcd: secondaryEtcd)
     }
 
     let prefixes: [(text: String, component: Component)] =
@@ -110,7 +112,7 @@ struct ComponentPod {
     let node = String(name.dropFirst(prefix.text.count))
     // In kOps's other `etcd-manager-*` pods and OpenShift's `etcd-guard-*`, the rest is not a node name.
     let isOtherPod = ["manager-", "guard-"].contains(where: node.hasPrefix)
-    return node.isEmpty || isOtherPod ? nil : Name(component: prefix.component, node: node)
+    return node.isEmpty || isOtherPod ? nil : NameParts(component: prefix.component, node: node)
   }
 
   /// The outage, if the pod is not running.

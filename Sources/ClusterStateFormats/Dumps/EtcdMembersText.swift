@@ -58,9 +58,10 @@ struct EtcdMembersText {
 
     let file = Self.joiningWrappedRows(of: wrappedFile)
     for line in Self.lines(of: file) {
-      trackAlarm(in: Self.field(line, file))
+      trackAlarm(in: file.located(line))
       read(line: line, in: file)
     }
+    // `-w fields` prints a record over several lines, and nothing marks the end of the last record.
     flushRecord()
   }
 
@@ -97,7 +98,7 @@ struct EtcdMembersText {
     } else if let (key, value) = Self.entry(line, file) {
       addToRecord(key: key, value: value)
     } else if !Self.isComment(line, file) {
-      read(Self.fields(line, file))
+      readRow(Self.fields(line, file))
     }
   }
 
@@ -218,8 +219,8 @@ struct EtcdMembersText {
   // MARK: One line per member
 
   /// Reads a row of `member list` or `endpoint status`, or a line between such rows.
-  private mutating func read(_ fields: [Located<String>]) {
-    // A second header starts a new table, possibly of another cluster.
+  private mutating func readRow(_ fields: [Located<String>]) {
+    // A second header comes from another run of etcdctl, possibly on another cluster.
     if isRepeatedHeader(fields) { startNewRun() }
 
     if Self.isMemberRow(fields) {
@@ -227,6 +228,7 @@ struct EtcdMembersText {
     } else if Self.isStatusRow(fields) {
       readStatusRow(fields)
     } else if Self.isPromptOrTitle(fields) {
+      // Comma-separated output has no header, so this line may be the only sign of another run.
       followsPromptOrTitle = true
     } else if let id = Self.malformedID(in: fields) {
       problems.report(
@@ -235,8 +237,9 @@ struct EtcdMembersText {
   }
 
   private func isRepeatedHeader(_ fields: [Located<String>]) -> Bool {
-    let isMemberHeader = fields.count > 4 && fields[0].value == "ID"
-    let isStatusHeader = fields.count > 5 && fields[0].value == "ENDPOINT"
+    // Every etcdctl version prints at least this many columns.
+    let isMemberHeader = fields.count >= 5 && fields[0].value == "ID"
+    let isStatusHeader = fields.count >= 6 && fields[0].value == "ENDPOINT"
     return (isMemberHeader && !members.isEmpty) || (isStatusHeader && !membersWithStatus.isEmpty)
   }
 

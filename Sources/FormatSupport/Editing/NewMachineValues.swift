@@ -49,22 +49,24 @@ package struct NewMachineValues {
   /// Returns the new machine's value for a key, or `nil` to omit the key. A value that cannot be derived
   /// is a placeholder for the user to fill in.
   ///
-  /// `old` is the value of the machine that is copied. `others` has the values of its siblings, the
+  /// `old` is the value of the machine that is copied. `siblingValues` are those of the
   /// other machines in the same list, with `nil` for each that lacks the key.
-  package func value(like old: String, key: String, others: [String?]) -> String? {
-    let field = Field(key: key, value: old, siblingValues: others)
+  package func value(like old: String, key: String, others siblingValues: [String?]) -> String? {
+    let field = Field(key: key, value: old, siblingValues: siblingValues)
     if field.keyHasWord(in: Self.secretWords) { return Self.placeholder }
     if field.isSameOnAllSiblings { return old }
     if field.keyHasWord(in: Self.noteWords) { return nil }
 
-    // A value with the machine's name or address follows it: `/data/cp2` becomes `/data/cp3`.
+    // Replace the old machine's name or address: `/data/cp2` becomes `/data/cp3`.
     let renamedValue = renamed(old)
     if renamedValue != old { return renamedValue }
 
+    // A key that some machines lack is optional.
     if field.isMissingOnAnySibling { return nil }
-    if let standbyValue = field.standbyValue { return standbyValue }
+    // The new machine must not take over as primary.
+    if let nonPrimaryValue = field.nonPrimaryValue { return nonPrimaryValue }
     if field.canBeShared { return old }
-    if let priority = field.priorityBelowAll { return String(priority) }
+    if let priority = field.newLowestPriority { return String(priority) }
 
     // A value that belongs to the old machine alone must not be copied.
     if field.isMachineAddress { return Self.placeholder }
@@ -149,14 +151,14 @@ extension NewMachineValues {
 
     /// The opposite of a value that only one machine can have, such as `primary: true` or
     /// keepalived's `state: MASTER`.
-    var standbyValue: String? {
+    var nonPrimaryValue: String? {
       if value == "true", keyHasWord(in: primaryOnlyWords) { return "false" }
       if value == "MASTER", keyWords.contains("state") { return "BACKUP" }
       return nil
     }
 
     /// For a priority, a positive number that ranks a new machine last: 80 after 100 and 90.
-    var priorityBelowAll: Int? {
+    var newLowestPriority: Int? {
       guard keyWords.contains("priority") else { return nil }
 
       let priorities = ([value] + siblingValues.compactMap(\.self)).compactMap { Int($0) }

@@ -7,8 +7,8 @@ package enum ShellPrompt {
     "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
   ]
 
-  /// Returns the command on a line, with or without a prompt. The command is empty if nothing
-  /// was typed at the prompt, and `nil` for any other text, such as output.
+  /// Returns the command on a line, with or without a prompt. Returns an empty string for a prompt
+  /// at which nothing was typed, and `nil` for a line with neither a prompt nor a command, such as output.
   package static func command(in text: Substring) -> Substring? {
     if let command = commandAfterSymbol(in: text) { return command }
     if let command = commandAfterLabeledPrompt(in: text) { return command }

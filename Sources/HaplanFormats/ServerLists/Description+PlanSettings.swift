@@ -6,7 +6,7 @@ internal import Syntax
 /// The statements of a server list that only generated config needs.
 extension Description {
   /// Reads the pod and service networks, and whether the load balancer exists already.
-  mutating func readPlanSettings(hasBalancerMachines: Bool) {
+  mutating func readNetworkSettings(hasBalancerMachines: Bool) {
     let firstRow = entries.flatMap(\.value.children).prefix(1).flatMap(\.entries)
     let all =
       entries + entries.flatMap(\.value.entries).flatMap { [$0] + $0.value.entries } + firstRow

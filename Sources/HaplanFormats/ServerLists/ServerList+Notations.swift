@@ -5,24 +5,27 @@ internal import Syntax
 
 // Detects the notation of a server list, and reads its rows.
 extension ServerList {
-  /// Reads a table, Terraform variables, an Ansible inventory, YAML or JSON as a description with a row
-  /// for each server. Returns `nil` if the file is not a server list.
+  /// Reads a table, Terraform variables, an Ansible inventory, YAML or JSON into a `Description`, the
+  /// common form of them all, with a row for each server. Returns `nil` if the file is not a server list.
+  ///
+  /// `isOtherConfig` returns whether a YAML or JSON mapping that lists servers is another tool's config.
   static func description(in input: FormatInput, isOtherConfig: (FormatInput) -> Bool)
     -> Description?
   {
-    let isDocumentation = input.isPage
-    if isDocumentation { return input.looksLikeScript ? nil : readTable(in: input) }
+    // Documentation with code is a setup guide rather than a list.
+    if input.isDocumentation { return input.hasCode ? nil : readTable(in: input) }
     if input.isSpreadsheet { return readTable(in: input) }
-    if input.ending == "tfvars" { return readTerraformVariables(in: input) }
+    if input.isTerraformVariables { return readTerraformVariables(in: input) }
 
+    // haplan's own schema has a separate reader.
     if isSpecFile(input) { return nil }
 
     guard let root = structuredRoot(of: input) else {
-      let hasYAMLOrJSONExtension = input.isData
-      return hasYAMLOrJSONExtension ? nil : readPlainText(in: input)
+      return input.hasYAMLOrJSONExtension ? nil : readPlainText(in: input)
     }
 
     if isYAMLInventory(root, in: input) { return readYAMLInventory(root, in: input) }
+    // An Ansible playbook is a list too, but of plays.
     if DocumentOwner(of: root) == .playbook { return nil }
     if let list = root.bareList { return readBareList(list, in: input) }
     return readMapping(in: input, isOtherConfig: isOtherConfig)
@@ -92,7 +95,7 @@ extension ServerList {
     input.formats.read(input).parts.contains { $0.format != .ansibleInventory || !$0.nodes.isEmpty }
   }
 
-  /// Reads a top-level list, unless its items are whole clusters or the output of a running cluster.
+  /// Reads a list that is the whole document, unless its items are whole clusters or the output of a running cluster.
   private static func readBareList(_ list: DataNode, in input: FormatInput) -> Description? {
     let listsClustersOrLiveState = input.formats.read(input).parts.contains { part in
       // A cluster that is located at an item, rather than at the whole list, shows a list of clusters.
@@ -137,4 +140,13 @@ extension ServerList {
     }
     return hasNodesAmongServers || !description.statesNodes
   }
+}
+
+extension FormatInput {
+  /// Whether the file is prose, such as Markdown.
+  var isDocumentation: Bool { isPage }
+  /// Whether the file has a code fence, a heredoc or a shebang.
+  fileprivate var hasCode: Bool { looksLikeScript }
+  fileprivate var isTerraformVariables: Bool { ending == "tfvars" }
+  fileprivate var hasYAMLOrJSONExtension: Bool { isData }
 }

@@ -37,24 +37,23 @@ package struct ServerList {
   /// Reads the servers of a file. Returns `nil` if the file is not a server list, for example because
   /// `isOtherConfig` assigns it to another format. An invalid list is returned with its `problems`.
   package init?(_ input: FormatInput, isOtherConfig: (FormatInput) -> Bool) {
-    // Read the file like one passed on the command line, without the filters of a directory scan.
-    input.isNamed = true
+    input.treatAsPassedExplicitly()
     guard var description = Self.description(in: input, isOtherConfig: isOtherConfig) else {
       return nil
     }
 
-    // The cluster stays empty until `readAsCluster` builds it.
+    // `part` holds the servers as a cluster. It stays empty until `readAsCluster` builds it.
     part = ClusterFragment(format: .haplan, anchor: description.anchor, isWhole: true)
     excluded = description.excluded
     problems = Self.problems(in: description)
     guard problems.isEmpty else { return }
 
-    let assigned = Servers(withRolesIn: description)
-    let usable = assigned.addingUnassigned(in: description)
+    let serversWithRoles = Servers(withRolesIn: description)
+    let usable = serversWithRoles.addingServersWithoutRoles(in: description)
     guard !usable.machines.isEmpty else {
       problems.report(
         "no listed server is active and free to run the control plane",
-        description.rows.first?.machine.span ?? part.anchor)
+        description.rows.first?.machine.span ?? description.anchor)
       return
     }
 
@@ -63,9 +62,9 @@ package struct ServerList {
     topology = description.topologies.first?.value
     recordSizes(of: usable.machines)
     recordAddresses(
-      of: description.rows.map(\.machine) + description.namedWorkers + assigned.machines)
+      of: description.rows.map(\.machine) + description.namedWorkers + serversWithRoles.machines)
 
-    description.readPlanSettings(
+    description.readNetworkSettings(
       hasBalancerMachines: description.lists.contains { $0.role == .balancers })
     recordCounts(in: &description)
     readAsCluster(description, nodes: usable.machinesWithHostDomains, in: input)
@@ -165,6 +164,11 @@ package struct ServerList {
   }
 }
 
+extension FormatInput {
+  /// Reads the file like one passed on the command line, without the filters of a directory scan.
+  fileprivate func treatAsPassedExplicitly() { isNamed = true }
+}
+
 /// Finds different servers that share a name or an address.
 private struct DuplicateFinder {
   private var rowsByName: [String: MachineRow] = [:]
@@ -229,7 +233,7 @@ private struct Servers {
   }
 
   /// Adds the machines that can take any role, except those that another key lists as workers.
-  func addingUnassigned(in description: Description) -> Servers {
+  func addingServersWithoutRoles(in description: Description) -> Servers {
     let rowSpans = Set(description.rows.map(\.machine.span))
     let workersListedElsewhere = description.namedWorkers.filter { !rowSpans.contains($0.span) }
 

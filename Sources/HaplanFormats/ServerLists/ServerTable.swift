@@ -13,7 +13,7 @@ struct ServerTable {
   private let headingsEnd: Int
   /// `nil` for columns that spaces separate.
   private let separator: UInt8?
-  /// The Markdown heading above the table.
+  /// The title of the Markdown section that has the table.
   private var section: Located<String>?
   /// The numbers of cells that the rows have had.
   private var widths: Set<Int> = []
@@ -27,18 +27,16 @@ struct ServerTable {
 
   /// Returns the tables of a file, merged into one if they are parts of the same list.
   ///
-  /// With `needsRoles`, as for a check, only tables with a role column count. Without it, as for a plan,
-  /// all tables form one pool of servers.
+  /// With `needsRoles`, only tables with a role column count. Without it, all tables form one pool of
+  /// servers, whose roles `haplan plan` chooses.
   static func tables(in input: FormatInput, needsRoles: Bool) -> [ServerTable] {
-    let isDocumentation = input.isPage
-    let hasOnlyMachines = input.isSpreadsheet || (!needsRoles && !isDocumentation)
-    var scanner = Scanner(input, needsRoles: needsRoles, hasOnlyMachines: hasOnlyMachines)
+    var scanner = Scanner(input, needsRoles: needsRoles)
     var tables = scanner.scan()
     // In documentation, one known column such as `Name` does not show that the rows are machines.
-    if isDocumentation { tables.removeAll { $0.knownColumnCount == 1 } }
+    if input.isDocumentation { tables.removeAll { $0.knownColumnCount == 1 } }
 
-    // Control-plane nodes under several Markdown headings, such as `Site A` and `Site B`, are one list.
-    // The headings of other tables, such as `etcd` or `Contacts`, do not count.
+    // Control-plane nodes in several Markdown sections, such as `Site A` and `Site B`, are one list.
+    // The sections of other tables, such as `etcd` or `Contacts`, do not count.
     let nodeTables = needsRoles ? tables.filter(\.listsControlPlane) : tables
     let spansSections = Set(nodeTables.compactMap(\.section?.value)).count > 1
 
@@ -57,7 +55,7 @@ struct ServerTable {
       cells.filter { roleHeadings.contains($0.key.value) }.map(\.value.value))
   }
 
-  /// The rows with a cell for the table's heading, which names a failure domain (`Site A`) or else a cluster.
+  /// The rows with a cell for the section's title, which names a failure domain (`Site A`) or else a cluster.
   private var rowsWithSection: [DataTree.Row] {
     guard let section else { return rows }
     let type = KeyTerms.words(of: section.value).firstResult { DomainType.stated(by: $0).first }
@@ -242,16 +240,18 @@ extension ServerTable {
     /// Whether an unclosed quote or too many rows have ended the scan.
     private var isAborted = false
 
-    init(_ input: FormatInput, needsRoles: Bool, hasOnlyMachines: Bool) {
+    init(_ input: FormatInput, needsRoles: Bool) {
       self.input = input
       file = input.file
       self.needsRoles = needsRoles
-      self.hasOnlyMachines = hasOnlyMachines
+      // A file passed to `haplan plan` is meant as a server list, but documentation has prose too.
+      let isPlainServerList = !needsRoles && !input.isDocumentation
+      hasOnlyMachines = input.isSpreadsheet || isPlainServerList
       nextLineStart = file.byteOrderMarkLength
     }
 
     mutating func scan() -> [ServerTable] {
-      var skippableLines = (needsRoles || input.isPage) ? maxLinesAbove : maxTitleLines
+      var skippableLines = (needsRoles || input.isDocumentation) ? maxLinesAbove : maxTitleLines
       var section: Located<String>?
 
       while !isAborted, skippableLines > 0, let line = nextLine() {
