@@ -11,19 +11,19 @@ struct PlanInput {
   /// The shared options, without paths.
   private let base: InputRequest
   /// The cluster of `--from`.
-  private(set) var origin: Reading?
+  private(set) var existingCluster: Reading?
   /// The files that were read, which no output may replace.
   private var paths: [String] = []
 
   init(_ base: InputRequest, from: String?) throws {
     self.base = base
     guard let from else { return }
-    origin = try cluster(in: gather([from]))
+    existingCluster = try cluster(in: gather([from]))
   }
 
   /// Returns the request. Exits with status 2 if an input is invalid or of another kind.
   mutating func request(_ files: [String], goals: ClusterPlanRequest.Goals) throws -> PlanRequest {
-    let existing = origin?.clusters.first
+    let existing = existingCluster?.clusters.first
     guard !files.isEmpty else {
       return existing.map { ClusterPlanRequest.request(for: $0, goals: goals) }
         ?? PlanRequest(name: "cluster")
@@ -56,7 +56,7 @@ struct PlanInput {
   }
 
   /// Throws if writing one of these paths would replace an input.
-  func protect(from outputs: [String]) throws(Refusal) {
+  func requireNoInput(among outputs: [String]) throws(Refusal) {
     let inputs = Set(paths.compactMap(System.realPath))
     guard let path = outputs.first(where: { System.realPath($0).map(inputs.contains) == true })
     else { return }

@@ -36,7 +36,7 @@ struct Acceptance {
   }
 
   /// Returns whether the change adds or rewords the comment or baseline entry that hides a finding.
-  func isNew(_ suppressed: SuppressedFinding) -> Bool {
+  func addsSuppression(of suppressed: SuppressedFinding) -> Bool {
     suppressed.isInSource
       ? newComments.contains(suppressed.wording) : !oldBaseline.contains(suppressed.wording)
   }

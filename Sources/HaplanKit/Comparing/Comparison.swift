@@ -118,7 +118,7 @@ package struct Comparison {
       return entry
     }
     let files = FindingChanges(
-      base: base, oldName: nil, head: head, newName: nil,
+      base: base, baseName: nil, head: head, headName: nil,
       acceptance: Acceptance(base: base, nil, head: head, nil))
     if !files.new.isEmpty || !files.gone.isEmpty {
       entries.append(
@@ -185,8 +185,8 @@ package struct Comparison {
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
     let findings = FindingChanges(
-      base: base, oldName: before?.name, head: head, newName: after?.name, acceptance: acceptance,
-      hidden: hidden)
+      base: base, baseName: before?.name, head: head, headName: after?.name, acceptance: acceptance,
+      hiddenInBase: hidden)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let isSame =
       facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }

@@ -15,104 +15,107 @@ struct FindingChanges {
   private(set) var accepted: [SuppressedFinding] = []
 
   /// Pairs the findings before a change (`base`) with those after it (`head`), and classifies the rest.
+  /// A change accepts a finding by adding a suppression for it.
   ///
-  /// `oldName` is `nil` for an added cluster, and `newName` for a removed one. Without either name, the
-  /// findings that belong to no cluster are compared. `hidden` recognizes the `revealed` findings.
+  /// `baseName` and `headName` name the cluster, and are `nil` on a side that lacks it. If both are `nil`,
+  /// the findings that belong to no cluster are compared. `hiddenInBase` has the faults that the base
+  /// already had, but did not report because of a larger one.
   init(
-    base: Comparison.Side, oldName: String?, head: Comparison.Side, newName: String?,
-    acceptance: Acceptance, hidden: HiddenFindings? = nil
+    base: Comparison.Side, baseName: String?, head: Comparison.Side, headName: String?,
+    acceptance: Acceptance, hiddenInBase: HiddenFindings? = nil
   ) {
-    var unpaired = UnpairedFindings(base: base, oldName: oldName, head: head, newName: newName)
-    let hasNewSuppression = acceptance.isNew
+    var unpaired = UnpairedFindings(base: base, baseName: baseName, head: head, headName: headName)
 
     // Pair the unchanged findings first, so that a looser match cannot take their counterparts.
-    unpaired.removePairs { old, new in old.message == new.message && new.isNoWorse(than: old) }
+    unpaired.removePairs { before, after in
+      before.message == after.message && after.isNoWorse(than: before)
+    }
 
-    // A new suppression of an altered finding is listed even if the finding is paired below.
-    accepted = unpaired.newSuppressed.filter(hasNewSuppression)
-    unpaired.removePairs { old, new in new.isNoWorse(than: old) }
-    unpaired.removePairs { old, new in new.isSpecificForm(of: old) }
+    // Collect the added suppressions now, because the looser matches below may remove their findings.
+    accepted = unpaired.suppressedInHead.filter(acceptance.addsSuppression)
+    unpaired.removePairs { before, after in after.isNoWorse(than: before) }
+    unpaired.removePairs { before, after in after.isSpecificForm(of: before) }
 
     // `# haplan: ignore[regression]` also accepts the findings that an old suppression covers.
     if acceptance.acceptsAllRegressions {
-      accepted += unpaired.newSuppressed.filter { !hasNewSuppression($0) }
+      accepted += unpaired.suppressedInHead.filter { !acceptance.addsSuppression(of: $0) }
     }
     unpaired.removeAccepted(by: acceptance)
 
     // The remaining findings were not accepted, so they are listed even if they are suppressed.
-    for (finding, suppression) in unpaired.allNew {
+    for (finding, oldSuppression) in unpaired.allInHead {
       var located = head.located(finding)
-      located.oldSuppression = suppression
+      located.oldSuppression = oldSuppression
       located.isWorsened = unpaired.takeMilderForm(of: finding) != nil
-      if !located.isWorsened, hidden?.contains(finding) == true {
+      if !located.isWorsened, hiddenInBase?.contains(finding) == true {
         revealed.append(located)
       } else {
         new.append(located)
       }
     }
-    gone = unpaired.oldReported.map(base.located)
+    gone = unpaired.reportedInBase.map(base.located)
   }
 }
 
 /// The findings on each side of a change that have no counterpart on the other side yet.
 private struct UnpairedFindings {
-  private(set) var oldReported: [Finding] = []
-  private var oldSuppressed: [Finding] = []
-  private var newReported: [Finding] = []
-  private(set) var newSuppressed: [SuppressedFinding] = []
+  private(set) var reportedInBase: [Finding] = []
+  private var suppressedInBase: [Finding] = []
+  private var reportedInHead: [Finding] = []
+  private(set) var suppressedInHead: [SuppressedFinding] = []
 
-  init(base: Comparison.Side, oldName: String?, head: Comparison.Side, newName: String?) {
+  init(base: Comparison.Side, baseName: String?, head: Comparison.Side, headName: String?) {
     // The findings that belong to no cluster are stored under the name `nil`.
-    let isOutsideClusters = oldName == nil && newName == nil
-    if oldName != nil || isOutsideClusters {
-      oldReported = base.findings[oldName] ?? []
-      oldSuppressed = (base.suppressed[oldName] ?? []).map(\.finding)
+    let isOutsideClusters = baseName == nil && headName == nil
+    if baseName != nil || isOutsideClusters {
+      reportedInBase = base.findings[baseName] ?? []
+      suppressedInBase = (base.suppressed[baseName] ?? []).map(\.finding)
     }
-    if newName != nil || isOutsideClusters {
-      newReported = head.findings[newName] ?? []
-      newSuppressed = head.suppressed[newName] ?? []
+    if headName != nil || isOutsideClusters {
+      reportedInHead = head.findings[headName] ?? []
+      suppressedInHead = head.suppressed[headName] ?? []
     }
   }
 
-  var allNew: [(finding: Finding, suppression: SuppressedFinding?)] {
-    newReported.map { ($0, nil) } + newSuppressed.map { ($0.finding, $0) }
+  var allInHead: [(finding: Finding, suppression: SuppressedFinding?)] {
+    reportedInHead.map { ($0, nil) } + suppressedInHead.map { ($0.finding, $0) }
   }
 
-  /// Removes each new finding that matches an old one, along with its match. A finding that has lost
+  /// Removes each head finding that matches a base finding, along with its match. A finding that has lost
   /// its suppression stays unpaired, because it is newly reported.
-  mutating func removePairs(where isSame: (_ old: Finding, _ new: Finding) -> Bool) {
+  mutating func removePairs(where isSame: (_ before: Finding, _ after: Finding) -> Bool) {
     var unmatchedReported: [Finding] = []
-    for finding in newReported {
-      let match = oldReported.takeSmallest { isSame($0, finding) }
+    for finding in reportedInHead {
+      let match = reportedInBase.takeSmallest { isSame($0, finding) }
       if match == nil { unmatchedReported.append(finding) }
     }
-    newReported = unmatchedReported
+    reportedInHead = unmatchedReported
 
     var unmatchedSuppressed: [SuppressedFinding] = []
-    for entry in newSuppressed {
+    for entry in suppressedInHead {
       let match =
-        oldSuppressed.takeSmallest { isSame($0, entry.finding) }
-        ?? oldReported.takeSmallest { isSame($0, entry.finding) }
+        suppressedInBase.takeSmallest { isSame($0, entry.finding) }
+        ?? reportedInBase.takeSmallest { isSame($0, entry.finding) }
       if match == nil { unmatchedSuppressed.append(entry) }
     }
-    newSuppressed = unmatchedSuppressed
+    suppressedInHead = unmatchedSuppressed
   }
 
   /// Removes the findings that the change accepts, and their old forms, which must not count as fixed.
   mutating func removeAccepted(by acceptance: Acceptance) {
     func isAccepted(_ entry: SuppressedFinding) -> Bool {
-      acceptance.isNew(entry) || acceptance.acceptsAllRegressions
+      acceptance.addsSuppression(of: entry) || acceptance.acceptsAllRegressions
     }
-    for entry in newSuppressed where isAccepted(entry) {
-      _ = oldReported.takeSmallest { $0.hasSameSubject(as: entry.finding) }
+    for entry in suppressedInHead where isAccepted(entry) {
+      _ = reportedInBase.takeSmallest { $0.hasSameSubject(as: entry.finding) }
     }
-    newSuppressed.removeAll(where: isAccepted)
+    suppressedInHead.removeAll(where: isAccepted)
   }
 
   /// Removes and returns the old finding that has worsened into this one, if there is one.
   mutating func takeMilderForm(of finding: Finding) -> Finding? {
-    oldReported.takeSmallest { $0.hasSameSubject(as: finding) }
-      ?? oldSuppressed.takeSmallest {
+    reportedInBase.takeSmallest { $0.hasSameSubject(as: finding) }
+      ?? suppressedInBase.takeSmallest {
         $0.hasSameSubject(as: finding) && !finding.isNoWorse(than: $0)
       }
   }
@@ -120,7 +123,7 @@ private struct UnpairedFindings {
 
 extension [Finding] {
   /// Removes and returns the matching finding with the smallest extent, such as the fewest machines.
-  /// That leaves the larger old findings to match the larger new ones.
+  /// That leaves the larger base findings to match the larger head findings.
   fileprivate mutating func takeSmallest(where matches: (Finding) -> Bool) -> Finding? {
     let candidates = indices.filter { matches(self[$0]) }
     guard let index = candidates.min(by: { self[$0].risk.extent < self[$1].risk.extent }) else {

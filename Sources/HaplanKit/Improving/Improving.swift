@@ -84,7 +84,8 @@ package enum Improving {
   }
 
   /// Returns one cluster's entry in the report. `described` is the cluster as the input gives it, and
-  /// `asked` holds the `--survive` flags. With `isSkipped`, unmet goals cause no search for changes.
+  /// `asked` holds the `--survive` flags. `isDetailed` adds an alternative change and the trade-offs.
+  /// `isSkipped` leaves the cluster as it is, even if it has unmet goals.
   private static func entry(
     for described: Assessment, surviving asked: [Requirements.Survive], isDetailed: Bool,
     isSkipped: Bool = false
@@ -97,26 +98,30 @@ package enum Improving {
       .init(assessment: described, asked: phrases(for: goals, orElse: asked), answer: answer)
     }
 
-    let assessment = startingPoint(for: described)
-    if let answer = answerUnlessUp(assessment, described: described) { return makeEntry(answer) }
+    let start = startingPoint(for: described)
+    if let answer = answerIfBrokenOrUnknown(start, described: described) {
+      return makeEntry(answer)
+    }
 
-    let unmetGoals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
+    // Both branches give only unmet goals. The implicit ones are the defaults without `--survive`.
+    let unmetGoals = asked.isEmpty ? start.implicitGoals : start.goals(asking: asked)
     if isSkipped, unmetGoals != nil {
-      var skipped = makeEntry(noChanges)
+      var skipped = makeEntry(keepTopology)
       skipped.isSkipped = true
       return skipped
     }
 
     let outcome = search(
-      assessment, for: unmetGoals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
+      start, for: unmetGoals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
     var result = makeEntry(outcome.answer, goals: outcome.goals)
     if isDetailed, case .change(_, let best, _) = outcome.answer {
-      result.losses = Comparison.regressions(from: assessment, to: Assessment(best.cluster))
+      result.losses = Comparison.regressions(from: start, to: Assessment(best.cluster))
     }
     return result
   }
 
-  private static var noChanges: ImproveReport.Answer { .kept(open: nil) }
+  /// The answer that proposes no change, whether or not the goals are met.
+  private static var keepTopology: ImproveReport.Answer { .kept(open: nil) }
 
   /// Returns the cluster to search from. Startup failures count as fixed, because the rules have fixes
   /// for them. A typical topology may fill in facts about etcd, but not the control-plane nodes.
@@ -138,11 +143,11 @@ package enum Improving {
   }
 
   /// Returns the answer for a cluster that needs repair or is not known to be up, or else `nil`.
-  private static func answerUnlessUp(_ assessment: Assessment, described: Assessment)
+  private static func answerIfBrokenOrUnknown(_ assessment: Assessment, described: Assessment)
     -> ImproveReport.Answer?
   {
     // A node whose address has changed needs a repair, not another topology.
-    if case .moved = described.damage { return noChanges }
+    if case .moved = described.damage { return keepTopology }
     if case .reported(let error, let next) = described.damage {
       return .unknown("\(error.meaning). First \(next).")
     }
@@ -162,7 +167,7 @@ package enum Improving {
   private static func search(
     _ assessment: Assessment, for goals: ImprovementGoals?, areImplicit: Bool, isDetailed: Bool
   ) -> Outcome {
-    // Only a cluster of kind (Kubernetes in Docker) is on one computer.
+    // Only the tool `kind` (Kubernetes in Docker) puts a whole cluster on one computer.
     if assessment.cluster.isOnOneComputer, goals != nil {
       let reason = "kind runs every node and its one load balancer as containers on a single host."
       return (.impossible(reason), goals)

@@ -4,18 +4,22 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
+extension Authority {
+  fileprivate static var highest: Self { .observed }
+}
+
 /// Decides how far the content of a scanned file can be trusted.
 extension FileReading {
-  /// Returns the highest authority that a file's facts can have. `root` is the directory whose scan
-  /// found the file, or `nil` if no scan did. Only scanned files are limited.
+  /// Returns the highest authority (level of trust) that a file's facts can have, so that docs and
+  /// samples cannot outrank real config. Only files found by a directory scan are limited: `root` is
+  /// that directory, or `nil` for any other file.
   static func authorityLimit(
     of input: FormatInput, _ result: ReadResult, root: String?
   ) -> Authority {
-    let unlimited = Authority.observed
-    guard let root else { return unlimited }
+    guard let root else { return .highest }
 
     if isDocumentation(input, result: result, below: root) { return .documentation }
-    return isSample(input.file, result: result, below: root) ? .sample : unlimited
+    return isSample(input.file, result: result, below: root) ? .sample : .highest
   }
 
   /// Returns whether a file explains, records or tests a setup, rather than configuring a cluster.

@@ -109,6 +109,12 @@ extension Assessment {
       || !failedWebhooks.isEmpty || reportedError?.provesOutage == true
   }
 
+  /// Whether a machine or component is down because of a failure, rather than for maintenance.
+  private var hasFailedComponent: Bool { !cluster.failures.isEmpty }
+
+  /// Whether the input gives the number of control-plane nodes and the location of etcd.
+  private var isTopologyKnown: Bool { !cluster.hasSupposed }
+
   private var etcdRejectsWrites: Bool { cluster.refusal != nil }
 
   /// The error message in the input, if it is the first fault to repair.
@@ -150,27 +156,23 @@ extension Assessment {
     let design = designSummary
     var summary = addingHealth(to: design)
 
-    let isUrgent = reportedError != nil || isAtRisk || !cluster.failures.isEmpty
-    // A config that cannot start keeps its headline, whatever is down now.
-    let canConfigStart = design.onceFixed == nil
+    let isUrgent = reportedError != nil || isAtRisk || hasFailedComponent
     let trouble = troubleSentence
-    guard let trouble, isUrgent, canConfigStart else {
+    // A config that cannot start keeps its headline, whatever is down now.
+    guard let trouble, isUrgent, !design.reportsStartupFailure else {
       summary.now = nowLine(trouble: trouble)
       return summary
     }
 
-    // The headline no longer says what the cluster survives: that becomes the outlook after the repair.
-    let isTopologyKnown = !cluster.hasSupposed
     let isDesignTolerant = isTopologyKnown && design.standing != .fatal
-    summary.headline = trouble
-    summary.isSurvival = false
-    summary.onceFixed = isDesignTolerant ? design.headline : nil
-    summary.awaitsRepair = true
+    summary.replaceHeadline(
+      with: trouble, toleranceAfterRepair: isDesignTolerant ? design.headline : nil)
     return summary
   }
 
-  /// Returns the design's summary with the grade, caveats and next steps of the running cluster.
+  /// Returns the design's summary with the standing, caveats and next steps of the running cluster.
   private func addingHealth(to design: Summary) -> Summary {
+    // The summary that `haplan check` prints, without its slow search for a fix.
     let checkSummary = summaryWithoutFix
     let standing = presentStanding(designed: design.standing)
     let assumed = design.assumed + [cluster.dumpAssumption].compactMap(\.self)
@@ -185,7 +187,7 @@ extension Assessment {
       demands: design.demands, isSurvival: design.isSurvival, incidentalKeys: design.incidentalKeys)
   }
 
-  /// Returns the design's grade, lowered to `fatal` if the cluster is at risk, or to `open` (undecided)
+  /// Returns the design's standing, lowered to `fatal` if the cluster is at risk, or to `open` (undecided)
   /// if its health is unknown.
   private func presentStanding(designed: VerdictLevel) -> VerdictLevel {
     if isAtRisk { return .fatal }
@@ -272,6 +274,19 @@ extension Assessment {
     if clauses.isEmpty { return nil }
     let remainingTolerance = confirmedMargin.spoken(nil)
     return "\(Words.listed(clauses)): \(remainingTolerance)"
+  }
+}
+
+extension Summary {
+  /// Whether a component rejects its config, so that the fault tolerance applies only after a fix.
+  fileprivate var reportsStartupFailure: Bool { onceFixed != nil && !awaitsRepair }
+
+  /// Makes the headline report present trouble instead of the failures that the cluster survives.
+  fileprivate mutating func replaceHeadline(with trouble: String, toleranceAfterRepair: String?) {
+    headline = trouble
+    isSurvival = false
+    onceFixed = toleranceAfterRepair
+    awaitsRepair = true
   }
 }
 

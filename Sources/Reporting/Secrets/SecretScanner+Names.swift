@@ -18,56 +18,60 @@ extension SecretScanner {
     /// The offset after the closing quote, or the end of an unquoted name.
     let afterQuote: Int
     /// The offset of the next byte that is not blank, which is usually `=` or `:`.
-    let sign: Int
+    let separator: Int
   }
 
   private static let nameLengthLimit = 100
 
   /// Records the value of the name around `offset`, if that name suggests a secret, as `K3S_TOKEN` does.
   mutating func scanName(around offset: Int) {
-    func isPart(_ byte: UInt8) -> Bool { byte.isNamePart || byte.isOne(of: "-.") }
-    let range = start(before: offset, while: isPart)..<end(from: offset, while: isPart)
+    func isInKeyOrFlag(_ byte: UInt8) -> Bool { byte.isNamePart || byte.isOne(of: "-.") }
+    let range =
+      start(before: offset, while: isInKeyOrFlag)..<end(from: offset, while: isInKeyOrFlag)
     // The scan resumes after the name, even if it suggests no secret.
     cursor = range.upperBound
     guard range.count < Self.nameLengthLimit, let name = SecretName(bytes[range]) else { return }
 
     // Skip a closing quote, which may be escaped: `"token"` or `\"token\"`.
     let afterQuote = end(from: range.upperBound, limit: 2) { $0.isQuote || $0 == .backslash }
-    let sign = end(from: afterQuote, while: \.isBlank)
+    let separator = end(from: afterQuote, while: \.isBlank)
 
-    // In a message, only `name=value` without spaces counts. Anything else is prose.
-    let isSignAdjacent = sign == range.upperBound
-    if self[sign] == UInt8(ascii: "="), source == .file || isSignAdjacent {
-      scanAssignment(to: name, at: range, sign: sign)
-    } else if source == .file {
-      scanValueInFile(of: name, at: NamePosition(range: range, afterQuote: afterQuote, sign: sign))
+    // A file may use any notation. In haplan's own messages, all but `name=value` is prose.
+    let allowsAnyNotation = source == .file
+    let isSeparatorAdjacent = separator == range.upperBound
+    if self[separator] == UInt8(ascii: "=") && (allowsAnyNotation || isSeparatorAdjacent) {
+      scanAssignment(to: name, at: range, separator: separator)
+    } else if allowsAnyNotation {
+      scanValueInFile(
+        of: name, at: NamePosition(range: range, afterQuote: afterQuote, separator: separator))
     }
   }
 
   /// Finds a value in one of the notations without `=`, in this order: `${TOKEN:-x}`, `token: x`,
   /// `--token x`, `name: TOKEN` followed by `value: x`, and `auth_pass x`.
   private mutating func scanValueInFile(of name: SecretName, at position: NamePosition) {
-    let sign = position.sign
+    let separator = position.separator
     let before = line(before: position.range.lowerBound)
-    let isShellDefault = before.ends("${") && (hasText(":-", at: sign) || hasText(":=", at: sign))
+    let isShellDefault =
+      before.ends("${") && (hasText(":-", at: separator) || hasText(":=", at: separator))
 
     if isShellDefault {
-      addValue(at: sign + 2, of: name, notation: .flow)
-    } else if self[sign] == UInt8(ascii: ":") {
+      addValue(at: separator + 2, of: name, notation: .flow)
+    } else if self[separator] == UInt8(ascii: ":") {
       guard isMappingKey(position, after: before) else { return }
-      scanMappingValue(name, after: sign, key: position.range.lowerBound)
+      scanMappingValue(name, after: separator, key: position.range.lowerBound)
     } else if bytes[position.range].begins("--") {
       scanNextArgument(name, after: position.range.upperBound)
-    } else if isLabel(after: before) {
+    } else if isNameItselfAValue(after: before) {
       scanSiblingValue(name, after: position.afterQuote)
     } else if isDirective(position, after: before) {
-      addValue(at: sign, of: name, notation: .word)
+      addValue(at: separator, of: name, notation: .word)
     }
   }
 
   /// Returns whether a name that is followed by a colon is a YAML or JSON key.
   private func isMappingKey(_ position: NamePosition, after before: ArraySlice<UInt8>) -> Bool {
-    let value = position.sign + 1
+    let value = position.separator + 1
     let isQuoted = position.afterQuote > position.range.upperBound
     guard self[value].isWhitespace || isLinePrefix(before) || isQuoted else { return false }
 
@@ -79,7 +83,7 @@ extension SecretScanner {
 
   /// Returns whether only blanks separate a name from its value, as in keepalived and HAProxy.
   private func isDirective(_ position: NamePosition, after before: ArraySlice<UInt8>) -> Bool {
-    guard position.sign > position.afterQuote else { return false }
+    guard position.separator > position.afterQuote else { return false }
     // HAProxy's `user admin password x`.
     if before.drop(while: \.isBlank).begins("user ") { return true }
     if ["auth_pass", "insecure-password"].contains(where: bytes[position.range].ends) {
@@ -87,7 +91,7 @@ extension SecretScanner {
     }
 
     // A line of two words may be a YAML entry that has lost its colon.
-    return isLinePrefix(before) && isLastWord(at: position.sign)
+    return isLinePrefix(before) && isLastWord(at: position.separator)
   }
 
   /// Returns whether the start of a line has only indentation, quotes, and list or comment markers.
@@ -100,19 +104,21 @@ extension SecretScanner {
     return self[end(from: word.upperBound) { $0.isBlank || $0.isQuote }].isLineBreak
   }
 
-  /// Finds the value after the `=` at `sign`. The spacing shows the notation.
-  private mutating func scanAssignment(to name: SecretName, at nameRange: Range<Int>, sign: Int) {
-    let isComparison = hasText("== ", at: sign)
+  /// Finds the value after the `=` at `separator`. The spacing shows the notation.
+  private mutating func scanAssignment(
+    to name: SecretName, at nameRange: Range<Int>, separator: Int
+  ) {
+    let isComparison = hasText("== ", at: separator)
     if isComparison { return }
 
-    let value = end(from: sign + 1, while: \.isBlank)
-    if value == sign + 1 {
+    let value = end(from: separator + 1, while: \.isBlank)
+    if value == separator + 1 {
       // `TOKEN=x`
-      scanShellAssignment(to: name, at: nameRange, sign: sign)
+      scanShellAssignment(to: name, at: nameRange, separator: separator)
     } else if bytes[nameRange].begins("--") {
       // `--token= x`
-      scanNextArgument(name, after: sign + 1)
-    } else if sign > nameRange.upperBound {
+      scanNextArgument(name, after: separator + 1)
+    } else if separator > nameRange.upperBound {
       // `token = x`
       addValue(at: value, of: name, notation: mayBeInBrackets(nameRange.lowerBound) ? .flow : .line)
     } else if source == .file {
@@ -123,12 +129,12 @@ extension SecretScanner {
 
   /// Finds the value in `TOKEN=x`, which may be quoted as a whole: `Environment="PASSWORD=two words"`.
   private mutating func scanShellAssignment(
-    to name: SecretName, at nameRange: Range<Int>, sign: Int
+    to name: SecretName, at nameRange: Range<Int>, separator: Int
   ) {
-    let value = sign + 1
+    let value = separator + 1
     let quote = self[nameRange.lowerBound - 1]
     let isQuotedAsWhole =
-      quote.isQuote && sign == nameRange.upperBound && !self[value].isOne(of: "\"'\\")
+      quote.isQuote && separator == nameRange.upperBound && !self[value].isOne(of: "\"'\\")
     guard isQuotedAsWhole else { return addValue(at: value, of: name, notation: .word) }
 
     let upToQuote = value..<end(from: value) { $0 != quote && !$0.isLineBreak }
@@ -167,7 +173,7 @@ extension SecretScanner {
   }
 
   /// Returns whether the name is itself a value, as in `name: K3S_TOKEN` or `variable "token"`.
-  private func isLabel(after before: ArraySlice<UInt8>) -> Bool {
+  private func isNameItselfAValue(after before: ArraySlice<UInt8>) -> Bool {
     var text = before
     while let last = text.last, last.isBlank || last.isOne(of: "\"':=") { text.removeLast() }
     return text.ends("name") || text.ends("variable")
@@ -182,21 +188,21 @@ extension SecretScanner {
 
       // The keys of interest are short, so the limits only save time.
       let keyEnd = end(from: offset, limit: 8, while: \.isLetter)
-      let sign = end(from: keyEnd, limit: 20) { $0.isBlank || $0.isQuote }
-      let isKey = keyEnd > offset && self[sign].isOne(of: ":=")
+      let separator = end(from: keyEnd, limit: 20) { $0.isBlank || $0.isQuote }
+      let isKey = keyEnd > offset && self[separator].isOne(of: ":=")
       guard isKey else { continue }
       if hasText("name", at: offset) { return }
 
       let isValueKey = hasText("value", at: offset) && keyEnd - offset == "value".utf8.count
       if isValueKey || hasText("default", at: offset) {
-        return scanMappingValue(name, after: sign, key: offset)
+        return scanMappingValue(name, after: separator, key: offset)
       }
     }
   }
 
   /// Finds the scalar after a YAML or JSON key, on the key's line or indented below it.
-  private mutating func scanMappingValue(_ name: SecretName, after sign: Int, key: Int) {
-    let value = skippingAnchorAndTag(from: end(from: sign + 1, while: \.isBlank))
+  private mutating func scanMappingValue(_ name: SecretName, after separator: Int, key: Int) {
+    let value = skippingAnchorAndTag(from: end(from: separator + 1, while: \.isBlank))
     if isNestedMapping(at: value) { return }
 
     let isBlockScalar = isBlockScalarHeader(at: value)

@@ -19,16 +19,19 @@ struct ReviewCaveats {
     hints =
       lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
 
-    // A verdict such as "survives the loss of any 1 machine" may extend to zones, on one condition.
-    let domainSentence = summary.isSurvival ? Self.conditionalDomainSentence(failures) : nil
+    // A positive verdict may go on: "It survives the loss of any 1 zone if the load balancers are…".
+    let isVerdictPositive = summary.isSurvival
+    let domainSentence = isVerdictPositive ? Self.conditionalDomainSentence(failures) : nil
     if let domainSentence { opening.append(domainSentence) }
     closing = Self.labeled([("Assumed", lists.assumptions)])
 
     let areDomainsExplained = domainSentence != nil
+    let nodeCountSource = summary.source
     let doubts = Self.labeled([
       ("Unknown", lists.unknowns(includingDomains: !areDomainsExplained)),
-      ("Source", [summary.source].compactMap(\.self)),
+      ("Source", [nodeCountSource].compactMap(\.self)),
     ])
+    // The doubts explain an undecided verdict, so they follow it directly.
     let isVerdictUndecided = summary.standing == .open
     if isVerdictUndecided {
       opening += doubts.map { "\($0.label): \($0.text)" }
@@ -46,13 +49,15 @@ struct ReviewCaveats {
   /// Returns a sentence if surviving the loss of a failure domain depends only on the load balancers,
   /// whose failure domains the input does not give.
   private static func conditionalDomainSentence(_ failures: FailureList) -> String? {
-    guard let level = failures.cluster.mainLevel else { return nil }
-    let causes = failures.singles(of: .domain(level)).flatMap(\.effect.causes).uniqued
+    guard let domainType = failures.cluster.mainLevel else { return nil }
+    let singleDomainFailures = failures.singles(of: .domain(domainType))
+    let causes = singleDomainFailures.flatMap(\.effect.causes).uniqued
+    // `.unplaced(machines, .all)`: an outage only if all of these machines are in the lost domain.
     guard causes.count == 1, case .unplaced(let machines, .all) = causes[0],
       machines.allSatisfy({ failures.machines.kinds[$0] == .balancer })
     else { return nil }
 
-    let noun = DomainType(level).noun
+    let noun = DomainType(domainType).noun
     return
       "It survives the loss of any 1 \(noun) if the load balancers are in different \(Words.plural(noun))."
   }

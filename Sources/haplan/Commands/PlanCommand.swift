@@ -165,6 +165,8 @@ struct PlanCommand: ClusterCommand {
 
   /// The server list, plan request or cluster to plan from.
   var file: String? { input.paths.first }
+  /// The value of `--from`, with `--context` applied if it is `live:`.
+  private var existingClusterPath: String? { from.flatMap { live.paths([$0]).first } }
   private var outputFile: String? { input.outputFile }
 
   func validate() throws {
@@ -190,13 +192,12 @@ struct PlanCommand: ClusterCommand {
     }
   }
 
-  /// Finds the plan, prints it, and writes the files for `--emit`.
+  /// Finds the plan, prints it, and writes the files for `--emit`. Exits 1 if a requirement is not met.
   func run() throws {
     try requireSomethingToPlan()
-    let inputRequest = input.request(live)
-    let existingClusterPath = from.flatMap { live.paths([$0]).first }
-    var inputs = try PlanInput(inputRequest, from: existingClusterPath)
-    let request = try readRequest(from: &inputs)
+    let sharedOptions = input.request(live)
+    var reader = try PlanInput(sharedOptions, from: existingClusterPath)
+    let request = try readRequest(from: &reader)
 
     let progress = SearchProgressLine()
     let plan =
@@ -204,20 +205,21 @@ struct PlanCommand: ClusterCommand {
       ? Plan(asWritten: request) : Plan(request, steps: searchSteps, progress: progress.show)
     progress.end()
     if format != .text { printDiagnostics(plan) }
-    let migrationReport = try planMigration(from: inputs.origin, to: plan)
+    let migrationReport = try planMigration(from: reader.existingCluster, to: plan)
 
-    let emitter = try emission.writer(for: plan)
-    let outputPaths = (emitter?.paths ?? []) + [outputFile].compactMap(\.self)
-    try inputs.protect(from: outputPaths)
+    let directoryWriter = try emission.writer(for: plan)
+    let outputPaths = (directoryWriter?.paths ?? []) + [outputFile].compactMap(\.self)
+    try reader.requireNoInput(among: outputPaths)
 
-    if let emitter, output == nil, outputFile == nil {
+    let hasOutputOption = output != nil || outputFile != nil
+    if let directoryWriter, !hasOutputOption {
       // With --emit alone, the list of generated files is printed instead of the plan.
-      try emission.write(emitter, list: .results)
+      try emission.write(directoryWriter, list: .results)
     } else {
-      let bytes = render(plan, migration: migrationReport, for: inputRequest, progress: progress)
-      try deliver(bytes, of: plan)
-      if let emitter { try emission.write(emitter, list: .notices) }
-      if let migrationReport { try requireSafePath(migrationReport) }
+      let bytes = render(plan, migration: migrationReport, for: sharedOptions, progress: progress)
+      try deliverAndRequireFeasible(bytes, of: plan)
+      if let directoryWriter { try emission.write(directoryWriter, list: .notices) }
+      if let migrationReport { try requireSafeMigration(migrationReport) }
     }
 
     if !plan.meetsEveryRequirement { throw ExitStatus.found }
@@ -231,7 +233,7 @@ struct PlanCommand: ClusterCommand {
   }
 
   /// Writes the rendered plan, and then throws an exit status if the plan is not feasible.
-  private func deliver(_ bytes: [UInt8], of plan: Plan) throws {
+  private func deliverAndRequireFeasible(_ bytes: [UInt8], of plan: Plan) throws {
     // Text and JSON can explain a failed search, but a YAML spec cannot.
     let isEmptySpec = format == .yaml && plan.best == nil
     if !isEmptySpec { try Output.deliver(bytes, to: outputFile) }
@@ -284,7 +286,7 @@ struct PlanCommand: ClusterCommand {
   }
 
   /// Throws exit status 1 if no migration is safe, and prints the reason if the output lacks it.
-  private func requireSafePath(_ migration: MigrationReport) throws(ExitStatus) {
+  private func requireSafeMigration(_ migration: MigrationReport) throws(ExitStatus) {
     if migration.isFeasible { return }
     if format == .yaml { Output.notice("no safe migration path: \(migration.reason ?? "")") }
     throw .found

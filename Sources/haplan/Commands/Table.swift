@@ -62,7 +62,7 @@ struct Table: ClusterCommand {
     completion: .list(Service.allCases.map(\.rawValue)))
   var service = "api-write"
 
-  @OptionGroup var review: ReviewOptions
+  @OptionGroup var reviewOptions: ReviewOptions
   @OptionGroup(title: InputOptions.title) var input: InputOptions
   @OptionGroup(title: LiveFlags.title) var live: LiveFlags
 
@@ -79,7 +79,7 @@ struct Table: ClusterCommand {
     if summary, check != nil || update != nil {
       throw ValidationError("--summary cannot be used with --check or --update")
     }
-    if review.compare, summary || check != nil || update != nil || output == .openpsa {
+    if reviewOptions.compare, summary || check != nil || update != nil || output == .openpsa {
       throw ValidationError(
         "--compare cannot be used with --summary, --check, --update or -o openpsa")
     }
@@ -92,23 +92,23 @@ struct Table: ClusterCommand {
     }
   }
 
-  /// Prints the tables, or checks or updates those in a document.
+  /// Prints the tables, or checks or updates those in a document. Exits 1 if the document is stale.
   func run() throws {
     var request = input.request(live)
-    review.apply(to: &request)
-    if review.compare { return try printComparison(for: request) }
+    reviewOptions.apply(to: &request)
+    if reviewOptions.compare { return try printComparison(for: request) }
 
-    let list = Reading.gather(request.options)
-    let reading = Reading.read(list, options: request.options)
+    let inputList = Reading.gather(request.options)
+    let reading = Reading.read(inputList, options: request.options)
     try request.requireInputs(reading)
-    try review.validate(for: reading.describedClusters)
+    try reviewOptions.validate(for: reading.describedClusters)
 
-    // The review runs `check` and `improve` in memory, which is too slow to do unless it is needed.
-    lazy var designReview = DesignReview(list, reading: reading, options: request.options)
+    // Lazy because it is slow: it runs `haplan check` and `haplan improve` in memory.
+    lazy var designReview = DesignReview(inputList, reading: reading, options: request.options)
     var report = tableReport(of: reading, for: request)
     // `--check --exact` compares whole pages, so it needs the review too.
-    if isForReview || exact { report = designReview.added(to: report) }
-    if isForReview { printNotesForAuthor(of: report) }
+    if writesReviewPage || exact { report = designReview.added(to: report) }
+    if writesReviewPage { printNotesForAuthor(of: report) }
 
     if let documentPath = check ?? update {
       // The document calls the closure only if it needs the findings of `haplan check`.
@@ -131,14 +131,14 @@ struct Table: ClusterCommand {
   }
 
   /// Whether the run writes a page for a design review, which includes the findings and their fix.
-  private var isForReview: Bool {
+  private var writesReviewPage: Bool {
     if update != nil { return true }
     return check == nil && !summary && [.text, .markdown, .html].contains(format)
   }
 
   private func printComparison(for request: InputRequest) throws {
     let comparison = DesignComparison(
-      try review.designs(of: request).map { (path: $0.path, table: $0.table) })
+      try reviewOptions.designs(of: request).map { (path: $0.path, table: $0.table) })
     try Output.deliver(render(comparison, format, request.terminal), to: request.outputFile)
   }
 

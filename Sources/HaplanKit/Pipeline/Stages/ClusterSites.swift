@@ -123,24 +123,30 @@ struct ClusterSites {
   /// `.shared` if no entry can separate this cluster from others. Only the cache in `finder` is mutated.
   private mutating func home(of cluster: Cluster, inputs: [Input]) -> ClusterSite.Home {
     if let path = specPath(of: cluster, among: inputs) { return .spec(path: path) }
-    if let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path {
-      // The entry exists already, so no paths have to be added.
-      return .entry(.init(config: config, existing: .entry, name: name.value, paths: []))
-    }
+    if let entry = existingEntry(for: cluster) { return .entry(entry) }
 
-    guard let neighbors = declarableNeighbors(of: cluster, sharing: inputs) else { return .shared }
+    guard let others = otherClustersToDeclare(with: cluster, sharing: inputs) else {
+      return .shared
+    }
 
     // An entry cannot list live or merged inputs, so their facts go into a spec passed with `--merge`.
     let canListInputs = inputs.allSatisfy(isOnDisk) && !isMerged
-    guard canListInputs, let mainInput = inputs.first else { return .mergedSpec }
-    guard let paths = entryPaths(of: inputs, mainInput: mainInput) else { return .shared }
+    guard canListInputs, let firstInput = inputs.first else { return .mergedSpec }
+    guard let paths = entryPaths(of: inputs, firstInput: firstInput) else { return .shared }
 
-    var entry = newEntry(for: cluster, listing: paths, mainInput: mainInput)
-    entry.others = neighbors
+    var entry = newEntry(for: cluster, listing: paths, firstInput: firstInput)
+    entry.others = others
     return .entry(entry)
   }
 
-  /// Returns the path of the cluster's spec or description, unless another tool also reads that file.
+  /// Returns the entry in `.haplan.yaml` that already declares the cluster. It needs no further paths.
+  private func existingEntry(for cluster: Cluster) -> ClusterSite.Entry? {
+    guard let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path
+    else { return nil }
+    return .init(config: config, existing: .entry, name: name.value, paths: [])
+  }
+
+  /// Returns the path of the cluster's spec or free-form description, unless another tool also reads that file.
   private func specPath(of cluster: Cluster, among inputs: [Input]) -> String? {
     guard cluster.formats.contains(.haplan),
       let spec = inputs.first(where: { $0.documents.contains { $0.part.format == .haplan } })
@@ -153,7 +159,7 @@ struct ClusterSites {
 
   /// Returns the other clusters that use one of these inputs, and so must be declared too. Returns
   /// `nil` if they are too many, or if the groups of a single inventory do not distinguish them.
-  private func declarableNeighbors(of cluster: Cluster, sharing clusterInputs: [Input])
+  private func otherClustersToDeclare(with cluster: Cluster, sharing clusterInputs: [Input])
     -> [ClusterSite.Neighbor]?
   {
     let sharedInput = clusterInputs.first { input in
@@ -183,24 +189,24 @@ struct ClusterSites {
   }
 
   /// Returns the absolute paths for a new entry, or `nil` if no paths select only these inputs.
-  private mutating func entryPaths(of inputs: [Input], mainInput: Input) -> [String]? {
+  private mutating func entryPaths(of inputs: [Input], firstInput: Input) -> [String]? {
     // List the files that these inputs supersede too, or they would become clusters of their own.
     let listed = inputs + inputs.flatMap { supersededInputs[$0.file.path] ?? [] }
 
     // The entry may list the scanned directory itself, unless that is the config's own directory.
     var allowsRoot = false
-    if let root = mainInput.origin.root, let configuration = configurations[mainInput.file.id] {
+    if let root = firstInput.origin.root, let configuration = configurations[firstInput.file.id] {
       allowsRoot = configuration.directory != finder.absolute(root)
     }
     return paths(of: listed, allowsRoot: allowsRoot)?.map { finder.absolute($0) }
   }
 
-  /// Returns an entry for the config that applies to `mainInput`, or else for a new config file.
-  private mutating func newEntry(for cluster: Cluster, listing paths: [String], mainInput: Input)
+  /// Returns an entry for the config that applies to `firstInput`, or else for a new config file.
+  private mutating func newEntry(for cluster: Cluster, listing paths: [String], firstInput: Input)
     -> ClusterSite.Entry
   {
-    guard let configuration = configurations[mainInput.file.id] else {
-      let directory = directory(for: paths, root: mainInput.origin.root)
+    guard let configuration = configurations[firstInput.file.id] else {
+      let directory = directory(for: paths, root: firstInput.origin.root)
       let fileName = ConfigurationFinder.fileNames[0]
       return ClusterSite.Entry(
         config: directory == "." ? fileName : "\(directory)/\(fileName)", existing: .nothing,
@@ -212,7 +218,7 @@ struct ClusterSites {
     let existingPart: ClusterSite.Entry.Existing = configuration.hasClustersKey ? .section : .file
     return ClusterSite.Entry(
       config: configuration.path, existing: existingPart,
-      name: isNameTaken ? "\(cluster.name)-\(PathName.stem(mainInput.file.path))" : cluster.name,
+      name: isNameTaken ? "\(cluster.name)-\(PathName.stem(firstInput.file.path))" : cluster.name,
       paths: relativePaths(paths, to: configuration.directory))
   }
 
