@@ -74,6 +74,10 @@ package struct Description {
   /// Whether this is a plain spec with both of its main sections.
   var isCompleteSpec: Bool { isPlainSpec && spec["controlPlane"] != nil && spec.statesEtcd }
 
+  var isSpecWithoutExtraKeys: Bool { isPlainSpec && entries.isEmpty }
+
+  var isSpecWithNodesAndEtcd: Bool { isCompleteSpec && spec.statesNodes }
+
   /// Whether the file has spec keys that a list of hosts in another format would lose.
   package var hasSpecSections: Bool {
     isCompleteSpec || !spec.hiddenKeys.isEmpty || spec["requirements"] != nil

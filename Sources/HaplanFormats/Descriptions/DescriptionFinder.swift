@@ -106,16 +106,16 @@ package struct DescriptionFinder {
   /// Returns the clusters of a document. They are in a collection (`clusters: [...]`) or under their own
   /// names (`prod: {...}`), or else the whole document is one cluster.
   private mutating func clusters(in root: DataNode) -> [Description] {
-    // Read the document as one cluster first. `entries` is empty if the spec's reader took every key.
+    // Read the document as one cluster first. A spec, haplan's own strict format, describes only one.
     let whole = description(of: root)
-    let hasOnlySpecKeys = whole.isPlainSpec && whole.entries.isEmpty
-    if hasOnlySpecKeys { return [whole] }
+    if whole.isSpecWithoutExtraKeys { return [whole] }
 
     let candidates = entriesThatMayHoldClusters(in: root, whole: whole)
     let collections = candidates.filter { isCollectionOfClusters($0, besides: whole) }
     if !collections.isEmpty { return clusters(listedIn: collections, of: root) }
     if whole.isCompleteSpec { return [whole] }
 
+    // A `defaults` section or a second candidate suggests several clusters.
     let hasDefaults = root.entries.contains { Self.holdsDefaults($0.key) }
     let isSingleCluster = whole.statesNodes && candidates.count <= 1 && !hasDefaults
     if isSingleCluster { return [whole] }

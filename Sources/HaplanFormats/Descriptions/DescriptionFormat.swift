@@ -117,15 +117,15 @@ package enum DescriptionFormat: Format {
     guard scan.describesControlPlane else { return nil }
 
     let evidence = "it has keys for a control plane, and a syntax error"
-    if scan.mentionsStacked || hasOutlineOfSpec(input) { return Claim(.strong, evidence) }
+    if scan.mentionsStackedEtcd || resemblesHaplanSpec(input) { return Claim(.strong, evidence) }
 
     let topLevelKeys = input.outline.documents.flatMap(\.keys)
     if topLevelKeys.contains(where: RoleWords.namesOtherProduct) { return Claim(.weak, evidence) }
-    return Claim(scan.hasEtcdKey || scan.hasElectionKey ? .strong : .plausible, evidence)
+    return Claim(scan.hasEtcdKey || scan.hasLeaderElectionKey ? .strong : .plausible, evidence)
   }
 
   /// Returns whether a document has only a spec's top-level keys, and the file has a key for its nodes.
-  private static func hasOutlineOfSpec(_ input: FormatInput) -> Bool {
+  private static func resemblesHaplanSpec(_ input: FormatInput) -> Bool {
     let specKeys = ClusterSchema.body.objectShape?.names ?? []
     let hasSpecKeys = input.outline.contains {
       $0.has("name") && $0.has("controlPlane") && $0.keys.allSatisfy(specKeys.contains)
@@ -162,14 +162,14 @@ private struct WordScan {
   /// The terms of every word that starts a line or precedes a colon.
   private var keys = KeyTerms()
   /// Whether a key or a value has `stacked`, a term that is specific to Kubernetes.
-  private(set) var mentionsStacked = false
+  private(set) var mentionsStackedEtcd = false
 
   init(in file: SourceFile) {
     for line in file.lines.prefix(1000) {
       let text = file.bytes[line].prefix(1000)
       for word in text.split(whereSeparator: { !$0.isNamePart && $0 != UInt8(ascii: "-") }) {
         let name = String(decoding: word, as: UTF8.self)
-        mentionsStacked = mentionsStacked || name.inLowercase.hasSubstring("stacked")
+        mentionsStackedEtcd = mentionsStackedEtcd || name.inLowercase.hasSubstring("stacked")
 
         let startsLine = word.startIndex == line.lowerBound
         let precedesColon = text[word.endIndex...].first { !$0.isQuote } == UInt8(ascii: ":")
@@ -179,13 +179,13 @@ private struct WordScan {
   }
 
   var hasEtcdKey: Bool { keys.has(.subject(.component(.etcd))) }
-  var hasElectionKey: Bool { keys.has(.election) || keys.has(.timing(.renewDeadline)) }
+  var hasLeaderElectionKey: Bool { keys.has(.election) || keys.has(.timing(.renewDeadline)) }
 
   /// Whether there is a key such as `masters`, or one such as `nodes` beside the etcd of a cluster.
   var describesControlPlane: Bool {
     if keys.has(.subject(.controlPlane)) { return true }
 
-    let hasStackedTopology = mentionsStacked && (hasEtcdKey || keys.has(.layout))
+    let hasStackedTopology = mentionsStackedEtcd && (hasEtcdKey || keys.has(.layout))
     let hasKubernetesEtcd = keys.has(.kubernetes) && hasEtcdKey
     return keys.has(.machines) && (hasStackedTopology || hasKubernetesEtcd)
   }

@@ -7,9 +7,10 @@ extension DescriptionReader {
   /// Reads failure domains: their names, their numbers of machines, or what each one contains.
   /// `level` is their type, such as `zone`. Returns whether the entry was understood.
   mutating func readDomains(_ entry: Entry, level: String, _ scope: Scope) -> Bool {
-    // The domains of the workers, for example, do not affect the control plane.
-    let appliesToControlPlane = scope.role != nil || scope.pathTerms.subject == nil
-    guard !scope.isInsideMachine, appliesToControlPlane else { return false }
+    // `MachineItem` reads the domains of a single machine.
+    guard !scope.isInsideMachine else { return false }
+    // `workers: {zones: …}` and `scheduler: {zones: …}` place no control-plane machine.
+    guard !scope.isAboutWorkersOrHostedComponent else { return false }
 
     let value = entry.value
     let isListOfNames = value.kind == .sequence && value.texts.count == value.count
@@ -45,11 +46,11 @@ extension DescriptionReader {
   private mutating func readDomain(item: DataNode, level: String, _ scope: Scope) {
     let name =
       item.located("name")
-      ?? item.entries.first { KeyTerms($0.key.text)?.level != nil }?.value.located
+      ?? item.entries.first { KeyTerms($0.key.text)?.domainType != nil }?.value.located
     guard let name else { return }
 
     // In `{name: c, workers: 5}`, the name is understood although no control-plane machine uses it.
-    let hasClusterParts = item.entries.contains { KeyTerms($0.key.text)?.subject != nil }
+    let hasClusterParts = item.entries.contains { KeyTerms($0.key.text)?.namesClusterPart == true }
     if hasClusterParts { markAsRead(name.span) }
 
     let domainScope = enterDomain(name, level: level, body: item, from: scope)
@@ -105,7 +106,7 @@ extension DescriptionReader {
   /// Reads a key such as `room: a` in the section of the load balancers, which it applies to.
   mutating func readBalancerDomain(_ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope) -> Bool {
     // `host` names the load balancer itself, and a number may be a count.
-    guard scope.role == .balancers, keyTerms == nil || keyTerms?.level != nil,
+    guard scope.role == .balancers, keyTerms == nil || keyTerms?.domainType != nil,
       entry.value.isNonEmptyScalar, entry.value.number == nil, entry.value.boolean == nil,
       let type = DomainType.stated(by: entry.key.text).first, !scope.isIn(.foreign),
       facts.known(entry.value, entry.key.text) != nil

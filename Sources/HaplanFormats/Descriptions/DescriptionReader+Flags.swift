@@ -36,10 +36,10 @@ extension DescriptionReader {
   }
 
   /// Returns the flag that a name stands for, and the component that it belongs to. The component
-  /// is `nil` for leader election outside the section of one component. `isInFlags` is set in a command
+  /// is `nil` for leader election outside the section of one component. `isInFlagList` is set in a command
   /// line and under a key such as `extraArgs`.
   private func resolveFlag(
-    named key: String, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlags: Bool
+    named key: String, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlagList: Bool
   )
     -> (name: String, component: Component?)?
   {
@@ -61,13 +61,15 @@ extension DescriptionReader {
     }
 
     // A flag belongs to the component that lists it, except that only the API server has --etcd-servers.
-    let listingComponent = isInFlags ? scope.pathTerms.component : nil
+    let listingComponent = isInFlagList ? scope.pathTerms.component : nil
     let words = KeyTerms.words(of: key).map(\.inLowercase)
     if let known = Self.knownFlag(forKey: key, words: words) {
       if known.name == "etcd-servers" { return known }
       return (known.name, listingComponent ?? known.component)
     }
-    if isInFlags, namedComponent == nil, name == "advertise-address" { return (name, .apiServer) }
+    if isInFlagList, namedComponent == nil, name == "advertise-address" {
+      return (name, .apiServer)
+    }
 
     guard let listingComponent else { return nil }
     let isCamelCase = name.contains(where: \.isUppercase)
@@ -125,18 +127,20 @@ extension DescriptionReader {
 
   /// Reads an entry whose key is a flag. In a collection of flags, any key of a component is one.
   mutating func readSetting(
-    _ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlags: Bool = false
+    _ entry: Entry, _ keyTerms: KeyTerms?, _ scope: Scope, isInFlagList: Bool = false
   ) -> Bool {
     let key = entry.key.text
-    let isInFlags = isInFlags || key.hasPrefix("--")
+    let isInFlagList = isInFlagList || key.hasPrefix("--")
     guard entry.value.kind != .mapping,
-      let (name, component) = resolveFlag(named: key, keyTerms, scope, isInFlags: isInFlags),
-      isInFlags || keyTerms?.has(.flags) != true, !entry.value.text.hasPrefix("--")
+      let (name, component) = resolveFlag(named: key, keyTerms, scope, isInFlagList: isInFlagList),
+      isInFlagList || keyTerms?.has(.flags) != true, !entry.value.text.hasPrefix("--")
     else { return false }
     // On its own, `etcd_servers` may list or count the members.
     let isOfAPIServer = (scope.pathTerms + (keyTerms ?? KeyTerms())).subjects.contains(
       .component(.apiServer))
-    if name == "etcd-servers", !isInFlags, !isOfAPIServer, !scope.isInsideMachine { return false }
+    if name == "etcd-servers", !isInFlagList, !isOfAPIServer, !scope.isInsideMachine {
+      return false
+    }
     guard let flag = flag(name, entry, unit: keyTerms?.unit ?? Self.unit(ending: key)) else {
       return false
     }
@@ -241,7 +245,7 @@ extension DescriptionReader {
           readFlags(in: item, scope)
           continue
         }
-        _ = readSetting((name, value), KeyTerms(name.text), scope, isInFlags: true)
+        _ = readSetting((name, value), KeyTerms(name.text), scope, isInFlagList: true)
       }
     }
     return true
@@ -257,7 +261,7 @@ extension DescriptionReader {
         _ = readFlags(entry, scope.entering(keyTerms, at: entry.key))
         continue
       }
-      guard readSetting(entry, keyTerms, scope, isInFlags: true) else { continue }
+      guard readSetting(entry, keyTerms, scope, isInFlagList: true) else { continue }
       // In a flow mapping, YAML ends an unquoted value at its first comma.
       let rest = entries.prefix { $0.value.isNull && $0.key.text.hasSubstring("://") }
       guard let last = rest.last, let first = result.settings.popLast() else { continue }
@@ -281,6 +285,7 @@ extension DescriptionReader {
     /// The list item or string that consists of this word alone; `nil` in a longer command line.
     let wholeItem: DataNode?
 
+    var isAloneInString: Bool { wholeItem != nil }
     var startsWithDash: Bool { text.byte(0) == UInt8(ascii: "-") }
 
     /// Whether the word is neither a flag nor a variable, and so may belong to the value before it.
@@ -290,33 +295,35 @@ extension DescriptionReader {
     }
   }
 
-  /// Reads `--name=value`, `--name value` and `name=value` from the words of strings.
+  /// Reads `--name=value`, `--name value` and `name=value` from the words of strings. `style` is how
+  /// the strings are written, as a list or a command line, and is recorded for later edits.
   private mutating func readArguments(_ nodes: [DataNode], style: FlagSet.Style, _ scope: Scope) {
     var remaining = nodes.flatMap(Self.words(of:))[...]
     while let word = remaining.popFirst() {
-      guard let (key, firstValue) = Self.takeArgument(startingWith: word, from: &remaining),
+      guard let (key, valueWord) = Self.takeArgument(startingWith: word, from: &remaining),
         let (name, component) = resolveFlag(
-          named: key.string, KeyTerms(key.string), scope, isInFlags: true)
+          named: key.string, KeyTerms(key.string), scope, isInFlagList: true)
       else { continue }
 
       // A flag without a value is a switch that is on.
-      let start = Located(firstValue?.string ?? "true", (firstValue ?? key).span)
-      let value = takeList(startingWith: start, from: &remaining)
+      let firstPart = Located(valueWord?.string ?? "true", (valueWord ?? key).span)
+      let value = takeCommaSeparatedValue(startingWith: firstPart, from: &remaining)
       // In `--etcd-servers=a b`, the `b` may be meant as part of the value.
       let hasStrayWord = remaining.first?.isStray == true
 
       // A list item with several words is a command line of its own.
-      let writtenStyle = word.wholeItem == nil ? .commandLine : style
+      let writtenStyle = word.isAloneInString ? style : .commandLine
       let flag = Flag(
         name: name,
         value: hasStrayWord ? .unknown("a stray word follows its value") : facts.flagValue(value),
         nameSpan: key.span, valueSpan: value.span,
         entrySpan: (word.wholeItem?.span ?? word.text.span).union(value.span),
-        isBare: firstValue == nil)
+        isBare: valueWord == nil)
+      let enclosingKeySpan = scope.anchor ?? key.span
       result.settings.append(
         .init(
           component: component, machine: scope.machine, flag: flag,
-          style: writtenStyle, anchor: scope.anchor ?? key.span))
+          style: writtenStyle, anchor: enclosingKeySpan))
     }
   }
 
@@ -344,9 +351,9 @@ extension DescriptionReader {
   }
 
   /// Returns a value together with the following words that continue it as a comma-separated list.
-  private func takeList(startingWith start: Located<String>, from remaining: inout ArraySlice<Word>)
-    -> Located<String>
-  {
+  private func takeCommaSeparatedValue(
+    startingWith start: Located<String>, from remaining: inout ArraySlice<Word>
+  ) -> Located<String> {
     var text = start.value
     var span = start.span
     while let next = remaining.first,

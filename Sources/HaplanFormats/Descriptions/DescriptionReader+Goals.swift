@@ -17,7 +17,7 @@ extension DescriptionReader {
   ]
 
   /// Returns whether a lowercase word is about surviving failures. A pod's tolerations are not.
-  static func isGoalWord(_ word: String) -> Bool {
+  static func isSurvivalVerb(_ word: String) -> Bool {
     if word.hasPrefix("toleration") { return false }
     return word == "lose" || ["surviv", "tolera", "withstand"].contains(where: word.hasPrefix)
   }
@@ -50,7 +50,8 @@ extension DescriptionReader {
     guard let key = Self.goalKey(entry.key.text, words: words, in: scope) else { return false }
 
     if let count = Self.failureCount(in: entry.value, under: key) {
-      guard (0...MachineLimit.most).contains(count) else { return false }
+      let isPossibleMachineCount = (0...MachineLimit.most).contains(count)
+      guard isPossibleMachineCount else { return false }
       addGoal(count: count, key: key, from: entry, scope)
       return true
     }
@@ -58,6 +59,8 @@ extension DescriptionReader {
     // The value names the things that fail, as in `survive: zone`. A key such as `survive_zone`
     // already names one, and takes only a count.
     guard key.failureClass == nil else { return false }
+
+    // A field or phrase that is not a goal stays unread, without affecting the others.
     for field in entry.value.entries { _ = readGoal(field, scope, below: words) }
     for text in entry.value.oneOrMore {
       guard let failures = Self.failures(inPhrase: text.value) else { continue }
@@ -76,7 +79,7 @@ extension DescriptionReader {
 
   /// Returns the meaning of a key, or `nil` if it is not clearly about failures to tolerate.
   private static func goalKey(_ key: String, words: [String], in scope: Scope) -> GoalKey? {
-    let hasVerb = words.contains(where: isGoalWord)
+    let hasVerb = words.contains(where: isSurvivalVerb)
     guard hasVerb || words.contains(where: failureWords.contains) else { return nil }
     // `words` has no digits, so `survive_2_nodes: true` would be misread as one failure.
     let numbersInKey = key.split { !$0.isNumber }
@@ -96,7 +99,7 @@ extension DescriptionReader {
   private static func failureCount(in value: DataNode, under key: GoalKey) -> Int? {
     if let number = value.number { return number }
 
-    let isAffirmative = isGoalWord(value.text) || value.text == "required"
+    let isAffirmative = isSurvivalVerb(value.text) || value.text == "required"
     let isOneWord = !value.text.hasSubstring(" ")
     if key.failureClass != nil, isAffirmative, isOneWord { return 1 }
     return value.boolean.map { $0 ? 1 : 0 }
@@ -144,7 +147,7 @@ extension DescriptionReader {
 
   /// Returns the words that name the thing that fails.
   private static func noun(in words: [String]) -> String {
-    words.filter { !isGoalWord($0) && !goalFillers.contains($0) && !failureWords.contains($0) }
+    words.filter { !isSurvivalVerb($0) && !goalFillers.contains($0) && !failureWords.contains($0) }
       .joined()
   }
 

@@ -31,18 +31,20 @@ extension DescriptionReader {
   /// (`role: master`) or, failing both, from the host names.
   mutating func readMachines(_ entry: Entry, _ scope: Scope) -> Bool {
     guard var items = readItems(of: entry.value, scope) else { return false }
-    if scope.pathTerms.subject == .worker {
+    if scope.pathTerms.isAboutWorkers {
       addWorkers(items, at: entry.key.span)
       return true
     }
-    if scope.role == .balancers { items = droppingIngress(items) }
+    if scope.role == .balancers { items = droppingIngressBalancers(items) }
 
-    var usesFallbackRole = false
+    var isRoleGuessed = false
     if let roleOfKey = scope.pathTerms.subject {
-      // A component such as the scheduler has no machines of its own.
-      guard scope.role != nil else { return false }
+      // A key such as `scheduler` names a component that runs on the control-plane nodes.
+      let hasOwnMachines = scope.role != nil
+      guard hasOwnMachines else { return false }
       for index in items.indices { items[index].roles.append(roleOfKey) }
     } else if !isServerList, !items.contains(where: \.statesRole) {
+      // Infer the roles. A server list is exempt, because its servers may be spares.
       let names = items.map { $0.machine.name?.value ?? "" }
       if names.contains(where: { !RoleWords.roles(inName: $0).isEmpty }) {
         for index in items.indices { items[index].roles = Self.roles(ofHostNamed: names[index]) }
@@ -50,11 +52,11 @@ extension DescriptionReader {
       } else {
         // Nothing suggests a role. These are the control-plane nodes, unless another list states them.
         for index in items.indices { items[index].roles = [.controlPlane] }
-        usesFallbackRole = true
+        isRoleGuessed = true
       }
     }
 
-    addByRole(items, listedIn: entry, isRoleGuessed: usesFallbackRole, scope)
+    addByRole(items, listedIn: entry, isRoleGuessed: isRoleGuessed, scope)
     for item in items { readDetails(of: item, scope) }
     return true
   }
@@ -71,7 +73,7 @@ extension DescriptionReader {
     if scope.pathTerms.subject == nil, RoleWords.listsControlPlane(items.compactMap(\.roleText)) {
       result.hasRoleColumn = true
     }
-    return isServerList ? takingServers(from: items, scope) : items
+    return isServerList ? settingAsideServersWithoutRole(from: items, scope) : items
   }
 
   /// Returns the roles in a name such as `master-1`. Any other host is a worker, except that a
@@ -112,7 +114,7 @@ extension DescriptionReader {
   }
 
   /// Returns the load balancers without those that serve applications instead of the API.
-  private mutating func droppingIngress(_ items: [MachineItem]) -> [MachineItem] {
+  private mutating func droppingIngressBalancers(_ items: [MachineItem]) -> [MachineItem] {
     // If one load balancer has a port such as 6443, those with only 80 and 443 serve applications.
     let hasAPIPort = items.contains { $0.ports.contains { $0 > 1024 } }
     func servesIngress(_ item: MachineItem) -> Bool {

@@ -12,14 +12,15 @@ extension DescriptionReader {
 
     if let isOn = entry.value.boolean {
       // YAML reads the short names in `zone: y` and `site: no` as Booleans.
-      let isDomainName = keyTerms.level != nil && entry.value.text.count <= 2
+      let isDomainName = keyTerms.domainType != nil && entry.value.text.count <= 2
       if !isDomainName { return readSwitch(entry, isOn: isOn, keyTerms: keyTerms, scope) }
     }
+    // A version is read as a string, even if it looks like a number.
     if let number = entry.value.number, !keyTerms.has(.version) {
       return readNumber(number, entry, keyTerms, scope)
     }
 
-    // A placeholder such as `TODO` is not a known value.
+    // `facts.known` returns the text, unless it is a placeholder such as `TODO`.
     guard let text = facts.known(entry.value, entry.key.text) else { return false }
     return readString(text, of: entry, keyTerms: keyTerms, scope)
   }
@@ -34,7 +35,8 @@ extension DescriptionReader {
         readBalancerKinds(keyTerms, at: entry.key.span, scope)
         return true
       }
-      // `keepalived: false` adds nothing, but `managed: false` implies machines that may be unlisted.
+      // `keepalived: false` adds nothing. `managed: false` rules out a cloud load balancer, and so
+      // implies load balancer hosts that may be unlisted.
       if kind != .cloud {
         markAsRead(entry.value.span)
         return true
@@ -58,7 +60,7 @@ extension DescriptionReader {
     _ text: Located<String>, of entry: Entry, keyTerms: KeyTerms, _ scope: Scope
   ) -> Bool {
     let key = entry.key.text.inLowercase
-    if let level = keyTerms.level, keyTerms.hasOnly(.domain(level)) {
+    if let level = keyTerms.domainType, keyTerms.hasOnly(.domain(level)) {
       // A single `site` or `location` may be a keyword instead: `etcd: {location: external}`.
       let isPlural = key.hasSuffix("s")
       if level == "zone" || isPlural { return readDomains(entry, level: level, scope) }
@@ -128,7 +130,7 @@ extension DescriptionReader {
   )
     -> Bool
   {
-    if let level = keyTerms.level {
+    if let level = keyTerms.domainType {
       return readDomainCount(number, entry, keyTerms, level: level, scope)
     }
     if keyTerms.terms == [.port], scope.role == .balancers, (1...65535).contains(number) {

@@ -6,13 +6,13 @@ internal import Syntax
 extension DescriptionReader {
   /// Records the servers that can take any role and those that are ruled out, and returns the rest,
   /// which have a role.
-  mutating func takingServers(from items: [MachineItem], _ scope: Scope) -> [MachineItem] {
+  mutating func settingAsideServersWithoutRole(from items: [MachineItem], _ scope: Scope)
+    -> [MachineItem]
+  {
     let classifier = ServerClassifier(
       items, isPlan: facts.input.serverListUse == .plan, roleOfKey: scope.pathTerms.subject)
-    // Once one list exceeds the size limit, no later list of the file is read either.
-    if let limitProblem = classifier.limitProblem ?? result.excess {
-      result.excess = limitProblem
-      result.problems.append(limitProblem)
+    if let problem = classifier.limitProblem ?? limitProblemOfEarlierList {
+      recordLimitProblem(problem)
       return []
     }
     recordRows(of: classifier)
@@ -28,18 +28,28 @@ extension DescriptionReader {
         ignored.append(item)
       case .unassigned:
         result.problems += item.problems
-        if item.machine.label != nil { result.unassigned += machines(of: item, scope) }
-        // Only `plan` has a use for a server without a role.
+        let hasNameOrHost = item.machine.label != nil
+        if hasNameOrHost { result.unassigned += machines(of: item, scope) }
+        // `haplan plan` may assign it a role, but `haplan check` ignores it.
         if !classifier.isPlan { ignored.append(item) }
       }
     }
 
+    // These rows are ignored on purpose, so they must not be reported as unread.
     for item in ignored {
       markAsRead(item.span)
       for domain in item.machine.domains { markAsRead(domain.span) }
     }
     if !classifier.isPlan { noteServersWithoutRole(ignored) }
     return assigned
+  }
+
+  /// Once one list exceeds the size limit, no later list of the file is read either.
+  private var limitProblemOfEarlierList: InputProblem? { result.excess }
+
+  private mutating func recordLimitProblem(_ problem: InputProblem) {
+    result.excess = problem
+    result.problems.append(problem)
   }
 
   /// Records the list as it is written: its unused columns, and each row that is a single machine.
@@ -57,6 +67,7 @@ extension DescriptionReader {
 
   /// Records the assumption that the ignored servers run no part of the control plane.
   private mutating func noteServersWithoutRole(_ ignored: [MachineItem]) {
+    // Other equipment, such as a switch, needs no such assumption.
     let servers = ignored.filter { $0.equipment == nil }
     let names = servers.compactMap(\.machine.label)
     guard let first = names.first else { return }

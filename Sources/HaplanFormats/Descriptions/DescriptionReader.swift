@@ -29,6 +29,9 @@ package struct DescriptionReader {
 
     var role: MachineEdit.List? { MachineEdit.List(pathTerms.subject) }
 
+    /// Whether the keys name the workers, or a component that has no machines of its own.
+    var isAboutWorkersOrHostedComponent: Bool { role == nil && pathTerms.namesClusterPart }
+
     func entering(_ keyTerms: KeyTerms, at key: DataNode) -> Scope {
       var scope = self
       scope.pathTerms = pathTerms + keyTerms

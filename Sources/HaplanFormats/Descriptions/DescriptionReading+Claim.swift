@@ -8,7 +8,9 @@ extension DescriptionReading {
 
   /// The evidence that the statements are about a Kubernetes control plane; `nil` if there is none.
   package var claim: Claim? {
-    let claim = [claimAsSpec, claimAsWritten].compactMap(\.self).max { $0.strength < $1.strength }
+    let claim = [claimFromSpecKeys, claimFromFreeFormKeys].compactMap(\.self).max {
+      $0.strength < $1.strength
+    }
     guard claim?.strength ?? .weak < .plausible, !namesOtherProduct,
       description.hasStatements || description.workers != nil || description.namesKubernetes,
       // Among many unknown keys, as in a chart's values, one is likely to resemble a known one.
@@ -18,7 +20,7 @@ extension DescriptionReading {
   }
 
   /// The evidence of the valid spec keys, which holds in a scan as it does for a named file.
-  private var claimAsSpec: Claim? {
+  private var claimFromSpecKeys: Claim? {
     let spec = description.spec
     let isValid = description.isPlainSpec && spec.unknownCount == 0
     if description.isCompleteSpec || (isValid && (spec["controlPlane"] != nil || spec.statesEtcd)) {
@@ -57,14 +59,14 @@ extension DescriptionReading {
     }
   }
 
-  /// The evidence of the free-form keys. Other products have masters or etcd too, so the strength depends
-  /// on which of the two the file has, and on its other signs of Kubernetes.
-  private var claimAsWritten: Claim? {
+  /// How strongly keys such as `masters: 3` suggest that the file is about Kubernetes, and why.
+  /// Other products have masters (the "nodes" below) or etcd too, so one of the two needs more evidence.
+  private var claimFromFreeFormKeys: Claim? {
     if let conclusiveEvidence { return Claim(.certain, conclusiveEvidence) }
-    // `hasNodes` and `hasEtcd` below also count an unreadable value, such as `masters: three`.
-    // At least one of the two values must be readable.
-    guard description.statesNodes || description.statesEtcd else { return nil }
+    let hasReadableNodesOrEtcd = description.statesNodes || description.statesEtcd
+    guard hasReadableNodesOrEtcd else { return nil }
 
+    // From here on, a key counts even if its value is unreadable, as in `masters: three`.
     if hasNodes, hasEtcd { return claimFromNodesAndEtcd }
     if listsMachinesByRole {
       return Claim(.strong, "it lists machines with the control-plane role")

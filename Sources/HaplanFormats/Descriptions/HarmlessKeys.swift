@@ -37,7 +37,7 @@ enum HarmlessKeys {
       (key.hasPrefix("_") || key.hasPrefix(".")) && entry.value.span != entry.value.bodySpan
     if key.hasPrefix("x-") || isAnchor { return true }
     let words = KeyTerms.words(of: key).map(\.inLowercase)
-    guard !key.hasPrefix("-"), !words.contains(where: DescriptionReader.isGoalWord) else {
+    guard !key.hasPrefix("-"), !words.contains(where: DescriptionReader.isSurvivalVerb) else {
       return false
     }
     func has(_ list: Set<String>) -> Bool {

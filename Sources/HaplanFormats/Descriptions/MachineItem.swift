@@ -170,21 +170,21 @@ struct MachineItem {
     return machine.read(field.value.oneOrMore, key: key)
   }
 
-  /// Reads one field, and returns whether it is about the machine itself.
+  /// Reads one field of a machine, such as `zone: a`, and returns whether it was understood.
   private mutating func read(_ field: Entry) -> Bool {
     guard let keyTerms = Self.terms(ofField: field.key.text) else { return false }
     let value = field.value
 
     if value.kind == .mapping {
       // A key such as `labels` or `placement` only groups more fields of the machine.
-      guard keyTerms.hasOnly(.layout), keyTerms.subject == nil else { return false }
+      guard keyTerms.isGenericHeading else { return false }
       readFields(Array(value.entries))
       return true
     }
     if let isOn = value.boolean {
       return readSwitch(Located(isOn, value.span), key: field.key.text, keyTerms)
     }
-    if let level = keyTerms.level { return readDomains(field, level: level, keyTerms) }
+    if let level = keyTerms.domainType { return readDomains(field, level: level, keyTerms) }
     // `etcd_servers` resembles an address of the machine, but is a flag of its API server.
     if DescriptionReader.isEndpointsFlag(field.key.text) { return false }
 
@@ -229,9 +229,10 @@ struct MachineItem {
   /// Reads `role: master` or `type: haproxy`. A type need not be a role: it may be `m5.large`.
   private mutating func readRoleOrType(_ value: DataNode, _ keyTerms: KeyTerms) -> Bool {
     let isRoleKey = keyTerms.has(.role)
-    guard keyTerms.hasOnly(.role, .layout, .machines), isRoleKey || keyTerms.has(.layout) else {
-      return false
-    }
+    let isTypeKey = keyTerms.has(.layout)
+    // `node_role` qualifies, but `role_name` does not.
+    let hasNoOtherMeaning = keyTerms.hasOnly(.role, .layout, .machines)
+    guard isRoleKey || isTypeKey, hasNoOtherMeaning else { return false }
 
     machine.balancer.kinds += value.oneOrMore.flatMap(DescriptionReader.balancerKinds)
     if isRoleKey || Self.namesRole(value) { readRoles(value) }
@@ -240,7 +241,7 @@ struct MachineItem {
 
   /// Reads `count: 3` or `nodes: 3`, which makes the item a pool.
   private mutating func readPoolSize(_ field: Entry, _ keyTerms: KeyTerms) -> Bool {
-    if field.value.number != nil, keyTerms.consists(of: .count, .machines) {
+    if field.value.number != nil, keyTerms.isMachineCount {
       poolSize = field.value
       return true
     }
@@ -340,4 +341,7 @@ extension KeyTerms {
   fileprivate func consists(of allowed: Term...) -> Bool {
     hasOnly(allowed.contains) && allowed.contains(where: has)
   }
+
+  /// Whether the key is one such as `count`, `nodes` or `node_count`.
+  fileprivate var isMachineCount: Bool { consists(of: .count, .machines) }
 }

@@ -10,7 +10,7 @@ struct SuggestedYAML {
   let value: DataNode
   let context: UnreadPart.Context
 
-  static let state = "{name: m3, status: retired}"
+  static let stateExample = "{name: m3, status: retired}"
   private static let nodesWithRoles = "nodes: [{name: m1, role: master}]"
 
   /// The example for the first topic that the key is about; `nil` if the key cannot change the verdict.
@@ -18,11 +18,11 @@ struct SuggestedYAML {
     let topics: [(applies: Bool, example: String?)] = [
       (keyTerms.has(.version), versionExample),
       // Ports and workers never change the verdict, so they must not match a later topic.
-      (keyTerms.has(.port) || pathTerms.subject == .worker, nil),
+      (keyTerms.has(.port) || pathTerms.isAboutWorkers, nil),
       (isWitness, "witness: {name: tie, zone: c}"),
       (pathTerms.has(.learner) || keyTerms.has(.voting), "{name: e3, voting: false}"),
-      (isInMachineList && keyTerms.has(.state), Self.state),
-      // A load balancer lists the machines that it runs on, rather than their role.
+      (isInMachineList && keyTerms.has(.state), Self.stateExample),
+      // `loadBalancer: {role: master}` must list the hosts instead.
       (
         isAboutBalancers && keyTerms.has(.role),
         "loadBalancer: {type: haproxy, hosts: [m1, m2, m3]}"
@@ -34,8 +34,8 @@ struct SuggestedYAML {
       (isAboutEtcd && keyTerms.has(.election), "election_timeout_ms: 1000"),
       (isLeaseTiming, leaseExample),
       (pathTerms.has(.election), "leader-elect: true"),
-      (keyTerms.level != nil, domainExample),
-      (isAboutCluster && keyTerms.has(.endpoint), "endpoint: 10.0.0.10:6443"),
+      (keyTerms.domainType != nil, domainExample),
+      (isAboutNodesOrTopLevel && keyTerms.has(.endpoint), "endpoint: 10.0.0.10:6443"),
       (isTopology, "etcd: stacked"),
       (countsOrListsMachines, machinesExample),
     ]
@@ -51,7 +51,7 @@ struct SuggestedYAML {
   private var isNumber: Bool { value.number != nil }
   private var isAboutBalancers: Bool { role == .balancers }
   private var isAboutEtcd: Bool { role == .members }
-  private var isAboutCluster: Bool { role == .nodes || context.path.isEmpty }
+  private var isAboutNodesOrTopLevel: Bool { role == .nodes || context.path.isEmpty }
   private var isWitness: Bool {
     keyTerms.has(.witness) || (pathTerms.has(.witness) && keyTerms.has(.name))
   }
@@ -70,7 +70,7 @@ struct SuggestedYAML {
   }
 
   private var isTopology: Bool {
-    if isAboutCluster, key.inLowercase == "topology" { return true }
+    if isAboutNodesOrTopLevel, key.inLowercase == "topology" { return true }
     return isAboutEtcd && (keyTerms.topology ?? KeyTerms(phrase: value.text)?.topology) != nil
   }
 
@@ -82,7 +82,7 @@ struct SuggestedYAML {
     if keyTerms.has(.count) { return isNumber }
 
     let namesMachines =
-      (keyTerms.has(.machines) && !isInMachineList) || keyTerms.subject != nil
+      (keyTerms.has(.machines) && !isInMachineList) || keyTerms.namesClusterPart
       || keyTerms.has(.enabled)
     // Under an unknown key, a string such as `vault: {host: v1}` is probably about something else.
     let isInKnownSection = context.path.last.map { KeyTerms($0) != nil } ?? true
@@ -114,7 +114,7 @@ struct SuggestedYAML {
     let isPlural = key.hasSuffix("s")
     // One site for the whole cluster changes nothing.
     let isOnePlace = value.isString && role == nil && !isInMachineList && !isPlural
-    guard let level = keyTerms.level, !isOnePlace, value.boolean == nil else { return nil }
+    guard let level = keyTerms.domainType, !isOnePlace, value.boolean == nil else { return nil }
     let list =
       switch role {
       case .balancers: "loadBalancers"

@@ -3,7 +3,7 @@ internal import ComponentFormats
 internal import FormatSupport
 internal import Syntax
 
-/// Decides whether an unread leaf could change the verdict, and how the user can restate it.
+/// Decides whether an unread entry could change the verdict, and how the user can restate it.
 extension UnreadPart {
   /// The facts that were read from the rest of the description.
   struct KnownFacts {
@@ -18,11 +18,12 @@ extension UnreadPart {
     }
   }
 
-  /// Returns the reason to warn about the leaf, or `nil` if it cannot change the verdict. `isValueRepeated` is
-  /// set if the same key has the same value elsewhere.
+  /// Returns the reason to warn about this unread entry, or `nil` if it cannot change the verdict. `isValueRepeated` is
+  /// set if the same key has the same value elsewhere, as a failure domain of several machines would.
   func concern(given known: KnownFacts, isValueRepeated: Bool) -> TextMark.Concern? {
     if isAboutAnotherTopic { return nil }
     if isFlag {
+      // The flag is a word of a command line, or else a key in a section such as `extraArgs`.
       return Self.hint(forFlag: flag?.value ?? key.text).map {
         .init(hint: $0, isAboutMachines: false)
       }
@@ -30,11 +31,11 @@ extension UnreadPart {
     if let concern = requirementConcern(stated: known.requirements) { return concern }
 
     if isRedundant(given: known) { return nil }
-    // Any remaining Boolean objective, such as `requirements: {encrypted: false}`, is not about failures.
-    if isInGoals, value.boolean != nil { return nil }
-    if isAboutEventsCluster { return .init(hint: nil, isAboutMachines: false) }
+    // Any remaining Boolean requirement, such as `requirements: {encrypted: false}`, is not about failures.
+    if isInRequirementsSection, value.boolean != nil { return nil }
+    if isAboutEtcdForEvents { return .init(hint: nil, isAboutMachines: false) }
 
-    // Any other leaf matters only if it resembles something that haplan reads.
+    // Any other entry matters only if it resembles something that haplan reads.
     let namesMachine = namesMachine(among: known.machineNames)
     let example =
       exampleForKey(given: known)
@@ -64,8 +65,8 @@ extension UnreadPart {
 
   private var isFlag: Bool { flag != nil || (context.terms.has(.flags) && value.kind != .mapping) }
 
-  /// Whether the leaf is under `etcd.events`. It gets no hint, because only a spec can describe that cluster.
-  private var isAboutEventsCluster: Bool {
+  /// Whether the entry is under `etcd.events`. It gets no hint, because only a spec can describe that cluster.
+  private var isAboutEtcdForEvents: Bool {
     context.terms.subject == .component(.etcd) && context.path.contains("events")
   }
 
@@ -74,7 +75,7 @@ extension UnreadPart {
     return context.list != nil || [.machines, .witness, .learner].contains(where: all.has)
   }
 
-  /// Returns whether a leaf outside the lists of machines refers to one of them.
+  /// Returns whether an entry outside the lists of machines refers to one of them.
   private func namesMachine(among names: Set<String>) -> Bool {
     guard context.list == nil else { return false }
     let texts = [key.text] + value.oneOrMore.map(\.value) + context.path.suffix(1)
@@ -99,7 +100,7 @@ extension UnreadPart {
     return SuggestedYAML(key: key.text, keyTerms: terms, value: value, context: context).text
   }
 
-  /// Returns whether the leaf looks important, but adds nothing to the facts that were read.
+  /// Returns whether the entry looks important, but adds nothing to the facts that were read.
   private func isRedundant(given known: KnownFacts) -> Bool {
     guard let keyTerms = KeyTerms(key.text) else { return false }
     switch (context.terms + keyTerms).subject {
@@ -161,7 +162,7 @@ extension UnreadPart {
   // MARK: Near misses
 
   var spellingHint: TextMark.Hint? {
-    if let correctedGoalKey { return .spelling(correctedGoalKey) }
+    if let respelledRequirementKey { return .spelling(respelledRequirementKey) }
     if KeyTerms(key.text) != nil {
       // The key is spelled correctly, so the typo may be in the value: `type: haprxy`.
       let kinds = LoadBalancer.Kind.allCases.map(\.rawValue).filter {

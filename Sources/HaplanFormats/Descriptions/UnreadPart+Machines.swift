@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Decides whether an unread leaf gives a machine's state or its place.
+/// Decides whether an unread entry gives a machine's state or its place.
 extension UnreadPart {
   /// The words for a machine's trouble, besides the states that are read.
   private static let faultWords: Set = [
@@ -21,11 +21,11 @@ extension UnreadPart {
       }
   }
 
-  /// Returns example YAML if the leaf gives a machine's state, or a failure domain that several machines share.
+  /// Returns example YAML if the entry gives a machine's state, or a failure domain that several machines share.
   func stateOrDomainExample(namesMachine: Bool, isValueRepeated: Bool) -> String? {
     let keys = (namesMachine ? context.path : []) + [key.text]
     if namesMachine || context.list != nil, statesTrouble(under: keys) {
-      return SuggestedYAML.state
+      return SuggestedYAML.stateExample
     }
 
     let mayBeDomain =
@@ -46,7 +46,7 @@ extension UnreadPart {
     }
   }
 
-  /// Whether a leaf that names a machine has the form `esx1: [m1, m2]` or `hosts: {m1: esx1}`.
+  /// Whether an entry that names a machine has the form `esx1: [m1, m2]` or `hosts: {m1: esx1}`.
   private var groupsMachines: Bool { value.count > 1 || (value.isString && !context.path.isEmpty) }
 
   private func placesSeveralMachines(isValueRepeated: Bool) -> Bool {

@@ -30,14 +30,13 @@ extension UnreadPart {
   ]
 
   /// Returns the problem with an unreadable count or topology, such as `masters: three` or
-  /// `etcd: stakced`, and the machines that it is about.
+  /// `etcd: stakced`, and the role concerned: control-plane nodes, etcd members or load balancers.
   func problem(in cluster: DescribedCluster) -> (role: MachineEdit.List, problem: InputProblem)? {
     guard isStandaloneText, let keyTerms = KeyTerms(key.text) else { return nil }
-    // Beside a complete spec, an extra key cannot leave the cluster in doubt.
-    let isSettledBySpec = cluster.description.isCompleteSpec && cluster.description.spec.statesNodes
-    guard !isSettledBySpec else { return nil }
+    // If the file gives its nodes and etcd in haplan's own spec format, an unreadable extra key does not matter.
+    guard !cluster.description.isSpecWithNodesAndEtcd else { return nil }
 
-    let role = MachineEdit.List((context.terms + keyTerms).subject)
+    let role = machineRole(namedBy: keyTerms)
     if let role, isInvalidCount(of: role, keyTerms: keyTerms, in: cluster) {
       let hint = Self.suggestion(intendedNumber?.description)
       return (
@@ -48,6 +47,11 @@ extension UnreadPart {
       return (.members, problem)
     }
     return nil
+  }
+
+  /// Returns the role that the key names, or else the keys above it.
+  private func machineRole(namedBy keyTerms: KeyTerms) -> MachineEdit.List? {
+    MachineEdit.List((context.terms + keyTerms).subject)
   }
 
   /// Whether the value is a string or empty, and is neither in a command line nor in a list of machines.
@@ -75,7 +79,7 @@ extension UnreadPart {
   ) -> Bool {
     guard keyTerms.hasOnly(.count, .machines) else { return false }
     let hasCountOrMachineWord = keyTerms.has(.count) || keyTerms.has(.machines)
-    guard keyTerms.subject != nil || hasCountOrMachineWord else { return false }
+    guard keyTerms.namesClusterPart || hasCountOrMachineWord else { return false }
 
     // Even an empty value is an error if the cluster needs these machines, and no other key gives them.
     let namesRequiredMachines =
@@ -103,7 +107,7 @@ extension UnreadPart {
   private func isTopologyKey(_ keyTerms: KeyTerms, role: MachineEdit.List?) -> Bool {
     guard keyTerms.hasOnly(.layout) else { return false }
     return switch role {
-    case .members: keyTerms.subject != nil || keyTerms.has(.layout)
+    case .members: keyTerms.namesClusterPart || keyTerms.has(.layout)
     case .nodes, nil: key.text.inLowercase == "topology"
     case .balancers: false
     }

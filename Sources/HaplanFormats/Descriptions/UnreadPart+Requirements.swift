@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FormatSupport
 internal import Syntax
 
-/// Decides whether an unread leaf states a requirement.
+/// Decides whether an unread entry states a requirement.
 extension UnreadPart {
   /// The words that make a key a requirement.
   private static let goalWords = [
@@ -12,13 +12,13 @@ extension UnreadPart {
   ]
 
   /// The key with a misspelled word of a requirement corrected, if it has one.
-  var correctedGoalKey: String? {
+  var respelledRequirementKey: String? {
     KeyTerms.words(of: key.text).firstResult { word in
       let lowercase = word.inLowercase
       // A short word resembles too many others.
       guard lowercase.count > 4 else { return nil }
       let isKnown =
-        Self.goalWords.contains(lowercase) || DescriptionReader.isGoalWord(lowercase)
+        Self.goalWords.contains(lowercase) || DescriptionReader.isSurvivalVerb(lowercase)
         || KeyTerms(word) != nil
       let maxTypos = lowercase.count > 8 ? 2 : 1
       guard !isKnown,
@@ -30,13 +30,17 @@ extension UnreadPart {
     }
   }
 
-  /// Whether the leaf is in a section of requirements or objectives.
-  var isInGoals: Bool { (context.path + [key.text]).contains { Section(key: $0) == .goals } }
+  /// Whether the entry is in a section of requirements or objectives.
+  var isInRequirementsSection: Bool {
+    (context.path + [key.text]).contains { Section(key: $0) == .goals }
+  }
 
-  /// Returns the concern about a leaf that seems to state a requirement, such as `failover_time: 30s`.
-  /// The leaf was not checked, so the hint shows how to restate it. `stated` has the requirements that were read.
+  /// Returns the warning for an unread entry that seems to state a requirement, such as `failover_time: 30s`.
+  /// The entry was not checked, so the hint shows how to restate it. `stated` has the requirements that were read.
   func requirementConcern(stated: Requirements?) -> TextMark.Concern? {
-    if let meant = correctedGoalKey { return Self.uncheckedRequirement(hint: .spelling(meant)) }
+    if let respelledRequirementKey {
+      return Self.uncheckedRequirement(hint: .spelling(respelledRequirementKey))
+    }
     guard mayBeRequirement else { return nil }
 
     if keyWords.contains("failover") || keyWords.contains("takeover") {
@@ -44,11 +48,11 @@ extension UnreadPart {
       return isDuration ? Self.uncheckedRequirement(example: "controllerTakeover: 30s") : nil
     }
     if isAboutFailures { return survivalConcern(stated: stated) }
-    // A vaguer objective is worth a warning only if no requirement was read at all.
-    return stated == nil ? otherObjectiveConcern : nil
+    // Any other kind is worth a warning only if no requirement was read at all.
+    return stated == nil ? otherRequirementConcern : nil
   }
 
-  /// Returns the concern about failures to tolerate. There is no concern if a leaf such as
+  /// Returns the concern about failures to tolerate. There is no concern if an entry such as
   /// `zone_redundant: true`, without a verb such as `survive`, only repeats a stated requirement.
   private func survivalConcern(stated: Requirements?) -> TextMark.Concern? {
     let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
@@ -56,8 +60,8 @@ extension UnreadPart {
     return isCovered ? nil : Self.uncheckedRequirement(example: "survive: [\(goal.described)]")
   }
 
-  /// The concern about an objective for availability or data loss, or about an unknown one.
-  private var otherObjectiveConcern: TextMark.Concern? {
+  /// The concern about a requirement for availability or data loss, or about an unknown one.
+  private var otherRequirementConcern: TextMark.Concern? {
     if value.text.hasPrefix("99") {
       return Self.uncheckedRequirement(example: "availability: 99.9%")
     }
@@ -85,14 +89,14 @@ extension UnreadPart {
     context.path.flatMap(KeyTerms.words).map(\.inLowercase) + keyWords
   }
   private var hasSurvivalVerb: Bool {
-    (pathWords + valueWords).contains(where: DescriptionReader.isGoalWord)
+    (pathWords + valueWords).contains(where: DescriptionReader.isSurvivalVerb)
   }
   private var domainType: String? { words.firstResult { KeyTerms($0)?.level } }
 
   private var mayBeRequirement: Bool {
     // `single_point_of_failure: false` is a requirement, but any other `false` waives one.
     if value.boolean == false, !words.contains("point") { return false }
-    return isInGoals || hasSurvivalVerb || keyWords.contains("failover")
+    return isInRequirementsSection || hasSurvivalVerb || keyWords.contains("failover")
   }
 
   private var isAboutFailures: Bool {

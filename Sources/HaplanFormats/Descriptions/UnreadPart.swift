@@ -39,7 +39,7 @@ package struct UnreadPart {
   var mentionsFaultTolerance: Bool {
     let path = (context.path.suffix(1) + [key.text]).flatMap(KeyTerms.words).map(\.inLowercase)
     let isRequirement = path.contains { word in
-      DescriptionReader.isGoalWord(word)
+      DescriptionReader.isSurvivalVerb(word)
         || ["ha", "availab", "redundan", "failover", "require", "quorum"].contains {
           $0.count > 2 ? word.hasPrefix($0) : word == $0
         }

@@ -120,7 +120,7 @@ extension DescriptionEditing {
       if isDirect, let own = machines.first(where: { $0.key == entry.key?.text }) {
         return .value(own.value)
       }
-      let field = field(entry, of: step)
+      let field = adapt(entry, for: step)
       let isMachines = entry.key.flatMap { KeyTerms($0.text)?.subject } != nil
       return isMachines && !isPool ? .omitted : field ?? (isPool ? nil : .omitted)
     }

@@ -110,7 +110,7 @@ extension DescriptionEditing {
     for (key, value) in item.entries {
       guard let terms = KeyTerms(key.text) else { continue }
       if terms.has(.role), value.kind != .mapping { values.append(value) }
-      guard value.boolean == true, terms.subject != nil else { continue }
+      guard value.boolean == true, terms.namesClusterPart else { continue }
       if isRoleAffected(terms.subjects, by: step) {
         edits.append(TextEdit(value.valueSpan, "false"))
       } else {
@@ -185,26 +185,32 @@ extension DescriptionEditing {
   }
 
   func copy(for step: Step) -> SiblingCopy {
-    SiblingCopy(text: text, values: values(of: step)) { field($0, of: step) }
+    SiblingCopy(text: text, values: values(of: step)) { adapt($0, for: step) }
   }
 
   /// Adapts one entry of an existing machine, `step.machine`, for the new machine that is copied from it.
-  /// Only a failure domain, a state or a role is adapted. `nil` leaves any other entry to `SiblingCopy`.
-  func field(_ entry: WrittenChild, of step: Step) -> SiblingCopy.Field? {
+  /// Only a failure domain, a state or a role is adapted. Any other entry yields `nil`, for the default handling.
+  func adapt(_ entry: WrittenChild, for step: Step) -> SiblingCopy.Field? {
     let value = entry.value
     guard let key = entry.key?.text, value.kind != .mapping else { return nil }
     let keyTerms = MachineItem.terms(ofField: key)
 
     // `zone: a` gets the zone of the new machine.
-    let level = keyTerms?.level ?? MachineRow.types(of: key).first?.name
+    let level = keyTerms?.domainType ?? Self.domainType(ofColumnHeading: key)
     if let domain = domain(of: step.machine, statedBy: value, level: level) {
-      return .value(SiblingCopy.domain(domain.level, of: step.change, like: value, in: text))
+      let newDomainText = SiblingCopy.domain(domain.level, of: step.change, like: value, in: text)
+      return .value(newDomainText)
     }
     // A new machine is up and votes, even if the existing one does not.
     if marksAsLearnerOrDown(value, machine: step.machine) { return .omitted }
 
     guard let keyTerms else { return nil }
     return roleField(key: key, terms: keyTerms, value: value, of: step)
+  }
+
+  /// Returns `rack` for a key such as `Rack no.`.
+  private static func domainType(ofColumnHeading key: String) -> String? {
+    MachineRow.types(of: key).first?.name
   }
 
   /// Returns the failure domain that was read from a value, or that the value repeats.
@@ -235,7 +241,7 @@ extension DescriptionEditing {
     let isSameOnAllNodes =
       step.role == .nodes && siblingValues.count > 1 && Set(siblingValues).count == 1
 
-    if let isOn = value.boolean, terms.subject != nil {
+    if let isOn = value.boolean, terms.namesClusterPart {
       let isKept = isRoleAffected(terms.subjects, by: step) || isSameOnAllNodes
       return .value(isOn && !isKept ? "false" : value.text)
     }

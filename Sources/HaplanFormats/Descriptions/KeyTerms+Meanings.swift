@@ -1,0 +1,15 @@
+internal import FormatSupport
+
+/// The meanings of a key that the readers of descriptions test for.
+extension KeyTerms {
+  /// The type of failure domain that the key names, such as `zone`.
+  var domainType: String? { level }
+
+  /// Whether the key names the control plane, the workers, a load balancer or a component.
+  var namesClusterPart: Bool { subject != nil }
+
+  var isAboutWorkers: Bool { subject == .worker }
+
+  /// Whether the key has only general words, such as `labels` or `placement`.
+  var isGenericHeading: Bool { hasOnly(.layout) && !namesClusterPart }
+}
