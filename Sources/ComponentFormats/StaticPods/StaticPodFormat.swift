@@ -83,31 +83,39 @@ enum StaticPodReader {
     if HostedControlPlane.isWorkload(pod) { return nil }
 
     let containers = readContainers(of: pod, facts: facts)
-    guard var part = containers.part else {
+    guard var fragment = containers.fragment else {
       let isBrokenComponent = !containers.problems.isEmpty
       facts.add(containers.problems)
       return isBrokenComponent ? [] : nil
     }
 
     facts.add(podKeywords.problems(inKeysOf: pod["spec"]))
-    if isAdditionalScheduler(pod, part: part) {
-      return facts.skipDocument("this is an additional scheduler, not the default one")
+    if isAdditionalScheduler(pod, fragment: fragment) {
+      facts.skipDocument("this is an additional scheduler, not the default one")
+      return []
     }
 
-    // Only a running pod names its node. For a manifest, the node is inferred from the flags.
-    part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint
-    part.explicitMachine = facts.fact(pod["spec"]?["nodeName"], "nodeName")
+    identifyNode(of: pod, in: &fragment, facts: facts)
     // Record that the components were seen running, which proves that they start with these flags.
-    if isReady(pod) { part.flagSets = part.flagSets.map(\.running) }
-    return [part]
+    if isReady(pod) { fragment.flagSets = fragment.flagSets.map(\.running) }
+    return [fragment]
+  }
+
+  /// Records a running pod's node: `nodeName` is definitive, and an address is only a hint. A manifest
+  /// has neither field, and keeps the hint from its flags.
+  private static func identifyNode(
+    of pod: DataNode, in fragment: inout ClusterFragment, facts: FactReader
+  ) {
+    fragment.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? fragment.machineHint
+    fragment.explicitMachine = facts.fact(pod["spec"]?["nodeName"], "nodeName")
   }
 
   /// Returns one fragment for all containers that run a component, and the problems of the containers
   /// that are named after a component but have no readable command.
   private static func readContainers(
     of pod: DataNode, facts: FactReader
-  ) -> (part: ClusterFragment?, problems: [InputProblem]) {
-    var part: ClusterFragment?
+  ) -> (fragment: ClusterFragment?, problems: [InputProblem]) {
+    var fragment: ClusterFragment?
     var problems: [InputProblem] = []
 
     let containers = pod["spec"].flatMap { podKeywords.value(of: "containers", in: $0) }
@@ -124,20 +132,20 @@ enum StaticPodReader {
       }
 
       trimIfTruncated(&flags, of: container, facts: facts)
-      // Combine the flags with the environment, and skip a secondary scheduler.
+      // Combine the flags with the environment, and skip an additional scheduler.
       let layers = CommandLayers(
         flags, environment: reader.environment(besides: flags), facts: containerFacts)
       guard layers.isPrimaryComponent else { continue }
 
       var updated =
-        part ?? ClusterFragment(format: .staticPod, anchor: flags.anchor, isWhole: false)
+        fragment ?? ClusterFragment(format: .staticPod, anchor: flags.anchor, isWhole: false)
       ComponentFacts.add(layers, to: &updated)
       addHostPaths(of: container, in: pod, flags: flags, to: &updated)
       containerFacts.moveMarksAndMissingFacts(to: &updated)
       facts.add(containerFacts.problems)
-      part = updated
+      fragment = updated
     }
-    return (part, problems)
+    return (fragment, problems)
   }
 
   /// Reports a file that ends inside the command, and keeps only the flags that are still reliable.
@@ -157,25 +165,26 @@ enum StaticPodReader {
 
   /// Records where etcd's data directory and the container's mounts are on the host.
   private static func addHostPaths(
-    of container: DataNode, in pod: DataNode, flags: FlagSet, to part: inout ClusterFragment
+    of container: DataNode, in pod: DataNode, flags: FlagSet, to fragment: inout ClusterFragment
   ) {
     if flags.component == .etcd, let directory = flags.flag("data-dir")?.text,
       let path = hostPath(of: directory, in: container, pod: pod)
     {
-      part.stated.ownSetup.dataDirectory = path
+      fragment.stated.ownSetup.dataDirectory = path
     }
 
     for mount in container["volumeMounts"]?.children ?? [] {
       guard let path = mount.known("mountPath")?.value else { continue }
-      part.stated.ownSetup.hostPaths[path] = hostPath(of: path, in: container, pod: pod)
+      fragment.stated.ownSetup.hostPaths[path] = hostPath(of: path, in: container, pod: pod)
     }
   }
 
   /// Whether the pod runs only kube-scheduler, under a name such as `my-scheduler`.
-  private static func isAdditionalScheduler(_ pod: DataNode, part: ClusterFragment) -> Bool {
+  private static func isAdditionalScheduler(_ pod: DataNode, fragment: ClusterFragment) -> Bool {
     let name = pod["metadata"]?["name"]?.text ?? ""
     let program = Component.scheduler.program
-    return part.roles == [program] && name.hasSuffix("-scheduler") && !name.hasSubstring(program)
+    return fragment.roles == [program] && name.hasSuffix("-scheduler")
+      && !name.hasSubstring(program)
   }
 
   private static func isReady(_ pod: DataNode) -> Bool {

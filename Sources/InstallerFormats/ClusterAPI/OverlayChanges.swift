@@ -120,17 +120,17 @@ struct OverlayChanges {
   }
 
   /// Returns the documents of an entry, which are inline or in a file, and that file's path.
-  private func documents(of item: DataNode, in overlay: Overlay) -> (
+  private func documents(of entry: DataNode, in overlay: Overlay) -> (
     roots: [DataNode], path: String?
   ) {
     // In `patchesStrategicMerge`, an entry is a bare string: a multi-line patch, or a file name.
-    let inline = item["patch"] ?? (item.text.hasSubstring("\n") ? item : nil)
+    let inline = entry["patch"] ?? (entry.text.hasSubstring("\n") ? entry : nil)
     if let inline {
       return (YAMLParser.parse(inline.mappedText, in: overlay.file).documents.map(\.root), nil)
     }
 
     // An entry that names no file, such as an inline replacement, is itself the document.
-    guard let name = (item["path"] ?? item).located?.value else { return ([item], nil) }
+    guard let name = (entry["path"] ?? entry).located?.value else { return ([entry], nil) }
     let path = overlay.path(of: name)
     return (input.peek(path).map { YAMLParser.parse($0).documents.map(\.root) } ?? [], path)
   }
@@ -160,6 +160,9 @@ struct OverlayChanges {
 
     var isMergePatch: Bool { root.kind == .mapping }
 
+    /// Cluster API objects embed kube-vip's manifest as text, so any mention of kube-vip counts.
+    var mayEditKubeVIPManifest: Bool { root.flowText.hasSubstring("kube-vip") }
+
     /// The JSON patch operations that change something.
     var operations: [DataNode] { root.children.filter { $0["op"]?.text != "test" } }
 
@@ -170,12 +173,12 @@ struct OverlayChanges {
   }
 
   /// Adds a change for each document of a patch entry that could affect the control plane.
-  private mutating func addPatch(_ item: DataNode, of overlay: Overlay) {
-    let (roots, path) = documents(of: item, in: overlay)
-    let span = (item["path"] ?? item).span
+  private mutating func addPatch(_ entry: DataNode, of overlay: Overlay) {
+    let (documents, path) = documents(of: entry, in: overlay)
+    let span = (entry["path"] ?? entry).span
 
-    for root in roots {
-      let patch = Patch(root: root, target: item["target"], path: path)
+    for document in documents {
+      let patch = Patch(root: document, target: entry["target"], path: path)
       if let change = change(by: patch, of: overlay, at: span) { appendIfItHasTargets(change) }
     }
   }
@@ -186,18 +189,18 @@ struct OverlayChanges {
     var change = Change(span: span, objects: selected(by: patch.target ?? patch.root))
     change.fields = keys.intersection(Self.evaluatedFields)
 
-    // Unsupported content affects the control plane, but haplan cannot compute the patched result.
-    let hasUnsupportedContent =
+    // Unevaluated content affects the control plane, but haplan cannot compute the patched result.
+    let hasUnevaluatedContent =
       !change.objects.allSatisfy(\.isClusterAPI) || !keys.isDisjoint(with: Self.unevaluatedFields)
-      || patch.root.flowText.hasSubstring("kube-vip")
-    guard hasUnsupportedContent || !change.fields.isEmpty else { return nil }
+      || patch.mayEditKubeVIPManifest
+    guard hasUnevaluatedContent || !change.fields.isEmpty else { return nil }
 
     // A merge patch in a file is read from that file, and any other patch from the kustomization.
     let kustomizationPath = overlay.path(of: overlay.file.name)
     let mergePatchPath = patch.isMergePatch ? patch.path : nil
     change.directory = PathName.directory(of: mergePatchPath ?? kustomizationPath)
 
-    if hasUnsupportedContent || patch.usesSelector {
+    if hasUnevaluatedContent || patch.usesSelector {
       change.isEvaluated = false
     } else if patch.isMergePatch {
       change.isEvaluated =

@@ -14,7 +14,7 @@ struct K3sJoinURLRules {
   let isFromCommand: Bool
 
   /// Returns the URL with the required scheme and port: `cp1` becomes `https://cp1:9345` for RKE2.
-  func completing(_ url: String) -> String {
+  func completingSchemeAndPort(of url: String) -> String {
     // k3sup takes a bare host, and Rancher's agent takes Rancher's URL.
     if isFromCommand { return url.hasSubstring(":") ? Self.usingHTTPS(url) : url }
 

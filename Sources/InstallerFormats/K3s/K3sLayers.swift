@@ -18,6 +18,8 @@ package struct K3sLayers {
 
   let layers: [Layer]
 
+  var fileIDs: [FileID] { layers.map(\.file.id) }
+
   package init(layers: [Layer]) {
     self.layers = layers
   }
@@ -94,7 +96,7 @@ package struct K3sLayers {
   }
 
   /// Whether a setting that RKE2 lacks identifies this as a k3s config.
-  var identifiesK3s: Bool {
+  var hasK3sOnlySetting: Bool {
     let parts = entries("disable").flatMap(\.value.texts).map(\.value)
     return !K3sKeys.k3s.isDisjoint(with: keys + parts)
       || keys.contains { Spelling.isWithin(2, $0, "cluster-init") }

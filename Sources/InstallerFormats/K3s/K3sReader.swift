@@ -35,19 +35,19 @@ package struct K3sReader {
   /// The problems in this file. A drop-in reports its own when it is read separately.
   var problems: [InputProblem] { readers[file.id]?.problems ?? [] }
 
-  /// Returns the fragment for a server, or for an agent that connects to a single server. Returns
-  /// `nil` if the file may belong to any other agent.
+  /// Returns the fragment that describes this machine's part of the cluster, or `nil` for an empty
+  /// config or an ordinary agent.
   package mutating func part() -> ClusterFragment? {
     guard isServer, let anchor = serverCommand ?? firstKeySpan else { return agentPart() }
 
     var part = ClusterFragment(format: .k3s, anchor: anchor, isWhole: false)
     let node = readNode(into: &part)
-    part.includedFiles = layers.layers.map(\.file.id).filter { $0 != file.id }
-    // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
+    part.includedFiles = layers.fileIDs.filter { $0 != file.id }
+    // Kubelets reach every server through a built-in load balancer (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, anchor)
     part.stated.joined = joinedServer()
     part.stated.management = tool.map { Management($0, evidence: .config) }
-    part.stated.ownSetup = clusterResetSettings
+    part.stated.ownSetup = machineSetup
 
     readToken(into: &part)
     readDatastore(into: &part)
@@ -57,7 +57,8 @@ package struct K3sReader {
     addAPIAddresses(to: &part)
     part.stated.maintenance.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
 
-    for layer in layers.layers { readers[layer.file.id]?.moveMarksAndMissingFacts(to: &part) }
+    // Pass on the text that was marked as suspect and the unresolved values, for rules to report.
+    for id in layers.fileIDs { readers[id]?.moveMarksAndMissingFacts(to: &part) }
     return part
   }
 
@@ -83,16 +84,17 @@ package struct K3sReader {
     return layer?.document.entries.firstResult { $0.key.span }
   }
 
-  /// Returns a fragment only for an agent that turns off its built-in load balancer.
+  /// Returns a fragment only for an agent that turns off its built-in load balancer, and so
+  /// depends on a single server.
   private func agentPart() -> ClusterFragment? {
     guard layers.isOn("disable-apiserver-lb") == true else { return nil }
-    return fact("server").map { .kubeletFragment(asking: $0, .k3s) }
+    return resolvedValue(of: "server").map { .kubeletFragment(asking: $0, .k3s) }
   }
 
   /// Identifies the fragment's machine by its name or address, and returns the machine's node.
   private func readNode(into part: inout ClusterFragment) -> NodeFact {
-    let name = fact("node-name")
-    let addresses = ownAddressKeys.compactMap { fact($0) }
+    let name = resolvedValue(of: "node-name")
+    let addresses = ownAddressKeys.compactMap { resolvedValue(of: $0) }
     // A dual-stack value has one address per family. Use the first.
     part.machineHint = name ?? addresses.first?.map { text in String(text.prefix { $0 != "," }) }
 
@@ -161,7 +163,8 @@ package struct K3sReader {
       at: 0)
   }
 
-  private func fact(_ key: String) -> Located<String>? {
+  /// Returns a setting, or `nil` if it is absent or a placeholder, which is recorded as a missing fact.
+  private func resolvedValue(of key: String) -> Located<String>? {
     guard let entry = layers.entry(key) else { return nil }
     // If the value is a list, use the first item.
     let node = entry.value.kind == .sequence ? entry.value.item(0) : entry.value
@@ -170,7 +173,8 @@ package struct K3sReader {
 
   /// Returns the server to join, unless it is a shared address listed in `tls-san`.
   private func joinedServer() -> Located<String>? {
-    guard let server = fact("server"), let host = EndpointURL.parse(server.value)?.host else {
+    guard let server = resolvedValue(of: "server"), let host = EndpointURL.parse(server.value)?.host
+    else {
       return nil
     }
     let shared = layers.entries("tls-san").flatMap(\.value.texts)
@@ -178,28 +182,28 @@ package struct K3sReader {
   }
 
   /// Returns how the server bootstraps or joins, located at the deciding key if there is one.
-  private func start(fallbackSpan: Span) -> Located<ServerStart>? {
-    guard layers.has("server") else { return bootstrap(fallbackSpan: fallbackSpan) }
-    // The value may be an unresolved placeholder.
-    guard let writtenURL = fact("server") else { return nil }
+  private func startMode(fallbackSpan: Span) -> Located<ServerStart>? {
+    guard layers.has("server") else { return startModeWithoutJoinURL(fallbackSpan: fallbackSpan) }
+    guard let writtenURL = resolvedValue(of: "server") else { return nil }
 
-    let rules = K3sJoinURLRules(isK3s: isKnownK3s, isRKE2: isRKE2, isFromCommand: hasServerCommand)
-    let completeURL = rules.completing(writtenURL.value)
+    let rules = K3sJoinURLRules(
+      isK3s: isK3sByPathOrCommand, isRKE2: isRKE2, isFromCommand: hasServerCommand)
+    let completeURL = rules.completingSchemeAndPort(of: writtenURL.value)
     if let host = EndpointURL.parse(completeURL)?.host, isOwnHost(host) {
       // A server cannot join itself, and there is no right URL to suggest.
       return Located(.joinAddressUnreachable(right: nil), writtenURL.span)
     }
 
     // A URL whose scheme or port needed a correction does not work as written.
-    let correctURL = rules.correctingPort(of: completeURL)
-    guard writtenURL.value == correctURL else {
-      return Located(.joinAddressUnreachable(right: correctURL), writtenURL.span)
+    let rightURL = rules.correctingPort(of: completeURL)
+    guard writtenURL.value == rightURL else {
+      return Located(.joinAddressUnreachable(right: rightURL), writtenURL.span)
     }
-    return Located(.joins(port: EndpointURL.parse(correctURL)?.port), writtenURL.span)
+    return Located(.joins(port: EndpointURL.parse(rightURL)?.port), writtenURL.span)
   }
 
   /// Returns how a server starts without a `server` key, or `nil` if the key may be set elsewhere.
-  private func bootstrap(fallbackSpan: Span) -> Located<ServerStart>? {
+  private func startModeWithoutJoinURL(fallbackSpan: Span) -> Located<ServerStart>? {
     if let bootstrapKey, let entry = layers.entry(bootstrapKey) {
       return Located(.startsNewCluster, entry.key.span)
     }
@@ -212,7 +216,7 @@ package struct K3sReader {
     if isRKE2 { return Located(.startsNewCluster, fallbackSpan) }
 
     // A config that does not identify k3s may still be RKE2's, and then lacks nothing.
-    let isK3sAssumed = !isKnownK3s && !layers.identifiesK3s
+    let isK3sAssumed = !isK3sByPathOrCommand && !layers.hasK3sOnlySetting
     return Located(.lacks("cluster-init", isInferred: isK3sAssumed), fallbackSpan)
   }
 
@@ -221,13 +225,12 @@ package struct K3sReader {
     ["cluster-init", "disable-apiserver"].first { layers.isOn($0) == true }
   }
 
-  /// Whether the path or the command identifies k3s.
-  private var isKnownK3s: Bool {
+  private var isK3sByPathOrCommand: Bool {
     file.path.hasSubstring("k3s") || (hasServerCommand && !isKnownRKE2)
   }
 
   private func isOwnHost(_ host: String) -> Bool {
-    (ownAddressKeys + ["node-name"]).contains { fact($0)?.value == host }
+    (ownAddressKeys + ["node-name"]).contains { resolvedValue(of: $0)?.value == host }
   }
 
   /// The program that reads the config; `nil` if the config fits both k3s and RKE2.
@@ -235,14 +238,14 @@ package struct K3sReader {
     if isRKE2 { return .rke2 }
 
     let isK3s =
-      hasServerCommand || file.path.hasSubstring("k3s") || layers.identifiesK3s
+      hasServerCommand || file.path.hasSubstring("k3s") || layers.hasK3sOnlySetting
       || layers.has("cluster-init")
       || layers.entry("server")?.value.text.hasSuffix(":6443") == true
     return isK3s ? .k3s : nil
   }
 
-  /// The settings that a suggested `--cluster-reset` command has to repeat.
-  private var clusterResetSettings: MachineSetup {
+  /// The data directory and flags that a suggested `--cluster-reset` command has to repeat.
+  private var machineSetup: MachineSetup {
     func value(_ key: String) -> String? {
       layers.entry(key)?.value.located.flatMap { Placeholder.isUnknown($0.value) ? nil : $0.value }
     }
@@ -277,7 +280,7 @@ package struct K3sReader {
   private mutating func readDatastore(into part: inout ClusterFragment) {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
 
-    part.stated.start = start(fallbackSpan: part.anchor)
+    part.stated.start = startMode(fallbackSpan: part.anchor)
     let settings = K3sCriticalValues(
       layers: layers, isRKE2: isRKE2, isComplete: !mayHaveUnseenSettings, anchor: part.anchor)
     part.stated.mustMatchSettings.merge(settings.values) { existing, _ in existing }
@@ -313,7 +316,7 @@ package struct K3sReader {
 
   /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.
   private mutating func readEndpoint(into part: inout ClusterFragment) {
-    guard let text = fact("datastore-endpoint") else {
+    guard let text = resolvedValue(of: "datastore-endpoint") else {
       part.flagSets = K3sDefaults.elsewhere(
         at: part.anchor, "the datastore endpoint is unknown")
       return

@@ -128,6 +128,7 @@ struct KubeadmKeys {
   /// Keys that v1beta3 no longer has.
   private static let removedKeys: Set<String> = ["useHyperKubeImage", "type"]
 
+  /// Collects the marks: the suspect keys and values that rules later report.
   let facts: FactReader
   let version: KubeadmVersion
   /// Whether kubeadm reads the keys directly. Cluster API has its own variants of these types.
@@ -141,18 +142,20 @@ struct KubeadmKeys {
 
   /// Checks a mapping, or each mapping in a list. `keys` are the valid keys at `path`, if known.
   private func check(_ node: DataNode, _ path: String, keys: [Key]?, isListItem: Bool) {
-    for item in node.items { check(item, path, keys: keys, isListItem: true) }
+    if node.kind == .sequence {
+      for item in node.items { check(item, path, keys: keys, isListItem: true) }
+    }
     guard node.kind == .mapping else { return }
 
     // Items of lists such as `extraArgs` have the same keys everywhere. Other items use `keys`.
-    if isListItem, let itemKeys = Self.itemKeys(ofListAt: path) {
-      checkListItem(node, keys: itemKeys)
+    if isListItem, let fixedKeys = Self.fixedItemKeys(ofListAt: path) {
+      checkListItem(node, keys: fixedKeys)
     } else if let keys {
       checkSection(node, at: path, keys: keys)
     }
   }
 
-  private static func itemKeys(ofListAt path: String) -> [Key]? {
+  private static func fixedItemKeys(ofListAt path: String) -> [Key]? {
     path.fields(at: ".").last.flatMap { listItemKeys[String($0)] }
   }
 

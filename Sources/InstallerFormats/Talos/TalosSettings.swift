@@ -52,10 +52,10 @@ package struct TalosSettings {
     let isDeleted = root["$patch"]?.text == "delete"
     switch kind {
     case "Layer2VIPConfig", "HCloudVIPConfig":
-      // The `name` of these documents is the IP address.
+      // The `name` of these documents is the IP address. `known` skips an unresolved placeholder.
       vip = isDeleted ? nil : root.known("name")
     case "KubePrismConfig": hasKubePrism = !isDeleted
-    case "KubeNodeConfig": overrideDomains(with: HostEntry.domains(root["labels"]))
+    case "KubeNodeConfig": overrideDomains(fromLabels: root["labels"])
     case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
     case "KubeAuthenticationConfig": applyAuthentication(root, isDeleted: isDeleted)
     default: applyComponentDocument(root, kind: kind)
@@ -65,7 +65,7 @@ package struct TalosSettings {
   /// Applies the `machine` section of the main document. Absent keys keep their earlier values.
   private mutating func applyMachineSection(_ machine: DataNode?) {
     hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
-    overrideDomains(with: HostEntry.domains(machine?["nodeLabels"]))
+    overrideDomains(fromLabels: machine?["nodeLabels"])
 
     let interfaces = machine?["network"]?["interfaces"]?.children ?? []
     vip = interfaces.firstResult(Self.vip) ?? vip
@@ -124,7 +124,12 @@ package struct TalosSettings {
     return result
   }
 
-  /// Adds failure domains, each replacing any earlier one of its type, such as the zone.
+  /// Applies the failure domains in node labels such as `topology.kubernetes.io/zone`.
+  private mutating func overrideDomains(fromLabels labels: DataNode?) {
+    overrideDomains(with: HostEntry.domains(labels))
+  }
+
+  /// Adds failure domains, each replacing any earlier one with the same `level`, such as "zone".
   private mutating func overrideDomains(with newDomains: [FailureDomain]) {
     domains.removeAll { old in newDomains.contains { $0.level == old.level } }
     domains += newDomains

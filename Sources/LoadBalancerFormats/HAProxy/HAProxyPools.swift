@@ -42,10 +42,14 @@ struct HAProxyPool {
   }
 
   /// Returns a config's pools in order. Skips unused pools, and disabled ones unless all are
-  /// disabled.
+  /// disabled. `layers` pairs each section with the `defaults` that it inherits.
   static func all(of layers: HAProxyLayers) -> [HAProxyPool] {
     let enabled = pools(of: layers, includingDisabled: false)
-    return enabled.isEmpty ? pools(of: layers, includingDisabled: true) : enabled
+    guard enabled.isEmpty else { return enabled }
+
+    var disabled = pools(of: layers, includingDisabled: true)
+    for index in disabled.indices { disabled[index].isPoolDisabled = true }
+    return disabled
   }
 
   private static func pools(of layers: HAProxyLayers, includingDisabled: Bool) -> [HAProxyPool] {
@@ -57,8 +61,7 @@ struct HAProxyPool {
       var pool = HAProxyPool(section, defaults: defaults, frontends: routes.frontends(of: section))
       guard includingDisabled || !pool.settings.isDisabled else { return nil }
 
-      // `all` includes disabled pools only after it finds no enabled one, so this pool is disabled.
-      pool.isPoolDisabled = includingDisabled
+      // An unreachable pool takes precedence over a fault in the pool's own settings.
       pool.connectionFault =
         pool.reachabilityFault(routes: routes, layers: layers) ?? pool.connectionFault
       return pool
@@ -79,7 +82,8 @@ struct HAProxyPool {
     }
 
     // An excerpt may omit the `bind` line.
-    guard binds.isEmpty, !layers.lacksDefaultsAndGlobal else { return nil }
+    let mayBeExcerpt = layers.lacksDefaultsAndGlobal
+    guard binds.isEmpty, !mayBeExcerpt else { return nil }
     let frontend = routes.frontends(of: section).first?.section ?? section
     return Located(.hasNoListener, frontend.header.span)
   }

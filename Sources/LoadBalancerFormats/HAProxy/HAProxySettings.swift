@@ -10,7 +10,7 @@ struct HAProxySettings {
     case http(HAProxyConfig.Line)
     case tls(Span)
     /// `option tcp-check`, which runs a script of `tcp-check` lines.
-    case rules(HAProxyConfig.Line)
+    case tcpScript(HAProxyConfig.Line)
     /// An unsupported type, with its name.
     case other(String, Span)
   }
@@ -84,7 +84,7 @@ struct HAProxySettings {
     switch line.arguments.first?.text {
     case "httpchk": check = .http(line)
     case "ssl-hello-chk": check = .tls(line.span)
-    case "tcp-check": check = .rules(line)
+    case "tcp-check": check = .tcpScript(line)
     case "external-check", "mysql-check", "pgsql-check", "redis-check", "smtpchk", "ldap-check",
       "spop-check":
       check = .other(line.arguments.first?.text ?? "", line.span)
@@ -94,12 +94,12 @@ struct HAProxySettings {
 
   private mutating func readNegatedOption(_ line: HAProxyConfig.Line) {
     switch (line.words.dropFirst(2).first?.text, check) {
-    case ("ssl-hello-chk", .tls), ("tcp-check", .rules): check = .connection
+    case ("ssl-hello-chk", .tls), ("tcp-check", .tcpScript): check = .connection
     default: break
     }
   }
 
-  /// Returns a server's health check. The defaults are `inter 2s`, `fall 3` and `rise 2`
+  /// Returns a server's health check. The defaults are `inter 2000` (ms), `fall 3` and `rise 2`
   /// (configuration manual 5.2).
   func healthCheck(of server: HAProxyServer) -> HealthCheck {
     let options = server.options
@@ -113,8 +113,8 @@ struct HAProxySettings {
       fall: unknownIfDefaultsMissing(options.count("fall", default: 3)),
       rise: unknownIfDefaultsMissing(options.count("rise", default: 2)),
       span: span(of: server))
-    if options.values["fastinter"] != nil {
-      result.retryInterval = options.time("fastinter", default: 2000)
+    if let fastInterval = options.values["fastinter"] {
+      result.retryInterval = fastInterval.fact(HAProxyTime.milliseconds)
     }
     // Findings about slow failure detection suggest these settings.
     result.fastestDetectionSettings = "inter 1s fall 3"
@@ -142,7 +142,9 @@ struct HAProxySettings {
       result.connectTimeout = result.interval.value.map { min($0, connectMilliseconds) }
     }
     // A tiny value, such as `timeout connect 5` (milliseconds), expires before any other timeout.
-    if (1..<50).contains(connectMilliseconds) { result.timeout = connectTimeout }
+    // Zero means no timeout.
+    let isTiny = (1..<50).contains(connectMilliseconds)
+    if isTiny { result.timeout = connectTimeout }
   }
 
   /// Adds the request and the expected response, if the section defines an HTTP check.
@@ -173,7 +175,7 @@ struct HAProxySettings {
   /// Marks a check that can never pass because an API server only serves HTTP over TLS.
   private func markProtocolMismatch(in result: inout HealthCheck, options: HAProxyServerOptions) {
     switch check {
-    case .rules where options.isChecked && !isTLS(options) && expectsImpossibleText:
+    case .tcpScript where options.isChecked && !isTLS(options) && expectsImpossibleText:
       // A scripted `tcp-check` normally has an unknown kind, but this one is known to fail.
       result.kind = .stated(.tcp, result.span)
       result.canNeverPass = true
@@ -254,13 +256,13 @@ struct HAProxySettings {
       return .unknown(Self.defaultsElsewhereReason)
     case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
     case .tls(let span): return .stated(.tls, span)
-    case .rules(let line): return kindOfRules(options, line)
+    case .tcpScript(let line): return kindOfTCPScript(options, line)
     case .other(let name, _): return .unknown("\(name) is a custom health check")
     }
   }
 
   /// Returns the kind of a `tcp-check` sequence, which is unknown if it does more than connect.
-  private func kindOfRules(
+  private func kindOfTCPScript(
     _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
   ) -> Fact<HealthCheck.Kind> {
     let actions = rules.lazy.compactMap { $0.arguments.first?.text }
@@ -322,7 +324,7 @@ struct HAProxySettings {
   /// The span of the option that selects the health check type.
   var checkLine: Span? {
     switch check {
-    case .http(let line), .rules(let line): line.span
+    case .http(let line), .tcpScript(let line): line.span
     case .tls(let span), .other(_, let span): span
     case .connection: nil
     }

@@ -42,6 +42,7 @@ package struct KubeVIPReader {
   /// The accepted range of lease timings, chosen so that arithmetic on them cannot overflow.
   private static let acceptedSeconds: ClosedRange<Int64> = -10_000_000...10_000_000
 
+  /// Reads values, and collects problems, suspect text (marks) and unresolved values (missing facts).
   private let facts: FactReader
   /// The path at which the manifest is installed.
   private let path: String
@@ -55,10 +56,10 @@ package struct KubeVIPReader {
     guard ["Pod", "DaemonSet"].contains(kind), let spec = template?["spec"] else { return nil }
     let reader = KubeVIPReader(facts: facts, path: path)
     let workload = Workload(spec: spec, status: object["status"], isPod: kind == "Pod")
-    let parts = (spec["containers"]?.children ?? []).filter(isKubeVIP).compactMap {
-      reader.part(of: $0, in: workload)
+    let fragments = (spec["containers"]?.children ?? []).filter(isKubeVIP).compactMap {
+      reader.fragment(of: $0, in: workload)
     }
-    return parts.isEmpty ? nil : parts
+    return fragments.isEmpty ? nil : fragments
   }
 
   private static func isKubeVIP(_ container: DataNode) -> Bool {
@@ -67,7 +68,7 @@ package struct KubeVIPReader {
   }
 
   /// Returns the fragment for a kube-vip container, or `nil` if it only handles Services.
-  private func part(of container: DataNode, in workload: Workload) -> ClusterFragment? {
+  private func fragment(of container: DataNode, in workload: Workload) -> ClusterFragment? {
     let variables = environment(of: container)
     let address = variables["address"] ?? variables["vip_address"]
     let servesVIP = Self.servesControlPlane(variables, hasAddress: address != nil)
@@ -88,14 +89,15 @@ package struct KubeVIPReader {
     balancer.vip = facts.fact(address, "address")
     Self.addPorts(from: variables, to: &balancer)
 
-    var part = ClusterFragment(format: .kubeVIP, anchor: anchor, isWhole: false)
-    part.balancers = servesVIP ? [balancer] : []
-    if workload.isPod {
-      part.machineHint = facts.fact(
-        workload.spec["nodeName"] ?? workload.status?["hostIP"], "nodeName")
-    }
-    facts.moveMarksAndMissingFacts(to: &part)
-    return part
+    var fragment = ClusterFragment(format: .kubeVIP, anchor: anchor, isWhole: false)
+    fragment.balancers = servesVIP ? [balancer] : []
+    if workload.isPod { fragment.machineHint = nodeNameOrAddress(of: workload) }
+    facts.moveMarksAndMissingFacts(to: &fragment)
+    return fragment
+  }
+
+  private func nodeNameOrAddress(of pod: Workload) -> Located<String>? {
+    facts.fact(pod.spec["nodeName"] ?? pod.status?["hostIP"], "nodeName")
   }
 
   /// Returns the value of `cp_enable`. A value that does not parse, such as a placeholder, is assumed
@@ -118,7 +120,7 @@ package struct KubeVIPReader {
     return balancer
   }
 
-  /// Adds the VIP's port, which is also the API server's unless `lb_port` is set.
+  /// Adds the VIP's port, on which clients reach the API server directly unless `lb_port` is set.
   private static func addPorts(
     from variables: [String: DataNode], to balancer: inout LoadBalancerFact
   ) {
@@ -136,47 +138,48 @@ package struct KubeVIPReader {
   private func settings(
     of container: DataNode, in workload: Workload, variables: [String: DataNode], at anchor: Span
   ) -> KubeVIPFact {
-    var vip = KubeVIPFact(span: anchor)
+    var settings = KubeVIPFact(span: anchor)
     let defaults = Self.defaultTimings(of: container)
-    vip.lease = seconds(variables["vip_leaseduration"], default: defaults?.lease)
-    vip.renewDeadline = seconds(variables["vip_renewdeadline"], default: defaults?.renewDeadline)
-    vip.retryPeriod = seconds(variables["vip_retryperiod"], default: defaults?.retryPeriod)
-    addModes(from: variables, to: &vip)
+    settings.lease = seconds(variables["vip_leaseduration"], default: defaults?.lease)
+    settings.renewDeadline = seconds(
+      variables["vip_renewdeadline"], default: defaults?.renewDeadline)
+    settings.retryPeriod = seconds(variables["vip_retryperiod"], default: defaults?.retryPeriod)
+    addModes(from: variables, to: &settings)
 
     let version = Self.version(of: container)
-    vip.routeCheck = KubeVIPRouteCheck.read(container, pod: workload.spec, version: version)
-    vip.interface = facts.fact(variables["vip_interface"], "vip_interface")
-    vip.kubeconfig = kubeconfig(of: workload.spec)
+    settings.routeCheck = KubeVIPRouteCheck.read(container, pod: workload.spec, version: version)
+    settings.interface = facts.fact(variables["vip_interface"], "vip_interface")
+    settings.kubeconfig = kubeconfig(of: workload.spec)
     let lease = KubeVIPLease(
       container: container, pod: workload.spec, environment: variables, version: version)
-    vip.leaseServer = lease.server
+    settings.leaseServer = lease.server
 
     // k3s and RKE2 apply server/manifests through the API, so a Pod there is not a static pod: the
     // cluster runs one copy, however many nodes have the file.
-    vip.isSinglePod =
+    settings.isSinglePod =
       workload.isPod && ["k3s", "rke2"].contains { path.hasSubstring("\($0)/server/manifests/") }
-    return vip
+    return settings
   }
 
   /// Adds whether kube-vip elects a leader, forwards connections and advertises routes.
-  private func addModes(from variables: [String: DataNode], to vip: inout KubeVIPFact) {
+  private func addModes(from variables: [String: DataNode], to settings: inout KubeVIPFact) {
     // In ARP mode, kube-vip elects a leader even without `vip_leaderelection`.
     let usesARP =
       flag(variables["vip_arp"]).value == true && flag(variables["bgp_enable"]).value == false
     let election = flag(variables["vip_leaderelection"])
     let isElectionImplied = usesARP && election.value != true
-    vip.electsLeader = isElectionImplied ? .defaulted(true) : election
+    settings.electsLeader = isElectionImplied ? .defaulted(true) : election
 
     // With the default method, `local`, even `lb_enable` keeps connections on the leader.
     let method = variables["lb_fwdmethod"]?.text ?? ""
     if Placeholder.isUnknown(method) {
-      vip.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
+      settings.forwardsToOtherNodes = .unknown("lb_fwdmethod is an unresolved placeholder")
     } else if KubeVIPFact.forwardingMethods.contains(method.inLowercase) {
-      vip.forwardsToOtherNodes = flag(variables["lb_enable"])
+      settings.forwardsToOtherNodes = flag(variables["lb_enable"])
     }
 
-    vip.usesBGP = flag(variables["bgp_enable"])
-    vip.usesRoutingTable = flag(variables["vip_routingtable"])
+    settings.usesBGP = flag(variables["bgp_enable"])
+    settings.usesRoutingTable = flag(variables["vip_routingtable"])
   }
 
   /// The environment variables that kube-vip reads (pkg/kubevip/config_envvar.go).

@@ -7,7 +7,9 @@ extension NginxPool {
   /// `max_fails` (1) within `fail_timeout` (10 s), each taking up to `proxy_connect_timeout` (60 s).
   /// See ngx_stream_upstream_module and ngx_stream_proxy_module.
   func healthCheck(of server: NginxServer) -> HealthCheck {
-    if let activeHealthCheck = settings.activeHealthCheck { return check(activeHealthCheck) }
+    if let activeHealthCheck = settings.activeHealthCheck {
+      return activeCheck(from: activeHealthCheck)
+    }
     let fall: Fact<Int> =
       server.parameters["max_fails"].map { parameter in
         Int(parameter.value).map { .stated($0, parameter.span) } ?? .unknown("`\(parameter.value)`")
@@ -32,15 +34,15 @@ extension NginxPool {
 
   /// Reads an active check. The directive is `health_check` in NGINX Plus, and `check` in the
   /// third-party nginx_upstream_check_module.
-  private func check(_ activeHealthCheck: BlockConfig.Directive) -> HealthCheck {
-    let parameters = CheckParameters(activeHealthCheck)
-    let isCheckModule = activeHealthCheck.name == "check"
-    var check = isCheckModule ? moduleCheck(parameters) : nginxPlusCheck(parameters)
+  private func activeCheck(from directive: BlockConfig.Directive) -> HealthCheck {
+    let parameters = CheckParameters(directive)
+    let isThirdParty = directive.name == "check"
+    var check = isThirdParty ? thirdPartyCheck(parameters) : nginxPlusCheck(parameters)
 
     if check.kind.value == .http || check.kind.value == .https {
       check.path = parameters.text("uri", default: "/")
     }
-    if isCheckModule { addModuleRequest(to: &check) }
+    if isThirdParty { overrideWithThirdPartyRequest(in: &check) }
     check.port = parameters.fact("port", parse: { Int($0) })
     // A client certificate authenticates the check.
     check.isAnonymous = settings.values["proxy_ssl_certificate"] == nil
@@ -66,7 +68,7 @@ extension NginxPool {
   }
 
   /// Reads `check interval=3000 fall=5 rise=2 timeout=1000 type=tcp`, with times in milliseconds.
-  private func moduleCheck(_ parameters: CheckParameters) -> HealthCheck {
+  private func thirdPartyCheck(_ parameters: CheckParameters) -> HealthCheck {
     var check = HealthCheck(
       kind: .stated(kind(of: parameters), parameters.span),
       interval: parameters.integer("interval", default: 30_000),
@@ -79,7 +81,7 @@ extension NginxPool {
     return check
   }
 
-  /// The check module states a `type`. For NGINX Plus, a `uri` implies an HTTP check.
+  /// The third-party module states a `type`. For NGINX Plus, a `uri` implies an HTTP check.
   private func kind(of parameters: CheckParameters) -> HealthCheck.Kind {
     if parameters["type"] == "http" { return .http }
     if parameters["type"] == "ssl_hello" { return .tls }
@@ -87,8 +89,8 @@ extension NginxPool {
     return isTLS ? .https : .http
   }
 
-  /// Adds the method and path of `check_http_send "GET /readyz HTTP/1.0\r\n\r\n"`.
-  private func addModuleRequest(to check: inout HealthCheck) {
+  /// Sets the method and path of `check_http_send "GET /readyz HTTP/1.0\r\n\r\n"`.
+  private func overrideWithThirdPartyRequest(in check: inout HealthCheck) {
     guard let request = settings.values["check_http_send"] else { return }
 
     let words = request.text.split(separator: " ").map(String.init)

@@ -171,7 +171,7 @@ package struct TerraformMachines {
   private func part(of settings: [Setting], in label: Located<String>?) -> ClusterFragment? {
     func best(_ role: Role) -> (setting: Setting, list: HostList, isComplete: Bool)? {
       let found = settings.compactMap { setting in
-        list(setting, for: role).map { (setting, $0, $1) }
+        hostList(in: setting, for: role).map { (setting, $0, $1) }
       }
       // Prefer a list to a count, because it has more detail.
       return found.first { $0.0.value.int == nil } ?? found.first
@@ -254,21 +254,18 @@ package struct TerraformMachines {
     return part
   }
 
-  /// Returns a setting's machines for a role and whether the list is complete, or `nil` if none.
-  private func list(_ setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
-    let items = Self.machines(setting.value)
-    guard !items.isEmpty else { return nil }
+  /// Returns a setting's machines for a role, or `nil` if it has none. The list is incomplete if
+  /// a pool's size is unknown or out of range.
+  private func hostList(in setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
+    let pools = Self.pools(in: setting.value)
+    guard !pools.isEmpty else { return nil }
 
     let isNamedAfterRole = isNamed(setting, after: role)
     var list = HostList(field: setting.key.value)
     var isComplete = true
 
-    for (index, item) in items.enumerated() {
-      // A lone item is not numbered: its generated name is `etcd`, not `etcd-1`.
-      let position = items.count > 1 ? index + 1 : nil
-      let pool = Pool(key: item.key, value: item.value, position: position)
-
-      // All items of `master_nodes` have the role. An item of `nodes` needs `role = "master"`.
+    for pool in pools {
+      // All pools in `master_nodes` have the role. A pool in `nodes` needs `role = "master"`.
       let hasRole =
         isNamedAfterRole
         || (role == .controlPlane && pool.fields.contains(where: marksControlPlane))
@@ -278,6 +275,14 @@ package struct TerraformMachines {
       if !addedAll { isComplete = false }
     }
     return list.entries.isEmpty ? nil : (list, isComplete)
+  }
+
+  private static func pools(in machineList: HCLValue) -> [Pool] {
+    let items = machines(machineList)
+    return items.enumerated().map { index, item in
+      // A lone item is not numbered: its generated name is `etcd`, not `etcd-1`.
+      Pool(key: item.key, value: item.value, position: items.count > 1 ? index + 1 : nil)
+    }
   }
 
   /// One item of a machine list: a node pool, a bare count, or a single machine as a pool of one.
@@ -322,7 +327,7 @@ package struct TerraformMachines {
     let nameField = fields.last { nameKeys.contains($0.key.value) }
     let name = Located(nameField?.value.text?.value ?? pool.defaultName(for: role), place)
 
-    // `rows` records the status of every pool, even one whose machines are not added.
+    // Every pool gets a row with its status and failure domains. Only machines in service get entries.
     let row = row(fields, name: name, at: place)
     list.rows.append(row)
     guard row.outOfService == nil else { return true }

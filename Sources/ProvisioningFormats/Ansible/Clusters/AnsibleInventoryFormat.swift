@@ -16,7 +16,7 @@ package enum AnsibleInventoryFormat: Format {
     .all(
       .words(["server:", "servers:", "[server"], ignoringCase: true),
       .words(["agent:", "agents:", "[agent"], ignoringCase: true)),
-    Inventory.roleSignature,
+    Inventory.roleVariableNames,
     .all(.words(["k3s", "rke2"], ignoringCase: true), .mark("["), .test { isINI($0.file) }))
 
   package static let signature: Signature = .any(
@@ -103,7 +103,8 @@ package enum AnsibleInventoryFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult { read(input, groups: nil) }
 
-  /// Reads an inventory. The `declared` groups replace those that would be detected by name.
+  /// Reads an inventory. `declared` has the control-plane and etcd groups if the user has named them.
+  /// Otherwise, the groups are detected by their conventional names.
   package static func read(_ input: FormatInput, groups declared: DeclaredGroups?) -> ReadResult {
     if isDynamicInventory(input) {
       let command = listingCommand(for: input.file.path)
@@ -120,10 +121,10 @@ package enum AnsibleInventoryFormat: Format {
 
     // Read a group such as `kube_contol_plane` as intended, unless the user declared the names.
     let misspellings = declared == nil ? inventory.fixMisspelledGroups() : []
-    let files = VariableFiles(input)
+    let variableFiles = VariableFiles(input)
     // Some inventories assign roles by a variable, such as `kubernetes_role`, instead of by group.
-    if input.matches(Inventory.roleSignature) { inventory.addGroups(byRolesIn: files) }
-    guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
+    if input.matches(Inventory.roleVariableNames) { inventory.addGroups(byRolesIn: variableFiles) }
+    guard let groups = InventoryGroups(inventory, files: variableFiles, declared: declared) else {
       // There is no cluster group. YAML with a syntax error parses only in part, which may be why.
       if case .yaml = parsed.syntax { return yamlSyntaxErrorsIfAny(input) }
       return ReadResult()
@@ -133,8 +134,8 @@ package enum AnsibleInventoryFormat: Format {
     result.isRecognized = true
     // Parse problems take priority over misspelled group names.
     result.problems = parsed.problems.isEmpty ? misspellings : parsed.problems
-    addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
-    checkSyntax(of: input, as: parsed.syntax, inventory: inventory, result: &result)
+    addClusters(of: inventory, groups: groups, files: variableFiles, input: input, to: &result)
+    checkSyntaxAndTemplating(of: input, as: parsed.syntax, inventory: inventory, result: &result)
     return result
   }
 
@@ -204,7 +205,7 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Adds YAML syntax problems and detects templates. A template's problems are dropped, because
   /// rendering may fix them.
-  private static func checkSyntax(
+  private static func checkSyntaxAndTemplating(
     of input: FormatInput, as syntax: FileSyntax, inventory: Inventory, result: inout ReadResult
   ) {
     switch syntax {

@@ -146,7 +146,7 @@ package struct Inventory {
     ("kubernetes_role", ["control_plane", "master"], "kubernetes_control_plane"),
     ("kubernetes_role", ["node"], "kubernetes_node"),
   ]
-  static let roleSignature = Signature.words(roleVariables.map(\.0))
+  static let roleVariableNames = Signature.words(roleVariables.map(\.0))
 
   /// Returns one inventory per cluster if the clusters have separate groups, such as `k3s_cluster`
   /// and `k3s_lab_cluster`. Otherwise returns just this inventory.
