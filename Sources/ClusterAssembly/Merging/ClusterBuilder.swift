@@ -40,7 +40,8 @@ struct ClusterBuilder {
     documents: [Document], assumesDefaults: Bool, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     let (documents, guesses) = DomainNames.resolve(
-      in: documents.withEtcdAnswersCompared.joinedByNode.withListedMembers.withServerTablesSettled)
+      in: documents.withEtcdAnswersCompared.joinedByNode.withListedMembers.withServerTablesSettled
+        .withOmittedEtcdAssumed)
     self.guesses = guesses
     self.documents = documents
     self.assumesDefaults = assumesDefaults
