@@ -121,9 +121,9 @@ extension UnreadPart {
       return max(1, spelledNumber)
     }
 
-    // Use the digit in `survive_2_zones` or `N+2`, but not a bare number: `zones: 3` counts no failures.
+    // Use the number in `survive_2_zones` or `N+2`, but not a bare number: `zones: 3` counts no failures.
     let phrase = value.number == nil ? value.oneOrMore.first?.value : nil
-    let firstDigit = (key.text + (phrase ?? "")).compactMap(\.wholeNumberValue).first
-    return max(1, firstDigit ?? 1)
+    let digits = "\(key.text) \(phrase ?? "")".split { !$0.isNumber }.first
+    return max(1, digits.flatMap { Int($0) } ?? 1)
   }
 }
