@@ -78,26 +78,27 @@ extension ClusterBuilder {
   /// Returns the members that stacked etcd implies, one per node; `nil` if the nodes imply none.
   private func sourceFromNodes() -> MemberSource? {
     // etcd is on each node if a file states it, if the API servers' config implies it, or by default.
-    let isImplicitlyStacked = self.isImplicitlyStacked
+    let isImpliedOnEachNode = isImplicitlyStacked
     let isStatedOnEachNode =
       documents.contains { $0.part.memberList == .onEachNode } && !formsSeparateClusters
     let isOnEachNode =
-      isStatedOnEachNode || (isImplicitlyStacked && !formsSeparateClusters)
+      isStatedOnEachNode || (isImpliedOnEachNode && !formsSeparateClusters)
       || (assumesDefaults && isDatastoreUnknown)
 
-    // Otherwise, if the nodes with files are stacked, the nodes without files are assumed to be too.
+    // `appearsStacked` is weaker: one stacked node is enough. It implies members only on nodes without files.
     guard isOnEachNode || (!nodesWithoutFiles.isEmpty && appearsStacked) else { return nil }
 
     let facts = nodesWithImpliedMember(isOnEachNode: isOnEachNode).map { node in
       var fact = MemberFact(span: node.span)
       fact.node = Located(node.name, node.span)
       // Without an etcd config to name the member, use its node's name, as kubeadm does.
-      if isImplicitlyStacked { fact.name = fact.node }
+      if isImpliedOnEachNode { fact.name = fact.node }
       return fact
     }
     guard let span = nodeCountEvidence.span ?? facts.first?.span else { return nil }
 
-    // "3 nodes" states "3 members" only if a file also states that etcd is on each node.
+    // "3 nodes" states "3 members" only if a file also states that etcd is on each node. Otherwise
+    // the basis is `.seen`, which covers any unstated count that is assumed to be complete.
     let isOnlyNodeCountStated = nodeCountEvidence.basis == .stated && !isStatedOnEachNode
     let memberCountBasis = isOnlyNodeCountStated ? Basis.seen : nodeCountEvidence.basis
     let isComplete = isOnEachNode && nodeCountEvidence.basis != .unknown && !facts.isEmpty

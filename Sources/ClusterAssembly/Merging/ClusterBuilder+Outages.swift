@@ -6,7 +6,7 @@ extension ClusterBuilder {
   struct ResolvedOutages {
     let outages: [Outage]
     /// The machines that are running although their kubelets have stopped reporting.
-    let silentKubelets: Set<String>
+    let machinesWithLostKubelet: Set<String>
     /// Whether cordons were dropped because every control-plane node is cordoned or down.
     let isFullyCordoned: Bool
   }
@@ -25,12 +25,14 @@ extension ClusterBuilder {
 
     // A machine that seems lost but showed a sign of life has lost only its kubelet.
     let losses = machineLosses(among: outages, presence: stated.presence, etcd: etcd)
-    let silentKubelets = machinesSeenAlive.filter { Self.isOnlyPresumedLost($0, losses: losses) }
+    let machinesWithLostKubelet = machinesSeenAlive.filter {
+      Self.isOnlyPresumedLost($0, losses: losses)
+    }
     outages = outages.compactMap {
-      corrected($0, losses: losses, silentKubelets: silentKubelets, etcd: etcd)
+      corrected($0, losses: losses, machinesWithLostKubelet: machinesWithLostKubelet, etcd: etcd)
     }
     // Only the kubelet would show whether the controller manager and scheduler still run.
-    for loss in losses where silentKubelets.contains(loss.name) {
+    for loss in losses where machinesWithLostKubelet.contains(loss.name) {
       outages += Self.unreportedControllers(after: loss)
     }
 
@@ -40,18 +42,19 @@ extension ClusterBuilder {
     if ignoresCordons { outages.removeAll { $0.cause == .cordoned } }
 
     return ResolvedOutages(
-      outages: removingRedundant(outages, etcd: etcd), silentKubelets: silentKubelets,
+      outages: removingRedundant(outages, etcd: etcd),
+      machinesWithLostKubelet: machinesWithLostKubelet,
       isFullyCordoned: hasCordon && ignoresCordons)
   }
 
   /// Returns the outages that suggest that a whole machine is gone.
   ///
   /// A lost node stays Ready for up to a minute, so an API server that is no longer heard from counts
-  /// too, unless its silence has another explanation.
+  /// too, unless there is another explanation.
   private func machineLosses(among outages: [Outage], presence: Presence, etcd: EtcdCluster)
     -> [Outage]
   {
-    // `.silent` means that the API server was reported as stopped, which takes a live kubelet.
+    // A stopped API server (`.silent`, as opposed to `.unheard`) was reported by a live kubelet.
     let stoppedServers = outages.filter { $0.failureClass == .apiServer && $0.cause == .silent }
     // An API server cannot start on a learner.
     let learnerMachines = etcd.members.filter(\.isLearner).compactMap(machine(of:))
@@ -72,12 +75,12 @@ extension ClusterBuilder {
       && evidence.allSatisfy { $0.isUnheardAPIServer || $0.authority == .reported }
   }
 
-  /// Drops the outdated report of a silent kubelet, and turns the outage of an API server on a lost
+  /// Drops the outdated report of a lost kubelet, and turns the outage of an API server on a lost
   /// machine into an outage of the node.
   private func corrected(
-    _ outage: Outage, losses: [Outage], silentKubelets: Set<String>, etcd: EtcdCluster
+    _ outage: Outage, losses: [Outage], machinesWithLostKubelet: Set<String>, etcd: EtcdCluster
   ) -> Outage? {
-    if let machine = machine(of: outage, etcd), silentKubelets.contains(machine) {
+    if let machine = machine(of: outage, etcd), machinesWithLostKubelet.contains(machine) {
       // A cordon does not come from the kubelet, so it is still current.
       let isOutdated = outage.authority == .reported && outage.cause != .cordoned
       return isOutdated ? nil : outage

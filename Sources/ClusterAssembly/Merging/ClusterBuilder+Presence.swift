@@ -42,7 +42,7 @@ extension ClusterBuilder {
       stated, etcd: etcd, overrides: overrides, machinesSeenAlive: observed)
     stated.outages = resolved.outages
     stated.presence.isFullyCordoned = resolved.isFullyCordoned
-    let silent = resolved.silentKubelets
+    let silent = resolved.machinesWithLostKubelet
 
     // The reports of a silent kubelet are outdated, and so may be a saved answer of its member.
     let outdated = etcd.members.filter { member in

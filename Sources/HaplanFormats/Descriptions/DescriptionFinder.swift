@@ -201,11 +201,12 @@ package struct DescriptionFinder {
     let isFleet =
       sections.count(where: \.content.statesNodes) > 2 || defaults.contains(where: \.statesEtcd)
     return sections.filter { entry, content in
-      // A key that is normally ignored, or that names another product, needs more evidence than nodes.
-      let isIgnoredKey = HarmlessKeys.contains(entry)
-      let hasMoreEvidence = content.statesEtcd || isFleet || (isIgnoredKey && whole.statesEtcd)
-      if content.statesNodes, hasMoreEvidence { return true }
-      if isIgnoredKey || RoleWords.namesOtherProduct(entry.key.text) { return false }
+      // With this much evidence, the key does not matter.
+      if content.statesNodes, content.statesEtcd || isFleet { return true }
+
+      // A normally ignored key, such as `monitoring`, needs nodes, plus etcd elsewhere in the document.
+      if HarmlessKeys.contains(entry) { return content.statesNodes && whole.statesEtcd }
+      if RoleWords.namesOtherProduct(entry.key.text) { return false }
       if content.statesNodes { return true }
 
       // A section with a custom name may inherit its nodes, and state only its etcd or its flags.

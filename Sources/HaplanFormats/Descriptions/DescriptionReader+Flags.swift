@@ -43,15 +43,16 @@ extension DescriptionReader {
   )
     -> (name: String, component: Component?)?
   {
-    let pathTerms = scope.pathTerms + (keyTerms ?? KeyTerms())
-    let namedComponent = pathTerms.component
+    let pathAndKeyTerms = scope.pathTerms + (keyTerms ?? KeyTerms())
+    let namedComponent = pathAndKeyTerms.component
     let isAllCaps = !key.contains(where: \.isLowercase)
     let name = FlagName.normalize(isAllCaps ? key.inLowercase : key)
 
     let mayElectLeader =
-      [nil, .controlPlane].contains(pathTerms.subject) || namedComponent?.electsLeader == true
+      [nil, .controlPlane].contains(pathAndKeyTerms.subject) || namedComponent?.electsLeader == true
     if mayElectLeader {
-      if let keyTerms, let name = Self.electionFlag(key, keyTerms, pathTerms: pathTerms) {
+      if let keyTerms, let name = Self.electionFlag(key, keyTerms, pathAndKeyTerms: pathAndKeyTerms)
+      {
         return (name, namedComponent)
       }
       if name.hasPrefix("leader-elect-") { return (name, namedComponent) }
@@ -93,7 +94,7 @@ extension DescriptionReader {
   }
 
   /// Returns the leader-election flag for a key such as `leaseDuration` or `leader_election`.
-  private static func electionFlag(_ key: String, _ keyTerms: KeyTerms, pathTerms: KeyTerms)
+  private static func electionFlag(_ key: String, _ keyTerms: KeyTerms, pathAndKeyTerms: KeyTerms)
     -> String?
   {
     let hasOnlyElectionTerms = keyTerms.hasOnly { term in
@@ -108,13 +109,15 @@ extension DescriptionReader {
     guard isTiming else {
       // `leaderElection.enabled` is the switch, unlike `election_timeout` or `leaderElection.config`.
       let isSwitch =
-        pathTerms.has(.election) && !keyTerms.has(.interval) && !keyTerms.hasOnlySubjectsAndFillers
+        pathAndKeyTerms.has(.election) && !keyTerms.has(.interval)
+        && !keyTerms.hasOnlySubjectsAndFillers
       return isSwitch ? LeaderElection.electFlag : nil
     }
 
-    let timingFlag = (pathTerms.timing ?? .lease).flag
-    if pathTerms.has(.election) || pathTerms.has(.timing(.lease)) { return timingFlag }
-    if keyTerms.timing != nil, [.controllerManager, .scheduler].contains(pathTerms.component) {
+    let timingFlag = (pathAndKeyTerms.timing ?? .lease).flag
+    if pathAndKeyTerms.has(.election) || pathAndKeyTerms.has(.timing(.lease)) { return timingFlag }
+    if keyTerms.timing != nil, [.controllerManager, .scheduler].contains(pathAndKeyTerms.component)
+    {
       return timingFlag
     }
 

@@ -4,8 +4,8 @@ internal import Syntax
 
 /// Reads a server list: an inventory that can also have spare servers and unrelated devices.
 extension DescriptionReader {
-  /// Records the servers that can take any role and those that are ruled out, and returns the rest,
-  /// which have a role.
+  /// Records the servers that can take any role and those that are ruled out, and returns the rest:
+  /// servers with a role, and pools and witnesses, which cannot be given one later.
   mutating func settingAsideServersWithoutRole(from items: [MachineItem], _ scope: Scope)
     -> [MachineItem]
   {
@@ -17,12 +17,12 @@ extension DescriptionReader {
     }
     recordRows(of: classifier)
 
-    var assigned: [MachineItem] = []
+    var kept: [MachineItem] = []
     var ignored: [MachineItem] = []
     for item in items {
       switch classifier.category(of: item) {
-      case .assigned:
-        assigned.append(item)
+      case .kept:
+        kept.append(item)
       case .excluded(let reason):
         result.excluded.append((item.machine.label?.value ?? "an unnamed row", reason))
         ignored.append(item)
@@ -41,7 +41,7 @@ extension DescriptionReader {
       for domain in item.machine.domains { markAsRead(domain.span) }
     }
     if !classifier.isPlan { noteServersWithoutRole(ignored) }
-    return assigned
+    return kept
   }
 
   /// Once one list exceeds the size limit, no later list of the file is read either.
@@ -80,7 +80,7 @@ extension DescriptionReader {
 private struct ServerClassifier {
   enum Category {
     /// The row is read like an item of any other list of machines.
-    case assigned
+    case kept
     /// The server can take any role.
     case unassigned
     case excluded(reason: String)
@@ -135,15 +135,15 @@ private struct ServerClassifier {
 
   func category(of item: MachineItem) -> Category {
     if let reason = item.unusableReason(isPlan: isPlan) { return .excluded(reason: reason) }
-    if roleOfKey != nil { return .assigned }
+    if roleOfKey != nil { return .kept }
 
     if canTakeAnyRole(item) {
       // Only a single, ordinary server can be given a role later.
       let isPool = item.poolSize != nil
-      return item.isWitness || isPool ? .assigned : .unassigned
+      return item.isWitness || isPool ? .kept : .unassigned
     }
     if item.hasUnrelatedRole, let role = item.roleText { return .excluded(reason: role) }
-    return .assigned
+    return .kept
   }
 
   private func canTakeAnyRole(_ item: MachineItem) -> Bool {

@@ -78,6 +78,7 @@ extension UnreadPart {
     of role: MachineEdit.List, keyTerms: KeyTerms, in cluster: DescribedCluster
   ) -> Bool {
     guard keyTerms.hasOnly(.count, .machines) else { return false }
+    // `hasOnly` skips subjects and fillers, so a key such as `masters` passes with neither word.
     let hasCountOrMachineWord = keyTerms.has(.count) || keyTerms.has(.machines)
     guard keyTerms.namesClusterPart || hasCountOrMachineWord else { return false }
 

@@ -69,7 +69,8 @@ struct ServerTable {
   private init?(headings line: Range<Int>, in input: FormatInput, needsRoles: Bool) {
     guard Self.mayBeHeadings(line, in: input, needsRoles: needsRoles) else { return nil }
 
-    // Try each separator, and keep the one that yields the most known headings.
+    // Try each separator, and keep the one that yields the most known headings. Spaces also
+    // separate ordinary words, so they count only if a role column must confirm the table.
     let candidates = Self.possibleSeparators(of: line, in: input, allowsSpaces: needsRoles)
       .map { ServerTable(splitting: line, by: $0, in: input) }
     guard let best = candidates.max(by: { $0.knownHeadingCount < $1.knownHeadingCount }),
@@ -101,6 +102,7 @@ struct ServerTable {
     // A line of config, such as `machine: {type: worker}`, may consist of the same words as headings.
     if input.file.bytes[line].contains(where: { $0.isOne(of: "{}=:") }) { return false }
 
+    // This last filter only saves time. Tests turn such shortcuts off to compare the results.
     guard needsRoles, input.usesShortcuts else { return true }
     return ServerColumn.mayHaveRoles(inHeadings: input.file.text(line))
   }

@@ -244,8 +244,10 @@ struct PlanCommand: ClusterCommand {
       let answer = didSearchFinish ? plan.refusal : "no plan found"
       Output.notice("\(answer): \(plan.reason ?? "")")
     }
-    // Exit 1 if no plan exists, and 2 if the search was cut short.
-    throw didSearchFinish ? ExitStatus.found : ExitStatus.impossible
+
+    let negativeResult = ExitStatus.found
+    let commandFailure = ExitStatus.impossible
+    throw didSearchFinish ? negativeResult : commandFailure
   }
 
   /// The format from `-o`, or else a YAML spec. On a terminal without `--emit`, the default is text.
