@@ -56,7 +56,10 @@ package struct DescriptionReading {
     var reported: Set<[String]> = []
     for entry in rejected.prefix(Self.maxExamined) {
       let own = marks.filter { entry.covers($0.span) }
-      let isExplained = own.contains { $0.kind != .unreadKey(nil) }
+      // Only the spec knows the values of a key such as `etcdEndpoints`.
+      let isExplained =
+        !SpecKeys.exclusiveNames.contains(entry.entry.key.text)
+        && own.contains { $0.kind != .unreadKey(nil) }
       let isAboutMachines = ClusterSpecReader.machineKeys.contains(entry.path[0])
       if isExplained, isAboutMachines || entry.path == ["requirements"] { continue }
 

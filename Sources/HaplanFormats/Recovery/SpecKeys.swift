@@ -9,7 +9,7 @@ struct SpecKeys {
 
   /// The keys in the machines' sections that the reader of descriptions never sees. It needs the others
   /// to attach its own keys, such as a list of zones, to the right machines.
-  private static let exclusiveNames = [
+  static let exclusiveNames = [
     "runBy", "etcdEndpoints", "connectsTo", "otherAddresses", "certificates", "runs", "node",
     "started", "backup", "overrides", "bgp",
   ]

@@ -106,7 +106,9 @@ struct FixDiff {
         && (region.bytes.lowerBound...region.bytes.upperBound).contains(Int($0.start))
     }
     if isShown, old.count == 1, new.isEmpty { return [] }
-    if old.count == 1, new.count == 1 {
+    // A line that moves to another level is shown whole, because its words do not show the change.
+    let keepsIndent = old.first?.prefix(while: \.isBlank) == new.first?.prefix(while: \.isBlank)
+    if old.count == 1, new.count == 1, keepsIndent {
       let change = WordChange(from: old[0], to: new[0])
       if change.removed.isEmpty, !change.added.isEmpty {
         // The printable line has the offsets of the original, but may lack its comment.

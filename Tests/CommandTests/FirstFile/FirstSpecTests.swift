@@ -18,6 +18,17 @@ import Testing
   private let stacked = "etcd: stacked"
   private let cloud = "loadBalancers: [{name: api, kind: cloud}]"
 
+  @Test(arguments: [
+    ("controlPlane:\n  count: 3\n  requirements:\n    survive: [1 machine]\n", "+ requirements:\n"),
+    ("controlPlane: {count: 3, etcdEndpoints: all|local}\n", "such as `etcdEndpoints: "),
+  ])
+  func `the warning about a slip shows what to write`(lines: String, expected: String) throws {
+    let directory = try TemporaryDirectory()
+    try directory.write("cluster.yaml", "name: a\netcd: stacked\n" + lines)
+    let output = try Haplan.run(["check", "cluster.yaml"], cwd: directory.url).stdout
+    #expect(output.contains(expected), "\(output)")
+  }
+
   @Test func `a requirement can use the description's own key dc`() throws {
     let text = "masters: [{name: a, dc: x}, {name: b, dc: x}, {name: c, dc: z}]\netcd: stacked\n"
     let result = try Haplan.run(
