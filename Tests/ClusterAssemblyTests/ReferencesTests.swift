@@ -1,6 +1,7 @@
 import ClusterAssembly
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 /// Tests how references group the documents of one tool into clusters. A fragment is written as
@@ -81,7 +82,7 @@ import Testing
     #expect(Self.sets("a.yaml whole", "a.yaml partial", "b.yaml whole") == [[0], [1], [2]])
   }
 
-  @Test func `ten thousand copies are handled`() {
+  @Test(.slow) func `ten thousand copies are handled`() {
     var lines: [String] = []
     for index in 0..<5000 {
       lines += ["d\(index)/c.yaml whole C -> K", "d\(index)/c.yaml whole K -> C"]

@@ -43,7 +43,7 @@ struct DetectionTests {
 
   @Test func `a format's category hides no example that the format detects`() {
     #expect(Self.examples.count > 20)
-    for file in Self.examples {
+    for file in Self.examples.sampled(every: 5) {
       let input = FormatInput(file)
       for (format, category) in Formats.all where input.mayBe(format) {
         // This category depends on what the other formats recognize, not on the file.

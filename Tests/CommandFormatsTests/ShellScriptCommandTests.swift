@@ -125,7 +125,7 @@ import Testing
 
   /// Compares the arguments that a real shell passes to etcd after each edit with the intended
   /// ones.
-  @Test(.requires("/bin/bash", Self.hasShell), arguments: examples)
+  @Test(.slow, .requires("/bin/bash", Self.hasShell), arguments: examples)
   func `the shell passes the edited arguments`(example: Example) throws {
     let before = try Self.started(example.pod)
     #expect(before == ["--name=e0", "--heartbeat-interval=150", "--election-timeout=1500"])

@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(
-    .requires("systemd-analyze", ConfigValidator.systemd.isInstalled),
+    .slow, .requires("systemd-analyze", ConfigValidator.systemd.isInstalled),
     arguments: refused.map { [$0, $1] })
   func `systemd reports the same mistakes`(_ change: [String]) throws {
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
@@ -56,7 +56,7 @@ import Testing
     #expect(!Self.isReported(Self.unit))
   }
 
-  @Test(.requires("systemd-analyze", ConfigValidator.systemd.isInstalled))
+  @Test(.slow, .requires("systemd-analyze", ConfigValidator.systemd.isInstalled))
   func `systemd accepts the valid unit`() throws {
     let answer = try ConfigValidator.systemd.validate(Self.unit)
     #expect(answer.accepts, "\(answer.output)")

@@ -12,7 +12,7 @@ import Testing
     }
   }
 
-  @Test(arguments: StaticPodReadingTests.cases)
+  @Test(arguments: StaticPodReadingTests.cases.sampled(every: 5))
   func `an edit is read back and changes no other flag`(_ example: ReadingCase) {
     DocumentProperties.checkEdits(of: example.input)
   }

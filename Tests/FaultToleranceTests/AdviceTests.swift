@@ -8,7 +8,7 @@ import Testing
 @Suite struct AdviceTests {
   @Test func `tolerance over a subset of machines matches brute force`() {
     var compared = 0
-    for round in 0..<200 {
+    for round in 0..<Sample.rounds(200) {
       var random = SeededRandom(UInt64(round + 7_000))
       let sketch = Sketch(from: &random)
       let assessment = Assessment(cluster(sketch.spec))
@@ -30,7 +30,7 @@ import Testing
         #expect(left == Self.left(sketch, names, failing, index), "cluster \(round), \(service)")
       }
     }
-    #expect(compared > 300)
+    Sample.expectCases(compared, atLeast: 301)
   }
 
   /// Computes the expected result by trying every set of the remaining machines.

@@ -11,7 +11,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? Sample.rounds(1_000) : 10_000
 
-  @Test(arguments: 0..<4) func `every figure matches brute force`(of quarter: Int) {
+  @Test(arguments: (0..<4).sampled) func `every figure matches brute force`(of quarter: Int) {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)

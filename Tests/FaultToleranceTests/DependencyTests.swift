@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<40 as Range<UInt64>)
+  @Test(arguments: (0..<40 as Range<UInt64>).sampled)
   func `every set of failures has the simulated outcome`(seed: UInt64) {
     let layout = Layout(seed: seed)
     let assessment = Assessment(cluster(layout.spec))

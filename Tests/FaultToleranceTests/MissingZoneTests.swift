@@ -9,6 +9,7 @@ import Testing
   @Test func `a row is an upper bound if some zone assignment lowers it`() {
     var (bounds, others) = (0, 0)
     for round in 0..<300 {
+      if Sample.hasEnough(bounds, others) { break }
       var random = SeededRandom(UInt64(round))
       let sketch = Sketch(from: &random)
       let unzoned = sketch.withoutZone
@@ -43,7 +44,8 @@ import Testing
         if row?.isUpperBound == false { #expect(!lowersGuarantee, "cluster \(round), \(service)") }
       }
     }
-    #expect(bounds > 50 && others > 50)
+    Sample.expectCases(bounds, atLeast: 51)
+    Sample.expectCases(others, atLeast: 51)
   }
 }
 

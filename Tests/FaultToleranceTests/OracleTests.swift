@@ -1,4 +1,5 @@
 import ClusterModel
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -53,7 +54,7 @@ import Testing
   }
 
   /// There are C(201, 101) ways to lose 101 of 201 members.
-  @Test func `counts for large quorums are exact`() {
+  @Test(.slow) func `counts for large quorums are exact`() {
     let assessment = Assessment(
       cluster("controlPlane: {count: 201, etcdEndpoints: all}\netcd: stacked"))
     let figures = assessment.tolerance(of: .etcdQuorum, against: "node")?.figures

@@ -11,7 +11,7 @@ struct FixedFileValidationTests {
     TextFault.all.filter { $0.place.hasSuffix(name) }.map { MutatedFile($0).after }
   }
 
-  @Test(.requires("haproxy", has("/usr/sbin/haproxy")))
+  @Test(.slow, .requires("haproxy", has("/usr/sbin/haproxy")))
   func `HAProxy accepts the fixed files`() throws {
     #expect(Self.fixedTexts("haproxy.cfg").count >= 18)
     for text in Self.fixedTexts("haproxy.cfg") {
@@ -26,6 +26,7 @@ struct FixedFileValidationTests {
   static let stream = "/usr/lib/nginx/modules/ngx_stream_module.so"
 
   @Test(
+    .slow,
     .requires(
       "nginx with its stream module",
       has("/usr/sbin/nginx") && FileManager.default.fileExists(atPath: stream)))
@@ -41,6 +42,7 @@ struct FixedFileValidationTests {
   }
 
   @Test(
+    .slow,
     .requires("keepalived and a network interface", has("/usr/sbin/keepalived") && interface != nil)
   )
   func `keepalived accepts the fixed files`() throws {
@@ -64,7 +66,7 @@ struct FixedFileValidationTests {
 
   @Test(
     .slow,
-    .requires("systemd-analyze", has("/usr/bin/systemd-analyze")))
+    .slow, .requires("systemd-analyze", has("/usr/bin/systemd-analyze")))
   func `systemd accepts the fixed units`() throws {
     let ask = "/usr/bin/systemd-analyze verify \"$0\""
     var texts = Self.fixedTexts(".service")

@@ -7,10 +7,11 @@ import Testing
 
 /// `improve` meets requirements for several types of failure domain whenever it can meet them one at a time.
 @Suite struct SeveralRequirementsLawTests {
-  @Test(arguments: 0..<2 as Range<UInt64>)
+  @Test(arguments: (0..<2 as Range<UInt64>).sampled)
   func `requirements that can be met one at a time are met together`(shard: UInt64) {
     var solved = 0
     for seed in (0..<60 as Range<UInt64>).map({ $0 * 2 + shard }).sampled {
+      if Sample.hasEnough(solved) { break }
       let cluster = LayeredCluster(seed: seed)
       guard !cluster.meetsRequirements(cluster.machines) else { continue }
       let stepwise = cluster.requirements.reduce(TypedFile(cluster.machines)) { file, requirement in

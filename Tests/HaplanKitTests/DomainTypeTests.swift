@@ -4,6 +4,7 @@ import Fixing
 import HaplanKit
 import Reporting
 import Syntax
+import TestSupport
 import Testing
 
 /// The order, the names and the nouns of failure domains.
@@ -15,7 +16,7 @@ import Testing
     return try #require(try TestRepository([("cluster.yaml", text)]).read().clusters.first)
   }
 
-  @Test(arguments: ["zone", "rack", "room", "hypervisor"])
+  @Test(arguments: ["zone", "rack", "room", "hypervisor"].sampled(every: 3))
   func `a single load balancer has a failure domain of any type`(level: String) throws {
     let nodes = ["a", "b", "c"].map { "  - {name: m\($0), \(level): \($0)}\n" }.joined()
     let loadBalancer = "load_balancer: {hostname: proxy1, ip: 10.0.0.5, \(level): b}\n"

@@ -40,7 +40,7 @@ import Testing
 
   @Test func `extreme numbers in the examples do not crash`() throws {
     try #require(!Self.examples.isEmpty)
-    for seed in 0..<60 {
+    for seed in 0..<Sample.rounds(60) {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(Self.examples)
       let text = try String(contentsOf: file, encoding: .utf8)
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `very long input does not crash`() throws {
+  @Test(.slow) func `very long input does not crash`() throws {
     for seed in 0..<12 {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(Self.examples)

@@ -28,10 +28,12 @@ import Testing
 
   // MARK: Rows
 
-  @Test(arguments: [
-    "", ",,,", "Name,Role,Disk,Rack", "Total,,,3", "Total: 3,,,3", ",,12,3", "# spare,master,x,r9",
-    "Second floor,,,", "db,MySQL master,x,r9", "ad,Domain controller,x,r9", "sw,switch,x,r9",
-  ])
+  @Test(
+    arguments: [
+      "", ",,,", "Name,Role,Disk,Rack", "Total,,,3", "Total: 3,,,3", ",,12,3",
+      "# spare,master,x,r9",
+      "Second floor,,,", "db,MySQL master,x,r9", "ad,Domain controller,x,r9", "sw,switch,x,r9",
+    ].sampled(every: 5))
   func `a line that is not a control-plane node changes nothing`(line: String) throws {
     let text = """
       Address,1 Quay Road
@@ -82,7 +84,7 @@ import Testing
     #expect(try Self.read("queue: batch\n" + nodes, as: "c.yaml").clusters.isEmpty)
   }
 
-  @Test func `workers do not count toward the limit`() throws {
+  @Test(.slow) func `workers do not count toward the limit`() throws {
     let rows = (0..<1010).map { "s\($0),\($0 < 3 ? "" : "worker")\n" }.joined()
     #expect(Self.chosen(try Self.plan("name,role\n" + rows)) == ["s0", "s1", "s2"])
   }

@@ -9,7 +9,7 @@ import Testing
     + ClusterAPIReadingTests.others + KindReadingTests.cases
     + K3sReadingTests.cases + TalosReadingTests.cases + OpenShiftReadingTests.cases
 
-  @Test(arguments: cases)
+  @Test(arguments: cases.sampled)
   func `an edit is read back and changes no other flag`(_ example: ReadingCase) {
     DocumentProperties.checkEdits(of: example.input)
   }

@@ -1,4 +1,5 @@
 import FormatTestSupport
+import TestSupport
 import Testing
 
 @Suite struct KubeadmProblemTests {
@@ -147,7 +148,7 @@ import Testing
       expected: ["template 6:1"]),
   ]
 
-  @Test func `deep nesting is reported and does not crash`() {
+  @Test(.slow) func `deep nesting is reported and does not crash`() {
     let head = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\netcd: "
     for depth in [100, 5_000, 100_000] {
       let nested = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)

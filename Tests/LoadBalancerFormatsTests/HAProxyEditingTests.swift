@@ -126,7 +126,7 @@ struct HAProxyEditingTests {
   }
 
   @Test(
-    .requires("haproxy", ConfigValidator.haproxy.isInstalled), arguments: cases)
+    .slow, .requires("haproxy", ConfigValidator.haproxy.isInstalled), arguments: cases)
   func `HAProxy accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try Rendering.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
@@ -136,7 +136,7 @@ struct HAProxyEditingTests {
     }
   }
 
-  @Test(.requires("haproxy", ConfigValidator.haproxy.isInstalled))
+  @Test(.slow, .requires("haproxy", ConfigValidator.haproxy.isInstalled))
   func `HAProxy rejects invalid configs`() throws {
     for text in [
       HAProxyFixtures.plain + "  server cp2 10.240.0.12:6443\n",

@@ -208,7 +208,7 @@ enum KeepalivedFixtures {
     let read = Rendering("vrrp_instance V {\n virtual_router_id 1\n", path: "keepalived.conf")
     #expect(read.lines.contains { $0.hasPrefix("problem 1:1") }, "\(read.lines)")
     for text in KeepalivedFixtures.all {
-      for length in stride(from: 0, to: text.utf8.count, by: 5) {
+      for length in stride(from: 0, to: text.utf8.count, by: 5).sampled {
         let cut = String(decoding: text.utf8.prefix(length), as: UTF8.self)
         _ = Rendering(cut, path: "keepalived.conf")
       }
@@ -217,7 +217,7 @@ enum KeepalivedFixtures {
     _ = Rendering(deep, path: "keepalived.conf")
   }
 
-  @Test(.requires("keepalived", ConfigValidator.keepalived.isInstalled))
+  @Test(.slow, .requires("keepalived", ConfigValidator.keepalived.isInstalled))
   func `keepalived accepts the fixtures`() throws {
     for text in KeepalivedFixtures.all {
       let verdict = try ConfigValidator.keepalived.validate(text)
@@ -225,7 +225,7 @@ enum KeepalivedFixtures {
     }
   }
 
-  @Test(.requires("keepalived", ConfigValidator.keepalived.isInstalled))
+  @Test(.slow, .requires("keepalived", ConfigValidator.keepalived.isInstalled))
   func `keepalived rejects invalid configs`() throws {
     for text in [
       KeepalivedFixtures.kubeadm.replacing("priority 101", with: "priorty 101"),
@@ -264,7 +264,7 @@ enum KeepalivedFixtures {
   }
 
   @Test(
-    .requires("keepalived", ConfigValidator.keepalived.isInstalled),
+    .slow, .requires("keepalived", ConfigValidator.keepalived.isInstalled),
     arguments: edits.indices)
   func `keepalived accepts the edited real servers`(_ index: Int) throws {
     let item = Self.edits[index]

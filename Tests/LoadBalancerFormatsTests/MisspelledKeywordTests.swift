@@ -143,7 +143,7 @@ import Testing
   }
 
   /// Directives of nginx's stream module.
-  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
+  @Test(.slow, .requires("nginx", ConfigValidator.nginx.isInstalled))
   func `rare directives are not reported as typos`() throws {
     let text = Self.samples[1].text.replacing(
       "proxy_timeout 1h;", with: "proxy_timeout 1h; preread_timeout 9s; proxy_protocol_timeout 9s;")
@@ -154,7 +154,7 @@ import Testing
   /// Removes a letter from each word in turn. The real program must reject every word that is
   /// reported as unknown.
   @Test(
-    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
+    .slow, .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: samples)
   func `the real program rejects every reported typo`(_ sample: Sample) throws {
     #expect(try sample.peer.validate(sample.text).accepts)

@@ -43,7 +43,7 @@ struct NginxEditingTests {
     #expect(text != item.text)
   }
 
-  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled), arguments: cases)
+  @Test(.slow, .requires("nginx", ConfigValidator.nginx.isInstalled), arguments: cases)
   func `nginx accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try Rendering.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
@@ -53,7 +53,7 @@ struct NginxEditingTests {
     }
   }
 
-  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
+  @Test(.slow, .requires("nginx", ConfigValidator.nginx.isInstalled))
   func `nginx rejects invalid configs`() throws {
     for text in [
       NginxFixtures.stream.replacing("max_fails=3", with: "max_fail=3"),
@@ -66,7 +66,7 @@ struct NginxEditingTests {
     }
   }
 
-  @Test(.requires("nginx", ConfigValidator.nginx.isInstalled))
+  @Test(.slow, .requires("nginx", ConfigValidator.nginx.isInstalled))
   func `nginx accepts the HTTP fixture`() throws {
     let verdict = try ConfigValidator.nginx.validate(NginxFixtures.http)
     #expect(verdict.accepts, "\(verdict.output)")

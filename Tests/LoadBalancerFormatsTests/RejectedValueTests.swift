@@ -83,7 +83,9 @@ import Testing
         "advert_int 1": "garp_master_delay 1s", "track_script": "track_process",
       ])
 
-  @Test(arguments: refused) func `a config that the program rejects is reported`(_ mistake: Mistake)
+  @Test(arguments: refused.sampled(every: 5)) func `a config that the program rejects is reported`(
+    _ mistake: Mistake
+  )
     throws
   {
     try #require(mistake.text != mistake.sample.text)
@@ -92,7 +94,7 @@ import Testing
   }
 
   @Test(
-    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
+    .slow, .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: refused)
   func `the real program rejects the same mistakes`(_ mistake: Mistake) throws {
     let peer = mistake.sample.peer
@@ -138,7 +140,7 @@ import Testing
   }
 
   @Test(
-    .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
+    .slow, .requires("haproxy, nginx and keepalived", ConfigValidator.hasLoadBalancers),
     arguments: taken)
   func `the real program accepts the same variations`(_ form: Mistake) throws {
     #expect(try form.sample.peer.validate(form.text).accepts)

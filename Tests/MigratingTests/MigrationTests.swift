@@ -123,7 +123,7 @@ import Testing
   }
 
   /// Beyond the budget, the order is still safe but is not reported as optimal.
-  @Test func `a larger migration gets a safe order within the budget`() {
+  @Test(.slow) func `a larger migration gets a safe order within the budget`() {
     let old = (1...9).map { "-e\($0)@o\($0)" }
     let new = (10...18).map { "+e\($0)@n\($0)" }
     let members = MigrationSamples.members((old + new).joined(separator: " "))

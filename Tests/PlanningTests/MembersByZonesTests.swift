@@ -1,5 +1,6 @@
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Planning
@@ -53,7 +54,8 @@ struct MembersByZonesTests {
     return PlacementSearch(request, budget: SearchBudget(Plan.defaultStepLimit))
   }
 
-  @Test("the tolerance of each member and zone count is exact", arguments: 1...7)
+  @Test(
+    "the tolerance of each member and zone count is exact", arguments: (1...7).sampled(every: 4))
   func exactly(zones: Int) {
     for members in stride(from: 1, through: 9, by: 2) {
       for fallen in 0...2 {
@@ -70,7 +72,7 @@ struct MembersByZonesTests {
     }
   }
 
-  @Test("the fewest members that survive zones and nodes", arguments: 1...7)
+  @Test("the fewest members that survive zones and nodes", arguments: (1...7).sampled(every: 4))
   func fewest(zones: Int) {
     for fallen in 1...2 {
       for nodes in 0...1 {

@@ -18,6 +18,7 @@ struct PlannedSpecTests {
     var generator = SeededRandom(7)
     var seen = 0
     for number in 0..<40 {
+      if TestSupport.Sample.hasEnough(seen) { break }
       let plan = Plan(RandomRequestTests.request(&generator))
       guard let planned = plan.cluster.map({ Assessment($0) }) else { continue }
       let file = SourceFile(
@@ -36,6 +37,6 @@ struct PlannedSpecTests {
       #expect(read.cluster.balancers.map(\.name) == planned.cluster.balancers.map(\.name))
       seen += 1
     }
-    #expect(seen > 10)
+    TestSupport.Sample.expectCases(seen, atLeast: 11)
   }
 }

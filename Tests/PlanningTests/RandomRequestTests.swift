@@ -40,7 +40,8 @@ struct RandomRequestTests {
   func fewestChanges() throws {
     var generator = SeededRandom(20)
     var changed = 0
-    for number in 0..<Self.count {
+    let count = TestSupport.Sample.isPartial ? 6 : Self.count
+    for number in 0..<count {
       var request = Self.request(&generator)
       request.unavailability = nil
       request.assumptions = nil
@@ -58,7 +59,7 @@ struct RandomRequestTests {
       #expect(plan.best?.changes == naive, "request \(number): \(request)")
       if let naive, naive > 0 { changed += 1 }
     }
-    #expect(changed > Self.count / 8)
+    #expect(changed > count / 8)
   }
 
   static func request(_ random: inout SeededRandom) -> PlanRequest {

@@ -1,5 +1,6 @@
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Planning
@@ -30,7 +31,7 @@ struct SearchLimitTests {
 
   /// At any step limit, a result satisfies the request and costs no less than the optimum or the
   /// bound. More steps never make it worse.
-  @Test("the best placement so far is reported with its optimality gap")
+  @Test("the best placement so far is reported with its optimality gap", .slow)
   func lowered() throws {
     let best = try #require(Plan(Self.request).best)
     var last: PlanCandidate?

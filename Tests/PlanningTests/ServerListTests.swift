@@ -127,9 +127,9 @@ import Testing
     return Plan(read.request)
   }
 
-  @Test(arguments: [0..<300, 300..<500])
+  @Test(arguments: [0..<300, 300..<500].sampled)
   func `a plan works, and costs the same as the best assignment`(seeds: Range<Int>) throws {
-    let lists = Array(seeds).sampled.map(List.init)
+    let lists = Array(seeds).sampled(every: 47).map(List.init)
     var feasible = 0
     for list in lists {
       let plan = try Self.plan(list.text)

@@ -3,6 +3,7 @@ import ClusterModel
 import FormatSupport
 import FormatTestSupport
 import Syntax
+import TestSupport
 import Testing
 
 @Suite struct TerraformReadingTests {
@@ -218,7 +219,7 @@ import Testing
     #expect(Rendering(text, path: "main.tf").result.parts.isEmpty)
   }
 
-  @Test func `unusual or malformed files do not crash`() {
+  @Test(.slow) func `unusual or malformed files do not crash`() {
     let odd = """
       locals { a = { for k, v in var.x : k => { b = v } if v != null }, c = <<-EOT
         resource "aws_lb" "no" { ${ "}" }

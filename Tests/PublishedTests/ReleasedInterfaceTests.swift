@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite(.requires("python3")) struct ReleasedInterfaceTests {
+@Suite(.slow, .requires("python3")) struct ReleasedInterfaceTests {
   private static let list = "Tools/data/interface.txt"
 
   private func entries(in text: String) -> Set<Substring> {

@@ -16,7 +16,8 @@ struct MajorityTests {
     return try DecisionDiagram(model, root: root, order: Array(0..<voters))
   }
 
-  @Test(arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: isLong ? 2 : 38)))
+  @Test(
+    arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: isLong ? 2 : 38)).sampled)
   func `the number of cut sets of a majority is binomial`(voters: Int) throws {
     let diagram = try quorumLost(voters: voters)
     let size = voters - voters / 2

@@ -1,4 +1,5 @@
 import Rules
+import TestSupport
 import Testing
 
 /// Load balancer findings that depend on how each program interprets its config. HAProxy cases were
@@ -19,7 +20,7 @@ import Testing
     var testDescription: String { title }
   }
 
-  @Test(arguments: haproxy + keepalived + clouds + others)
+  @Test(arguments: (haproxy + keepalived + clouds + others).sampled(every: 5))
   func `each load balancer rule fires only where expected`(_ item: Case) throws {
     let findings = try PipelineVerdictTests.findings(item.files)
     #expect(

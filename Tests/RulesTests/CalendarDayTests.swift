@@ -1,5 +1,6 @@
 import Foundation
 import Rules
+import TestSupport
 import Testing
 
 /// Compares `CalendarDay` with Foundation's calendar.
@@ -7,7 +8,7 @@ struct CalendarDayTests {
   @Test func `days since 1970 match Foundation`() throws {
     var calendar = Calendar(identifier: .gregorian)
     calendar.timeZone = try #require(TimeZone(identifier: "UTC"))
-    for days in stride(from: -140_000, through: 400_000, by: 97) {
+    for days in stride(from: -140_000, through: 400_000, by: 97).sampled {
       let date = Date(timeIntervalSince1970: Double(days) * 86_400)
       let parts = calendar.dateComponents([.year, .month, .day], from: date)
       // The range starts after 1582, because Foundation uses the Julian calendar before then.

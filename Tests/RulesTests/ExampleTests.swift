@@ -4,6 +4,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// Runs every rule example through the whole pipeline with the strictest profile.
@@ -17,8 +18,10 @@ struct ExampleTests {
     var testDescription: String { "\(about.name) \(number + 1)" }
   }
 
-  static let cases = Catalog.rules.flatMap { rule in
-    rule.about.examples.indices.map { Case(about: rule.about, number: $0) }
+  /// Every example, or in a sample the first bad example of each rule.
+  static let cases = Catalog.rules.flatMap { rule -> [Case] in
+    let all = rule.about.examples.indices.map { Case(about: rule.about, number: $0) }
+    return Sample.isPartial ? Array(all.filter { $0.example.verdict == .bad }.prefix(1)) : all
   }
 
   @Test(arguments: cases)
@@ -47,7 +50,7 @@ struct ExampleTests {
     }
   }
 
-  @Test(arguments: fine)
+  @Test(arguments: fine.sampled)
   func `the first good example passes every rule`(_ item: Case) throws {
     let report = try Self.check(item.example.text, of: item.example, profile: nil)
     // An example may show only the part of a cluster that its rule is about.

@@ -91,7 +91,7 @@ struct LeaseTableTests {
   }
 
   @Test func `errors match the timings that client-go rejects`() {
-    for triple in Self.many {
+    for triple in Self.many.sampled {
       let errors = Self.findings(triple).errors
       #expect(errors.isEmpty == (triple.isAccepted && triple.isStored), "\(triple): \(errors)")
       #expect(errors.count <= 2, "\(triple): one cause, one finding")
@@ -99,14 +99,15 @@ struct LeaseTableTests {
   }
 
   @Test func `timings are not checked without leader election`() {
-    for triple in Self.many {
+    for triple in Self.many.sampled {
       let names = Self.findings(triple, elect: "false").names
       #expect(Set(names).isSubset(of: ["leader-elect-disabled"]), "\(triple): \(names)")
     }
   }
 
   @Test func `the safe fixes together produce valid timings`() throws {
-    for triple in Self.many where !triple.isAccepted {
+    var count = 0
+    for triple in Self.many.sampled(every: 11) where !triple.isAccepted {
       let safe = Self.findings(triple).fixes.filter { $0.safety == .safe }
       guard !safe.isEmpty, triple.renew <= 0 || triple.renew >= 5_000_000 else { continue }
       var flags = [
@@ -118,6 +119,8 @@ struct LeaseTableTests {
       var maker = ClusterMaker(nodes: 3)
       for (name, value) in flags { maker.add(.scheduler, [name: value]) }
       #expect(Verdicts(maker.view()).errors.isEmpty, "\(triple) as \(flags)")
+      count += 1
     }
+    Sample.expectCases(count, atLeast: 1)
   }
 }

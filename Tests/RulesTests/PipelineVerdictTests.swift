@@ -4,6 +4,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// End-to-end findings that depend on how a component interprets its config.
@@ -43,7 +44,7 @@ import Testing
     return Checking.report(of: Reading.read(options), options: options).findings
   }
 
-  @Test(arguments: cases)
+  @Test(arguments: cases.sampled(every: 5))
   func `each case gets exactly the expected findings`(_ item: Case) throws {
     let findings = try Self.findings(item.files)
     #expect(findings.map(\.rule).sorted() == item.rules, "\(findings.map(\.message))")

@@ -45,7 +45,7 @@ struct LinesMalformedInputTests {
   @Test("every prefix and suffix of a text that uses all the syntax")
   func cuts() {
     let bytes = Array(Self.sample.utf8)
-    for cut in stride(from: 0, through: bytes.count, by: 2) {
+    for cut in stride(from: 0, through: bytes.count, by: 2).sampled {
       #expect(readAll(String(decoding: bytes[..<cut], as: UTF8.self)) == 0)
       #expect(readAll(String(decoding: bytes[cut...], as: UTF8.self)) == 0)
     }
@@ -54,7 +54,7 @@ struct LinesMalformedInputTests {
   @Test("each byte replaced in turn with a special character")
   func replacements() {
     let bytes = Array(Self.sample.utf8)
-    for offset in stride(from: 0, to: bytes.count, by: 2) {
+    for offset in stride(from: 0, to: bytes.count, by: 2).sampled {
       let mark = Array("\\\"'$`({<\n=#\0".utf8)[offset / 2 % 12]
       var changed = bytes
       changed[offset] = mark

@@ -26,7 +26,7 @@ private func shellSource(_ text: String) -> MappedText {
 
 private let hasBash = FileManager.default.isExecutableFile(atPath: "/bin/bash")
 
-@Suite("Shell scripts are read as bash reads them", .requires("/bin/bash", hasBash))
+@Suite("Shell scripts are read as bash reads them", .slow, .requires("/bin/bash", hasBash))
 struct LinesShellTests {
   static let wordCases = [
     "a", "a b", "  a   b  ", "a\tb", "'a b'", "\"a b\"", "a'b'c", "a\"b\"c", "\"a'b\"", "'a\"b'",

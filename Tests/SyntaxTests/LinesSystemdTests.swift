@@ -78,7 +78,7 @@ struct LinesSystemdTests {
 
   @Test(
     "words of commands, continuations and ignored lines",
-    .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
+    .slow, .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
   func commands() throws {
     var text = "[Service]\nType=oneshot\n"
     for value in Self.values { text += "ExecStart=/bin/true \(value)\n" }
@@ -105,7 +105,7 @@ struct LinesSystemdTests {
 
   @Test(
     "Environment= lines are read as systemd reads them",
-    .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
+    .slow, .requires("systemd-analyze", Systemd.has(Systemd.analyze)))
   func environmentLines() throws {
     let text = """
       [Service]
@@ -156,7 +156,7 @@ struct LinesSystemdTests {
 
   @Test(
     "environment files are read as systemd reads them",
-    .requires("systemd's environment generator", Systemd.has(Systemd.environmentGenerator)))
+    .slow, .requires("systemd's environment generator", Systemd.has(Systemd.environmentGenerator)))
   func environmentFiles() throws {
     let printed = try Systemd.withDirectory { directory in
       let configuration = directory.appending(path: "environment.d")

@@ -1,6 +1,7 @@
 import CSystem
 import Foundation
 import SystemCalls
+import TestSupport
 import Testing
 
 /// Checks that a file is rewritten only if it has not changed since it was read.
@@ -32,7 +33,7 @@ struct RewriteTests {
   /// Another writer appends a line at an arbitrary point during the rewrite.
   @Test func `a concurrent write is never lost`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
-    for round in 0..<200 {
+    for round in (0..<200).sampled {
       try Data("old\n".utf8).write(to: file)
       let file = file
       let other = Thread {

@@ -13,6 +13,12 @@ public enum Sample {
   /// Returns the number of rounds for a test that runs `count` in `bin/test --all`.
   public static func rounds(_ count: Int) -> Int { (count + step - 1) / step }
 
+  /// Returns whether a law may stop because its sample has two cases of each kind that it counts.
+  /// The full set never stops early.
+  public static func hasEnough(_ counts: Int...) -> Bool {
+    isPartial && counts.allSatisfy { $0 >= 2 }
+  }
+
   /// Expects that a law checked at least `minimum` cases of the full set, or one case of a sample.
   ///
   /// A law skips the inputs that it does not apply to, so it would otherwise pass without a case.
@@ -27,8 +33,12 @@ public enum Sample {
 extension Sequence {
   /// The cases to run: all of them, or an evenly spaced sample. An empty list stops the run, because a
   /// test without arguments would pass.
-  public var sampled: [Element] {
-    let cases = enumerated().filter { $0.offset.isMultiple(of: Sample.step) }.map(\.element)
+  public var sampled: [Element] { sampled(every: Sample.step) }
+
+  /// Returns the cases to run, like `sampled`, with a step that suits their number and cost.
+  public func sampled(every step: Int) -> [Element] {
+    let cases = enumerated().filter { !Sample.isPartial || $0.offset.isMultiple(of: step) }.map(
+      \.element)
     guard !cases.isEmpty else { fatalError("no test cases of type \(Element.self) to sample") }
     return cases
   }

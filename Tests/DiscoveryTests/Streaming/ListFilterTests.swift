@@ -9,7 +9,7 @@ import Testing
 @Suite struct ListFilterTests {
   @Test(arguments: RandomList.Style.allCases)
   func `kept values have their original positions`(style: RandomList.Style) throws {
-    for seed in 0..<40 {
+    for seed in 0..<Sample.rounds(40) {
       var random = SeededRandom(UInt64(seed))
       let list = RandomList(&random)
       var text = (random.oneIn(4) ? "\u{FEFF}" : "") + list.text(style)
@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test func `damaged input never crashes the filter, and the result is part of the input`() {
-    for seed in 0..<400 {
+    for seed in 0..<Sample.rounds(400) {
       var random = SeededRandom(UInt64(seed))
       var bytes = Array(RandomList(&random).text(random.pick(RandomList.Style.allCases)).utf8)
       for _ in 0..<4 {

@@ -57,6 +57,7 @@ import Testing
     var compared = 0
     // The names of a worker and of a retired node cannot matter.
     for (node, keys, isKey) in scalars(root) where !["w1", "m4"].contains(node.text) {
+      if Sample.hasEnough(compared) { break }
       let isName = node.text.wholeMatch(of: /[a-z]\d?|tie|vote|far|api\..*/) != nil
       let typo = misspelled(node.text, &random)
       for text in [isKey ? nil : changed(node.text), typo].compactMap(\.self) {
@@ -79,7 +80,7 @@ import Testing
     Sample.expectCases(compared, atLeast: 1)
   }
 
-  @Test(arguments: (0..<40 as Range<UInt64>).sampled)
+  @Test(arguments: (0..<40 as Range<UInt64>).sampled(every: 47))
   func `harmless keys, comments, order and names change no answer`(seed: UInt64) {
     var random = SeededRandom(seed)
     let lines = lines(&random)

@@ -3,6 +3,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// The leaves of a description decide what is read and reported, not the names of its sections.
@@ -19,11 +20,12 @@ import Testing
       + file.findings.filter { $0.severity > .note }.map(\.rule).uniqued
   }
 
-  @Test(arguments: [
-    "failures_to_tolerate: 2", "max_master_failures: 2", "leader_election: {lease_duration: 5s}",
-    "controller_manager_retry_period: 9s", "scheduler: {lease: 20s, renew: 20s}",
-    "must_withstand: 2 node failures",
-  ])
+  @Test(
+    arguments: [
+      "failures_to_tolerate: 2", "max_master_failures: 2", "leader_election: {lease_duration: 5s}",
+      "controller_manager_retry_period: 9s", "scheduler: {lease: 20s, renew: 20s}",
+      "must_withstand: 2 node failures",
+    ].sampled)
   func `a key with one meaning is read under any parent but another product or time`(leaf: String) {
     #expect(file(leaf).findings.contains { $0.severity == .error })
     for parent in ["sla", "tuning", "targets", "knobs"] {

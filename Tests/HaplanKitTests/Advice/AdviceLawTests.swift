@@ -39,6 +39,7 @@ import Testing
   @Test func `a Fix line removes the fault`() throws {
     var (topologies, dependencies, settings) = (0, 0, 0)
     for item in LawCorpus.all {
+      if Sample.hasEnough(topologies) { break }
       guard let cluster = item.cluster, let before = item.reading.evaluate([cluster]).first,
         let fix = before.summary.fix
       else { continue }
@@ -77,6 +78,7 @@ import Testing
   {
     var count = 0
     for item in LawCorpus.examples + LawCorpus.random {
+      if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, let advice = item.reading.evaluate([cluster])[0].fixAdvice
       else { continue }
       let left = try Self.asSpec(advice.cluster, of: item).check.findings.map(\.rule)
@@ -97,6 +99,7 @@ import Testing
   @Test func `the result of improve survives what was asked for`() throws {
     var count = 0
     for item in LawCorpus.examples + LawCorpus.random {
+      if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, let level = cluster.mainLevel, cluster.refused.isEmpty
       else { continue }
       let goal = Requirements.Survive(

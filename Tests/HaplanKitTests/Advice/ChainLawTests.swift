@@ -14,7 +14,7 @@ import Testing
 @Suite struct ChainLawTests {
   private static let shards = 2
 
-  @Test(arguments: 0..<shards)
+  @Test(arguments: (0..<shards).sampled)
   func `a proposed change passes diff, and its runbook arrives`(shard: Int) throws {
     let specs = (0..<200 as Range<UInt64>).sampled.map {
       ("rough spec \($0)", [(path: "cluster.yaml", text: RandomSpec(seed: $0, isRough: true).text)])
@@ -23,6 +23,8 @@ import Testing
     for (index, (name, files)) in (LawCorpus.examples.map { ($0.name, $0.files) } + specs)
       .enumerated()
     where index % Self.shards == shard {
+      let fewest = ["change", "patch", "arrived"].map { counts[$0, default: 0] }.min() ?? 0
+      if Sample.hasEnough(fewest) { break }
       for kind in try follow(name, files) { counts[kind, default: 0] += 1 }
     }
     Sample.expectCases(counts["change", default: 0], atLeast: 50)

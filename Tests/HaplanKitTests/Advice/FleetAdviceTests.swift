@@ -1,4 +1,5 @@
 import Reporting
+import TestSupport
 import Testing
 
 /// In a fleet, the recommended command covers only the first clusters, and the others are not checked again.
@@ -20,7 +21,7 @@ struct FleetAdviceTests {
       """
   }
 
-  @Test(arguments: [false, true])
+  @Test(.slow, arguments: [false, true])
   func `the advice is the same as after checking every cluster again`(hasSharedName: Bool) throws {
     let count = CheckReport.maxFixes + 6
     let files = (0..<count).map { number in

@@ -50,13 +50,14 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<shards)
+  @Test(arguments: (0..<shards).sampled)
   func `following the steps settles every question within three rounds`(shard: Int) throws {
     var (taken, declined) = (0, 0)
     for (index, item) in LawCorpus.all.enumerated()
     where index % Self.shards == shard && item.reading.problems.isEmpty
       && item.reading.faults.isEmpty
     {
+      if Sample.hasEnough(taken) { break }
       for cluster in item.reading.describedClusters {
         var state = State(item, cluster)
         var round = 0
@@ -172,6 +173,7 @@ import Testing
   @Test func `init --clusters writes every key that a Next line tells the user to set`() throws {
     var count = 0
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster,
         let step = Assessment(cluster).summaryWithoutFix.next.first(where: {
           $0.text.contains("haplan init --clusters")
@@ -191,6 +193,7 @@ import Testing
     var declared = 0
     for item in LawCorpus.examples + LawCorpus.recorded
     where !item.files.contains(where: { $0.path.hasSuffix(".haplan.yaml") }) {
+      if Sample.hasEnough(declared) { break }
       let repository = try TestRepository(item.files)
       func result() -> [String] {
         let reading = repository.read()

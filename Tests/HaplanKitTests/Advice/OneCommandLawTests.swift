@@ -6,10 +6,11 @@ import Testing
 
 /// The command that `check` recommends finishes the job, and changes nothing else.
 @Suite struct OneCommandLawTests {
-  @Test(arguments: 0..<2 as Range<UInt64>)
+  @Test(arguments: (0..<2 as Range<UInt64>).sampled)
   func `one command leaves no fix, and nothing else changes`(shard: UInt64) throws {
     var finished = 0
     for seed in (0..<100 as Range<UInt64>).map({ $0 * 2 + shard }).sampled {
+      if Sample.hasEnough(finished) { break }
       let file = CrowdedFile(seed: seed)
       let runner = CommandRunner(repository: try TestRepository([(file.path, file.text)]))
       let before = runner.check

@@ -30,6 +30,7 @@ import Testing
   @Test func `the planned spec has no fault that plan does not report, and no new error`() throws {
     var (checked, fixed, blocked, reported) = (0, 0, 0, 0)
     for (input, cluster, plan) in Self.plans where plan.best != nil {
+      if Sample.hasEnough(checked, fixed, reported) { break }
       let spec = String(decoding: PlannedSpec.render(plan), as: UTF8.self)
       let comment: Comment = "\(input.comment)--- plan\n\(spec)"
       let output = try LawCase("plan", spec: spec)

@@ -29,6 +29,7 @@ import Testing
   @Test func `improve --write removes the findings that it was recommended for`() throws {
     var count = 0
     for files in Self.inputs {
+      if Sample.hasEnough(count) { break }
       let runner = CommandRunner(repository: try TestRepository(files))
       let before = runner.check
       guard before.clusters.count == 1, let command = before.improveCommand else {
@@ -60,6 +61,7 @@ import Testing
   {
     var count = 0
     for files in Self.inputs {
+      if Sample.hasEnough(count) { break }
       let report = CommandRunner(repository: try TestRepository(files)).check
       let blocks = report.text.split(separator: "\n\n").filter {
         $0.starts(with: /(error|warning)\[(?!input-problem)/)
@@ -80,6 +82,7 @@ import Testing
   {
     var count = 0
     for files in Self.inputs {
+      if Sample.hasEnough(count) { break }
       let runner = CommandRunner(repository: try TestRepository(files))
       let before = runner.check
       guard let command = before.fixCommand?.command else { continue }
@@ -109,7 +112,9 @@ import Testing
       "scheduler: {lease: 5s}",
       "lease: 8s\nrenew_deadline: 20s\nrequirements: {controllerTakeover: 25s}",
     ]
-    for files in Self.inputs + leases.map({ [("c.yaml", "masters: 3\netcd: stacked\n\($0)\n")] }) {
+    for files in Self.inputs.sampled(every: 11)
+      + leases.map({ [("c.yaml", "masters: 3\netcd: stacked\n\($0)\n")] })
+    {
       let runner = CommandRunner(repository: try TestRepository(files))
       let before = runner.check
       guard let fix = before.fixCommand, before.improveCommand == nil else { continue }

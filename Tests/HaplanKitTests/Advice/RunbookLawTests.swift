@@ -19,6 +19,7 @@ import Testing
   @Test func `the steps of migrate --survive remove the fault`() throws {
     var counts = Counts()
     for input in PlanLawTests.inputs {
+      if Sample.hasEnough(counts.runbooks, counts.withHostedBalancers) { break }
       guard let cluster = input.cluster,
         case .change(let improvement, let best, _) = Improving.answer(
           for: Assessment(cluster), surviving: []),
@@ -35,6 +36,7 @@ import Testing
   @Test func `the steps of plan --from reach what the plan promises`() throws {
     var counts = Counts()
     for (input, cluster, plan) in PlanLawTests.plans where plan.isFeasible {
+      if Sample.hasEnough(counts.runbooks, counts.withHostedBalancers) { break }
       guard let planned = plan.cluster, cluster.overrides.isEmpty else { continue }
       try follow(input, goals: plan.request.survive, &counts) { migrator in
         var migrator = migrator

@@ -32,6 +32,7 @@ import Testing
   @Test func `a removal that is noticed without the next step is noticed with it`() throws {
     var noticed = 0
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(noticed) { break }
       guard let cluster = item.cluster, item.reading.faults.isEmpty else { continue }
       let summary = Assessment(cluster).summaryWithoutFix
       // The other steps add to the very files that list the machines.

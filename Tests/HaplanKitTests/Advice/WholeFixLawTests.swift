@@ -27,6 +27,7 @@ import Testing
   @Test func `check prints every change of its command, and no other`() throws {
     var count = 0
     for item in LawCorpus.all {
+      if Sample.hasEnough(count) { break }
       let runner = CommandRunner(repository: try TestRepository(item.files))
       let report = runner.check
       guard let command = report.fixCommand?.command else { continue }

@@ -1,5 +1,6 @@
 import Reporting
 import Rules
+import TestSupport
 import Testing
 
 /// A template is checked or named, however it is deployed and whatever else is unknown.
@@ -18,11 +19,12 @@ import Testing
     .map { String($0.split(separator: " ")[1]) }.sorted()
   }
 
-  @Test(arguments: [
-    ("roles/edge/tasks/main.yml", "- include_tasks: \"{{ ansible_os_family }}.yml\"\n"),
-    ("hosts.ini", "[edge]\nedge1 ansible_host=10.8.0.21 rank=120\nedge2 rank=100\n"),
-    ("hosts.ini", ""),
-  ])
+  @Test(
+    arguments: [
+      ("roles/edge/tasks/main.yml", "- include_tasks: \"{{ ansible_os_family }}.yml\"\n"),
+      ("hosts.ini", "[edge]\nedge1 ansible_host=10.8.0.21 rank=120\nedge2 rank=100\n"),
+      ("hosts.ini", ""),
+    ].sampled(every: 5))
   func `a template that no cluster uses adds findings, but no redundancy`(
     path: String, text: String
   ) throws {
@@ -38,7 +40,7 @@ import Testing
       + (1...3).map { "  server s\($0) {{ address\($0) }}:6443\n" }.joined()
     let repository = Repository().adding("roles/spare/templates/spare.cfg.j2", spare)
     #expect(try warnings(repository) == ["lb-no-health-check"])
-    for path in ["roles/spare/tasks/main.yml", "playbooks/spare.yml"] {
+    for path in ["roles/spare/tasks/main.yml", "playbooks/spare.yml"].sampled {
       let text = path.hasPrefix("roles") ? "[]\n" : "- {hosts: edge, vars: {file: spare.cfg.j2}}\n"
       #expect(try warnings(repository.adding(path, text)) == ["lb-no-health-check"])
     }

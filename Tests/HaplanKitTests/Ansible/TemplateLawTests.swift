@@ -26,7 +26,7 @@ import Testing
 
   @Test func `the examples are found`() { #expect(Self.examples.count >= 10) }
 
-  @Test(arguments: examples)
+  @Test(arguments: examples.sampled)
   func `a role gets the findings of the files that it renders`(_ example: String) throws {
     var options = Options()
     (options.paths, options.configuration) = ([example], .none)

@@ -1,4 +1,5 @@
 import Reporting
+import TestSupport
 import Testing
 
 /// The findings and the summary for the templates of an Ansible role.
@@ -31,11 +32,12 @@ import Testing
       try weak.replacing("weight", with: comment, in: Repository.keepalived).check().findings == [])
   }
 
-  @Test(arguments: [
-    "{{ 120 if inventory_hostname == groups['edge'][0] else 100 }}",
-    "{% if inventory_hostname == 'edge1' %}120{% else %}100{% endif +%}",
-    "{% set own = hostvars[inventory_hostname].rank %}{{ own }}",
-  ])
+  @Test(
+    arguments: [
+      "{{ 120 if inventory_hostname == groups['edge'][0] else 100 }}",
+      "{% if inventory_hostname == 'edge1' %}120{% else %}100{% endif +%}",
+      "{% set own = hostvars[inventory_hostname].rank %}{{ own }}",
+    ].sampled(every: 5))
   func `each host gets its own value`(_ priority: String) throws {
     let repository = weak.replacing("{{ rank }}", with: priority, in: Repository.keepalived)
     #expect(try repository.check().findings == [weightFinding])
@@ -52,10 +54,11 @@ import Testing
     #expect(try repository.check().findings == [weightFinding])
   }
 
-  @Test(arguments: [
-    ("{{ rank }}", "{{ 150 - groups['edge'].index(inventory_hostname) }}", 9),
-    ("  weight {{ penalty }}", "{% if lookup('env', 'W') %}\n  weight -5\n{% endif %}", 4),
-  ])
+  @Test(
+    arguments: [
+      ("{{ rank }}", "{{ 150 - groups['edge'].index(inventory_hostname) }}", 9),
+      ("  weight {{ penalty }}", "{% if lookup('env', 'W') %}\n  weight -5\n{% endif %}", 4),
+    ].sampled(every: 5))
   func `an unknown value has no finding, and the summary names it`(
     old: String, new: String, line: Int
   ) throws {
@@ -79,7 +82,7 @@ import Testing
     #expect(summary?.notChecked.count == 2)
   }
 
-  @Test(arguments: ["{% include 'more.j2' %}", "{{ extra_settings }}"])
+  @Test(arguments: ["{% include 'more.j2' %}", "{{ extra_settings }}"].sampled)
   func `a template that can hold any setting gives only its VIP`(_ line: String) throws {
     let repository = weak.replacing(
       "  virtual_router_id", with: "\(line)\n  virtual_router_id", in: Repository.keepalived)

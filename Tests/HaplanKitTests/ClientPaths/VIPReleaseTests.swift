@@ -127,7 +127,7 @@ import Testing
     Case("a proxy on the nodes", "works", description("{type: haproxy, hosts: [cp1, cp2, cp3]}")),
   ]
 
-  @Test(arguments: cases)
+  @Test(arguments: cases.sampled(every: 5))
   func `an outage has a note, and an unknown behavior is not up`(item: Case) throws {
     let input = try LawCase(item.testDescription, item.files)
     let assessment = Assessment(try #require(input.cluster, input.comment))

@@ -49,18 +49,19 @@ import Testing
 
   @Test func `every x has a finding`() throws {
     var count = 0
-    for design in Self.designs where try assess(design.spec).1.standing == .fatal {
+    let designs = Self.designs.sampled(every: 5)
+    for design in designs where try assess(design.spec).1.standing == .fatal {
       count += 1
       #expect(fails(design, .prod, on: .warning), "\(design.spec)")
       #expect(fails(design, .standard, on: .warning), "\(design.spec)")
       #expect(fails(design, .lab, on: .note), "\(design.spec)")
     }
     // Both outcomes must be common for the other tests to mean anything.
-    #expect(count > Self.designs.count / 5 && count < Self.designs.count * 9 / 10)
+    #expect(count > designs.count / 5 && count < designs.count * 9 / 10)
   }
 
   @Test func `a worse design never turns a failing check into a passing one`() throws {
-    for design in Self.designs {
+    for design in Self.designs.sampled {
       for threshold in [Severity.warning, .error] where fails(design, .prod, on: threshold) {
         for worse in design.worse {
           #expect(fails(worse, .prod, on: threshold), "\(threshold)\n\(design.spec)\(worse.spec)")
@@ -70,7 +71,7 @@ import Testing
   }
 
   @Test func `check, table, what-if and diagram agree`() throws {
-    for design in Self.designs {
+    for design in Self.designs.sampled {
       let (reading, assessment) = try assess(design.spec)
       let outages = try (design.machines + design.zones).filter { name in
         var question = WhatIfQuestion()

@@ -27,7 +27,8 @@ import Testing
   }
 
   @Test func `the commands agree on the examples and recorded cases`() throws {
-    let counts = try Self.check(Self.underPolicy(LawCorpus.examples + LawCorpus.recorded))
+    let counts = try Self.check(
+      Self.underPolicy(LawCorpus.examples + LawCorpus.recorded.sampled))
     Sample.expectCases(counts.met, atLeast: 150)
     Sample.expectCases(counts.notMet, atLeast: 300)
     Sample.expectCases(counts.notProven, atLeast: 300)

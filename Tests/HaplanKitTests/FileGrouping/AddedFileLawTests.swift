@@ -44,7 +44,7 @@ import Testing
   @Test(arguments: ["haproxy.cfg", "lb/haproxy.cfg"])
   func `a load balancer hides no fault in config for all nodes`(path: String) throws {
     let hosts = (1...3).map { "10.2.0.\($0)" }
-    for files in hosts.flatMap({ Self.layouts(of: hosts, listing: $0) }) {
+    for files in hosts.flatMap({ Self.layouts(of: hosts, listing: $0) }).sampled {
       let before = Self.flagRules(in: try LawCase("before", files))
       let after = try LawCase("after", files + [(path, Self.haproxy(routingTo: hosts))])
       #expect(before.count > 1 && before.isSubset(of: Self.flagRules(in: after)), after.comment)
@@ -54,6 +54,7 @@ import Testing
   @Test func `adding a load balancer removes no finding about --etcd-servers or leases`() throws {
     var count = 0
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, cluster.balancers.isEmpty else { continue }
       let nodes = cluster.controlPlaneNodes.compactMap(\.address?.value)
       let members = cluster.etcd.members.compactMap {

@@ -2,6 +2,7 @@ import ClusterAssembly
 import ClusterModel
 import HaplanKit
 import Reporting
+import TestSupport
 import Testing
 
 /// Each link rule has one input where it fires, and a similar one where it must not.
@@ -165,7 +166,9 @@ import Testing
     #expect(Set(Self.cases.map(\.rule)) == Set(AssemblyRule.linkRules))
   }
 
-  @Test(arguments: cases) func `the rule fires only on its own evidence`(_ item: Case) throws {
+  @Test(arguments: cases.sampled(every: 5)) func `the rule fires only on its own evidence`(
+    _ item: Case
+  ) throws {
     func result(with file: (path: String, text: String)) throws -> (outcome: String, models: Int) {
       let files = item.context.map { ($0.key, $0.value) } + [file]
       let repository = try TestRepository(files)

@@ -25,7 +25,7 @@ import Testing
   @Test func `the answer is the same with all shortcuts off`() throws {
     var options = Options()
     options.usesShortcuts = false
-    for item in Self.cases {
+    for item in Self.cases.sampled(every: 11) {
       expectSame(item, try LawCase(item.name, item.files, options: options))
     }
   }
@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test func `the answer is the same under another parent directory`() throws {
-    for item in Self.cases {
+    for item in Self.cases.sampled(every: 11) {
       let moved = try TestRepository(
         item.files.map { ("srv/data/\(PathName.base(item.directory))/\($0)", $1) })
       var options = Options()
@@ -85,6 +85,7 @@ import Testing
     var count = 0
     // Text after a syntax error, such as an unclosed quote, need not be a comment.
     for item in Self.cases where item.reading.problems.isEmpty {
+      if Sample.hasEnough(count) { break }
       let files = item.files.map { (path: $0, text: change($0, $1)) }
       guard files.map(\.text) != item.files.map(\.text) else { continue }
       count += 1

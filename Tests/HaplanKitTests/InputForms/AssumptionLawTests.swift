@@ -77,7 +77,7 @@ import Testing
       let others = isListed ? [] : [Self.split(files), Self.joined(files)]
       return others.filter { $0.count != files.count }.map { (name, files, $0) }
     }
-    for (name, files, variant) in variants.sampled {
+    for (name, files, variant) in variants.sampled(every: 47) {
       let other = try LawCase(name, variant)
       #expect(answer(other) == answer(try LawCase(name, files)), other.comment)
     }
@@ -143,6 +143,7 @@ import Testing
   @Test func `stating an assumed fact changes only the assumptions`() throws {
     var compared = 0
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(compared) { break }
       guard let cluster = item.cluster, cluster.stated.declaration == nil else { continue }
       for assumption in Assessment(cluster).summaryWithoutFix.assumed {
         guard let stated = try stating(assumption, in: item, cluster) else { continue }
@@ -167,6 +168,7 @@ import Testing
     }
     var pasted = 0
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(pasted) { break }
       guard let cluster = item.cluster, item.reading.faults.isEmpty else { continue }
       for step in Assessment(cluster).summaryWithoutFix.next {
         var taker = StepTaker(item, cluster, options: Options())

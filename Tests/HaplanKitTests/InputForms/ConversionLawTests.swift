@@ -28,6 +28,7 @@ import Testing
   @Test func `a spec loses nothing`() throws {
     var fixes = 0
     for item in LawCorpus.random {
+      if Sample.hasEnough(fixes) { break }
       let (before, after, said) = try #require(try Self.convert(item))
       // A step names the spec's file, which is in another directory after the conversion.
       let texts = [before, after].map {
@@ -65,6 +66,7 @@ import Testing
   @Test func `any other input and its spec are models with the same figures`() throws {
     var (compared, exempt) = (0, 0)
     for item in LawCorpus.examples + LawCorpus.recorded {
+      if Sample.hasEnough(compared) { break }
       guard let cluster = item.cluster else { continue }
       let conversion = Converting(item.reading)
       let bytes = conversion.yaml

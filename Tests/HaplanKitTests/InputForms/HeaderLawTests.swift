@@ -46,6 +46,7 @@ import Testing
   @Test func `the verdicts, figures and findings stay the same`() throws {
     var count = 0
     for item in LawCorpus.examples + LawCorpus.random where item.reading.problems.isEmpty {
+      if Sample.hasEnough(count) { break }
       let files = item.files.map { ($0.path, Self.withoutHeader($0.text) ?? $0.text) }
       guard files.map(\.1) != item.files.map(\.text) else { continue }
       let bare = try LawCase(item.name, files)

@@ -51,7 +51,7 @@ import Testing
     """,
   ]
 
-  private static let seeds = Array(0..<written.count) + (written.count..<10).sampled
+  private static let seeds = (0..<10).sampled(every: 5)
 
   private func spec(_ seed: Int) throws -> YAMLTree {
     let text = seed < Self.written.count ? Self.written[seed] : RandomSpec(seed: UInt64(seed)).text
@@ -129,7 +129,7 @@ import Testing
       ("owner", .mapping([("team", .scalar("platform"))])),
     ]
 
-    for variant in variants(of: spec, { [$0 + [random.pick(unrelated)]] }) {
+    for variant in variants(of: spec, { [$0 + [random.pick(unrelated)]] }).sampled(every: 11) {
       let item = try scan(variant)
       let report = item.check
       #expect(answer(report) == expected, item.comment)
@@ -159,7 +159,7 @@ import Testing
     let all = variants(of: spec) { entries in entries.indices.flatMap { slips(at: $0, of: entries) }
     }
 
-    for variant in all.shuffled(using: &random).prefix(20) {
+    for variant in all.shuffled(using: &random).prefix(20).sampled(every: 11) {
       let item = try scan(variant)
       let report = item.check
       let isFlagged =
@@ -205,7 +205,7 @@ import Testing
       Assessment(try #require(item.cluster)).requirements.map(\.status) == [.notMet, .notProven])
   }
 
-  @Test(arguments: ["zones", "az", "Zone"])
+  @Test(arguments: ["zones", "az", "Zone"].sampled)
   func `a dependency may use a synonym for the nodes' failure-domain type`(type: String) throws {
     let item = try LawCase(
       type,

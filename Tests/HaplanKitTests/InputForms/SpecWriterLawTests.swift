@@ -13,7 +13,7 @@ import Testing
   private static func inputs() throws -> [LawCase] {
     let ofRules = try Catalog.rules.flatMap { rule in
       rule.about.examples.map { (rule.about.name, $0) }
-    }.sampled.map { name, example in
+    }.sampled(every: 97).map { name, example in
       let files =
         [(example.fileName, example.text)]
         + example.beside.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
@@ -51,6 +51,7 @@ import Testing
     var checked = 0
     var migrated = 0
     for item in try Self.inputs() {
+      if Sample.hasEnough(checked, migrated) { break }
       guard let cluster = item.cluster else { continue }
       let spec = try converted(item)
       let text = spec.files[0].text

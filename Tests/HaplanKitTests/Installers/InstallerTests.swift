@@ -3,6 +3,7 @@ import HaplanKit
 import Reporting
 import Rules
 import Syntax
+import TestSupport
 import Testing
 
 /// Checks that each installer's files are read the way the installer itself reads them.
@@ -29,12 +30,15 @@ import Testing
   private static let download = "curl -sfL https://get.k3s.io |"
   private static let join = "--server https://10.1.0.1:6443"
 
-  @Test(arguments: [
-    "\(download) INSTALL_K3S_EXEC='server --cluster-init' sh -s -",
-    "\(download) INSTALL_K3S_EXEC=server sh -s - --cluster-init",
-    "\(download) sudo INSTALL_K3S_EXEC=--cluster-init sh -s -",
-    "export INSTALL_K3S_EXEC='server --cluster-init'\n\(download) sh -s -",
-  ]) func `INSTALL_K3S_EXEC and the arguments count together`(first: String) throws {
+  @Test(
+    arguments: [
+      "\(download) INSTALL_K3S_EXEC='server --cluster-init' sh -s -",
+      "\(download) INSTALL_K3S_EXEC=server sh -s - --cluster-init",
+      "\(download) sudo INSTALL_K3S_EXEC=--cluster-init sh -s -",
+      "export INSTALL_K3S_EXEC='server --cluster-init'\n\(download) sh -s -",
+    ].sampled(every: 5)) func `INSTALL_K3S_EXEC and the arguments count together`(first: String)
+    throws
+  {
     let files = installs(first, joiner: "\(Self.download) sh -s - server \(Self.join)")
     #expect(try findings("servers-join-nobody", files).isEmpty)
     #expect(try clusters(files).map(\.etcd.voters.count) == [3])
@@ -60,18 +64,22 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("disable-kube-proxy: true\ndisable: [traefik]", ""),
-    ("service-cidr: 10.9.0.0/20\ncluster-dns: 10.9.0.10", "service-cidr: [10.9.0.0/20]"),
-    (
-      "service-cidr: 10.9.0.0/16,fd00:9::/112",
-      "service-cidr: [10.9.0.0/16, \"fd00:0009::/112\"]\ncluster-dns: 10.9.0.10,fd00:9::a"
-    ),
-    ("secrets-encryption: yes", "secrets-encryption: \"true\""),
-    ("disable: traefik,servicelb", "disable: [servicelb]"),
-    ("cluster-cidr: 10.8.0.0/16", "cluster-cidr: ${PODS}"),
-    ("datastore-endpoint: \"\"", ""),
-  ]) func `equivalent k3s settings let servers join`(first: String, other: String) throws {
+  @Test(
+    arguments: [
+      ("disable-kube-proxy: true\ndisable: [traefik]", ""),
+      ("service-cidr: 10.9.0.0/20\ncluster-dns: 10.9.0.10", "service-cidr: [10.9.0.0/20]"),
+      (
+        "service-cidr: 10.9.0.0/16,fd00:9::/112",
+        "service-cidr: [10.9.0.0/16, \"fd00:0009::/112\"]\ncluster-dns: 10.9.0.10,fd00:9::a"
+      ),
+      ("secrets-encryption: yes", "secrets-encryption: \"true\""),
+      ("disable: traefik,servicelb", "disable: [servicelb]"),
+      ("cluster-cidr: 10.8.0.0/16", "cluster-cidr: ${PODS}"),
+      ("datastore-endpoint: \"\"", ""),
+    ].sampled(every: 5)) func `equivalent k3s settings let servers join`(
+      first: String, other: String
+    ) throws
+  {
     #expect(try findings("servers-join-nobody", servers(first, other)).isEmpty)
     #expect(try clusters(servers(first, other)).map(\.etcd.voters.count) == [3])
   }
@@ -110,7 +118,7 @@ import Testing
   func `talhelper applies group, node and top-level patches in that order`(
     group: Int?, own: Int?
   ) throws {
-    for (global, overrides) in [(nil, false), (nil, true), (9, false), (60, true)] {
+    for (global, overrides) in [(nil, false), (nil, true), (9, false), (60, true)].sampled {
       let top = [global.map(patch), group.map { "controlPlane: {\(patch(lease: $0))}" }]
       let files = talconfig(
         top.compactMap(\.self).joined(separator: "\n"),

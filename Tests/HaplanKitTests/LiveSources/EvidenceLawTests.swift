@@ -104,7 +104,7 @@ import Testing
     return Result(try InstalledSources(cluster).options([.live])).yeses
   }
 
-  @Test(arguments: InstalledCluster.Layout.allCases)
+  @Test(arguments: InstalledCluster.Layout.allCases.sampled)
   func `a healthy cluster is clean from every source`(_ layout: InstalledCluster.Layout) throws {
     try check(InstalledCluster(layout), fault: nil)
   }
@@ -114,7 +114,7 @@ import Testing
     _ layout: InstalledCluster.Layout
   ) throws {
     var count = 0
-    for fault in InstalledFault.all {
+    for fault in InstalledFault.all.sampled(every: 37) {
       var cluster = InstalledCluster(layout)
       guard fault.inject(&cluster) else { continue }
       count += 1
@@ -139,6 +139,7 @@ import Testing
   @Test func `every rule finds the same in a collected file as on disk`() throws {
     var rules: Set<String> = []
     for about in Catalog.rules.map({ $0.about }).sampled {
+      if Sample.hasEnough(rules.count) { break }
       for example in about.examples where example.verdict == .bad {
         let all = example.beside.merging([example.fileName: example.text]) { $1 }
         let repository = try TestRepository([])

@@ -47,6 +47,7 @@ import Testing
   func `an impossible requirement never passes in silence`(origin: Origin) throws {
     var count = 0
     for item in Self.cases {
+      if Sample.hasEnough(count) { break }
       guard let report = try Self.check(item, machines: 40, by: origin) else { continue }
       count += 1
 
@@ -70,6 +71,7 @@ import Testing
   @Test func `a requirement is an error exactly if the headline falls short of it`() throws {
     var count = 0
     for item in Self.cases {
+      if Sample.hasEnough(count) { break }
       guard let cluster = item.cluster, cluster.stated.requirements == nil,
         item.reading.fragments.isEmpty
       else { continue }

@@ -9,6 +9,7 @@ import Testing
   @Test func `a cluster that is down has an error`() {
     var down = 0
     for item in LawCorpus.all where item.reading.problems.isEmpty && item.reading.faults.isEmpty {
+      if Sample.hasEnough(down) { break }
       let report = item.check
       guard report.clusters.contains(where: { $0.summary.headline.hasPrefix("down") }) else {
         continue
@@ -28,7 +29,7 @@ import Testing
   ]
 
   /// Each key loses one inner letter, or has two neighboring ones swapped.
-  @Test(arguments: descriptions)
+  @Test(arguments: descriptions.sampled)
   func `one typo never makes a failing description pass in silence`(lines: [String]) throws {
     let text = lines.joined(separator: "\n") + "\n"
     let intact = try LawCase("intact", [("prod.yaml", text)])

@@ -70,7 +70,9 @@ import Testing
     if ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1" { try Self.record() }
   }
 
-  @Test(arguments: cases.sampled) func `the result matches the recording`(_ item: Case) throws {
+  @Test(arguments: cases.sampled(every: 97)) func `the result matches the recording`(_ item: Case)
+    throws
+  {
     item.recorded.expect(toMatch: try Self.answer(to: item))
   }
 

@@ -51,7 +51,7 @@ struct LawCase: Sendable {
 }
 
 /// The inputs over which the laws are stated. Each list is read once, when it is first used.
-/// The lists are already sampled, so a law must not sample them again.
+/// The lists are already sampled, so a costly law stops at `Sample.hasEnough` or takes a small step.
 enum LawCorpus {
   static let all: [LawCase] = examples + recorded + random
 

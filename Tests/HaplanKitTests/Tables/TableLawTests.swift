@@ -92,7 +92,7 @@ import Testing
     let healthy = try verifiedCells(of: description(breaking: []))
     #expect(healthy.count == Self.components.count)
     let programs = Self.startupErrors.keys.sorted()
-    for mask in 1..<1 << programs.count {
+    for mask in (1..<1 << programs.count).sampled(every: 7) {
       let broken = programs.indices.filter { mask >> $0 & 1 == 1 }.map { programs[$0] }
       let expected = healthy.merging(broken.map { ($0, "will not start") }) { $1 }
       #expect(try verifiedCells(of: description(breaking: broken)) == expected, "\(broken)")
@@ -116,7 +116,7 @@ import Testing
     #expect(markdown.contains("use only 1 of \(members) etcd members"), "\(markdown)")
   }
 
-  @Test(arguments: [3, 5].sampled, ["", "kube-scheduler", "kube-controller-manager"])
+  @Test(arguments: [3, 5].sampled, ["", "kube-scheduler", "kube-controller-manager"].sampled)
   func `machines that are down lower the figures`(total: Int, crashing: String) throws {
     for down in 0..<total {
       var nodes = "NAME   STATUS     ROLES           AGE   VERSION\n"

@@ -15,7 +15,7 @@ import Testing
     [UInt8](repeating: 0xCC, count: 90), Array(String(repeating: "\u{301}", count: 400).utf8),
   ]
 
-  @Test(arguments: 0..<300)
+  @Test(arguments: (0..<300 as Range<UInt64>).sampled)
   func `arbitrary input gives safe, bounded output`(_ seed: UInt64) {
     var random = SeededRandom(seed)
     let count = Int.random(in: 0..<30, using: &random)

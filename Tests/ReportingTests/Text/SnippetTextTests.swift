@@ -1,4 +1,5 @@
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -99,7 +100,7 @@ import Testing
   /// Cropping a line of mixed-width characters always keeps the focus visible.
   @Test func `every offset of a long line can be shown`() {
     let input = file(String(repeating: "日\u{301}\t\u{1}a", count: 120))
-    for start in input.bytes.indices {
+    for start in input.bytes.indices.sampled {
       let line = DisplayLine(input.bytes, line: 0..<input.bytes.count, focus: start)
       #expect(line.shows(start))
       #expect(DisplayWidth.of(line.text) <= DisplayLine.widest + 2)

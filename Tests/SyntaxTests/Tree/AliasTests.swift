@@ -1,4 +1,5 @@
 import Syntax
+import TestSupport
 import Testing
 
 @Suite struct AliasTests {
@@ -26,7 +27,7 @@ import Testing
     #expect(text.hasSubstring("null"))
   }
 
-  @Test func billionLaughsStopsAtTheBudget() throws {
+  @Test(.slow) func billionLaughsStopsAtTheBudget() throws {
     var text = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
     for level in 1...30 {
       let items = Array(repeating: "*a\(level - 1)", count: 10).joined(separator: ", ")
