@@ -14,8 +14,14 @@ struct EtcdMembersText {
     .all(.any("started", "true", "false"), .test { !$0.outline.isManifest && hasColumns($0.file) }))
 
   private static func hasColumns(_ file: SourceFile) -> Bool {
-    file.lines.contains {
-      file.bytes[$0].count { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "|") || $0 == 0xE2 } > 2
+    // 0xE2 starts a box-drawing character.
+    let separators = [UInt8(ascii: ","), UInt8(ascii: "|"), 0xE2]
+    let offsets = separators.compactMap { ByteSearch.firstIndex(of: $0, in: file.bytes) }
+    guard let first = offsets.min() else { return false }
+
+    return file.bytes.lines(from: first).contains { line in
+      file.bytes[line].count { $0 == separators[0] || $0 == separators[1] || $0 == separators[2] }
+        > 2
     }
   }
 

@@ -23,6 +23,9 @@ package struct FileOutline: Sendable {
     /// Whether the document has a `kind` or an `apiVersion`, like a Kubernetes object.
     package var isObject: Bool { !kind.isEmpty || !apiVersion.isEmpty }
 
+    /// Whether the document has any top-level key, unlike a list.
+    package var hasKeys: Bool { !keyRanges.isEmpty }
+
     /// The top-level keys in source order, without quotes.
     package var keys: [String] {
       keyRanges.map { String(decoding: bytes[$0], as: UTF8.self) }

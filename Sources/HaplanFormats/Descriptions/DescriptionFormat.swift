@@ -88,10 +88,9 @@ package enum DescriptionFormat: Format {
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so
   /// that none of the signature's words is left.
   package static func hasMisspelledRole(_ input: FormatInput) -> Bool {
-    guard input.isData, isSmall(input), !input.contains("apiVersion")
-    else {
-      return false
-    }
+    guard input.isData, !input.contains("apiVersion") else { return false }
+    guard input.outline.contains(where: \.hasKeys), isSmall(input) else { return false }
+
     return input.outline.documents.contains { document in
       document.keys.contains { key in
         KeyTerms.correctedControlPlaneKey(key) != nil

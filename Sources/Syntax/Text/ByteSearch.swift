@@ -37,7 +37,8 @@ public enum ByteSearch {
     guard bytes.count >= word.count, let base = UnsafeRawPointer(bytes.baseAddress) else {
       return nil
     }
-    let rare = word.firstIndex(where: isRare) ?? 0
+    // In a short text, choosing the byte to look for takes longer than the search.
+    let rare = bytes.count < 128 ? 0 : offsetOfRarestByte(in: word)
     let last = word.count - 1
     let end = base + bytes.count - word.count + rare + 1
     var position = base + rare
@@ -51,6 +52,12 @@ public enum ByteSearch {
       position = UnsafeRawPointer(found) + 1
     }
     return nil
+  }
+
+  /// Prefers capitals and unusual punctuation, then uncommon letters, and then a slash.
+  private static func offsetOfRarestByte(in word: UnsafeBufferPointer<UInt8>) -> Int {
+    if let offset = word.firstIndex(where: { isRare($0) && !$0.isLowercase }) { return offset }
+    return word.firstIndex(where: isRare) ?? word.firstIndex(of: UInt8(ascii: "/")) ?? 0
   }
 
   /// Returns whether a byte is uncommon in configuration files. Searching for such a byte first

@@ -171,7 +171,7 @@ private struct LineCommentScanner {
   }
 
   /// Returns the range of the marker that starts at an offset, if a comment can start there.
-  private func marker(at offset: Int, in text: Range<Int>) -> Range<Int>? {
+  @inline(__always) private func marker(at offset: Int, in text: Range<Int>) -> Range<Int>? {
     let startsLine = offset == text.lowerBound
     guard startsLine || (bytes[offset - 1].isBlank && markerStarts.contains(bytes[offset])) else {
       return nil
