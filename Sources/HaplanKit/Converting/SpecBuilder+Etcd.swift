@@ -7,9 +7,7 @@ extension SpecBuilder {
   var etcd: JSONValue? {
     let etcd = cluster.etcd
     let flags = flags.commonFlags(.etcd)
-    guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else {
-      return wouldAssumeEtcd ? .text("unknown") : nil
-    }
+    guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else { return nil }
     var map = SpecMap()
     map.add("topology", topology(of: etcd))
     if !isCompact || !areMembersImplied { map.add("members", .list(etcd.members.map(member))) }
@@ -19,11 +17,13 @@ extension SpecBuilder {
     return isCompact && map.entries.count == 1 ? map.entries[0].value : map.value
   }
 
-  /// Whether a spec without an `etcd` key would be read as stacked.
-  private var wouldAssumeEtcd: Bool {
-    let hasOtherDatastore = (cluster.stated.otherDatastore ?? cluster.stated.managedProvider) != nil
-    return cluster.isControlPlaneComplete && !cluster.controlPlaneNodes.isEmpty
-      && !hasOtherDatastore
+  /// The value for a cluster with no facts about etcd, if leaving out the key would be read as stacked.
+  var unknownEtcd: JSONValue? {
+    guard cluster.stated.otherDatastore == nil, cluster.stated.managedProvider == nil else {
+      return nil
+    }
+    let listsAllNodes = cluster.isControlPlaneComplete && !cluster.controlPlaneNodes.isEmpty
+    return listsAllNodes ? .text("unknown") : nil
   }
 
   /// Whether `topology: stacked` says everything about the members.

@@ -68,7 +68,7 @@ package struct SpecBuilder {
     spec.add("seen", .texts(seen))
     spec.add("controlPlane", controlPlane)
     spec.add("datastore", cluster.stated.otherDatastore?.value.withoutCredentials)
-    spec.add("etcd", etcd)
+    spec.add("etcd", etcd ?? unknownEtcd)
     // The sections of one config fail together, so as separate entries they would look redundant.
     let balancers =
       cluster.balancers.uniqued { [$0.machineName, $0.kind.rawValue, $0.vip?.value] }.map(balancer)
