@@ -265,7 +265,7 @@ struct HAProxySettings {
   private func kindOfTCPScript(
     _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
   ) -> Fact<HealthCheck.Kind> {
-    let actions = rules.lazy.compactMap { $0.arguments.first?.text }
+    let actions = rules.compactMap { $0.arguments.first?.text }
     guard actions.allSatisfy({ $0 == "connect" }) else {
       return .unknown("tcp-check sends a custom payload")
     }
