@@ -220,7 +220,7 @@ import Testing
       if Sample.hasEnough(tally.margins, tally.unsafe, tally.safe) { break }
       try simulate(seed: seed, &tally)
     }
-    print("drain simulation: \(tally)")
+    if !Sample.isPartial { print("drain simulation: \(tally)") }
     Sample.expectCases(tally.margins, atLeast: 40)
     Sample.expectCases(tally.situations, atLeast: wanted)
     Sample.expectCases(tally.unsafe, atLeast: wanted / 5)

@@ -171,7 +171,7 @@ import Testing
         rules.formUnion(saved.rules)
       }
     }
-    print("rules compared between --ssh and disk: \(rules.count)")
+    if !Sample.isPartial { print("rules compared between --ssh and disk: \(rules.count)") }
     Sample.expectCases(rules.count, atLeast: 40)
   }
 }
