@@ -3,13 +3,12 @@ internal import Syntax
 
 extension [Document] {
   /// The documents, with stacked etcd assumed for a spec that gives its nodes but has no `etcd` key.
-  /// Any other file about the control plane may know better, so then etcd is left to that file.
+  /// Any other kind of file about the control plane may know better, so then etcd is left to that file.
   var withOmittedEtcdAssumed: [Document] {
     guard let index = firstIndex(where: \.omitsEtcd), let nodes = self[index].part.nodesStatedAt
     else { return self }
 
-    var others = self
-    others.remove(at: index)
+    let others = filter { !$0.omitsEtcd }
     guard others.isEmpty || others.areLoadBalancers else { return self }
 
     var documents = self
