@@ -19,7 +19,10 @@ import Testing
   private let cloud = "loadBalancers: [{name: api, kind: cloud}]"
 
   @Test(arguments: [
-    ("controlPlane:\n  count: 3\n  requirements:\n    survive: [1 machine]\n", "+ requirements:\n"),
+    (
+      "controlPlane: {count: 3}\nloadBalancers:\n  count: 2\n  requirements:\n    survive: [1 machine]\n",
+      "+ requirements:\n"
+    ),
     ("controlPlane: {count: 3, etcdEndpoints: all|local}\n", "such as `etcdEndpoints: "),
   ])
   func `the warning about a slip shows what to write`(lines: String, expected: String) throws {
