@@ -123,7 +123,7 @@ private struct UnpairedFindings {
 
 extension [Finding] {
   /// Removes and returns the matching finding with the smallest extent, such as the fewest machines.
-  /// That leaves the larger base findings to match the larger head findings.
+  /// The larger base findings then remain to match the larger head findings.
   fileprivate mutating func takeSmallest(where matches: (Finding) -> Bool) -> Finding? {
     let candidates = indices.filter { matches(self[$0]) }
     guard let index = candidates.min(by: { self[$0].risk.extent < self[$1].risk.extent }) else {

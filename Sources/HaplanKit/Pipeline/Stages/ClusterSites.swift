@@ -139,7 +139,7 @@ struct ClusterSites {
     return .entry(entry)
   }
 
-  /// Returns the entry in `.haplan.yaml` that already declares the cluster. It needs no further paths.
+  /// Returns the entry in `.haplan.yaml` that already declares the cluster. It needs no more paths.
   private func existingEntry(for cluster: Cluster) -> ClusterSite.Entry? {
     guard let name = cluster.stated.declaration?.name, let config = files[name.span.file]?.path
     else { return nil }
