@@ -38,6 +38,8 @@ package struct Document: Sendable {
   package var context: String?
   /// Whether `machine` is only a guess based on the path.
   var isMachineGuessed = false
+  /// Whether a file nearby describes etcd, and may or may not belong to the document's cluster.
+  var hasEtcdNearby = false
   /// The fragment's missing facts, and those found during assembly.
   var missingFacts: [MissingFact]
   /// The documents of the files that its `sources` list.

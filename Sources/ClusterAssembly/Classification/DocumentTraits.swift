@@ -18,8 +18,8 @@ extension Document {
 
   /// Whether the document configures load balancers and nothing else.
   var isLoadBalancerOnly: Bool {
-    !part.isWhole && !part.balancers.isEmpty && part.flagSets.isEmpty && part.nodes.isEmpty
-      && part.members.isEmpty
+    !part.isWhole && !(part.balancers.isEmpty && part.stated.etcdProxies.isEmpty) && part.flagSets.isEmpty
+      && part.nodes.isEmpty && part.members.isEmpty
   }
 
   /// Whether the document runs etcd and nothing else.
@@ -28,6 +28,13 @@ extension Document {
   /// Whether the document sets flags of the component.
   func configures(_ component: Component) -> Bool {
     part.flagSets.contains { $0.component == component }
+  }
+
+  /// The Kubernetes name of the node that the document configures, if it states one.
+  var statedNodeName: String? {
+    if let name = part.explicitMachine?.value { return name }
+    guard part.format.has(.namesOwnNode), let name = machineHintName else { return nil }
+    return IPAddress.parse(name) == nil ? name : nil
   }
 
   /// The cluster's name, unless it is a default that many clusters share.
@@ -113,6 +120,14 @@ extension [Document] {
         && [nil, command.machine].contains(other.machine)
         && other.part.flagSets.contains { command.configures($0.component) }
     }
+  }
+
+  /// Whether the paths put these documents and the others in different environments, such as prod and staging.
+  func areInAnotherEnvironment(than others: [Document]) -> Bool {
+    func home(_ documents: [Document]) -> String {
+      documents[0].part.isWhole ? documents[0].path : PathName.common(documents.map(\.directory))
+    }
+    return !isEmpty && !others.isEmpty && PathClassifier.areInOtherEnvironments(home(self), home(others))
   }
 
   /// Whether all of `others` are in or below the directory of the first document.

@@ -145,6 +145,13 @@ package enum PathClassifier {
     Set(words(in: path).compactMap { environments[$0] })
   }
 
+  /// Returns whether two paths name different environments below their common directory.
+  static func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
+    let shared = environments(in: PathName.common([one, other]))
+    let (own, others) = (environments(in: one).subtracting(shared), environments(in: other).subtracting(shared))
+    return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
+  }
+
   /// Returns the directory that contains the Ansible roles or playbooks that `directory` is part of.
   static func ansibleProject(of directory: String) -> String? {
     PathName.ancestorDirectories(from: directory)

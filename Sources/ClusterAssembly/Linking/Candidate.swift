@@ -34,11 +34,12 @@ struct Candidate {
 /// The candidates, with the lookup tables that link rules share. Tables are built on first use.
 final class CandidateIndex {
   /// The most candidates remembered per key, which is enough to detect a tie.
-  private static let limit = 32
+  static let limit = 32
 
   let candidates: [Candidate]
   /// The indices of the candidates of kind `regular`.
   let regular: [Int]
+  private var machineTables: [Int: MachineTable] = [:]
 
   init(_ candidates: [Candidate]) {
     self.candidates = candidates
@@ -60,6 +61,21 @@ final class CandidateIndex {
   /// By host: the candidates that consist of command output.
   lazy var outputsByHost: [String: [Int]] = table(
     withKnownMachines.filter { self[$0].areCommandOutput }, keys: { $0.hosts })
+
+  /// The links from per-machine files to the lists that have their machines.
+  lazy var sharedMachineLinks = findSharedMachines()
+
+  /// Returns the machines that a candidate lists or configures.
+  func machines(of index: Int) -> MachineTable {
+    if let known = machineTables[index] { return known }
+    let table = MachineTable.allMachines(in: self[index])
+    machineTables[index] = table
+    return table
+  }
+
+  func overlap(of source: Int, with target: Int) -> MachineTable.Overlap {
+    machines(of: source).overlap(with: machines(of: target))
+  }
 
   /// Returns a table of candidates by the keys of their documents.
   func table<Keys: Sequence<String>>(

@@ -88,6 +88,9 @@ struct MemberLists {
       .union(Self.hosts(held.map { String($0.value.prefix { $0 != "/" }) }))
       .union(Self.hosts(otherAddresses.compactMap { $0?.value }))
       .union(Self.hosts(part.nodes.map(\.name) + part.nodes.flatMap(\.otherAddresses).map(\.value)))
+    for proxy in part.stated.etcdProxies {
+      hosts.formUnion(Self.hosts((proxy.listenAddresses + proxy.backends).map(\.value)))
+    }
     // The directory of a documentation page does not name a machine.
     if !document.isPage, let machine = document.machine { hosts.insert(machine) }
     // Members with the same discovery URL belong to one cluster.

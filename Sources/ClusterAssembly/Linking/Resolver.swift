@@ -66,9 +66,13 @@ struct Resolver {
 
   private mutating func apply(_ link: Link, of rule: any LinkRule.Type) {
     guard let source = unattachedRoot(of: link.source) else { return }
-    let targets = link.targets.map(root).uniqued.filter { $0 != source }
-    guard let target = targets.first else { return }
     let documents = candidates[source].documents
+    // Environments often reuse private addresses and host names.
+    let restsOnHosts = rule.strength == .sharedHost && rule.effect != .supersede
+    let targets = link.targets.map(root).uniqued.filter {
+      $0 != source && !(restsOnHosts && documents.areInAnotherEnvironment(than: candidates[$0].documents))
+    }
+    guard let target = targets.first else { return }
     if targets.count > 1 { return share(link, from: source, among: targets, rule) }
     guard rule.allows(documents, joining: candidates[target].documents) else { return }
     if rule.strength <= .layout, ClusterKind.differ(documents, candidates[target].documents) {

@@ -60,31 +60,6 @@ enum EtcdPeersRule: LinkRule {
   }
 }
 
-/// Links per-machine files, such as those that Ansible fetches, to the description that lists
-/// their etcd hosts or their endpoint.
-enum NodeFilesRule: LinkRule {
-  static let name = AssemblyRule.nodeFiles
-  static let strength = LinkStrength.sharedHost
-
-  static func links(in index: CandidateIndex) -> [Link] {
-    index.withKnownMachines.filter { areNodeFiles(index[$0]) }.map { source in
-      let hosts = index[source].flatMap {
-        $0.part.endpoint == nil ? MemberLists($0).voters : $0.hosts
-      }
-      let targets = index.clustersByHost.matching(hosts).filter { target in
-        index[target].contains { $0.part.isWhole && !$0.part.nodes.isEmpty }
-      }
-      return Link(source: source, targets: targets)
-    }
-  }
-
-  private static func areNodeFiles(_ documents: [Document]) -> Bool {
-    documents.consistsOf { !$0.part.isWhole && !$0.part.isLive && $0.root != nil && !$0.isPage }
-      && documents.contains { $0.part.endpoint != nil || $0.configures(.etcd) }
-      && !documents.areLoadBalancers && !documents.areEtcdMembers && !documents.areGenericConfigs
-  }
-}
-
 /// Links etcd members, and component configs that name no machine, to the cluster that lists the
 /// same etcd hosts.
 enum EtcdMembersRule: LinkRule {
@@ -92,7 +67,8 @@ enum EtcdMembersRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.withKnownMachines.compactMap { source in
+    let byMachine = index.sharedMachineLinks.filter { index[$0.source].filter { !$0.isLoadBalancerOnly }.areEtcdMembers }
+    return byMachine + index.withKnownMachines.compactMap { source in
       // A load balancer in the members' directory does not make them a cluster of their own.
       let areMembers = index[source].filter { !$0.isLoadBalancerOnly }.areEtcdMembers
       guard areMembers || index[source].areGenericConfigs else { return nil }
@@ -143,6 +119,7 @@ enum BackendsRule: LinkRule {
       var targets = index.clustersByHost.matching(hosts)
       if targets.isEmpty { targets = index.outputsByHost.matching(hosts) }
       if targets.isEmpty { targets = clusters(namingServersOf: documents, in: index) }
+      if targets.isEmpty { targets = index.inventories(sharingMachinesWith: source) }
       let sharing = targets.count > 1 ? sharing(of: documents, index.clustersByHost) : .none
       return Link(source: source, targets: targets, sharing: sharing)
     }

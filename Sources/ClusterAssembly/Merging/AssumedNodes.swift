@@ -3,9 +3,9 @@ internal import Syntax
 
 extension ClusterBuilder {
   /// Adds nodes up to the given count, and assigns zones to those that have none.
-  mutating func assume(_ machines: AssumedMachines) {
+  mutating func assume(_ assumed: AssumedMachines) {
     func hasZone(_ index: Int) -> Bool { nodes[index].domains.contains { $0.level == "zone" } }
-    var zones = machines.zones
+    var zones = assumed.zones
     let known = nodes.indices.filter { nodes[$0].isControlPlane }
     // Match the nodes that already have a zone first.
     for index in known.filter(hasZone) + known.filter({ !hasZone($0) }) {
@@ -13,18 +13,12 @@ extension ClusterBuilder {
       if let place = zones.firstIndex(where: { $0 == own }) ?? zones.indices.first {
         let zone = zones.remove(at: place)
         if own == nil, let zone {
-          nodes[index].domains.append(
-            FailureDomain(level: "zone", names: [zone], span: nodes[index].span))
+          machines.addDomains([FailureDomain(level: "zone", names: [zone], span: nodes[index].span)], to: index)
         }
       }
     }
-    var number = known.count
-    let hosts = hosts()
-    for zone in zones {
-      repeat { number += 1 } while hosts["master-\(number)"] != nil
-      add(named: "master-\(number)", zone: zone, isUnnamed: true, at: anchor)
-    }
-    guard known.count == 1, !zones.isEmpty, !nodesWithoutFiles.contains(nodes[known[0]].name),
+    for zone in zones { addUnnamedNode(zone: zone, at: anchor) }
+    guard known.count == 1, !zones.isEmpty, !machines.lacksFiles(known[0]),
       !documents.contains(where: \.part.isLive)
     else { return }
     let added = Array(nodes.indices.suffix(zones.count))
@@ -33,8 +27,8 @@ extension ClusterBuilder {
     let isCommon = documents.allSatisfy {
       $0.part.machineHint == nil && $0.part.explicitMachine == nil
     }
-    guard isCommon, machines.zones.allSatisfy({ $0 == nil }) else { return }
-    for index in added { nodes[index].domains = nodes[known[0]].domains }
+    guard isCommon, assumed.zones.allSatisfy({ $0 == nil }) else { return }
+    for index in added { machines.setDomains(nodes[known[0]].domains, of: index) }
     guesses += nodes[known[0]].domains.map { domain in
       Located(
         .sharedDomain(level: domain.level, names: domain.names),

@@ -52,8 +52,10 @@ extension BalancerDrafts {
       return proxyKinds.count < 2 || (fact.vip != nil && other.fact.vip != nil)
     }
 
-    private func isOnSameMachine(as other: Draft) -> Bool {
-      if let host, host == other.host { return true }
+    func isOnSameMachine(as other: Draft) -> Bool {
+      // A list may have a dedicated load balancer only under its name.
+      let names = [self, other].map { $0.host ?? ($0.isDescribed && !$0.fact.isUnnamed ? $0.name : nil) }
+      if let own = names[0], let name = names[1], HostName.areEquivalent(own, name) { return true }
 
       // A VIP moves between machines, so it identifies none.
       guard let address = fact.address?.value, address != fact.vip?.value else { return false }
@@ -87,7 +89,7 @@ extension BalancerDrafts {
 
 extension BalancerDrafts.Draft {
   /// Creates the draft for one load balancer of a document.
-  init(_ fact: LoadBalancerFact, of document: Document, nodeNames: [String: String]) {
+  init(_ fact: LoadBalancerFact, of document: Document, machines: MachineTable) {
     let machine = document.part.isWhole ? nil : document.machine
     var fact = fact
     var programName = fact.name
@@ -107,36 +109,12 @@ extension BalancerDrafts.Draft {
       name: fact.section.map { "\(programName)/\($0)" } ?? programName,
       program: isTemplateForSeveralNodes ? nil : program, fact: fact,
       format: fact.template?.value ?? document.part.format,
-      host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
+      host: fact.node?.value ?? machine.map(machines.name(of:)),
       isDescribed: document.part.declaresIntendedState)
   }
 
-  /// Returns the configs with the names and machines of `entries`. The config of a single program is
-  /// copied for every entry, and several programs are paired with the entries in order.
-  static func assigning(_ configs: [Self], toEntries entries: [Self]) -> [Self] {
-    let programNames = configs.map(\.programName).uniqued.sorted()
-    if programNames.count == 1 {
-      return entries.enumerated().flatMap { index, entry in
-        configs.map { $0.assigned(to: entry, isCopy: index > 0) }
-      }
-    }
-
-    var result: [Self] = []
-    for (index, programName) in programNames.enumerated() {
-      for var config in configs where config.programName == programName {
-        if index < entries.count {
-          config = config.assigned(to: entries[index], isCopy: false)
-        } else {
-          // A program without an entry keeps its name, and is assumed to share the last entry's VIP.
-          config.fact.vip = config.fact.vip ?? entries.last?.fact.vip
-        }
-        result.append(config)
-      }
-    }
-    return result
-  }
-
-  private func assigned(to entry: Self, isCopy: Bool) -> Self {
+  /// Returns the config with the name and the machine of an entry in a list.
+  func assigned(to entry: Self, isCopy: Bool) -> Self {
     var config = self
     config.fact.vip = fact.vip ?? entry.fact.vip
     config.rename(after: entry)

@@ -18,6 +18,7 @@ struct BalancerDrafts {
 
   private(set) var all: [Draft] = []
   private(set) var conflicts: [Conflict] = []
+  private(set) var guesses = Guesses()
 
   /// Starts with the load balancers whose config was found, and merges into them those that specs,
   /// inventories and installers describe.
@@ -26,12 +27,12 @@ struct BalancerDrafts {
   ///   - documents: The documents of one cluster.
   ///   - userList: The user's own list of load balancers, which replaces the described ones.
   ///   - endpoint: The control-plane endpoint, which selects the API's VIP among several.
-  ///   - nodeNames: The node name of each machine whose directory has a different name.
+  ///   - machines: The machines that the load balancers may run on.
   init(
     _ documents: [Document], userList: [LoadBalancerFact]?, endpoint: Located<String>?,
-    nodeNames: [String: String]
+    machines: MachineTable
   ) {
-    let sources = Self.sources(in: documents, nodeNames: nodeNames)
+    let sources = Self.sources(in: documents, machines: machines)
     all = sources.configured
     mergeKeepalivedIntoProxies(endpoint: endpoint)
     mergeAWSOutputs()
@@ -55,9 +56,9 @@ struct BalancerDrafts {
     for draft in draftsToAdd { add(described: draft) }
   }
 
-  private static func sources(in documents: [Document], nodeNames: [String: String]) -> Sources {
+  private static func sources(in documents: [Document], machines: MachineTable) -> Sources {
     var sources = Sources()
-    for draft in drafts(in: documents, nodeNames: nodeNames) {
+    for draft in drafts(in: documents, machines: machines) {
       // Every machine's config repeats the same node-local load balancer.
       let isRepeated =
         draft.isNodeLocal && !draft.fact.name.isEmpty
@@ -76,7 +77,7 @@ struct BalancerDrafts {
   }
 
   /// Returns one draft for each load balancer in each document.
-  private static func drafts(in documents: [Document], nodeNames: [String: String]) -> [Draft] {
+  private static func drafts(in documents: [Document], machines: MachineTable) -> [Draft] {
     lazy var apiServerFiles = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
 
@@ -88,7 +89,7 @@ struct BalancerDrafts {
         document.part.explicitMachine == nil
         && (document.isPage || (document.isScript && !apiServerFiles.contains(document.file)))
       for fact in document.part.balancers {
-        var draft = Draft(fact, of: document, nodeNames: nodeNames)
+        var draft = Draft(fact, of: document, machines: machines)
         // The file may have been assigned to this cluster only by a guess.
         draft.fact.isGuessed = document.link.isGuess
         if let state = document.hostState { draft.fact.isRunning = state.isRunning }
@@ -136,7 +137,13 @@ struct BalancerDrafts {
     if configs.isEmpty { return remaining }
 
     all.removeAll { draft in configs.contains { $0.name == draft.name } }
-    all += Draft.assigning(configs, toEntries: unmatched)
+    let pairs = pair(configs, with: unmatched)
+    all += pairs.flatMap { sections, entry, isCopy in sections.map { $0.assigned(to: entry, isCopy: isCopy) } }
+    // A program without an entry keeps its name, and is assumed to share the last entry's VIP.
+    for var config in configs where !pairs.contains(where: { $0.sections[0].programName == config.programName }) {
+      config.fact.vip = config.fact.vip ?? unmatched.last?.fact.vip
+      all.append(config)
+    }
 
     // The entry `lb-1` is already covered if it has become the sections `lb-1/api` and `lb-1/api-int`.
     return remaining.filter { entry in
@@ -183,25 +190,43 @@ struct BalancerDrafts {
   /// hosts, and an equal number of configs is assigned one each.
   private mutating func assignUnplacedConfigs(over hosts: [Draft]) {
     guard !hosts.isEmpty, all.allSatisfy({ $0.program != nil }) else { return }
-    let isAnyPlaced = hosts.contains { host in all.contains { $0.host == host.name } }
+    let isAnyPlaced = hosts.contains { host in all.contains { $0.isOnSameMachine(as: host) || $0.host == host.name } }
     if isAnyPlaced { return }
 
     // Each program has one config file, and one draft for each section of that file.
-    let programs = all.compactMap(\.program).uniqued.sorted { $0.name < $1.name }
-    let isSharedConfig = programs.count == 1
-    guard isSharedConfig || programs.count == hosts.count else { return }
+    let programCount = all.compactMap(\.program).uniqued.count
+    guard programCount == 1 || programCount == hosts.count else { return }
 
-    var assigned: [Draft] = []
-    for (index, host) in hosts.enumerated() {
-      let program = programs[isSharedConfig ? 0 : index]
-      for var section in all where section.program == program {
+    all = pair(all, with: hosts).flatMap { sections, host, isCopy in
+      sections.map { section in
+        var section = section
         section.rename(after: host)
         section.adoptPlacement(like: host)
-        if isSharedConfig, index > 0 { section.clearMachineState() }
-        assigned.append(section)
+        if isCopy { section.clearMachineState() }
+        return section
       }
     }
-    all = assigned
+  }
+
+  /// Returns the sections of one program for each entry of a list. The config of a single program is copied
+  /// for every entry, and several programs are paired with the entries by a guess.
+  private mutating func pair(_ configs: [Draft], with entries: [Draft])
+    -> [(sections: [Draft], entry: Draft, isCopy: Bool)]
+  {
+    let names = configs.map(\.programName).uniqued.sorted()
+    guard names.count > 1 else { return entries.enumerated().map { (configs, $1, $0 > 0) } }
+
+    let programs = names.map { name in configs.filter { $0.programName == name } }
+    let items = programs.indices.map { index in
+      let backends = programs[index].flatMap { $0.fact.backends?.value ?? [] }.map(\.host).sorted()
+      return Guesses.Item(index: index, name: names[index], traits: "\(backends)")
+    }
+    let candidates = entries.enumerated().map {
+      Guesses.Item(index: $0, name: $1.name, traits: $1.fact.isUnnamed ? $1.fact.domains.traits : $1.name)
+    }
+    return guesses.pair(items, with: candidates, at: configs[0].fact.span).map {
+      (programs[$0], entries[$1], false)
+    }
   }
 
   /// Merges each VIP-only keepalived into the proxies on its machine.

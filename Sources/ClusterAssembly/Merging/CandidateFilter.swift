@@ -14,6 +14,11 @@ enum CandidateFilter {
     file: (FileID) -> SourceFile?
   ) -> AssemblyRule? {
     if documents.allSatisfy({ $0.part.stated.kubeletServer != nil }) { return .kubelet }
+    if documents.contains(where: \.isEtcdProxyOnly),
+      documents.allSatisfy({ $0.isEtcdProxyOnly || $0.holdsOnlyVIPs })
+    {
+      return .unrelatedEtcd
+    }
     if isUnrelatedVIP(documents, isOnlyCandidate, otherFiles, file) { return .unrelatedVIP }
     if areScanned(documents), UnrelatedEtcd.isOnUnrelatedPages(documents, file: file) {
       return .unrelatedEtcd

@@ -105,7 +105,8 @@ extension ClusterBuilder {
     overrides += buildFlagOverrides(overrides, main: etcd, lists)
 
     let commands = Component.allCases.flatMap { self.commands(of: $0) }
-    let matcher = EndpointMatcher(etcd: etcd, nodes: nodes, hasEndpoints: !lists.isEmpty)
+    let matcher = EndpointMatcher(
+      etcd: etcd, machines: machines, targets: memberTargets, hasEndpoints: !lists.isEmpty)
     let apiServers = buildAPIServers(commands, matcher)
 
     let endpointNode = endpoint.flatMap {

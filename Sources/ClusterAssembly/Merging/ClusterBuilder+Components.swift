@@ -8,16 +8,16 @@ extension ClusterBuilder {
   /// Returns one command line per machine that runs the component, or else the shared command line
   /// if there is one. etcd members may run on machines that are not nodes.
   func commands(of component: Component) -> [Command] {
-    let machines: [(node: Int?, name: String)] =
+    let hosts: [(node: Int?, name: String)] =
       component == .etcd
       ? flagSets.filter { $0.component == .etcd }.compactMap(\.machines.name).uniqued
         .map { (nil, $0) }
       : nodes.indices.filter { runs(component, $0) }.map { ($0, nodes[$0].name) }
-    guard machines.isEmpty else {
+    guard hosts.isEmpty else {
       let isUniform = flagSets.allSatisfy { $0.component != component || $0.machines == .all }
       let shared = isUniform ? self.layers(of: component, on: "") : nil
       let sets = shared?.map { flagSets[$0] }
-      return machines.map { node, name in
+      return hosts.map { node, name in
         let layers = shared ?? self.layers(of: component, on: name)
         let invocation = Invocation(
           component: component, machine: name, layers: layers,
@@ -32,7 +32,7 @@ extension ClusterBuilder {
   /// Returns whether a node runs a component, according to its declaration or its command lines.
   func runs(_ component: Component, _ index: Int) -> Bool {
     guard nodes[index].isControlPlane else { return false }
-    if let components = nodeFacts[nodes[index].name]?.components {
+    if let components = machines.records[index].fact?.components {
       return components.count == Component.all.count || components.contains(component)
     }
     // If the nodes were inferred, some of their files may be missing from the input.
@@ -96,7 +96,7 @@ extension ClusterBuilder {
       return matcher.servers(fromList: list, node: node)
     }
 
-    let nodePolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
+    let nodePolicy = node.flatMap { machines.records[$0].fact?.endpointPolicy }
     if let policy = nodePolicy ?? documents.firstResult({ $0.part.endpointPolicy }) {
       return matcher.servers(fromPolicy: policy, node: node)
     }
@@ -113,7 +113,7 @@ extension ClusterBuilder {
   private func meaningOfAbsentEtcdServers(
     in invocation: Invocation, node: Int?
   ) -> EtcdServers.Source? {
-    if let node, nodesWithoutFiles.contains(nodes[node].name) { return nil }
+    if let node, machines.lacksFiles(node) { return nil }
     if let reason = invocation.incompletenessReason { return .unknown(reason) }
 
     let hasCommandLine = invocation.layers.contains { setIndex in flagSets[setIndex].isCommandLine }
@@ -121,7 +121,7 @@ extension ClusterBuilder {
   }
 
   /// Returns the individually known controller managers or schedulers.
-  mutating func buildControllerInstances(
+  func buildControllerInstances(
     _ component: Component, _ commands: [Command], _ apiServers: [APIServer]
   ) -> [ControllerInstance] {
     let path = first { $0.part.connections[component] }?.value ?? .local
@@ -139,7 +139,7 @@ extension ClusterBuilder {
 
   /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or
   /// the endpoint. Both values are `nil` if the flag is unset or unknown.
-  private mutating func server(
+  private func server(
     askedBy invocation: Invocation, on node: Int
   ) -> (path: ControllerInstance.Path?, node: Int?) {
     guard let text = invocation.flag("master")?.flag.text, !text.isEmpty,
@@ -148,19 +148,18 @@ extension ClusterBuilder {
     if host == "localhost" || IPAddress.parse(host)?.isLoopback == true {
       return (.local, soleBackendNode(behind: EndpointURL.parse(text)?.port, on: node) ?? node)
     }
-    guard let owner = hosts()[host] else { return (.endpoint, nil) }
+    guard let owner = machines[host] else { return (.endpoint, nil) }
     return (.local, owner)
   }
 
   /// Returns the only backend node of the local proxy that listens on `port`.
-  private mutating func soleBackendNode(behind port: Int?, on node: Int) -> Int? {
-    let hosts = hosts()
-    for document in documents where document.machine.flatMap({ hosts[$0] }) == node {
+  private func soleBackendNode(behind port: Int?, on node: Int) -> Int? {
+    for document in documents where document.machine.flatMap({ machines[$0] }) == node {
       for balancer in document.part.balancers {
         guard let port, let backends = balancer.backends?.value, backends.count == 1,
           balancer.listenAddresses.contains(where: { HostPort.parse($0.value)?.port == port })
         else { continue }
-        return hosts[backends[0].host]
+        return machines[backends[0].host]
       }
     }
     return nil

@@ -48,11 +48,10 @@ extension ClusterBuilder {
   }
 
   /// Returns the dependency with its machines under the names that the cluster uses.
-  mutating func resolved(_ dependency: Dependency, ownMachine: String?) -> Dependency {
-    let (hosts, nodes) = (hosts(), nodes)
+  func resolved(_ dependency: Dependency, ownMachine: String?) -> Dependency {
     func resolve(_ machine: String) -> String {
       let name = machine.isEmpty ? ownMachine ?? machine : machine
-      return hosts[name].map { nodes[$0].name } ?? name
+      return machines[name].map { nodes[$0].name } ?? name
     }
     var dependency = dependency
     dependency.replicas = dependency.replicas.map {

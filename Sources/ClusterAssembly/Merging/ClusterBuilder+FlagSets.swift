@@ -22,7 +22,7 @@ extension ClusterBuilder {
       if let node = node(of: document) {
         flagSets += document.part.flagSets.map { $0.on(machine: node) }
       } else if hasPerNodeConfigs, let soleNode {
-        let node = machineNames[soleNode] ?? soleNode
+        let node = machines.name(of: soleNode)
         flagSets += document.part.flagSets.map { $0.on(machine: node) }
       } else {
         flagSets += document.part.flagSets.map(withNodeName)
@@ -39,8 +39,8 @@ extension ClusterBuilder {
 
   /// Returns the flag set with its machine renamed, if that machine's node has another name.
   private func withNodeName(_ set: FlagSet) -> FlagSet {
-    guard let machine = set.machines.name, let node = machineNames[machine] else { return set }
-    return set.on(machine: node)
+    guard let machine = set.machines.name, machines.name(of: machine) != machine else { return set }
+    return set.on(machine: machines.name(of: machine))
   }
 
   /// Whether flags are set per machine, and the files of some nodes may be missing from the input.

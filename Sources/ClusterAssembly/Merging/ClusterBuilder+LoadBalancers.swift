@@ -8,13 +8,9 @@ extension ClusterBuilder {
       document.part.balancers.flatMap { $0.backends?.value.filter { $0.zone != nil } ?? [] }
     }
     if seen.isEmpty { return }
-    let hosts = hosts()
     for backend in seen {
-      guard let zone = backend.zone, let index = hosts[backend.host],
-        !nodes[index].domains.contains(where: { $0.level == "zone" })
-      else { continue }
-      nodes[index].domains.append(
-        FailureDomain(level: "zone", names: [zone.value], span: zone.span))
+      guard let zone = backend.zone, let index = machines[backend.host] else { continue }
+      machines.addDomains([FailureDomain(level: "zone", names: [zone.value], span: zone.span)], to: index)
     }
   }
 
@@ -35,12 +31,11 @@ extension ClusterBuilder {
     guard declared != nil || documents.contains(where: { !$0.part.balancers.isEmpty }) else {
       return []
     }
-    var matcher = BackendMatcher(
-      hosts: hosts(), nodes: nodes, apiServers: apiServers, members: members)
-    let drafts = BalancerDrafts(
-      documents, userList: declared, endpoint: endpoint, nodeNames: machineNames)
+    let drafts = BalancerDrafts(documents, userList: declared, endpoint: endpoint, machines: machines)
+    var matcher = BackendMatcher(machines, drafts: drafts.all, apiServers: apiServers, members: members)
     conflicts += drafts.conflicts
-    for node in declared?.compactMap(\.node) ?? [] where matcher.hosts[node.value] == nil {
+    machines.guesses.append(drafts.guesses)
+    for node in declared?.compactMap(\.node) ?? [] where matcher.node(at: node.value) == nil {
       let message =
         "`load-balancers` names \(node.value), which is not a known control-plane node, so it is "
         + "assumed to be another machine"
@@ -48,21 +43,15 @@ extension ClusterBuilder {
         MissingFact(about: "cluster", fact: "node", message: message, span: node.span))
     }
     // If the nodes were inferred, the backends have already been added as nodes.
-    if nodeCountEvidence.basis == .stated, let first = matcher.matchUnknownBackends(of: drafts.all)
-    {
-      missingFacts.append(
-        MissingFact(
-          about: "cluster", fact: "backends",
-          message:
-            "backend \(first.value) matches no known node, so each unmatched backend is assumed "
-            + "to be one of the API servers", span: first.span))
+    if nodeCountEvidence.basis == .stated {
+      matcher.pairUnknownBackends(of: drafts.all, guesses: &machines.guesses)
     }
     let balancers = drafts.all.map { draft in
       var fact = draft.fact
       if let confirmed = declaration?.confirmedBalancers, fact.isOnOwnHost, fact.vip == nil {
         fact.vip = confirmed.value.map { Located($0, confirmed.span) }
       }
-      let node = draft.host.flatMap { matcher.hosts[$0] }
+      let node = matcher.node(of: draft)
       drafts.followPath(
         from: endpoint, to: draft, isOnControlPlane: node.map { nodes[$0].isControlPlane } ?? false,
         into: &fact)
@@ -74,7 +63,7 @@ extension ClusterBuilder {
         ? nil
         : draft.fact.backends.map { list in
           LoadBalancer.Backends.stated(
-            list.value.map { matcher.backend($0, from: draft.host) }, list: list.span)
+            list.value.map { matcher.backend($0, of: draft) }, list: list.span)
         }
       return LoadBalancer(
         fact, name: draft.name, program: draft.program, format: draft.format, node: node,
@@ -266,96 +255,10 @@ extension LoadBalancer {
   /// Whether a backend is an API server of this cluster.
   fileprivate var routesToThisCluster: Bool { listedBackends.contains { $0.apiServer != nil } }
 
-  /// Whether all backends are IP addresses that match no API server. If a sibling section routes to
+  /// Whether all backends are known to match no API server. If a sibling section routes to
   /// this cluster, this one serves another cluster.
   fileprivate var routesToAnotherCluster: Bool {
     hasAllBackends && !listedBackends.isEmpty
-      && listedBackends.allSatisfy { $0.apiServer == nil && $0.isAddress }
-  }
-}
-
-/// Matches load balancer backends to API servers.
-struct BackendMatcher {
-  private(set) var hosts: HostTable
-  private let nodes: [Node]
-  /// The API server indices, keyed by node index.
-  private var servers: [Int: Int] = [:]
-  /// The hosts that are matched to API servers by elimination.
-  private var hostsMatchedByElimination = HostTable()
-
-  /// Also uses the URLs of stacked etcd members as the addresses of their nodes.
-  init(hosts: HostTable, nodes: [Node], apiServers: [APIServer], members: [Member]) {
-    self.hosts = hosts
-    self.nodes = nodes
-    for (index, server) in apiServers.enumerated() {
-      if let node = server.node { servers[node] = index }
-    }
-    for member in members {
-      guard let node = member.node, nodes[node].address == nil else { continue }
-      for url in (member.peerURLs + member.clientURLs).compactMap({ EndpointURL.parse($0.value) })
-      where !url.isLoopback { self.hosts.add(url.host, at: node) }
-    }
-  }
-
-  func backend(_ fact: BackendFact, from machine: String?) -> Backend {
-    let known = node(of: fact, from: machine).flatMap { servers[$0] }
-    let guess = known == nil ? hostsMatchedByElimination[fact.host] : nil
-    return Backend(fact, apiServer: known ?? guess, isInferred: guess != nil)
-  }
-
-  /// Returns a backend's node, matched by host regardless of port, or else by server name. A
-  /// loopback address means the load balancer's own machine.
-  private func node(of fact: BackendFact, from machine: String?) -> Int? {
-    let host = fact.host
-    if host == "localhost" || IPAddress.isLoopback(host) { return machine.flatMap { hosts[$0] } }
-    if let node = hosts[host] { return node }
-    guard IPAddress.parse(host) != nil else {
-      return hosts[Self.label(of: host)] ?? fact.label.flatMap { hosts[$0.value] }
-    }
-    return fact.label.flatMap { hosts[$0.value] }.flatMap { node in
-      nodes[node].isInSameSubnet(of: host) ? nil : node
-    }
-  }
-
-  private static func label(of host: String) -> String { String(host.prefix { $0 != "." }) }
-
-  /// Pairs unmatched backends with unmatched API servers in order, and returns the first such
-  /// backend. A host name can match any server, and an IP address only one with no known address.
-  mutating func matchUnknownBackends(of drafts: [BalancerDrafts.Draft]) -> Located<String>? {
-    let areAllKnown = drafts.allSatisfy { draft in
-      draft.fact.backends?.value.allSatisfy { node(of: $0, from: draft.host) != nil } ?? true
-    }
-    if areAllKnown { return nil }
-    var taken: Set<Int> = []
-    var leading: Set<LoadBalancer.Program> = []
-    for draft in drafts {
-      let found = (draft.fact.backends?.value ?? [])
-        .compactMap { node(of: $0, from: draft.host).flatMap { servers[$0] } }
-      taken.formUnion(found)
-      if let program = draft.program, !found.isEmpty { leading.insert(program) }
-    }
-    var seen: Set<String> = []
-    let unmatched = drafts.flatMap { draft -> [Located<String>] in
-      let all = draft.fact.backends?.value ?? []
-      let open = all.filter { node(of: $0, from: draft.host) == nil }
-      // If a sibling section routes to this cluster, this one serves another cluster.
-      let isForeign = open.count == all.count && draft.program.map(leading.contains) == true
-      return isForeign
-        ? []
-        : open.filter { !$0.isBootstrap }.map { Located($0.host, $0.text.span) }
-          .filter { $0.value != "localhost" && !IPAddress.isLoopback($0.value) }
-    }.filter { seen.insert(HostName.key($0.value)).inserted }
-    let areNames = unmatched.allSatisfy { IPAddress.parse($0.value) == nil }
-    let free = servers.sorted { $0.key < $1.key }.filter { node, server in
-      !taken.contains(server) && (areNames || nodes[node].addresses.isEmpty)
-    }
-    guard let first = unmatched.first, unmatched.count <= free.count else { return nil }
-    // A single name without a number may be a DNS name for all API servers.
-    let isOne = unmatched.count > 1 || Self.label(of: first.value).last?.isNumber == true
-    guard isOne || !areNames || free.count == 1 else { return nil }
-    for (host, server) in zip(unmatched, free) {
-      hostsMatchedByElimination.add(host.value, at: server.value)
-    }
-    return first
+      && listedBackends.allSatisfy { $0.isStray }
   }
 }

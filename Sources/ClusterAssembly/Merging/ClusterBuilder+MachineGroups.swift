@@ -46,16 +46,16 @@ extension ClusterBuilder {
 
     var numbers: [String: Int] = [:]
     for (index, node) in nodes.enumerated() {
-      guard let name = nodeFacts[node.name]?.group, let group = byName[name] else { continue }
+      guard let name = machines.records[index].fact?.group, let group = byName[name] else { continue }
       if group.role == .apiServers, group.unresolved.isEmpty, group.places.count > 1 {
         // A scaling group spreads its machines evenly, and no volume pins them to a zone.
         let number = numbers[name, default: 0]
         numbers[name] = number + 1
-        nodes[index].domains.append(group.places[number % group.places.count])
+        machines.setDomains(node.domains + [group.places[number % group.places.count]], of: index)
         continue
       }
       let levels = Set(group.places.map(\.level)).subtracting(node.domains.map(\.level))
-      nodes[index].domains += levels.sorted().compactMap { group.place(at: $0) }
+      machines.addDomains(levels.sorted().compactMap { group.place(at: $0) }, to: index)
     }
   }
 }

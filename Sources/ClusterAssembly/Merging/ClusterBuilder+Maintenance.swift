@@ -39,7 +39,7 @@ extension ClusterBuilder {
       merged.snapshots += maintenance.snapshots
       merged.pressures += maintenance.pressures
       merged.showsWebhooks = merged.showsWebhooks || !document.part.stated.objects.webhooks.isEmpty
-      if let host = document.host { merged.collectedHosts.insert(machineNames[host] ?? host) }
+      if let host = document.host { merged.collectedHosts.insert(machines.name(of: host)) }
     }
     if merged.databases.isEmpty { merged.databases = anonymous.suffix(1) }
     merged.certificates = Self.firstToExpire(merged.certificates)
@@ -75,22 +75,20 @@ extension ClusterBuilder {
     }
     guard !certificates.isEmpty else { return [] }
     let own = node(of: document) ?? machine(ofReport: document)
-    let hosts = hosts()
     return certificates.compactMap { certificate in
       var certificate = certificate
       let name = certificate.machine ?? own
       // Workers report their copies of the CAs too.
-      if document.part.isLive, let name, hosts[name] == nil, certificate.role.isAuthority {
+      if document.part.isLive, let name, machines[name] == nil, certificate.role.isAuthority {
         return nil
       }
-      certificate.machine = name.map { name in hosts[name].map { nodes[$0].name } ?? name }
+      certificate.machine = name.map { name in machines[name].map { nodes[$0].name } ?? name }
       return certificate
     }
   }
 
   /// Returns the machine that a report's file name or directory names, or else the only one next to it.
   private mutating func machine(ofReport document: Document) -> String? {
-    let hosts = hosts()
     let words = PathName.base(document.path).split { "-_.".contains($0) }
     // The longest name wins, so that `cp-1-certs.txt` belongs to `cp-1`, not to `cp`.
     let named = nodes.map(\.name).filter { name in
@@ -99,12 +97,12 @@ extension ClusterBuilder {
     if let name = named.max(by: { $0.count < $1.count }) { return name }
     let home = MachineDirectories.machineDirectory(of: document).path
     let directory = PathName.base(home)
-    if let index = hosts[machineNames[directory] ?? directory] { return nodes[index].name }
+    if let index = machines[machines.name(of: directory)] { return nodes[index].name }
     let neighbors = documents.filter { MachineDirectories.machineDirectory(of: $0).path == home }
     let reports = neighbors.count { $0.part.format == .certificateReport }
-    let machines = Set(neighbors.compactMap(node(of:)))
+    let owners = Set(neighbors.compactMap(node(of:)))
     guard reports == 1 else { return nil }
-    if machines.count == 1 { return machines.first }
+    if owners.count == 1 { return owners.first }
     return nodes.count == 1 ? nodes[0].name : nil
   }
 }

@@ -12,7 +12,8 @@ extension ClusterBuilder {
       return (source.facts, .all(source.basis, source.span, count: source.facts.count))
     }
 
-    let table = MemberTable(sources, nodes: nodes, hosts: hosts())
+    let table = MemberTable(sources, machines: machines)
+    machines.guesses.append(table.guesses)
     guard var comparison = MemberListComparison(sources, table: table) else {
       // The comparison needs one complete list to check the others against, and there is none.
       return inferMembers(found: table, endpointLists: endpointLists)
@@ -77,29 +78,25 @@ extension ClusterBuilder {
 
   /// Returns the members that stacked etcd implies, one per node; `nil` if the nodes imply none.
   private func sourceFromNodes() -> MemberSource? {
-    // etcd is on each node if a file states it, if the API servers' config implies it, or by default.
-    let isImpliedOnEachNode = isImplicitlyStacked
-    let isStatedOnEachNode =
-      documents.contains { $0.part.memberList == .onEachNode } && !formsSeparateClusters
-    let isOnEachNode =
-      isStatedOnEachNode || (isImpliedOnEachNode && !formsSeparateClusters)
-      || (assumesDefaults && isDatastoreUnknown)
+    let evidence = evidenceForMemberOnEachNode
+    let isOnEachNode = evidence != nil
 
     // `appearsStacked` is weaker: one stacked node is enough. It implies members only on nodes without files.
-    guard isOnEachNode || (!nodesWithoutFiles.isEmpty && appearsStacked) else { return nil }
+    guard isOnEachNode || (hasNodesWithoutFiles && appearsStacked) else { return nil }
 
+    let isImplicitlyStacked = isImplicitlyStacked
     let facts = nodesWithImpliedMember(isOnEachNode: isOnEachNode).map { node in
       var fact = MemberFact(span: node.span)
       fact.node = Located(node.name, node.span)
       // Without an etcd config to name the member, use its node's name, as kubeadm does.
-      if isImpliedOnEachNode { fact.name = fact.node }
+      if isImplicitlyStacked { fact.name = fact.node }
       return fact
     }
     guard let span = nodeCountEvidence.span ?? facts.first?.span else { return nil }
 
     // "3 nodes" states "3 members" only if a file also states that etcd is on each node. Otherwise
     // the basis is `.seen`, which covers any unstated count that is assumed to be complete.
-    let isOnlyNodeCountStated = nodeCountEvidence.basis == .stated && !isStatedOnEachNode
+    let isOnlyNodeCountStated = nodeCountEvidence.basis == .stated && evidence != .stated
     let memberCountBasis = isOnlyNodeCountStated ? Basis.seen : nodeCountEvidence.basis
     let isComplete = isOnEachNode && nodeCountEvidence.basis != .unknown && !facts.isEmpty
     return MemberSource(
@@ -110,11 +107,11 @@ extension ClusterBuilder {
   /// Returns every node that can run a member if `isOnEachNode`, and otherwise only the control-plane
   /// nodes without files.
   private func nodesWithImpliedMember(isOnEachNode: Bool) -> [Node] {
-    nodes.filter { node in
-      if nodeFacts[node.name]?.runsOnlyEtcd == true { return isOnEachNode }
-      guard node.isControlPlane, mayRunEtcd(node) else { return false }
-      return isOnEachNode || nodesWithoutFiles.contains(node.name)
-    }
+    nodes.indices.filter { index in
+      if machines.records[index].fact?.runsOnlyEtcd == true { return isOnEachNode }
+      guard nodes[index].isControlPlane, mayRunEtcd(index) else { return false }
+      return isOnEachNode || machines.lacksFiles(index)
+    }.map { nodes[$0] }
   }
 
   /// Returns a document's members as a source; `nil` if the document has no member list.
@@ -138,8 +135,7 @@ extension ClusterBuilder {
       isComplete: isComplete, isBootstrapList: document.part.hasBootstrapList)
   }
 
-  /// Places the member that a node's etcd config starts on that node. It is the member that `--name`
-  /// selects or, without that flag, the only member.
+  /// Places the member that a node's etcd config starts on that node.
   private func placingLocalMember(of document: Document, among members: [MemberFact])
     -> [MemberFact]
   {
@@ -154,16 +150,16 @@ extension ClusterBuilder {
     if isCopiedConfig { return members }
 
     var members = members
-    for index in members.indices where members[index].node == nil {
-      let isLocal = localName == nil ? members.count == 1 : members[index].name?.value == localName
-      if isLocal { members[index].node = Located(machine, members[index].span) }
+    for index in members.indices
+    where members[index].node == nil && document.machine(running: members[index]) != nil {
+      members[index].node = Located(machine, members[index].span)
     }
     return members
   }
 
   /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
   /// do not join each other.
-  private var formsSeparateClusters: Bool {
+  var formsSeparateClusters: Bool {
     if !unjoinedServers.isEmpty { return true }
     guard flagSets.count(where: { $0.component == .etcd }) > 1 else { return false }
     let members = commands(of: .etcd)
@@ -213,8 +209,8 @@ extension ClusterBuilder {
   }
 
   /// Returns whether a node may run etcd, which it may unless its declared components omit etcd.
-  func mayRunEtcd(_ node: Node) -> Bool {
-    nodeFacts[node.name]?.components.contains(.etcd) ?? true
+  func mayRunEtcd(_ node: Int) -> Bool {
+    machines.records[node].fact?.components.contains(.etcd) ?? true
   }
 
   // MARK: Lower bounds
@@ -235,7 +231,7 @@ extension ClusterBuilder {
     }
 
     // A single endpoint is not the whole cluster if another member was found.
-    let merged = Self.merge(listed, into: found)
+    let merged = merge(listed, into: found)
     let hasOnlySingleEndpoints = endpointLists.allSatisfy { $0.endpoints.count < 2 }
     if hasOnlySingleEndpoints, !merged.unlisted.isEmpty {
       let facts = found.entries.map(\.fact)
@@ -274,11 +270,12 @@ extension ClusterBuilder {
   }
 
   /// Returns the members of `source` with the facts found about them, and the found members that it omits.
-  private static func merge(_ source: MemberSource, into found: MemberTable) -> (
+  private mutating func merge(_ source: MemberSource, into found: MemberTable) -> (
     listed: [MemberFact], unlisted: [MemberFact]
   ) {
     var table = found
     table.add(source)
+    machines.guesses.append(table.guesses)
     let listed = table.members.last ?? []
     let unmatched = table.entries.indices.filter {
       !table.entries[$0].isDerivedFromNodes && !listed.contains($0)
@@ -294,7 +291,7 @@ extension ClusterBuilder {
   /// Returns the membership of the members that were found. They are assumed to be all if there are
   /// two or more, or one on every node.
   private func membership(of facts: [MemberFact]) -> EtcdCluster.Membership {
-    let etcdNodeCount = nodes.count { $0.isControlPlane && mayRunEtcd($0) }
+    let etcdNodeCount = nodes.indices.count { nodes[$0].isControlPlane && mayRunEtcd($0) }
     let isOnEveryNode =
       nodeCountEvidence.basis != .unknown && etcdNodeCount == facts.count && appearsStacked
     let appearsComplete = facts.count >= 2 || isOnEveryNode
@@ -350,7 +347,4 @@ extension MemberFact {
     fact.name = Located(host, url.span)
     return fact
   }
-
-  /// Whether the member has neither a name nor a URL.
-  fileprivate var isAnonymous: Bool { name == nil && clientURLs.isEmpty && peerURLs.isEmpty }
 }

@@ -143,7 +143,7 @@ extension ClusterBuilder {
     default:
       name =
         outage.failureClass == .etcdMember
-        ? member(outage.name, of: etcd)?.name : hosts()[outage.name].map { nodes[$0].name }
+        ? member(outage.name, of: etcd)?.name : machines[outage.name].map { nodes[$0].name }
     }
 
     guard let name else { return [] }
@@ -159,11 +159,10 @@ extension ClusterBuilder {
       return part.nodesStatedAt != nil || (part.nodes.count > 1 && part.topology != nil)
     }
 
-    let hosts = hosts()
     func nodeIndices(in documents: [Document]) -> Set<Int> {
       Set(
         documents.flatMap(\.part.nodes).compactMap { node in
-          hosts[node.name] ?? node.addresses.firstResult { hosts[$0.value] }
+          machines[node.name] ?? node.addresses.firstResult { machines[$0.value] }
         })
     }
 
@@ -206,7 +205,7 @@ extension ClusterBuilder {
     }
     if let member = exact.first { return member }
     let host = EndpointURL.parse(text)?.host ?? text
-    let node = hosts()[host]
+    let node = machines[host]
     return etcd.members.first { member in
       (member.clientURLs + member.peerURLs).contains { EndpointURL.parse($0.value)?.host == host }
         || (node != nil && member.node == node)
@@ -216,8 +215,7 @@ extension ClusterBuilder {
   /// Returns an outage for each API server that has left the `kubernetes` Service. There is none if
   /// no endpoint matches a node, because some clouds publish other addresses.
   private mutating func unlistedServerOutages(serviceEndpoints: [Located<String>]) -> [Outage] {
-    let hosts = hosts()
-    let listedNodes = Set(serviceEndpoints.compactMap { hosts[$0.value] })
+    let listedNodes = Set(serviceEndpoints.compactMap { machines[$0.value] })
     guard let span = serviceEndpoints.first?.span, !listedNodes.isEmpty else { return [] }
 
     // An empty entry marks a list that kubectl truncated, which may omit any node.

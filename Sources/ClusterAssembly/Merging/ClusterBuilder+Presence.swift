@@ -19,9 +19,8 @@ extension ClusterBuilder {
       return
     }
     stated.presence = mergedPresence
-    let hosts = hosts()
-    let inService = Set(stated.serving.compactMap { hosts[$0.value] })
-    let leases = LeaseEvaluator(stated.presence, nodes: nodes, hosts: hosts, inService: inService)
+    let inService = Set(stated.serving.compactMap { machines[$0.value] })
+    let leases = LeaseEvaluator(stated.presence, machines: machines, inService: inService)
     var sightings = resolve(stated.presence.sightings, etcd)
     let unseen = nodes.indices.filter { index in
       !inService.contains(index) && sightings.values.allSatisfy { $0[nodes[index].name] == nil }
@@ -30,13 +29,13 @@ extension ClusterBuilder {
       leaseOutages(leases, watch: stated.presence.query?.watch, unseen: unseen)
       + nodesWithoutMember(etcd, servers)
     stated.presence.workerOutages = (stated.outages ?? []).filter {
-      $0.failureClass == .node && hosts[$0.name] == nil
+      $0.failureClass == .node && machines[$0.name] == nil
     }
     stated.presence.unlocatedMembers = unlocatedMembers(of: etcd)
     stated.outages = (stated.outages ?? []) + derived
     let answering = answeringMembers(of: etcd)
     let observed = Set(
-      documents.compactMap(\.host).map { machineNames[$0] ?? $0 }
+      documents.compactMap(\.host).map(machines.name(of:))
         + answering.compactMap(machine(of:)))
     let resolved = resolveOutages(
       stated, etcd: etcd, overrides: overrides, machinesSeenAlive: observed)
@@ -101,7 +100,7 @@ extension ClusterBuilder {
     for document in documents {
       all.merge(document.blankHosts) { first, _ in first }
       if let host = document.host, let state = document.hostState {
-        all[machineNames[host] ?? host] = state
+        all[machines.name(of: host)] = state
       }
     }
     return all.sorted { $0.key < $1.key }.map { ($0, $1) }
@@ -164,14 +163,13 @@ extension ClusterBuilder {
   private mutating func resolve(
     _ sightings: [Sighting], _ etcd: EtcdCluster
   ) -> [FailureClass: [String: HealthEvidence]] {
-    let hosts = hosts()
     var found: [FailureClass: [String: HealthEvidence]] = [:]
     for sighting in sightings {
       let name: String? =
         sighting.name.isEmpty
         ? ""
         : sighting.failureClass == .etcdMember
-          ? member(sighting.name, of: etcd)?.name : hosts[sighting.name].map { nodes[$0].name }
+          ? member(sighting.name, of: etcd)?.name : machines[sighting.name].map { nodes[$0].name }
       guard let name else { continue }
       let known = found[sighting.failureClass]?[name] ?? sighting.evidence
       found[sighting.failureClass, default: [:]][name] = max(known, sighting.evidence)
@@ -214,7 +212,7 @@ extension ClusterBuilder {
     let withRole = documents.filter { $0.part.isLive && $0.part.stated.presence.embedsDatastore }
       .flatMap(\.part.members).compactMap(\.node?.value)
     return servers.compactMap { server in
-      guard let node = server.node, mayRunEtcd(nodes[node]),
+      guard let node = server.node, mayRunEtcd(node),
         !etcd.members.contains(where: { $0.node == node })
       else { return nil }
       let endpoints = server.servers.endpoints.compactMap { EndpointURL.parse($0.text.value) }

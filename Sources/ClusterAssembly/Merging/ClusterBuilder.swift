@@ -5,21 +5,15 @@ internal import Syntax
 struct ClusterBuilder {
   let documents: [Document]
   var flagSets: [FlagSet] = []
-  var nodes: [Node] = [] {
-    didSet { knownHosts = nil }
-  }
-  private var knownHosts: HostTable?
-  /// The node name for each machine whose directory has a different name.
-  var machineNames: [String: String] = [:]
-  /// The facts about each control-plane node, keyed by name.
-  var nodeFacts: [String: NodeFact] = [:]
+  var machines = MachineTable()
+  var nodes: [Node] { machines.nodes }
+  /// The members of the main etcd cluster, as the API servers' endpoints can name them.
+  var memberTargets = MachineTable.Targets()
   var machineGroups: [MachineGroup] = []
   /// The evidence for the number of control-plane nodes, and its location.
   var nodeCountEvidence: (basis: Basis, span: Span?) = (.unknown, nil)
   /// The number of control-plane nodes that the files show, if none of them states it.
   var seenNodeCount: Int?
-  /// The names of the nodes that have no files, because they were inferred or assumed.
-  var nodesWithoutFiles: Set<String> = []
   /// The only node whose config was found, and the nodes that a count added and that share its config.
   var assumedCopies: (found: Int, added: [Int])?
   /// The machines that only stand for config that is written for any node.
@@ -41,7 +35,7 @@ struct ClusterBuilder {
   ) {
     let (documents, guesses) = DomainNames.resolve(
       in: documents.withEtcdAnswersCompared.joinedByNode.withListedMembers.withServerTablesSettled
-        .withOmittedEtcdAssumed)
+        .withEtcdProxiesSeparated.withStackedEtcdAssumed)
     self.guesses = guesses
     self.documents = documents
     self.assumesDefaults = assumesDefaults
@@ -55,11 +49,11 @@ struct ClusterBuilder {
   }
 
   /// Determines the nodes and their flags, which all later steps depend on.
-  mutating func resolveMachines(assuming machines: AssumedMachines?) {
+  mutating func resolveMachines(assuming assumed: AssumedMachines?) {
     gatherMachineGroups()
     gatherNodes()
     unjoinedServers = separateServers() + serversWithOtherTokens
-    completeNodes(assuming: machines)
+    completeNodes(assuming: assumed)
     noteDeclaredCount()
 
     gatherFlagSets()
@@ -91,7 +85,7 @@ struct ClusterBuilder {
     facts.kubeletPath = kubeletPathFromConfigs() ?? strongest { $0.part.stated.kubeletPath }
 
     for document in documents { facts.append(listsOf: document.part.stated) }
-    facts.guesses += guesses
+    facts.guesses += guesses + machines.guesses.assumptions.uniqued(by: \.value)
     if !facts.workerNames.isEmpty { facts.workerNames.subtract(nodes.map(\.name)) }
 
     facts.leader = strongest { $0.part.stated.leader }
@@ -129,15 +123,14 @@ struct ClusterBuilder {
   }
 
   /// Returns the one node whose API server all workers are configured to use, if any.
-  private mutating func kubeletPathFromConfigs() -> Located<KubeletPath>? {
-    let hosts = hosts()
+  private func kubeletPathFromConfigs() -> Located<KubeletPath>? {
     let workerConfigs = documents.filter { document in
       guard document.part.stated.kubeletServer != nil else { return false }
-      guard let machine = node(of: document), let index = hosts[machine] else { return true }
+      guard let machine = node(of: document), let index = machines[machine] else { return true }
       return !nodes[index].isControlPlane
     }
     let servers = workerConfigs.compactMap(\.part.stated.kubeletServer)
-    guard let firstServer = servers.first, coverAllWorkers(workerConfigs, hosts: hosts) else {
+    guard let firstServer = servers.first, coverAllWorkers(workerConfigs) else {
       return nil
     }
 
@@ -150,20 +143,12 @@ struct ClusterBuilder {
 
   /// Returns whether kubelet configs apply to every worker. A config on a known machine applies only to
   /// that machine, and any other config applies to all.
-  private func coverAllWorkers(_ configs: [Document], hosts: HostTable) -> Bool {
+  private func coverAllWorkers(_ configs: [Document]) -> Bool {
     let configuredMachines = Set(configs.map { node(of: $0) })
     if configuredMachines.contains(nil) { return true }
 
-    let workers = documents.flatMap(\.part.stated.workerNames).filter { hosts[$0] == nil }
+    let workers = documents.flatMap(\.part.stated.workerNames).filter { machines[$0] == nil }
     return !workers.isEmpty && workers.allSatisfy { configuredMachines.contains($0) }
-  }
-
-  /// Returns the lookup from host names and addresses to nodes.
-  mutating func hosts() -> HostTable {
-    if let knownHosts { return knownHosts }
-    let hosts = HostTable(nodes: nodes)
-    knownHosts = hosts
-    return hosts
   }
 
   /// Returns the value from the document of the highest precedence, or the first of equals.
@@ -197,7 +182,7 @@ struct ClusterBuilder {
   /// Returns the name of the node that a document configures, or `nil` for a whole-cluster
   /// document.
   func node(of document: Document) -> String? {
-    document.part.isWhole ? nil : document.machine.map { machineNames[$0] ?? $0 }
+    document.part.isWhole ? nil : document.machine.map(machines.name(of:))
   }
 
   /// The anchor of the first whole-cluster document, or else of the first document.
@@ -313,9 +298,9 @@ struct ClusterBuilder {
   }
 
   /// Returns the control-plane node whose own address or name is the endpoint, if any.
-  mutating func endpointNode(_ endpoint: String) -> Int? {
+  func endpointNode(_ endpoint: String) -> Int? {
     let host = HostPort.parse(endpoint)?.host ?? endpoint
-    guard let index = hosts()[host], nodes[index].isControlPlane else { return nil }
+    guard let index = machines[host], nodes[index].isControlPlane else { return nil }
     return index
   }
 }

@@ -16,18 +16,10 @@ extension Declaration {
     var own = self
     own.nodesInFiles = all.first { $0.countSource != nil }?.part.nodes.count { !$0.runsOnlyEtcd }
     own.balancersInFiles = Set(all.flatMap(\.balancerHosts)).count
-    own.assumesStackedEtcd =
-      (machines != nil || namesGroup || confirmsCount)
-      && !documents.contains(where: \.part.locatesEtcd)
     let first = documents.firstIndex(where: \.describesMachines) ?? 0
     // Each live document gets the declaration, because assembly keeps only the latest output of a command.
     for index in documents.indices where index == first || documents[index].part.isLive {
-      documents[index] = documents[index].changed { part in
-        part.stated.declaration = own
-        guard own.assumesStackedEtcd, index == first else { return }
-        part.topology = Located(.stacked, part.anchor)
-        part.memberList = .onEachNode
-      }
+      documents[index] = documents[index].changed { $0.stated.declaration = own }
     }
     return documents
   }
@@ -158,7 +150,7 @@ extension ClusterBuilder {
     if hosts[0] == hosts[1] { return found }
     // The user may give the address that a DNS name resolves to.
     if IPAddress.parse(hosts[0]) == nil, IPAddress.parse(hosts[1]) != nil,
-      self.hosts()[hosts[0]] == nil
+      machines[hosts[0]] == nil
     {
       return declared
     }

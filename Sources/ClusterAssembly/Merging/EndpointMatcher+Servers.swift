@@ -12,26 +12,30 @@ extension EndpointMatcher {
         endpoints: [])
     }
 
-    let endpoints = urls.map { endpoint($0, from: node) }
-    let source: EtcdServers.Source =
-      if endpoints.isEmpty {
-        .missing
-      } else if lacksAddresses(toMatch: endpoints, from: node) {
-        .unknown("no file gives the etcd members' addresses")
-      } else if let reason = uncertaintyReason(of: endpoints, from: node) {
-        .unknown(reason)
-      } else {
-        .flag(flagSet: flagSet)
-      }
-    return EtcdServers(source: source, span: flag.valueSpan, endpoints: endpoints)
+    let endpoints = endpoints(urls, from: node)
+    if endpoints.isEmpty { return EtcdServers(source: .missing, span: flag.valueSpan, endpoints: []) }
+    if lacksAddresses(toMatch: endpoints, from: node) {
+      return EtcdServers(
+        source: .unknown("no file gives the etcd members' addresses"), span: flag.valueSpan,
+        endpoints: endpoints)
+    }
+    return servers(endpoints, source: .flag(flagSet: flagSet), at: flag.valueSpan, node: node)
   }
 
   /// Resolves a list such as kubeadm's `etcd.external.endpoints`.
   func servers(fromList list: Located<[Located<String>]>, node: Int?) -> EtcdServers {
-    let endpoints = list.value.map { endpoint($0, from: node) }
+    servers(endpoints(list.value, from: node), source: .list, at: list.span, node: node)
+  }
+
+  /// A list with stray names keeps its source, so that the rules still check it.
+  private func servers(_ endpoints: [EtcdEndpoint], source: EtcdServers.Source, at span: Span, node: Int?)
+    -> EtcdServers
+  {
     let reason = uncertaintyReason(of: endpoints, from: node)
-    return EtcdServers(
-      source: reason.map { .unknown($0) } ?? .list, span: list.span, endpoints: endpoints)
+    if let reason, endpoints.contains(where: \.isUnresolved) {
+      return EtcdServers(source: .unknown(reason), span: span, endpoints: endpoints)
+    }
+    return EtcdServers(source: source, span: span, endpoints: endpoints, aliasDoubt: reason)
   }
 
   /// Resolves a spec's `etcdEndpoints: local` or `all`.
@@ -56,7 +60,9 @@ extension EndpointMatcher {
 
   /// Returns whether the endpoints may match no member only because no member's address is known.
   private func lacksAddresses(toMatch endpoints: [EtcdEndpoint], from node: Int?) -> Bool {
-    guard etcd.basis == .stated, !hasKnownAddresses else { return false }
+    guard etcd.basis == .stated, !hasKnownAddresses,
+      !endpoints.contains(where: { $0.doubt == .strayName || $0.doubt == .loadBalancer })
+    else { return false }
     return endpoints.allSatisfy { $0.member == nil } && !canRuleOutMembers(endpoints, from: node)
   }
 }

@@ -15,6 +15,8 @@ struct EndpointKey: Hashable {
 /// Matches the etcd endpoints of API servers to etcd members.
 struct EndpointMatcher {
   let etcd: EtcdCluster
+  private let machines: MachineTable
+  private let targets: MachineTable.Targets
   private var memberByClientURL: [EndpointKey: Int] = [:]
   private var peerURLs: Set<EndpointKey> = []
   private var hosts = HostTable()
@@ -45,10 +47,11 @@ struct EndpointMatcher {
   }
 
   /// Indexes the members, unless no file lists endpoints to look up.
-  init(etcd: EtcdCluster, nodes: [Node], hasEndpoints: Bool) {
-    self.etcd = etcd
+  init(etcd: EtcdCluster, machines: MachineTable, targets: MachineTable.Targets, hasEndpoints: Bool) {
+    (self.etcd, self.machines, self.targets) = (etcd, machines, targets)
     guard hasEndpoints else { return }
 
+    let nodes = machines.nodes
     let urls = etcd.members.map(URLs.init)
     indexClientURLs(urls)
     peerURLs = Set(urls.lazy.flatMap(\.peer).map(EndpointKey.init))
@@ -99,14 +102,16 @@ struct EndpointMatcher {
     }
   }
 
-  /// Adds each member's name. The name and addresses of a node go to the first member on it.
+  /// Adds the name and addresses of each node to the first member on it, and then the members' names.
   private mutating func addMemberAndNodeHosts(_ nodes: [Node]) {
     for (index, member) in etcd.members.enumerated() {
-      hosts.add(member.name, at: index)
       guard let node = member.node, memberOnNode[node] == index else { continue }
       hosts.add(nodes[node].name, at: index)
-      for address in nodes[node].addresses { hosts.add(address.value, at: index) }
+      for address in nodes[node].addresses where !machines.balancerHosts.isShared(address.value) {
+        hosts.add(address.value, at: index)
+      }
     }
+    for (index, member) in etcd.members.enumerated() { hosts.add(member.name, at: index) }
   }
 
   /// Adds the hosts of the members' URLs, so that a member without a node matches regardless of port.
@@ -146,40 +151,63 @@ struct EndpointMatcher {
     }
   }
 
-  /// Resolves an endpoint by client URL, or by node for loopback, or else by member or node name or
-  /// address. A peer port never matches, because it does not serve clients.
-  func endpoint(_ text: Located<String>, from node: Int?) -> EtcdEndpoint {
-    guard let url = EndpointURL.parse(text.value) else {
-      return EtcdEndpoint(text: text, member: nil)
-    }
-    let isPeerPort = peerURLs.contains(EndpointKey(url)) || url.port == StandardPort.etcdPeer
-    if url.isLoopback {
-      return EtcdEndpoint(text: text, member: isPeerPort ? nil : node.flatMap { memberOnNode[$0] })
-    }
-    if let member = memberByClientURL[EndpointKey(url)] {
-      return EtcdEndpoint(text: text, member: member)
-    }
-    guard !isPeerPort, let member = hosts[url.host] else {
-      return EtcdEndpoint(
-        text: text, member: nil, isUnresolved: !isPeerPort && (url.isNamed || hasNameOnlyMember))
-    }
-    return EtcdEndpoint(
-      text: text, member: etcd.members[member].listensOnOtherPort(than: url) ? nil : member)
+  /// Resolves the endpoints of the API server on `node`.
+  func endpoints(_ texts: [Located<String>], from node: Int?) -> [EtcdEndpoint] {
+    texts.map { endpoint($0, from: node, inListOf: texts.count) }
   }
 
-  /// Returns the reason why the list's targets are unknown, if an unresolved host matters. It does
-  /// not matter if the resolved endpoints include the local member, or more members than etcd can
-  /// lose.
-  func uncertaintyReason(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
-    guard let unresolved = endpoints.first(where: \.isUnresolved), etcd.basis == .stated else {
-      return nil
+  /// Resolves an endpoint by client URL, or by node for loopback, or else by member or node name or
+  /// address. A peer port never matches, because it does not serve clients.
+  private func endpoint(_ text: Located<String>, from node: Int?, inListOf count: Int) -> EtcdEndpoint {
+    guard let url = EndpointURL.parse(text.value), !peerURLs.contains(EndpointKey(url)) || hasClientURL(url),
+      url.port != StandardPort.etcdPeer || hasClientURL(url)
+    else { return EtcdEndpoint(text: text, member: nil) }
+
+    let isProxy = machines.balancerHosts.etcdProxies.contains { $0.accepts(url) }
+    if url.isLoopback {
+      let local = node.flatMap { memberOnNode[$0] }
+      let isLocalProxy = isProxy && (local == nil || url.port != StandardPort.etcd)
+      return isLocalProxy ? EtcdEndpoint(text: text, .loadBalancer) : EtcdEndpoint(text: text, member: local)
     }
+    if let member = memberByClientURL[EndpointKey(url)] { return EtcdEndpoint(text: text, member: member) }
+    if let member = hosts[url.host], !isProxy || url.port == StandardPort.etcd {
+      return EtcdEndpoint(text: text, member: etcd.members[member].listensOnOtherPort(than: url) ? nil : member)
+    }
+    if isProxy { return EtcdEndpoint(text: text, .loadBalancer) }
+
+    switch machines.resolve(url.host, among: targets, inListOf: count) {
+    case .loadBalancer: return EtcdEndpoint(text: text, .loadBalancer)
+    case .nothing where etcd.basis == .stated: return EtcdEndpoint(text: text, .strayName)
+    case .machine where url.isNamed && targets.comparesNames && etcd.basis == .stated:
+      return EtcdEndpoint(text: text, .strayName)
+    case .machine, .nothing, .unknown:
+      return EtcdEndpoint(text: text, url.isNamed || hasNameOnlyMember ? .unresolved : nil)
+    }
+  }
+
+  private func hasClientURL(_ url: EndpointURL) -> Bool {
+    !url.isLoopback && memberByClientURL[EndpointKey(url)] != nil
+  }
+
+  /// Returns the reason why the list's targets are unknown, if an endpoint in doubt matters. It does
+  /// not matter if the other endpoints include the local member, or more members than etcd can lose.
+  func uncertaintyReason(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
+    guard let endpoint = endpoints.first(where: \.isUnresolved) ?? endpoints.first(where: { $0.doubt != nil }),
+      let doubt = endpoint.doubt, etcd.basis == .stated || doubt == .loadBalancer
+    else { return nil }
+
     let known = Set(endpoints.compactMap(\.member))
     let listsLocalMember = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
     if listsLocalMember || known.count > etcd.tolerance { return nil }
-    return EndpointURL.parse(unresolved.text.value)?.isNamed == true
-      ? "\(unresolved.text.value) is a DNS name that may resolve to any etcd member"
-      : "\(unresolved.text.value) may belong to any etcd member that is listed only by name"
+
+    let text = endpoint.text.value
+    return switch doubt {
+    case .loadBalancer: "\(text) is a load balancer in front of etcd, whose failures are not modeled"
+    case .strayName: "\(text) matches no etcd member, but may be a DNS alias"
+    case .unresolved where EndpointURL.parse(text)?.isNamed == true:
+      "\(text) is a DNS name that may resolve to any etcd member"
+    case .unresolved: "\(text) may belong to any etcd member that is listed only by name"
+    }
   }
 
   /// Returns whether unmatched endpoints are certain to reach no member: all are loopback

@@ -13,7 +13,7 @@ extension [Document] {
     }.flatMap(\.part.members)
     guard !listed.isEmpty else { return self }
     func names(_ fact: MemberFact) -> [String] {
-      [fact.name?.value].compactMap(\.self) + ClusterBuilder.hosts(of: fact)
+      [fact.name?.value].compactMap(\.self) + fact.hosts
     }
     let known = Set(listed.flatMap(names))
     return map { document in
@@ -60,10 +60,9 @@ extension ClusterBuilder {
   /// the known machines. They have probably been removed since.
   mutating func removingFormerMembers(_ facts: [MemberFact]) -> [MemberFact] {
     guard nodesStatedAt != nil, appearsStacked else { return facts }
-    let hosts = hosts()
     func isOnKnownMachine(_ fact: MemberFact) -> Bool {
       let names = [fact.node?.value, fact.name?.value].compactMap(\.self)
-      return (names + Self.hosts(of: fact)).contains { hosts[$0] != nil }
+      return (names + fact.hosts).contains { machines[$0] != nil }
     }
 
     // If no member matches, the list may only use other names for the same machines.

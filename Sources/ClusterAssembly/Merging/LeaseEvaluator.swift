@@ -36,16 +36,17 @@ struct LeaseEvaluator {
   let hasUnmatched: Bool
 
   /// `inService` holds the indices of the nodes that the `kubernetes` Service lists.
-  init(_ presence: Presence, nodes: [Node], hosts: HostTable, inService: Set<Int>) {
+  init(_ presence: Presence, machines: MachineTable, inService: Set<Int>) {
     let leases = presence.leases.sorted { $0.seconds > $1.seconds }.uniqued(by: \.host)
+    let nodes = machines.nodes
     let newest = leases.first?.seconds ?? 0
     let watch = presence.query?.watch
     func isBehind(_ lease: IdentityLease) -> Bool {
       newest - lease.seconds > Self.maxRenewalLagSeconds
     }
-    let matched = leases.compactMap { lease in hosts[lease.host].map { (node: $0, lease: lease) } }
+    let matched = leases.compactMap { lease in machines[lease.host].map { (node: $0, lease: lease) } }
       .filter { nodes[$0.node].isControlPlane }.uniqued(by: \.node)
-    let unmatched = leases.filter { hosts[$0.host] == nil && !isBehind($0) }
+    let unmatched = leases.filter { machines[$0.host] == nil && !isBehind($0) }
     place = leases.first?.renewTime.span
     hasUnmatched = !unmatched.isEmpty
     if leases.isEmpty { return }

@@ -5,32 +5,35 @@ internal import Syntax
 extension ClusterBuilder {
   /// Returns the members with their names and nodes.
   ///
-  /// A member is matched to a node by its stated node or URLs, then by name, and then by position
-  /// among the remaining nodes. An external member gets a dedicated machine.
+  /// A member is matched to a node by its stated node or URLs, and then by name. Guesses follow: its
+  /// position among the remaining nodes, and among the `lists` of endpoints. An external member gets a
+  /// dedicated machine.
   mutating func resolve(
-    _ facts: [MemberFact], prefix: String, topology: EtcdCluster.Topology?
+    _ facts: [MemberFact], prefix: String, topology: EtcdCluster.Topology?, lists: [EndpointList] = []
   ) -> [Member] {
-    let hosts = hosts()
     let isLive = hasLiveOutput
-    let names = memberNames(facts, prefix: prefix)
-    var places = placesByHost(facts, names: names, topology: topology, hosts: hosts)
+    var places = placesByHost(facts, topology: topology)
     if topology != .external, !facts.isEmpty, places.allSatisfy({ $0 == nil }) {
-      places = placesByName(names) ?? places
+      places = placesByName(facts) ?? places
     }
     let membersWithoutMachines = membersWithoutMachines(
       facts, nodeOfMember: places, topology: topology)
-    // With no evidence at all, assume the worst case: the members run on the control-plane nodes.
-    let assumesWorstCase =
-      assumesDefaults && isLive && topology == nil && places.allSatisfy { $0 == nil }
-      && !names.contains { hosts[$0] != nil }
+
+    let assumesWorstCase = topology == nil && assumesUnmatchedMembersAreStacked(facts, places: places)
+    let statedPlaces = places
+    var names = memberNames(facts, prefix: prefix)
     if topology == .stacked || assumesWorstCase
       || topology == nil && unseenNodesAreStacked(memberCount: facts.count)
     {
       placeByPosition(
-        facts, &places, skipping: membersWithoutMachines, isStacked: topology == .stacked)
+        facts, &places, names: names, skipping: membersWithoutMachines, isStacked: topology == .stacked)
     }
-    let machines = places.compactMap(\.self)
-    let usesNodeNames = isLive && Set(machines).count == machines.count
+    let guessedURLs = pairEndpoints(of: lists, with: facts, names: names, places: &places)
+    names = avoidingUserNames(names, of: facts, prefix: prefix, places: places, guessedURLs: guessedURLs)
+
+    let placed = places.compactMap(\.self)
+    let usesNodeNames = isLive && Set(placed).count == placed.count
+    let hasChoice = placed.count < nodes.count(where: \.isControlPlane)
     placeOnDedicatedMachines(
       facts, &places, names: names, skipping: membersWithoutMachines, topology: topology,
       placesAll: topology == .external || assumesWorstCase)
@@ -38,16 +41,25 @@ extension ClusterBuilder {
     for index in open where isAtypical(facts[index]) {
       noteUnknownMachine(ofMember: names[index], at: facts[index].span)
     }
+
     return facts.enumerated().map { index, fact in
       let isNameless = fact.name == nil && !open.contains(index)
       let own = usesNodeNames && isNameless ? places[index].map { nodes[$0].name } : nil
+      // Members that are only counted are interchangeable, so a guess matters only if some node gets none.
+      let isGuessed =
+        places[index].map { node in
+          guard machines.guesses.hasPaired, nodes[node].isControlPlane else { return false }
+          guard !fact.isAnonymous else { return statedPlaces[index] == nil && hasChoice }
+          return !machines.isStated(fact, on: node, in: documents)
+        } ?? false
       return Member(
         name: own ?? names[index], isNameStated: fact.name != nil,
-        clientURLs: fact.clientURLs,
+        clientURLs: guessedURLs[index].map { [$0] } ?? fact.clientURLs,
         peerURLs: fact.peerURLs, listenURLs: fact.listenURLs, node: places[index],
         isLearner: fact.isLearner, isStarted: fact.isStarted,
         isMachineGone: membersWithoutMachines.contains(index),
-        id: fact.id, domains: fact.domains, span: fact.span, statedNode: fact.node)
+        id: fact.id, domains: fact.domains, span: fact.span, statedNode: fact.node,
+        hasGuessedURL: guessedURLs[index] != nil, hasGuessedNode: isGuessed)
     }
   }
 
@@ -56,7 +68,7 @@ extension ClusterBuilder {
   /// Returns each member's name. In a live cluster, unnamed members are named by address, because
   /// a generated number would mean nothing to the operator.
   private func memberNames(_ facts: [MemberFact], prefix: String) -> [String] {
-    let addresses = hasLiveOutput ? facts.compactMap { Self.hosts(of: $0).first } : []
+    let addresses = hasLiveOutput ? facts.compactMap { $0.hosts.first } : []
     let areAddressesDistinct =
       Set(addresses.filter { IPAddress.parse($0)?.isLoopback != true }).count == facts.count
     return facts.indices.map {
@@ -64,43 +76,63 @@ extension ClusterBuilder {
     }
   }
 
-  /// Matches members to nodes by their stated node or by the hosts of their URLs.
-  private func placesByHost(
-    _ facts: [MemberFact], names: [String], topology: EtcdCluster.Topology?, hosts: HostTable
-  ) -> [Int?] {
-    // A running cluster's kubeadm config also calls etcd external if it is a unit on the same nodes.
-    let isApart =
-      topology == .external && (!hasLiveOutput || documents.contains { $0.part.format == .haplan })
-    // Iterating over indices avoids copying the large facts.
-    return facts.indices.map { index -> Int? in
-      if let stated = facts[index].node { return hosts[stated.value] }
-      let known = Self.hosts(of: facts[index]).compactMap { hosts[$0] }
-      if isApart { return known.first { [nodes] in !nodes[$0].isControlPlane } }
-      return known.first ?? (topology == .stacked ? hosts[names[index]] : nil)
+  /// Replaces the generated names if the user has hosts with names of that form, such as `etcd-0`. Each
+  /// unnamed member is then called after its host, or else gets a number that no host has.
+  private func avoidingUserNames(
+    _ names: [String], of facts: [MemberFact], prefix: String, places: [Int?],
+    guessedURLs: [Int: Located<String>]
+  ) -> [String] {
+    let hosts = facts.indices.map { index -> String? in
+      let node = places[index].flatMap { machines.records[$0].naming == .placeholder ? nil : nodes[$0].name }
+      let host = guessedURLs[index].flatMap { EndpointURL.parse($0.value)?.host } ?? facts[index].hosts.first
+      return (node ?? host).flatMap { IPAddress.parse($0) == nil ? HostName.shortName($0) : nil }
+    }
+    let userNames = hosts.compactMap(\.self) + facts.compactMap(\.name?.value) + nodes.map(\.name)
+    guard userNames.contains(where: { HostName.number(in: $0, after: prefix) != nil }) else { return names }
+
+    var taken = Set(facts.compactMap(\.name?.value))
+    var unused = (1...).lazy.map { "\(prefix)-\($0)" }.filter { !userNames.contains($0) }.makeIterator()
+    return facts.indices.map { index in
+      guard facts[index].name == nil, HostName.number(in: names[index], after: prefix) != nil else {
+        return names[index]
+      }
+      if let host = hosts[index], taken.insert(host).inserted { return host }
+      return unused.next() ?? names[index]
     }
   }
 
-  /// Returns whether the nodes without files can be assumed to be stacked like those with files.
-  private func unseenNodesAreStacked(memberCount: Int) -> Bool {
-    !nodesWithoutFiles.isEmpty && appearsStacked
-      && nodes.count(where: \.isControlPlane) == memberCount
+  /// Matches members to machines by their stated node or by the hosts of their URLs. This holds for
+  /// external etcd too, which often means only that the installer does not manage it.
+  private func placesByHost(_ facts: [MemberFact], topology: EtcdCluster.Topology?) -> [Int?] {
+    // Iterating over indices avoids copying the large facts.
+    facts.indices.map { index -> Int? in
+      if let stated = facts[index].node { return machines[stated.value] }
+      if let known = facts[index].hosts.firstResult(machines.machine(identifiedBy:)) { return known }
+      guard let name = facts[index].name, let named = machines[name.value] else { return nil }
+      return topology == .stacked || topology == .external && machines.records[named].naming != .placeholder
+        ? named : nil
+    }
   }
 
   /// Pairs the unmatched members with the control-plane nodes that have no member, in order.
-  private func placeByPosition(
-    _ facts: [MemberFact], _ places: inout [Int?], skipping membersWithoutMachines: Set<Int>,
-    isStacked: Bool
+  private mutating func placeByPosition(
+    _ facts: [MemberFact], _ places: inout [Int?], names: [String],
+    skipping membersWithoutMachines: Set<Int>, isStacked: Bool
   ) {
-    var free = nodes.indices.filter {
-      nodes[$0].isControlPlane && mayRunEtcd(nodes[$0]) && !places.contains($0)
-        && (isStacked || !nodes[$0].hasIP)
-    }[...]
-    for index in facts.indices
-    where places[index] == nil && facts[index].node == nil
-      && !membersWithoutMachines.contains(index)
-    {
-      places[index] = free.popFirst()
+    let unplaced = facts.indices.filter {
+      places[$0] == nil && facts[$0].node == nil && !membersWithoutMachines.contains($0)
     }
+    guard let first = unplaced.first else { return }
+
+    let free = nodes.indices.filter {
+      nodes[$0].isControlPlane && mayRunEtcd($0) && !places.contains($0)
+        && (isStacked || !nodes[$0].hasIP)
+    }
+    let members = unplaced.map { Guesses.Item(index: $0, name: names[$0], traits: facts[$0].traits) }
+    let candidates = free.map(machines.item)
+    let pairs = machines.guesses.pair(
+      members, with: candidates, at: facts[first].span, assumption: Assumption.membersOnNodes)
+    for (member, node) in pairs { places[member] = node }
   }
 
   /// Gives a machine of its own to each unmatched member that cannot be on a control-plane node,
@@ -116,6 +148,7 @@ extension ClusterBuilder {
     let areNodesFull =
       !hasLiveOutput && isAnyPlaced && nodeCountEvidence.basis != .unknown
       && hasMemberOnEveryNode(places)
+    var machinesByAddress: [String: Int] = [:]
     for index in facts.indices where places[index] == nil && !membersWithoutMachines.contains(index)
     {
       let stated = facts[index].node
@@ -123,9 +156,20 @@ extension ClusterBuilder {
         stated != nil || areNodesFull && facts[index].isStarted
         || areAddressesConclusive && Self.hasAddress(facts[index])
       guard placesAll || topology == nil && isElsewhere else { continue }
-      places[index] = dedicatedNode(
-        named: stated?.value ?? worker(of: facts[index]) ?? names[index],
-        span: stated?.span ?? facts[index].span)
+
+      // Members at one address share a machine, unless their peer URL is the same too and so was copied.
+      let address = facts[index].hosts.first(where: machines.identifiesMachine).map(HostName.key)
+      if stated == nil, let shared = address.flatMap({ machinesByAddress[$0] }),
+        !facts[..<index].contains(where: facts[index].sharesURL)
+      {
+        places[index] = shared
+        continue
+      }
+
+      let name = stated?.value ?? worker(of: facts[index]) ?? names[index]
+      let listed = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }
+      places[index] = machines.etcdMachine(named: name, listed: listed, at: stated?.span ?? facts[index].span)
+      if let address, machinesByAddress[address] == nil { machinesByAddress[address] = places[index] }
     }
   }
 
@@ -136,7 +180,7 @@ extension ClusterBuilder {
       node.hasIP || !isAnyPlaced && IPAddress.parse(node.name) != nil
     }
     return (nodesStatedAt != nil || isAnyPlaced || nodes.contains(where: isAddressed))
-      && nodes.allSatisfy { isAddressed($0) || !isAnyPlaced && nodesWithoutFiles.contains($0.name) }
+      && nodes.indices.allSatisfy { isAddressed(nodes[$0]) || !isAnyPlaced && machines.lacksFiles($0) }
   }
 
   /// Returns whether every control-plane node has a member.
@@ -153,15 +197,9 @@ extension ClusterBuilder {
         span: span))
   }
 
-  /// Returns the node that a member is named after.
-  mutating func node(ofMember name: String) -> Int? {
-    let hosts = hosts()
-    return Member.nodeNames(of: name).compactMap { hosts[$0] }.first
-  }
-
   /// Returns the members whose machines are unknown, if that matters because one is a learner or
   /// unresponsive. Also moves unresponsive members onto the nodes that are down.
-  private mutating func membersOnUnknownMachines(_ facts: [MemberFact], _ places: inout [Int?])
+  private func membersOnUnknownMachines(_ facts: [MemberFact], _ places: inout [Int?])
     -> [Int]
   {
     let open = facts.indices.filter { index in
@@ -169,11 +207,10 @@ extension ClusterBuilder {
       return !nodes[node].hasIP && (nodes[node].isControlPlane || facts[index].node != nil)
     }
     guard open.count > 1, open.contains(where: { isAtypical(facts[$0]) }) else { return [] }
-    let hosts = hosts()
     let outages = documents.flatMap { $0.part.stated.outages ?? [] }
     let down = Set(
       outages.filter { $0.failureClass == .node && $0.cause != .cordoned }
-        .compactMap { hosts[$0.name] })
+        .compactMap { machines[$0.name] })
     func isDown(_ index: Int) -> Bool { places[index].map(down.contains) == true }
     for index in open where isUnresponsive(facts[index]) && !isDown(index) {
       let other = open.first { isDown($0) && !isUnresponsive(facts[$0]) }
@@ -197,19 +234,19 @@ extension ClusterBuilder {
 
   /// Matches members to control-plane nodes by name. Returns `nil` unless every member or every
   /// node is matched.
-  private mutating func placesByName(_ names: [String]) -> [Int?]? {
-    let found = names.map { node(ofMember: $0) }
+  private func placesByName(_ facts: [MemberFact]) -> [Int?]? {
+    let found = facts.map { $0.name.flatMap { machines.machine(namedBy: $0.value) } }
     let places = found.compactMap(\.self)
     let areOnControlPlane = places.allSatisfy { nodes[$0].isControlPlane }
     let areDistinct = Set(places).count == places.count
-    let isComplete = places.count == names.count || hasMemberOnEveryNode(found)
+    let isComplete = places.count == facts.count || hasMemberOnEveryNode(found)
     return !places.isEmpty && isComplete && areOnControlPlane && areDistinct ? found : nil
   }
 
   /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
     if documents.allSatisfy({ $0.part.workers.isEmpty }) { return nil }
-    let hostKeys = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
+    let hostKeys = (fact.hosts + [fact.name?.value ?? ""]).map(HostName.key)
     return documents.firstResult { document in
       hostKeys.firstResult { document.part.workers[$0] }
     }
@@ -218,7 +255,7 @@ extension ClusterBuilder {
   /// Returns the members that a running etcd still counts, but whose machines no longer exist, as after
   /// a node was deleted without `etcdctl member remove`. `nodeOfMember` has the index of each member's
   /// node, or `nil` if no node matched.
-  private mutating func membersWithoutMachines(
+  private func membersWithoutMachines(
     _ facts: [MemberFact], nodeOfMember: [Int?], topology: EtcdCluster.Topology?
   ) -> Set<Int> {
     guard areReportedByEtcd(facts), listsAllMachines(for: topology) else { return [] }
@@ -238,7 +275,7 @@ extension ClusterBuilder {
     }
 
     // If no member matches, or an unmatched one responds, etcd runs on machines that are not nodes.
-    let unmatchedHosts = unmatched.flatMap { Self.hosts(of: facts[$0]) }
+    let unmatchedHosts = unmatched.flatMap { facts[$0].hosts }
     let runsElsewhere =
       unmatched.count == facts.count || !respondingHosts.isDisjoint(with: unmatchedHosts)
     return runsElsewhere ? [] : Set(unmatched)
@@ -263,10 +300,10 @@ extension ClusterBuilder {
   }
 
   /// Returns whether every placed member is named after its node.
-  private mutating func areNamedAfterNodes(_ facts: [MemberFact], nodeOfMember: [Int?]) -> Bool {
+  private func areNamedAfterNodes(_ facts: [MemberFact], nodeOfMember: [Int?]) -> Bool {
     facts.indices.allSatisfy { index in
       guard let nodeIndex = nodeOfMember[index] else { return true }
-      return nodeIndex == node(ofMember: facts[index].name?.value ?? "")
+      return nodeIndex == machines.machine(namedBy: facts[index].name?.value ?? "")
     }
   }
 
@@ -284,7 +321,7 @@ extension ClusterBuilder {
 
     // The machines of external members are those that the config declares.
     for document in documents where document.part.declaresIntendedState {
-      keys.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
+      keys.formUnion(document.part.members.flatMap(\.hosts).map(HostName.key))
     }
     return keys
   }
@@ -296,7 +333,7 @@ extension ClusterBuilder {
   )
     -> Bool
   {
-    let memberHosts = Self.hosts(of: fact).filter { host in
+    let memberHosts = fact.hosts.filter { host in
       guard let address = IPAddress.parse(host) else { return comparingNames }
       return !address.isLoopback
     }
@@ -310,27 +347,18 @@ extension ClusterBuilder {
     return Set(endpoints.compactMap { EndpointURL.parse($0.value)?.host })
   }
 
-  /// Returns the hosts of a member's URLs.
-  static func hosts(of fact: borrowing MemberFact) -> [String] {
-    (fact.clientURLs + fact.peerURLs).compactMap { EndpointURL.parse($0.value)?.host }
-  }
-
   private static func hasAddress(_ fact: borrowing MemberFact) -> Bool {
-    fact.isStarted && hosts(of: fact).contains { IPAddress.parse($0)?.isLoopback == false }
-  }
-
-  /// Returns the index of an external member's machine, and adds the machine if it is new.
-  private mutating func dedicatedNode(named name: String, span: Span) -> Int {
-    if let index = nodes.firstIndex(where: { $0.name == name }) { return index }
-    let fact = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }
-    nodes.append(
-      Node(
-        name: name, address: fact?.address, otherAddresses: fact?.otherAddresses ?? [],
-        domains: fact?.domains ?? [], isControlPlane: false, span: fact?.span ?? span))
-    return nodes.count - 1
+    fact.isStarted && fact.hosts.contains { IPAddress.parse($0)?.isLoopback == false }
   }
 }
 
 extension Document {
   fileprivate var listsAllMembers: Bool { part.memberList.statedAt != nil }
+}
+
+extension MemberFact {
+  fileprivate func sharesURL(with other: MemberFact) -> Bool {
+    let own = (clientURLs + peerURLs).map { HostName.urlKey($0.value) }
+    return (other.clientURLs + other.peerURLs).contains { own.contains(HostName.urlKey($0.value)) }
+  }
 }

@@ -48,17 +48,15 @@ struct MemberTable {
   private(set) var entries: [Entry] = []
   /// The indices into `entries` of each source's members, in source order.
   private(set) var members: [[Int]] = []
-  private let nodes: [Node]
-  private let nodeHosts: HostTable
+  private(set) var guesses = Guesses()
+  private let machines: MachineTable
   private var byName: [String: [Int]] = [:]
   private var byEndpoint: [EndpointKey: [Int]] = [:]
   private var byHost: [String: [Int]] = [:]
   private var byNode: [Int: [Int]] = [:]
 
-  /// `hosts` maps host names and addresses to `nodes`.
-  init(_ sources: [MemberSource], nodes: [Node], hosts: HostTable) {
-    self.nodes = nodes
-    nodeHosts = hosts
+  init(_ sources: [MemberSource], machines: MachineTable) {
+    self.machines = machines
     for source in sources { add(source) }
   }
 
@@ -73,20 +71,12 @@ struct MemberTable {
       merge(source.facts[index], keys[index], into: entry, number, source)
       return entry
     }
-    // A member without an address is paired, in order, with an entry that this source has not
-    // matched.
-    var free = entries.indices.filter { entries[$0].source != number }[...]
-    // The same applies to live pods, if at least as many members are known only by address.
-    let arePods =
-      source.precedence.format == .observed && free.count >= source.facts.count
-      && keys.allSatisfy { $0.lacksAddress && $0.node == nil }
-      && free.allSatisfy { entries[$0].fact.node == nil && entries[$0].fact.name == nil }
+    for (index, entry) in guessEntries(for: source, keys: keys, matched: places) {
+      merge(source.facts[index], keys[index], into: entry, number, source)
+      places[index] = entry
+    }
     for (index, fact) in source.facts.enumerated() where places[index] == nil {
-      let isOpen = keys[index].lacksAddress || free.first.map { entries[$0].lacksAddress } ?? false
-      if source.isComplete || arePods, isOpen, let entry = free.popFirst() {
-        merge(fact, keys[index], into: entry, number, source)
-        places[index] = entry
-      } else if source.isComplete || fact.node != nil || !keys[index].isEmpty || entries.isEmpty {
+      if source.isComplete || fact.node != nil || !keys[index].isEmpty || entries.isEmpty {
         entries.append(
           Entry(
             fact: fact, source: number, isDerivedFromNodes: source.isDerivedFromNodes,
@@ -96,6 +86,34 @@ struct MemberTable {
       }
     }
     members.append(places.compactMap(\.self))
+  }
+
+  /// Pairs a source's unmatched members with the entries that it has not matched, if either side lacks an
+  /// address to compare.
+  private mutating func guessEntries(for source: MemberSource, keys: [Keys], matched: [Int?])
+    -> [(item: Int, candidate: Int)]
+  {
+    let free = entries.indices.filter { entries[$0].source != members.count }
+    // A list of live pods is not complete, but at least as many members may be known only by address.
+    let arePods =
+      source.precedence.format == .observed && free.count >= source.facts.count
+      && keys.allSatisfy { $0.lacksAddress && $0.node == nil }
+      && free.allSatisfy { entries[$0].fact.node == nil && entries[$0].fact.name == nil }
+    guard source.isComplete || arePods else { return [] }
+
+    let unmatched = matched.indices.filter { matched[$0] == nil }
+    let lackAddresses = unmatched.allSatisfy { keys[$0].lacksAddress }
+    let open = free.filter { lackAddresses || entries[$0].lacksAddress }
+    let candidates = open.isEmpty ? free : open
+    let items = unmatched.filter { !open.isEmpty || keys[$0].lacksAddress }
+
+    func item(_ index: Int, _ fact: MemberFact) -> Guesses.Item {
+      let name = (fact.name ?? fact.node)?.value ?? fact.hosts.first ?? "etcd-\(index + 1)"
+      return Guesses.Item(index: index, name: name, traits: fact.traits)
+    }
+    return guesses.pair(
+      items.map { item($0, source.facts[$0]) }, with: candidates.map { item($0, entries[$0].fact) },
+      at: source.span)
   }
 
   /// Returns the existing entry that matches the keys, if any.
@@ -165,13 +183,16 @@ struct MemberTable {
   private func keys(of fact: MemberFact) -> Keys {
     let urls = (fact.peerURLs + fact.clientURLs).compactMap { EndpointURL.parse($0.value) }
     let endpoints = urls.filter { !$0.isLoopback }.map(EndpointKey.init)
-    let node = fact.node.flatMap { nodeHosts[$0.value] }
-    let addresses = node.map { nodes[$0].addresses } ?? []
+    let node = fact.node.flatMap { machines[$0.value] }
+    let addresses = node.map { machines.nodes[$0].addresses } ?? []
+    // Two sources may refer to one machine by its name and by its address.
+    let owners = (endpoints.compactMap { machines.machine(identifiedBy: $0.host) } + [node].compactMap(\.self))
+      .map { HostName.key(machines.nodes[$0].name) }
     return Keys(
       name: fact.name?.value ?? (urls.isEmpty ? fact.node?.value : nil), node: node,
       endpoints: endpoints,
-      hosts: endpoints.map(\.host) + addresses.map { HostName.key($0.value) },
-      lacksAddress: endpoints.isEmpty && node.map { nodes[$0].hasIP } != true)
+      hosts: endpoints.map(\.host) + addresses.map { HostName.key($0.value) } + owners,
+      lacksAddress: endpoints.isEmpty && node.map { machines.nodes[$0].hasIP } != true)
   }
 
   private mutating func index(_ keys: Keys, at entry: Int) {

@@ -93,14 +93,14 @@ extension ClusterBuilder {
   }
 
   /// Returns one member per endpoint. A loopback endpoint yields one on each machine that uses it.
-  private mutating func members(
+  private func members(
     of store: OverrideFlags.Store, besides main: EtcdCluster
   ) -> [MemberFact] {
-    var hosts = hosts()
+    var memberHosts = HostTable()
     for member in main.members {
       guard let node = member.node else { continue }
       for url in (member.clientURLs + member.peerURLs).compactMap({ EndpointURL.parse($0.value) })
-      where !url.isLoopback { hosts.add(url.host, at: node) }
+      where !url.isLoopback { memberHosts.add(url.host, at: node) }
     }
     var facts: [MemberFact] = []
     var seen: Set<String> = []
@@ -117,7 +117,7 @@ extension ClusterBuilder {
         var fact = MemberFact(span: text.span)
         fact.name = Located(url.host, text.span)
         fact.clientURLs = [text]
-        fact.node = Located(hosts[url.host].map { nodes[$0].name } ?? url.host, text.span)
+        fact.node = Located((machines[url.host] ?? memberHosts[url.host]).map { nodes[$0].name } ?? url.host, text.span)
         facts.append(fact)
       }
     }

@@ -1,15 +1,70 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Pairs a kubeadm config, which lists no machines, with the only list of hosts in its directory, or with
-/// the only one in the scan if that is in the endpoint's network. Apart, the endpoint would never be
-/// compared with the load balancers.
+/// Pairs a kubeadm config, which does not list all machines, with the spec or the list of hosts of its cluster.
+/// Apart, the endpoint would never be compared with the load balancers, or etcd with the nodes.
 enum HostListPairing {
-  /// Returns the sets of document indices with each such pair joined, and records that guess.
+  /// Returns the sets of document indices with each such pair joined.
   static func joining(_ sets: [[Int]], of documents: inout [Document]) -> [[Int]] {
-    let wholes = sets.map {
+    joiningByGuess(joiningByEvidence(sets, of: documents), of: &documents)
+  }
+
+  /// Joins the pairs that share machines, or that are near each other and share an endpoint or a name. A
+  /// list that fits several configs, or the other way around, joins none.
+  private static func joiningByEvidence(_ sets: [[Int]], of documents: [Document]) -> [[Int]] {
+    let wholes = wholes(of: sets, in: documents)
+    func indices(where predicate: (ClusterFragment) -> Bool) -> [Int] {
+      sets.indices.filter { wholes[$0].map { predicate(documents[$0].part) } == true }
+    }
+    let configs = indices { $0.format == .kubeadm && $0.nodesStatedAt == nil }
+    let lists = configs.isEmpty ? [] : indices { $0.nodesStatedAt != nil && [.haplan, .ansibleInventory].contains($0.format) }
+    guard !lists.isEmpty else { return sets }
+
+    let firsts = lists.compactMap { wholes[$0] }.map { documents[$0] }
+    let neighborhood = Neighborhood(firsts)
+    let matches = configs.map { config -> [Int] in
+      let own = sets[config].map { documents[$0] }.sorted { $0.part.isWhole && !$1.part.isWhole }
+      let near = neighborhood.indices(near: MachineDirectories.home(of: own[0]).directory)
+      return near.filter { areOneCluster(config: own, list: firsts[$0]) }.map { lists[$0] }
+    }
+
+    var sets = sets
+    let claims = Dictionary(matches.joined().map { ($0, 1) }, uniquingKeysWith: +)
+    for (config, found) in zip(configs, matches) where found.count == 1 && claims[found[0]] == 1 {
+      sets[found[0]] += sets[config]
+      sets[config] = []
+    }
+    return sets.filter { !$0.isEmpty }
+  }
+
+  private static func areOneCluster(config: [Document], list: Document) -> Bool {
+    guard !config.areInAnotherEnvironment(than: [list]), !ClusterKind.differ(config, [list]),
+      list.part.stated.distribution == nil, list.attached.isEmpty
+    else { return false }
+
+    let overlap = MachineTable(config).overlap(with: MachineTable([list]))
+    let endpoints = [config[0], list].compactMap { $0.part.endpoint.map { HostName.addressKey($0.value) } }
+    let names = [config[0], list].compactMap(\.distinctName)
+    if overlap == .contradiction || Set(endpoints).count > 1 { return false }
+    if overlap == .addresses { return true }
+
+    let sharesEndpoint = endpoints.count == 2 && !HostName.isLoopback(endpoints[0])
+    let haveOtherNames = Set(names).count > 1
+    if haveOtherNames { return sharesEndpoint && config[0].directory == list.directory }
+    return sharesEndpoint || names.count == 2 || overlap == .names
+  }
+
+  /// Returns the first scanned whole-cluster document of each set.
+  private static func wholes(of sets: [[Int]], in documents: [Document]) -> [Int?] {
+    sets.map {
       $0.first { documents[$0].part.isWhole && documents[$0].root != nil && !documents[$0].isPage }
     }
+  }
+
+  /// Joins a config with the only list of hosts in its directory, or with the only one in the scan if that
+  /// is in the endpoint's network, and records that guess.
+  private static func joiningByGuess(_ sets: [[Int]], of documents: inout [Document]) -> [[Int]] {
+    let wholes = wholes(of: sets, in: documents)
     var sets = sets
     let byDirectory = Dictionary(grouping: sets.indices) {
       wholes[$0].map { documents[$0].directory }

@@ -172,6 +172,7 @@ enum MachineAssignment {
     let (running, configured) = (hints(true), hints(false))
     let addressesDiffer =
       !running.isEmpty && !configured.isEmpty && running.isDisjoint(with: configured)
-    return addressesDiffer || Set(documents.compactMap(\.part.explicitMachine?.value)).count > 1
+    let names = documents.compactMap(\.statedNodeName)
+    return addressesDiffer || names.contains { !HostName.areEquivalent($0, names[0]) }
   }
 }

@@ -19,16 +19,15 @@ struct MemberListPartition {
     }
     var sets = DisjointSets(count: documents.count)
     for index in wholes.indices { sets.join(0, index) }
-    var firsts: [String: Int] = [:]
+    var firsts = HostTable()
     for (index, list) in lists.enumerated() {
-      for host in list.hosts {
+      for host in list.hosts.sorted() {
         // The same node name in another kubectl context may be a different node.
         let isName = list.context != nil && IPAddress.parse(host) == nil
         let key = isName ? "\(list.context ?? "")/\(host)" : host
-        guard let first = firsts[key] else {
-          firsts[key] = index
-          continue
-        }
+        let known = firsts[key]
+        firsts.add(key, at: index)
+        guard let first = known else { continue }
         if IPAddress.parse(host) != nil || !list.hasDisjointAddresses(from: lists[first]) {
           sets.join(first, index)
         }

@@ -68,13 +68,8 @@ final class Neighborhood {
     return (sharing + indices(near: directory)).uniqued
   }
 
-  /// Only the parts of the paths below their common directory are compared.
   private func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
-    let (first, second) = (environments(in: one), environments(in: other))
-    guard first != second else { return false }
-    let shared = environments(in: PathName.common([one, other]))
-    let (own, others) = (first.subtracting(shared), second.subtracting(shared))
-    return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
+    environments(in: one) != environments(in: other) && PathClassifier.areInOtherEnvironments(one, other)
   }
 
   private func environments(in path: String) -> Set<Substring> {

@@ -33,6 +33,15 @@ extension Assumption {
     case .noEtcdRole: "etcd runs on each control-plane node, because no row has that role"
     case .endpointsInOrder:
       "the etcd endpoints, which match no member, belong to the first ones listed"
+    case .sameMachines(let names, let listed):
+      "\(Self.unmatched(names, "known name or address")) \(names.count == 1 ? "is" : "are") \(Self.inOrder(listed))"
+    case .membersOnNodes(let names, let nodes):
+      "etcd \(Words.noun("member", for: names.count)) \(Self.unmatched(names, "node")) "
+        + "\(names.count == 1 ? "runs" : "run") on \(Self.inOrder(nodes))"
+    case .countedInOrder(let names): "the counted nodes are \(Self.inOrder(names))"
+    case .backendsAreAPIServers(let hosts):
+      "\(Words.noun("backend", for: hosts.count)) \(Self.unmatched(hosts, "known node")) "
+        + (hosts.count == 1 ? "is an API server" : "are API servers")
     case .sharedDomain(let level, let names):
       "every control-plane node is in \(level) \(Words.listed(names, "or"))"
     case .sharedConfig(let files): "the nodes without config of their own use \(Words.few(files))"
@@ -79,5 +88,13 @@ extension Assumption {
       "the Ansible task for \(program) runs (its `when` was not evaluated)"
     case .noBalancer(let variable): "there is no load balancer, because `\(variable)` is false"
     }
+  }
+
+  private static func unmatched(_ names: [String], _ noun: String) -> String {
+    "\(Words.few(names)), which \(names.count == 1 ? "matches" : "match") no \(noun),"
+  }
+
+  private static func inOrder(_ names: [String]) -> String {
+    Words.few(names) + (names.count > 1 ? ", in that order" : "")
   }
 }

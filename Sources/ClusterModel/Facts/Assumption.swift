@@ -39,6 +39,14 @@ public enum Assumption: Hashable, Sendable {
   case embeddedEtcd
   /// Endpoints that match no member belong to the first members.
   case endpointsInOrder
+  /// The machines that match no other are the listed ones, in order.
+  case sameMachines([String], listed: [String])
+  /// The etcd members that match no node run on these nodes, in order.
+  case membersOnNodes([String], nodes: [String])
+  /// The counted nodes are these hosts, in order.
+  case countedInOrder([String])
+  /// The backends that match no node are API servers.
+  case backendsAreAPIServers([String])
   /// The nodes without files are in the failure domain of the one that has them.
   case sharedDomain(level: String, names: [String])
   /// Files that name no machine apply to every control-plane node.

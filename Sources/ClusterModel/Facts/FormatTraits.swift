@@ -64,6 +64,8 @@ public struct FormatTraits: Sendable {
     public static let checksAddresses = Features(bit: 14)
     /// A playbook can initialize a cluster with it, which sets the endpoint.
     public static let initializesCluster = Features(bit: 15)
+    /// A file gives the Kubernetes name of the one node that it configures.
+    public static let namesOwnNode = Features(bit: 16)
   }
 
   public let scope: Scope
@@ -115,7 +117,7 @@ extension FormatName {
     case .kubeadm:
       .init(
         scope: .cluster, authority: .declared, membership: .supportedTool, installer: .kubeadm,
-        features: [.showsEtcdSettings, .checksAddresses, .initializesCluster])
+        features: [.showsEtcdSettings, .checksAddresses, .initializesCluster, .namesOwnNode])
     case .kops:
       .init(
         scope: .cluster, authority: .declared, membership: .supportedTool, installer: .kOps,
@@ -146,12 +148,12 @@ extension FormatName {
         scope: .machine, authority: .configured, membership: .otherTool,
         features: [
           .allowsWitness, .deniesAnonymous, .showsEtcdSettings, .holdsPlainSettings,
-          .appearsInScripts,
+          .appearsInScripts, .namesOwnNode,
         ])
     case .talos:
       .init(
         scope: .machine, authority: .configured, membership: .otherTool, installer: .talos,
-        distribution: .talos, features: [.deniesAnonymous, .showsEtcdSettings])
+        distribution: .talos, features: [.deniesAnonymous, .showsEtcdSettings, .namesOwnNode])
     case .etcdConfig:
       .init(
         scope: .machine, authority: .configured, membership: .manual,

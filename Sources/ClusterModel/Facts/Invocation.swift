@@ -53,9 +53,9 @@ public final class Invocation: Sendable {
     let isOfVariables = sets.allSatisfy { $0.style == .environment }
     return component == .etcd && machine != nil && (incompletenessReason == nil || isOfVariables)
       && sets.allSatisfy { set in
-        // A pod may get its peers from environment variables.
+        // A pod may get its peers from environment variables, unless no peer could reach it.
         (set.isCommandLine || set.format == .etcdConfig)
-          && !set.format.has(.describesPods)
+          && (!set.format.has(.describesPods) || hasLoopbackPeerURL)
       }
       && flag("initial-advertise-peer-urls") != nil
       && flag("initial-cluster")?.flag.text?.hasSubstring(",") != true
@@ -64,6 +64,10 @@ public final class Invocation: Sendable {
         "discovery", "discovery-srv",
         "discovery-endpoints", "config-file",
       ].contains { flag($0) != nil }
+  }
+
+  private var hasLoopbackPeerURL: Bool {
+    flag("initial-advertise-peer-urls")?.flag.text.flatMap { EndpointURL.parse($0) }?.isLoopback == true
   }
 
   /// The effective flags, one per name, in order of first appearance.

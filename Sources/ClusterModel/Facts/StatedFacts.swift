@@ -24,6 +24,8 @@ public struct StatedFacts: Sendable {
   public var fencing: Span?
   /// The location of the complete list of load balancers; `nil` if there is no such list.
   public var balancersStatedAt: Span?
+  /// The load balancers in front of etcd. Only fragments set this.
+  public var etcdProxies: [EtcdProxy] = []
   /// The setting that points clients at a load balancer about which the file says nothing else.
   public var externalBalancer: Span?
   /// Whether a file declares that it lists only some of the nodes.
@@ -44,6 +46,8 @@ public struct StatedFacts: Sendable {
   public var serverTable: FileID?
   /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.
   public var assumesStackedEtcd = false
+  /// The assumption to state if no other file says where etcd runs either. Only fragments set this.
+  public var omittedEtcd: Located<Assumption>?
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
   /// The failures that the cluster is required to survive.

@@ -101,7 +101,7 @@ public struct ClusterFragment: Sendable {
   @inlinable public var isPerMachine: Bool {
     !isWhole
       && (machineHint != nil || explicitMachine != nil || !flagSets.isEmpty
-        || stated.kubeletServer != nil || balancers.contains { $0.name.isEmpty }
+        || stated.kubeletServer != nil || !stated.etcdProxies.isEmpty || balancers.contains { $0.name.isEmpty }
         || nodes.contains { $0.name.isEmpty })
   }
 
@@ -119,7 +119,8 @@ public struct ClusterFragment: Sendable {
     let commands = flagSets.filter { $0.style != .configurationFields }
     var roles = Set(commands.map { ($0.isRunning ? "running " : "") + $0.component.program })
     for balancer in balancers where balancer.name.isEmpty { roles.insert(balancer.kind.rawValue) }
-    if nodes.contains(where: \.name.isEmpty) { roles.insert("node") }
+    let joinsNode = format == .kubeadm && !isWhole && machineHint != nil
+    if joinsNode || nodes.contains(where: \.name.isEmpty) { roles.insert("node") }
     return roles
   }
 }

@@ -65,6 +65,55 @@ public struct LoadBalancerFact: Sendable {
     self.name = name
     self.span = span
   }
+
+  /// The specific addresses that a proxy binds, if its backends show that no API server has them.
+  public var boundAddresses: [String] {
+    guard kind.isSelfHosted, vip == nil, !mayHaveMoreBackends, !listenAddresses.isEmpty,
+      let backends = backends?.value.map({ HostPort.parse($0.text.value) }), backends.count > 1
+    else { return [] }
+
+    return listenAddresses.compactMap { listen in
+      guard let bound = HostPort.parse(listen.value), let address = IPAddress.parse(bound.host),
+        !address.isLoopback, !address.isUnspecified
+      else { return nil }
+
+      // On another port, the proxy could run on a control-plane node.
+      let areElsewhere = backends.allSatisfy { backend in
+        backend.flatMap { IPAddress.parse($0.host) }?.isLoopback == false && backend?.host != bound.host
+          && backend?.port == bound.port
+      }
+      return areElsewhere ? bound.host : nil
+    }
+  }
+}
+
+/// A load balancer in front of etcd.
+public struct EtcdProxy: Sendable {
+  /// The listen addresses as `host:port`. An empty host means all addresses.
+  public let listenAddresses: [Located<String>]
+  public let backends: [Located<String>]
+
+  /// Returns `nil` unless every backend has etcd's client port.
+  public init?(listenAddresses: [Located<String>], backends: [Located<String>]) {
+    guard !backends.isEmpty, backends.allSatisfy({ $0.value.hasSuffix(":\(StandardPort.etcd)") }) else {
+      return nil
+    }
+    (self.listenAddresses, self.backends) = (listenAddresses, backends)
+  }
+
+  /// Returns whether an endpoint may be the proxy: it listens there, and the endpoint is not a backend.
+  public func accepts(_ url: EndpointURL) -> Bool {
+    let isBackend = backends.contains {
+      url.port == StandardPort.etcd && HostName.areEquivalent(HostName.addressKey($0.value), url.host)
+    }
+    return !isBackend
+      && listenAddresses.contains { listen in
+        guard listen.value.split(separator: ":").last.flatMap({ Int($0) }) == url.port else { return false }
+        guard let own = HostPort.parse(listen.value).flatMap({ IPAddress.parse($0.host) }), !own.isUnspecified
+        else { return true }
+        return own.isLoopback ? url.isLoopback : IPAddress.parse(url.host).map { $0 == own } ?? !url.isLoopback
+      }
+  }
 }
 
 /// A backend in a load balancer's config.

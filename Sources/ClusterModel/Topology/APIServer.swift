@@ -39,11 +39,19 @@ public struct EtcdServers: Sendable {
   /// The range of the whole value, or the nearest location.
   public let span: Span?
   public let endpoints: [EtcdEndpoint]
+  /// The reason why the list proves no tolerance, if that depends on whether a stray name is a DNS alias.
+  let aliasDoubt: String?
 
-  public init(source: Source, span: Span?, endpoints: [EtcdEndpoint]) {
+  public init(source: Source, span: Span?, endpoints: [EtcdEndpoint], aliasDoubt: String? = nil) {
+    self.aliasDoubt = aliasDoubt
     self.source = source
     self.span = span
     self.endpoints = endpoints
+  }
+
+  /// The reason why it is unknown which members the API server reaches; `nil` if it is known.
+  public var unknownReason: String? {
+    if case .unknown(let reason) = source { reason } else { aliasDoubt }
   }
 
   /// Whether a file lists the endpoints explicitly.
@@ -66,15 +74,25 @@ public struct EtcdServers: Sendable {
 
 /// One endpoint of an API server's list.
 public struct EtcdEndpoint: Sendable {
+  /// The ways in which an endpoint that matches no member may still reach one.
+  public enum Doubt: Sendable {
+    /// No file resolves the host, so it may be any member.
+    case unresolved
+    case loadBalancer
+    /// The members are known by other host names, so this one works only if it is a DNS alias.
+    case strayName
+  }
+
   public let text: Located<String>
   /// The index of the member that the endpoint reaches; `nil` if none matches.
   public let member: Int?
-  /// Whether the host is a name that no file resolves, so that it may reach any member.
-  public let isUnresolved: Bool
+  public let doubt: Doubt?
 
-  public init(text: Located<String>, member: Int?, isUnresolved: Bool = false) {
-    self.text = text
-    self.member = member
-    self.isUnresolved = isUnresolved
-  }
+  public init(text: Located<String>, member: Int?) { (self.text, self.member, doubt) = (text, member, nil) }
+
+  /// Creates an endpoint that matches no member.
+  public init(text: Located<String>, _ doubt: Doubt?) { (self.text, member, self.doubt) = (text, nil, doubt) }
+
+  /// Whether the endpoint may reach any member, so that it is not a mistake.
+  public var isUnresolved: Bool { doubt == .unresolved || doubt == .loadBalancer }
 }

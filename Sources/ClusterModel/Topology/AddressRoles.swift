@@ -114,6 +114,20 @@ extension Cluster {
     }
   }
 
+  /// Returns whether a backend at this host would lead back to a load balancer instead of an API server.
+  public func isLoop(_ host: String, behind balancer: LoadBalancer) -> Bool {
+    switch AddressRoles(self)[host] {
+    case .shared, .balancerMachine: return true
+    case .loopback, .node, .unknown: break
+    }
+
+    let port = balancer.listedBackends.firstResult { HostPort.parse($0.text.value)?.port } ?? StandardPort.apiServer
+    let ownAddresses = [endpoint].compactMap(\.self) + balancer.listenAddresses
+    return ownAddresses.compactMap { HostPort.parse($0.value) }.contains {
+      HostName.areEquivalent($0.host, HostName.addressKey(host)) && $0.port ?? StandardPort.apiServer == port
+    }
+  }
+
   /// The load balancers that get no traffic because the endpoint names another one.
   public var bypassedBalancers: [Int] {
     let named = endpointBalancers
@@ -156,20 +170,6 @@ extension Cluster {
 }
 
 extension LoadBalancer {
-  /// The specific addresses that a proxy binds, if its backends show that no API server has them.
-  var boundAddresses: [String] {
-    guard kind.isSelfHosted, vip == nil, hasAllBackends, listedBackends.count > 1 else { return [] }
-    return listenAddresses.compactMap { listen in
-      guard let bound = HostPort.parse(listen.value), let address = IPAddress.parse(bound.host),
-        !address.isLoopback, !address.isUnspecified,
-        listedBackends.allSatisfy({ $0.isAddress && $0.fact.host != bound.host }),
-        // On another port, the proxy could run on a control-plane node.
-        listedBackends.allSatisfy({ HostPort.parse($0.text.value)?.port == bound.port })
-      else { return nil }
-      return bound.host
-    }
-  }
-
   /// The name of the machine or process, which all sections of one config share.
   public var machineName: String { program?.name ?? name }
 }

@@ -7,8 +7,11 @@ public final class Backend: Sendable {
   public let apiServer: Int?
   /// Whether the API server was matched by elimination rather than by name or address.
   public let isInferred: Bool
+  /// Whether the nodes are known by other host names, so that this one works only if it is a DNS alias.
+  public let isStrayName: Bool
 
-  public init(_ fact: BackendFact, apiServer: Int?, isInferred: Bool = false) {
+  public init(_ fact: BackendFact, apiServer: Int?, isInferred: Bool = false, isStrayName: Bool = false) {
+    self.isStrayName = isStrayName
     self.fact = fact
     self.apiServer = apiServer
     self.isInferred = isInferred
@@ -17,6 +20,9 @@ public final class Backend: Sendable {
   /// Whether the host is an IP address that identifies one machine. A name may be an alias, and a
   /// loopback address exists on every machine.
   public var isAddress: Bool { IPAddress.parse(fact.host).map { !$0.isLoopback } ?? false }
+
+  /// Whether the host stands for one machine, and no API server is known to have it.
+  public var isStray: Bool { apiServer == nil && (isAddress || isStrayName) && !fact.isBootstrap }
 
   /// The address as `host:port` or `host`.
   public var text: Located<String> { fact.text }

@@ -8,6 +8,11 @@ public final class EtcdCluster: Sendable {
     case stacked, external
   }
 
+  /// Where the members really run. The raw values appear in the output.
+  public enum Placement: String, Sendable, CaseIterable {
+    case stacked, external, mixed, unknown
+  }
+
   /// The evidence for the member list.
   public enum Membership: Sendable, Hashable {
     /// A file lists all members at this location.
@@ -95,4 +100,26 @@ public final class EtcdCluster: Sendable {
 
   /// "etcd", or "etcd cluster events" for an override.
   public var title: String { name.map { "etcd cluster \($0)" } ?? "etcd" }
+}
+
+extension Cluster {
+  /// Returns where the members of an etcd cluster run: by their machines if those are known, and otherwise
+  /// as stated.
+  ///
+  /// The machines win because a config may call etcd external although it runs on control-plane nodes.
+  /// Members on other machines are external only if the control plane was found elsewhere, since its unit
+  /// files may just be missing from the input.
+  public func placement(of etcd: EtcdCluster) -> EtcdCluster.Placement {
+    let hosts = etcd.members.map { $0.node.flatMap { nodes.indices.contains($0) ? nodes[$0] : nil } }
+    let isStacked = hosts.contains { $0?.isControlPlane == true }
+    let isExternal = hosts.contains { $0?.isControlPlane == false }
+    if isStacked, isExternal { return .mixed }
+
+    let isPlaced = etcd.isComplete && hosts.allSatisfy { $0 != nil }
+    if isStacked, isPlaced { return .stacked }
+    if let stated = etcd.topology?.value { return stated == .stacked ? .stacked : .external }
+
+    let isControlPlaneSeen = isControlPlaneComplete || !apiServers.isEmpty
+    return isExternal && isPlaced && isControlPlaneSeen ? .external : .unknown
+  }
 }

@@ -142,7 +142,7 @@ extension Cluster {
   }
 
   /// Returns the API servers that a load balancer omits or disables, or none if that is uncertain.
-  /// An unmatched backend may be an alias, or an API server whose address is unknown.
+  /// An unmatched backend may be another name or the unknown address of an API server.
   public func apiServers(missingBehind balancer: LoadBalancer) -> [Int] {
     let backends = balancer.listedBackends
     guard !backends.isEmpty, balancer.hasAllBackends else { return [] }
@@ -155,6 +155,7 @@ extension Cluster {
     let missing = apiServers.indices.filter { !isListed[$0] }
     if missing.isEmpty { return [] }
     let unmatched = backends.filter { $0.apiServer == nil && !$0.fact.isBootstrap }
+      .filter { !$0.isStrayName }
     let areAddresses = unmatched.allSatisfy { $0.isAddress || $0.fact.isBackup }
     let isCertain =
       areAddresses

@@ -48,6 +48,8 @@ public struct LoadBalancer: Sendable {
   public private(set) var isReplica = false
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public let listenAddresses: [Located<String>]
+  /// The specific addresses that a proxy binds, if its backends show that no API server has them.
+  let boundAddresses: [String]
   public private(set) var domains: [FailureDomain]
   public private(set) var backends: Backends
   /// Whether the list of backends is complete.
@@ -115,6 +117,7 @@ public struct LoadBalancer: Sendable {
     holdsVIP = kind.isSelfHosted && (fact.vip != nil || movesVIP)
     installedVIPRelease = fact.installedVIPRelease
     listenAddresses = fact.listenAddresses
+    boundAddresses = fact.boundAddresses
     domains = fact.domains
     self.backends = backends
     hasAllBackends = !fact.mayHaveMoreBackends
@@ -209,7 +212,7 @@ public struct LoadBalancer: Sendable {
         var fact = backend.fact
         (fact.isDisabled, fact.check) = (false, nil)
         fact.text = fact.text.map { _ in backend.fact.host }
-        return Backend(fact, apiServer: backend.apiServer, isInferred: backend.isInferred)
+        return Backend(fact, apiServer: backend.apiServer, isInferred: backend.isInferred, isStrayName: backend.isStrayName)
       }, list: list)
     return other
   }
@@ -222,7 +225,7 @@ public struct LoadBalancer: Sendable {
       let left = backends.filter { $0.apiServer == nil || apiServers[$0.apiServer] != nil }
       other.backends = .stated(
         left.map {
-          Backend($0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred)
+          Backend($0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred, isStrayName: $0.isStrayName)
         }, list: list)
     }
     return other

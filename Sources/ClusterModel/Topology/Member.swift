@@ -26,13 +26,15 @@ public final class Member: Sendable {
   /// Whether `clientURLs` is an endpoint that matched no member, and was paired with this one by
   /// position. The endpoint reaches some member, but not necessarily this one.
   public let hasGuessedURL: Bool
+  /// Whether only a guess connects the member with `node`.
+  public let hasGuessedNode: Bool
 
   public init(
     name: String, isNameStated: Bool, clientURLs: [Located<String>], peerURLs: [Located<String>],
     listenURLs: [Located<String>] = [], node: Int?, isLearner: Bool, isStarted: Bool = true,
     isMachineGone: Bool = false,
     id: String? = nil, domains: [FailureDomain], span: Span,
-    statedNode: Located<String>? = nil, hasGuessedURL: Bool = false
+    statedNode: Located<String>? = nil, hasGuessedURL: Bool = false, hasGuessedNode: Bool = false
   ) {
     self.name = name
     self.isNameStated = isNameStated
@@ -48,6 +50,7 @@ public final class Member: Sendable {
     self.span = span
     self.statedNode = statedNode
     self.hasGuessedURL = hasGuessedURL
+    self.hasGuessedNode = hasGuessedNode
   }
 
   /// Returns whether the member serves clients on the URL's host, but only on other ports, such as

@@ -14,6 +14,8 @@ public struct Node: Sendable {
   public var isUnnamed = false
   /// Whether no input gives `name` as the name of the node. It is then an address, a directory or made up.
   public var isNameInferred = false
+  /// The names and addresses that only a guess connects with the node.
+  public var guessedHosts: [String] = []
 
   public init(
     name: String, address: Located<String>?, otherAddresses: [Located<String>] = [],

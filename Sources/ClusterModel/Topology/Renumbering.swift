@@ -1,4 +1,4 @@
-public import Syntax
+internal import Syntax
 
 /// A map from old to new indices after some items were removed from a list.
 public struct Renumbering: Sendable {
@@ -41,17 +41,17 @@ extension Member {
       peerURLs: keepsAddresses ? peerURLs : [], listenURLs: keepsAddresses ? listenURLs : [],
       node: node, isLearner: isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
       id: keepsAddresses ? id : nil, domains: domains, span: span, statedNode: statedNode,
-      hasGuessedURL: keepsAddresses && hasGuessedURL)
+      hasGuessedURL: keepsAddresses && hasGuessedURL, hasGuessedNode: keepsAddresses && hasGuessedNode)
   }
 
-  /// Returns a copy with a guessed client URL or another learner status.
-  public func with(guessedURL: Located<String>? = nil, isLearner: Bool? = nil) -> Member {
+  /// Returns a copy with another learner status.
+  public func with(isLearner: Bool) -> Member {
     Member(
-      name: name, isNameStated: isNameStated, clientURLs: guessedURL.map { [$0] } ?? clientURLs,
+      name: name, isNameStated: isNameStated, clientURLs: clientURLs,
       peerURLs: peerURLs, listenURLs: listenURLs, node: node,
-      isLearner: isLearner ?? self.isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
+      isLearner: isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
       id: id, domains: domains, span: span, statedNode: statedNode,
-      hasGuessedURL: hasGuessedURL || guessedURL != nil)
+      hasGuessedURL: hasGuessedURL, hasGuessedNode: hasGuessedNode)
   }
 }
 
@@ -67,6 +67,8 @@ extension EtcdCluster {
 extension EtcdServers {
   /// Returns a copy with other endpoints.
   public func with(_ endpoints: [EtcdEndpoint]) -> EtcdServers {
-    EtcdServers(source: source, span: span, endpoints: endpoints)
+    EtcdServers(
+      source: source, span: span, endpoints: endpoints,
+      aliasDoubt: endpoints.contains { $0.doubt == .strayName } ? aliasDoubt : nil)
   }
 }

@@ -58,6 +58,22 @@ public enum HostName {
     return one == other || label(one) == other || label(other) == one
   }
 
+  public static func isLoopback(_ host: String) -> Bool { host == "localhost" || IPAddress.isLoopback(host) }
+
+  /// Returns whether a host is a name with a domain.
+  public static func isQualified(_ host: String) -> Bool { label(host) != nil }
+
+  /// Returns the key of a host without its domain.
+  public static func shortName(_ host: String) -> String {
+    let key = key(host)
+    return label(key) ?? key
+  }
+
+  /// Returns the number in a name of the form that haplan generates, such as 2 for `etcd-2`.
+  public static func number(in name: String, after prefix: String) -> Int? {
+    name.hasPrefix("\(prefix)-") ? Int(shortName(name).dropFirst(prefix.count + 1)) : nil
+  }
+
   /// Returns the first label, such as `m1` for `m1.example.com`, or `nil` for an IP address or an
   /// unqualified name.
   public static func label(_ key: String) -> String? {

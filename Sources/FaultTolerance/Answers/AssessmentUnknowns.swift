@@ -68,19 +68,18 @@ extension Assessment {
   private var missingEndpointFact: MissingFact? {
     if cluster.datastoreName != nil { return nil }
     for server in cluster.apiServers {
-      switch server.servers.source {
-      case .unknown(let reason):
+      if let reason = server.servers.unknownReason {
         return gap(
           .etcdEndpoints, "the etcd endpoints of \(server.name) are unknown: \(reason)",
           at: server.servers.span)
-      case .assumed:
+      }
+      if server.servers.source == .assumed {
         let isStacked = cluster.etcd.topology?.value == .stacked
         let members = isStacked ? "only its local etcd member" : "every etcd member"
         return gap(
           .etcdEndpoints,
           "assumed that each API server uses \(members)",
           at: cluster.etcd.anchor)
-      case .flag, .list, .policy, .missing: break
       }
     }
     return nil

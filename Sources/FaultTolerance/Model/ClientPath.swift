@@ -15,6 +15,7 @@ enum ClientPath {
 
   init(of cluster: Cluster) {
     self.init(ignoringCertificatesOf: cluster)
+    if let reason = aliasDoubt(in: cluster) { self = .unknown(reason) }
     guard case .open(let servers) = self else { return }
     let rejected = cluster.serversRejectedByClients
     if !rejected.isEmpty { self = .open(servers.filter { !rejected.contains($0) }) }
@@ -65,6 +66,19 @@ enum ClientPath {
       return
     }
     self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
+  }
+
+  /// Returns why the path is unknown, if it depends on whether a backend's stray name is a DNS alias. It does
+  /// not if the other backends reach more API servers than etcd can lose members.
+  private func aliasDoubt(in cluster: Cluster) -> String? {
+    if case .server = self { return nil }
+    return cluster.balancers.firstResult { balancer in
+      guard let stray = balancer.listedBackends.first(where: { $0.isStrayName && $0.isStray }) else { return nil }
+
+      let reached = Set(balancer.listedBackends.compactMap(\.apiServer)).count
+      let isEnough = reached > max(1, cluster.etcd.tolerance) || reached == cluster.apiServers.count
+      return isEnough ? nil : "backend \(stray.fact.host) matches no control-plane node, but may be a DNS alias"
+    }
   }
 
   /// Returns the known working load balancers, if this path means that the list may be incomplete.

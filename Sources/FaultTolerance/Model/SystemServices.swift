@@ -201,7 +201,7 @@ extension SystemModel {
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
     guard cluster.datastoreName == nil else { return nil }
     for server in cluster.apiServers {
-      if case .unknown(let reason) = server.servers.source {
+      if let reason = server.servers.unknownReason {
         return "the etcd endpoints of \(server.name) are unknown: \(reason)"
       }
     }

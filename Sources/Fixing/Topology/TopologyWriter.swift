@@ -199,7 +199,7 @@ struct TopologyWriter {
         .map { index in
           let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
           return node?.address?.value ?? cluster.apiServers[index].name
-        }
+        }.filter { !cluster.isLoop($0, behind: balancer) }
       let usesAddresses = backends.contains { EndpointURL.parse($0.text.value)?.isNamed == false }
       let hosts = (missing + new).map {
         BalancerChange.NewBackend(name: $0, host: usesAddresses ? address(of: $0) ?? $0 : $0)

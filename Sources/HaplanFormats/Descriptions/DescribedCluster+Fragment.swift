@@ -66,7 +66,8 @@ extension DescribedCluster {
     part.stated.isDescription = !part.stated.lacksHeader
     part.stated.workers = part.stated.workers ?? description.workers
     part.stated.marks += spec.marks.uniqued
-    if omitsEtcdFromSpec {
+    if let omittedEtcd {
+      part.stated.omittedEtcd = omittedEtcd
       part.topology = nil
       part.etcdAnchor = nil
       part.memberList = .partial
@@ -76,12 +77,15 @@ extension DescribedCluster {
     return part
   }
 
-  /// Whether spec keys give the nodes, and no key of either kind gives etcd. Assembly then decides where
-  /// etcd runs, as for any spec.
-  private var omitsEtcdFromSpec: Bool {
-    guard !description.isPlainSpec, description.spec.statesNodes else { return false }
-    let mentionsEtcd = description.root["etcd"] != nil || lists[.members] != nil
-    return !mentionsEtcd && guesses.contains { $0.value == .etcdTopology(.stacked) }
+  /// The assumption for a file that gives its nodes but not where etcd runs. Assembly makes it, unless
+  /// another file knows better.
+  private var omittedEtcd: Located<Assumption>? {
+    guard !description.isPlainSpec, lists[.members] == nil,
+      let guess = guesses.first(where: { $0.value == .etcdTopology(.stacked) })
+    else { return nil }
+
+    let isSpec = description.spec.statesNodes && description.root["etcd"] == nil
+    return isSpec ? guess.map { _ in .noEtcdKey } : guess
   }
 
   /// Adds the machines and their settings, for a file that has more than spec keys about them.

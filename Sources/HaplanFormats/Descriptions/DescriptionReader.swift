@@ -292,7 +292,9 @@ package struct DescriptionReader {
       return readDomains(entry, level: "zone", scope)
     }
     if readCountsByPlace(entry, keyTerms, scope) { return true }
-    if keyTerms.hasOnly(.machines, .address, .name), listsHosts(entry.value, keyTerms, scope) {
+    if keyTerms.hasOnly(.machines, .address, .name), !namesOtherThings(entry, keyTerms),
+      listsHosts(entry.value, keyTerms, scope)
+    {
       return readMachines(entry, scope)
     }
     descend(entry.value, scope)
@@ -328,10 +330,22 @@ package struct DescriptionReader {
       }
     }
     let namesMachines = scope.pathTerms.subject != nil || keyTerms.has(.machines)
-    guard mayListHosts, namesMachines, !scope.isInsideMachine else { return false }
+    guard mayListHosts, namesMachines, !scope.isInsideMachine, !namesOtherThings(entry, keyTerms)
+    else { return false }
 
     readBalancerKinds(keyTerms, at: entry.key.span, scope)
     return readMachines(entry, scope)
+  }
+
+  /// Returns whether a key ends in a noun for something other than machines, as `clients` and `etcd_settings`
+  /// do. A key such as `master_config` may still have one mapping for each machine.
+  private func namesOtherThings(_ entry: Entry, _ keyTerms: KeyTerms) -> Bool {
+    guard keyTerms.hasOnlySubjectsAndFillers, let noun = KeyTerms.words(of: entry.key.text).last?.inLowercase,
+      KeyTerms(noun)?.terms.allSatisfy({ $0 == .filler }) == true, !["cluster", "list", "ha"].contains(noun)
+    else { return false }
+
+    let describesEach = entry.value.children.allSatisfy { $0.kind == .mapping } && entry.value.kind != .scalar
+    return noun.hasPrefix("client") || !describesEach
   }
 }
 

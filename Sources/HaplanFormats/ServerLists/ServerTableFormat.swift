@@ -82,7 +82,7 @@ package enum ServerTableFormat: Format {
       reading.cluster.description.guesses
       + reading.cluster.uncounted.compactMap(\.absence).uniqued(by: \.value)
     part.stated.serverTable = part.anchor.file
-    part.stated.assumesStackedEtcd = members.isEmpty
+    if members.isEmpty { part.stated.omittedEtcd = Located(.noEtcdRole, part.anchor) }
     return part
   }
 }

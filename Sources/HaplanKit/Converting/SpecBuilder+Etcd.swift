@@ -45,21 +45,18 @@ extension SpecBuilder {
     return map.value
   }
 
-  /// Returns the stated topology, or else infers it from where the members run.
+  /// Returns the spec's word for where the members run.
   private func topology(of etcd: EtcdCluster) -> String {
     // A spec has at most one stacked member for each control-plane node.
     let fits =
       etcd.members.count <= cluster.controlPlaneNodes.count || !cluster.isControlPlaneComplete
-    if let stated = etcd.topology?.value, fits || stated != .stacked { return stated.rawValue }
-    let nodes = etcd.members.map { $0.node.map { cluster.nodes[$0].isControlPlane } }
-    let isControlPlaneSeen = cluster.isControlPlaneComplete || !cluster.apiServers.isEmpty
-    if nodes.contains(false), isControlPlaneSeen {
-      return EtcdCluster.Topology.external.rawValue
+    // An installer's `external` also decides which members the API servers list, so it is kept.
+    if etcd.topology?.value == .external { return EtcdCluster.Topology.external.rawValue }
+    return switch cluster.placement(of: etcd) {
+    case .stacked where fits: EtcdCluster.Topology.stacked.rawValue
+    case .external, .mixed: EtcdCluster.Topology.external.rawValue
+    case .stacked, .unknown: "unknown"
     }
-    if fits, etcd.isComplete, !nodes.isEmpty, nodes.allSatisfy({ $0 == true }) {
-      return EtcdCluster.Topology.stacked.rawValue
-    }
-    return "unknown"
   }
 
   private func member(_ member: Member) -> JSONValue {

@@ -55,7 +55,9 @@ package struct DrainQuestion: Sendable {
     }
     var located = query
     located.machines = machines
-    return DrainReport(query, located.decide(Assessment(cluster)))
+    let report = DrainReport(query, located.decide(Assessment(cluster)))
+    guard report.status == .yes, let guess = query.machines.firstResult(names.guess(about:)) else { return report }
+    return DrainReport(query, .unknown(.unknownMachine, guess))
   }
 
   private func verdict(forUnknown name: String, among clusters: [Cluster]) -> DrainVerdict {

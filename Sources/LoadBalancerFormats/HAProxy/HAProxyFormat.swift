@@ -2,7 +2,7 @@ internal import ClusterModel
 package import FormatSupport
 internal import Syntax
 
-/// HAProxy configs that route to API servers. Unrelated sections are ignored, and a file with only
+/// HAProxy configs that route to API servers or to etcd. Unrelated sections are ignored, and a file with only
 /// those is not recognized.
 package enum HAProxyFormat: Format {
   package static let signature: Signature = .all(
@@ -40,7 +40,11 @@ package enum HAProxyFormat: Format {
     let layers = HAProxyLayers(config, after: main.map { HAProxyConfig($0) })
     let everything = HAProxyPool.all(of: layers)
     let all = everything.filter(frontsAPIServers)
-    guard !all.isEmpty else { return result }
+    let etcdProxies = everything.compactMap { pool in
+      let backends = pool.servers.compactMap(\.address).map { Located($0.text, $0.span) }
+      return EtcdProxy(listenAddresses: pool.binds, backends: backends)
+    }
+    guard !all.isEmpty else { return .ofEtcdProxies(etcdProxies, format: .haproxy) }
     result.isRecognized = true
     result.problems = config.problems
     let pools = result.limited(all) { $0.name.span }
@@ -77,6 +81,7 @@ package enum HAProxyFormat: Format {
     let reader = HAProxyReader(input, beside: everything)
     let shared = HAProxySharing(layers, besides: pools).places.sorted()
     var part = reader.part(of: pools, shared)
+    part.stated.etcdProxies = etcdProxies
     part.includedFiles = [main?.id].compactMap(\.self)
     part.stated.marks += newerReleaseRejections(of: config, input)
     let about = (pools.flatMap(\.sections) + config.sections.filter { $0.keyword == "defaults" })

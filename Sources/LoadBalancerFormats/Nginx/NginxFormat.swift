@@ -16,7 +16,10 @@ package enum NginxFormat: Format {
     var result = ReadResult()
     let source = NginxSource(input)
     let known = source.pools.filter(frontsAPIServers)
-    guard !known.isEmpty else { return result }
+    let etcdProxies = source.pools.compactMap {
+      EtcdProxy(listenAddresses: $0.listenAddresses, backends: $0.servers.map(\.address))
+    }
+    guard !known.isEmpty else { return .ofEtcdProxies(etcdProxies, format: .nginx) }
     let refused = NginxKeywords.problems(of: source.directives)
     // Skip unused upstreams and `proxy_pass` targets that nginx rejects.
     let used = known.filter { pool in
@@ -36,6 +39,7 @@ package enum NginxFormat: Format {
     result.problems += refused
     var reader = NginxReader(input)
     var part = reader.part(of: pools)
+    part.stated.etcdProxies = etcdProxies
     part.includedFiles = source.includedFiles
     result.problems += [source.limitProblem].compactMap(\.self)
     part.discardSettings(refusedAt: refused.compactMap(\.span))

@@ -12,6 +12,7 @@ extension Migrator {
     let cluster = try Self.cluster(of: source, "FROM")
     let (tool, evidence) = chosenTool(for: [cluster])
     guard tool != .other else { throw unsupported(in: [cluster]) }
+    for name in dead { try Self.requireStatedIdentity(of: name, in: cluster) }
     var withMembers = self
     withMembers.dead = dead.filter { cluster.nodeWithoutMember($0) == nil }
     let gone = try withMembers.deadMembers(of: cluster)

@@ -122,6 +122,7 @@ package struct Migrator {
   func deadMembers(of cluster: Cluster) throws(Refusal) -> [Member] {
     let members = cluster.etcd.members
     return try dead.map { text throws(Refusal) in
+      try Self.requireStatedIdentity(of: text, in: cluster)
       let name =
         MachineNames([cluster]).member(text) ?? cluster.movedNodes.first { $0.node == text }?.member
       if let member = members.first(where: { $0.name == name }) { return member }
@@ -133,6 +134,11 @@ package struct Migrator {
       throw Refusal(
         "--dead \(text): no such node or etcd member in FROM (available: \(known))\(hint)")
     }.uniqued(by: \.name)
+  }
+
+  /// Refuses a name that only a guess connects to its etcd member, because a removal cannot be undone.
+  static func requireStatedIdentity(of name: String, in cluster: Cluster) throws(Refusal) {
+    if let guess = MachineNames([cluster]).guess(about: name) { throw Refusal("--dead \(name): \(guess)") }
   }
 
   func unsupported(in clusters: [Cluster]) -> Refusal {

@@ -5,7 +5,7 @@ internal import Syntax
 package struct EtcdFacts: Sendable, Hashable {
   /// One of `topologies`.
   package let topology: String
-  static let topologies = ["stacked", "external", "mixed", "unknown"]
+  static let topologies = EtcdCluster.Placement.allCases.map(\.rawValue)
   package let members: Int?
   package let voters: Int?
   package let quorum: Int?
@@ -17,7 +17,7 @@ package struct EtcdFacts: Sendable, Hashable {
 
   package init(_ cluster: Cluster) {
     let etcd = cluster.etcd
-    topology = Self.topology(cluster)
+    topology = cluster.placement(of: etcd).rawValue
     basis = etcd.basis
     if case .atLeast(let count) = etcd.membership {
       (members, voters, quorum, tolerates) = (nil, nil, nil, nil)
@@ -29,26 +29,5 @@ package struct EtcdFacts: Sendable, Hashable {
       tolerates = etcd.tolerance
       atLeast = nil
     }
-  }
-
-  /// Returns the topology implied by member placement if that is fully known, and otherwise the
-  /// stated one.
-  ///
-  /// Placement wins because a config may call etcd external although it runs on control-plane
-  /// nodes. Members on other machines imply `external` only if the control plane was found
-  /// elsewhere, since its unit files may just be missing from the input.
-  private static func topology(_ cluster: Cluster) -> String {
-    let hosts = cluster.etcd.members.map { member in
-      member.node.flatMap { cluster.nodes.indices.contains($0) ? cluster.nodes[$0] : nil }
-    }
-    let isStacked = hosts.contains { $0?.isControlPlane == true }
-    let isExternal = hosts.contains { $0?.isControlPlane == false }
-    if isStacked, isExternal { return "mixed" }
-    let isPlaced = cluster.etcd.isComplete && hosts.allSatisfy { $0 != nil }
-    if isStacked, isPlaced { return EtcdCluster.Topology.stacked.rawValue }
-    if let stated = cluster.etcd.topology?.value { return stated.rawValue }
-    let isControlPlaneSeen = cluster.isControlPlaneComplete || !cluster.apiServers.isEmpty
-    return isExternal && isPlaced && isControlPlaneSeen
-      ? EtcdCluster.Topology.external.rawValue : "unknown"
   }
 }

@@ -64,13 +64,13 @@ extension Cluster {
 
   private var datastoreOutline: String {
     if let other = stated.otherDatastore { return other.value }
-    let (topology, store) = (etcd.topology?.value, usesDqlite ? "dqlite" : "etcd")
-    let kind = usesDqlite ? "" : topology.map { "\($0.rawValue) " } ?? ""
-    guard etcd.isComplete, topology != .stacked || etcd.members.count != controlPlaneNodes.count
+    let (placement, store) = (placement(of: etcd), usesDqlite ? "dqlite" : "etcd")
+    let isMixed = placement == .mixed
+    let kind = usesDqlite || isMixed || placement == .unknown ? "" : "\(placement.rawValue) "
+    guard etcd.isComplete, placement != .stacked || etcd.members.count != controlPlaneNodes.count
     else { return kind + store }
     let stacked = etcd.members.count { $0.node.map { nodes[$0].isControlPlane } == true }
-    let isMixed = (1..<max(1, etcd.members.count)).contains(stacked)
-    return Words.counted(etcd.members.count, "\(isMixed ? "" : kind)\(store) member")
+    return Words.counted(etcd.members.count, "\(kind)\(store) member")
       + spread(etcd.members.flatMap { places($0.domains, on: $0.node) })
       + (isMixed ? " (\(stacked) stacked)" : "")
   }

@@ -50,8 +50,7 @@ struct ComponentTable {
     return stores.map { etcd, state in
       let isMain = etcd.name == nil
       let canLoseAny = if case .exact(0) = state.tolerance { false } else { state.canFailOver }
-      let topology =
-        isMain ? EtcdFacts(assessment.cluster).topology : etcd.topology?.value.rawValue ?? "unknown"
+      let topology = assessment.cluster.placement(of: etcd).rawValue
       let suffix = ["unknown": "", "mixed": " (partly stacked)"][topology] ?? " (\(topology))"
       return Row(
         failureClass: .etcdMember, state: state,

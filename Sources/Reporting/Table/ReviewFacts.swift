@@ -43,11 +43,8 @@ enum ReviewFacts {
   }
 
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
-    let topology =
-      etcd.name == nil
-      ? EtcdFacts(cluster).topology : etcd.topology?.value.rawValue ?? "unknown"
-    let kind =
-      topology == "unknown" ? "" : topology == "mixed" ? ", partly stacked" : ", \(topology)"
+    let placement = cluster.placement(of: etcd)
+    let kind = placement == .unknown ? "" : placement == .mixed ? ", partly stacked" : ", \(placement.rawValue)"
     if case .atLeast(let count) = etcd.membership {
       return "member count unknown (at least \(count))\(kind)"
     }
@@ -70,9 +67,7 @@ enum ReviewFacts {
   private static func endpoints(_ cluster: Cluster) -> String {
     let total = cluster.etcd.members.count
     let lists = cluster.apiServers.map { $0.servers.members.count }
-    let isKnown = cluster.apiServers.allSatisfy { server in
-      if case .unknown = server.servers.source { false } else { true }
-    }
+    let isKnown = cluster.apiServers.allSatisfy { $0.servers.unknownReason == nil }
     guard cluster.etcd.isComplete, isKnown, let listed = lists.min(), let most = lists.max() else {
       return ""
     }

@@ -165,7 +165,9 @@ struct EtcdServersIncomplete: Rule {
       violation.grade = Self.localMemberOnlyGrade
       return violation
     }
-    let isFatal = isJoint || listed.count <= etcd.tolerance
+    // A stray name may be a DNS alias of a missing member, so the outage is not certain.
+    let strayNames = server.servers.strayNames
+    let isFatal = strayNames.isEmpty && (isJoint || listed.count <= etcd.tolerance)
     let voters = listed.count + missing.count
     let count = "\(listed.count) of \(voters) etcd members \(listed.count == 1 ? "is" : "are")"
     let effect =
@@ -191,10 +193,17 @@ struct EtcdServersIncomplete: Rule {
     let additions = areKnown ? Words.listed(names) : "the missing members"
     violation.fix = fix(adding: additions, server, missing, view)
     let title = violation.fix?.title ?? "add \(additions) to \(view.endpointsSetting(of: server))"
-    if violation.fix == nil, !missing.isEmpty {
+    if violation.fix == nil, !missing.isEmpty, strayNames.isEmpty {
       setPlaceholderFix(&violation, server, adding: listed.count + 1...voters, view)
     }
     violation.help = title
+    if !strayNames.isEmpty {
+      violation.notes.append(StrayNames.note(strayNames, owner: "member"))
+      violation.fixRisk = "a replaced name may be a DNS alias of a member"
+      if violation.fix == nil, let help = StrayNames.replacements(of: strayNames, by: names) {
+        violation.help = "\(help) in \(view.endpointsSetting(of: server))"
+      }
+    }
     return violation
   }
 
@@ -240,7 +249,8 @@ struct EtcdServersIncomplete: Rule {
     }.uniqued(by: \.url)
     for entry in open { listed.insert(entry, inOrderOf: \.member) }
     let value = listed.map(\.url).joined(separator: ",")
-    let safety: Fix.Safety = urls.contains(where: \.isInferred) ? .unsafe : .safe
+    let isCertain = !urls.contains(where: \.isInferred) && server.servers.strayNames.isEmpty
+    let safety: Fix.Safety = isCertain ? .safe : .unsafe
     let replaced = server.servers.endpoints.map(\.text.value)
       .filter { url in !listed.contains { $0.url == url } }
       .map { EndpointURL.parse($0)?.host ?? "an unknown endpoint" }
@@ -262,7 +272,7 @@ extension Member {
 
 extension Cluster {
   /// Returns the name of a member or of its node, or else its host; `nil` if the input has none.
-  fileprivate func statedName(of member: Member) -> String? {
+  func statedName(of member: Member) -> String? {
     if member.isNameStated { return member.name }
     let node = member.node.map { nodes[$0] }
     if let node, node.isControlPlane ? !node.isUnnamed : node.name != member.name {

@@ -41,12 +41,12 @@ struct EtcdServersUnknownEndpoint: Rule {
     return "etcd endpoints \(server.servers.span?.start ?? 0) of \(server.name)"
   }
 
-  /// Returns the endpoints that match no member, provided that every member's address is known.
+  /// Returns the endpoints that match no member, provided that the members' addresses or host names are known.
   static func endpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
-    guard case .stated = view.cluster.etcd.membership, view.cluster.membersHaveAddresses else {
-      return []
+    guard case .stated = view.cluster.etcd.membership else { return [] }
+    return server.servers.endpoints.filter {
+      isUnknown($0, view) && ($0.doubt == .strayName || view.cluster.membersHaveAddresses)
     }
-    return server.servers.endpoints.filter { isUnknown($0, view) }
   }
 
   private static func isUnknown(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
@@ -57,19 +57,14 @@ struct EtcdServersUnknownEndpoint: Rule {
     else { return false }
     // An etcd process serves this URL, so the member list is at fault, not the endpoint.
     let told = cluster.invocations(of: .etcd).flatMap { view.urls(of: "advertise-client-urls", $0) }
-    if told.contains(where: { $0.value.host == url.host && $0.value.port == url.port }) {
-      return false
-    }
-    let balancerAddresses = cluster.balancers.flatMap { [$0.vip, $0.address] }.compactMap {
-      $0?.value
-    }
-    return !balancerAddresses.contains(url.host)
+    return !told.contains { $0.value.host == url.host && $0.value.port == url.port }
   }
 
   private func violation(
     _ endpoint: EtcdEndpoint, _ server: APIServer, _ members: Span, _ view: ClusterView
   ) -> Violation {
-    let isAlone = server.servers.members.isEmpty
+    let strayNames = server.servers.strayNames
+    let isAlone = server.servers.members.isEmpty && strayNames.isEmpty
     var violation = Violation(
       "\(endpoint.text.value) is not an etcd member"
         + (isAlone ? ", and the API server lists no other member to connect to" : ""),
@@ -78,7 +73,14 @@ struct EtcdServersUnknownEndpoint: Rule {
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
     violation.grade = isAlone ? Self.allUnknownGrade : nil
     violation.subject = Self.subject(of: server)
-    if !isAlone, case .flag(let set) = server.servers.source,
+    if endpoint.doubt == .strayName, let host = EndpointURL.parse(endpoint.text.value)?.host {
+      let members = view.cluster.etcd.members
+      let unlisted = members.indices.filter { !server.servers.members.contains($0) }
+      let names = unlisted.compactMap { view.cluster.statedName(of: members[$0]) }
+      violation.help = StrayNames.replacements(of: [host], by: names) ?? violation.help
+      violation.notes = [StrayNames.note([host], owner: "member")]
+    }
+    if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")
     {
       violation.setFix(

@@ -79,7 +79,13 @@ struct LBBackendMissing: Rule {
           "correct whichever address is wrong, \(typo.host) or \(typo.backend.fact.host)"
         violation.cause = violation.help
       }
-      if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
+      let strayNames = backends.filter { $0.isStray && $0.isStrayName }.map(\.fact.host)
+      if let help = StrayNames.replacements(of: strayNames, by: missing.map { cluster.apiServers[$0].name }) {
+        // The name may be a DNS alias, and a fix would then list one API server twice.
+        violation.fix = nil
+        violation.help = "\(help) in the backends"
+        violation.notes = [StrayNames.note(strayNames, owner: "node")]
+      } else if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
         violation.grade = Self.noBackendsGrade
       }
       return violation
@@ -123,7 +129,7 @@ struct LBBackendMissing: Rule {
       .init("the node's address is \($0.host)", at: $0.backend.text.span)
     }
     // A mistyped address is both a stale and a missing backend; report it once.
-    let unmatched = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
+    let unmatched = backends.filter(\.isStray)
     violation.related += unmatched.filter { stranger in
       !mistypedBackends.contains { $0.backend.text.span == stranger.text.span }
     }.map { .init("not an API server", at: $0.text.span) }
@@ -186,7 +192,8 @@ struct LBBackendMissing: Rule {
         cluster.stated.outages != nil
           || view.files(naming: typo.host) > view.files(naming: typo.backend.fact.host)
       }
-      guard areConfirmed, mistypedBackends.count == missing.count else { return nil }
+      let makesLoop = mistypedBackends.contains { cluster.isLoop($0.host, behind: cluster.balancers[balancer]) }
+      guard areConfirmed, !makesLoop, mistypedBackends.count == missing.count else { return nil }
       let changes = mistypedBackends.map { typo -> Change in
         let port = HostPort.parse(typo.backend.text.value)?.port
         return .replaceText(typo.backend.text.span, HostPort(host: typo.host, port: port).text)
@@ -196,7 +203,8 @@ struct LBBackendMissing: Rule {
     let listed = Set(backends.compactMap(\.apiServer))
     let new = missing.compactMap { index -> BalancerChange.NewBackend? in
       guard !listed.contains(index), let node = cluster.apiServers[index].node,
-        let address = address(of: cluster.nodes[node], like: backends, cluster)
+        let address = address(of: cluster.nodes[node], like: backends, cluster),
+        !cluster.isLoop(address, behind: cluster.balancers[balancer])
       else { return nil }
       return BalancerChange.NewBackend(
         name: cluster.nodes[node].name, host: HostPort.parse(address)?.host ?? address)

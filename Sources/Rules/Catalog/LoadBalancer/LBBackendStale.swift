@@ -39,7 +39,9 @@ struct LBBackendStale: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let isKnown = cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
+    let isKnown =
+      cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
+      || cluster.balancers.contains { $0.listedBackends.contains(where: \.isStrayName) }
     guard let place = cluster.controlPlaneStatedAt, isKnown, !cluster.apiServers.isEmpty
     else { return cluster.balancers.flatMap(duplicateBackendViolations) }
     // If the node list may be incomplete, a backend is evidence of another node, unless other load
@@ -74,9 +76,8 @@ struct LBBackendStale: Rule {
     let balancer = view.cluster.balancers[index]
     let backends = balancer.listedBackends
     let live = backends.filter { $0.apiServer != nil }.count
-    return backends.indices.filter {
-      backends[$0].apiServer == nil && backends[$0].isAddress && !backends[$0].fact.isBootstrap
-    }
+    let knowsAddresses = view.cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
+    return backends.indices.filter { backends[$0].isStray && (knowsAddresses || backends[$0].isStrayName) }
     .map { position in
       let backend = backends[position]
       var violation = Violation(
@@ -84,6 +85,7 @@ struct LBBackendStale: Rule {
         at: backend.text.span)
       violation.related = [.init("the control-plane nodes", at: place)]
       violation.subject = balancer.name
+      if backend.isStrayName { violation.notes = [StrayNames.note([backend.fact.host], owner: "node")] }
       let isThere =
         place.file != backend.text.span.file && view.names(backend.fact.host, in: place.file)
       let isSeen = view.cluster.controlPlaneBasis == .seen

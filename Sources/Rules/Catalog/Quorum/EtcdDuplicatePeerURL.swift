@@ -167,7 +167,11 @@ struct EtcdDuplicatePeerURL: Rule {
   }
 
   private func memberListViolations(in view: ClusterView) -> [Violation] {
-    view.cluster.etcdClusters.flatMap { etcd -> [Violation] in
+    // Members that each bootstrap alone are not in one cluster, so their peer URLs do not collide.
+    let commands = view.cluster.invocations(of: .etcd)
+    if commands.count > 1, commands.allSatisfy(\.hasNoPeers) { return [] }
+
+    return view.cluster.etcdClusters.flatMap { etcd -> [Violation] in
       var owners: [String: (member: Member, url: Span)] = [:]
       return etcd.members.flatMap { member in
         member.peerURLs.compactMap { text -> Violation? in

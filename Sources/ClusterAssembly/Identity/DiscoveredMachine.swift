@@ -17,15 +17,22 @@ struct DiscoveredMachine {
   private(set) var roles: Set<String> = []
   /// Whether a running cluster named the machine.
   private(set) var isStated = false
+  /// Whether the name is a node name that one of its files states, or only a path.
+  private(set) var naming = MachineTable.Naming.path
+  /// The indices of its documents.
+  private(set) var documents: [Int] = []
+
+  /// The names and addresses by which a list may have the machine.
+  var hosts: [String] { [name] + hints.map(\.value) + [member].compactMap(\.self) }
 
   /// Returns the machines of the per-machine documents, in order.
   static func all(in documents: [Document]) -> [DiscoveredMachine] {
-    let partials = documents.filter { !$0.part.isWhole }
+    let partials = documents.indices.filter { !documents[$0].part.isWhole }
     if partials.isEmpty { return [] }
-    let parts = Dictionary(grouping: partials, by: \.machine)
-    var machines = partials.compactMap(\.machine).uniqued.map { name in
-      var machine = DiscoveredMachine(name: name)
-      for document in parts[name] ?? [] { machine.mergeFacts(document) }
+    let parts = Dictionary(grouping: partials) { documents[$0].machine }
+    var machines = partials.compactMap { documents[$0].machine }.uniqued.map { name in
+      var machine = DiscoveredMachine(name: name, documents: parts[name] ?? [])
+      for number in machine.documents { machine.mergeFacts(documents[number]) }
       return machine
     }
     // If two machines with the same role share an address, it belongs to the one that has no other
@@ -50,6 +57,7 @@ struct DiscoveredMachine {
       + (named?.addresses ?? [])
     for hint in told where !hints.contains(where: { $0.value == hint.value }) { hints.append(hint) }
     fact = fact ?? named
+    if document.statedNodeName == name { naming = .host }
     let etcd = document.part.flagSets.last { $0.component == .etcd }
     member = member ?? etcd?.flag("name")?.text
     let isRunning = document.part.explicitMachine != nil

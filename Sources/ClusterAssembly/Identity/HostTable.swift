@@ -1,7 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A lookup from host names and addresses to indices. A name matches with or without its domain.
+/// A lookup from host names and addresses to indices. A short name matches its FQDN, but two
+/// different FQDNs do not match.
 ///
 /// Most clusters have only a few hosts, for which an array is faster than a dictionary.
 struct HostTable {
@@ -16,37 +17,23 @@ struct HostTable {
   /// The indices by short name, such as `m1` for `m1.example.com`.
   private var shortNames: [String: Int] = [:]
 
-  init() {}
-
-  /// Indexes nodes by primary address, then by name, then by their other addresses.
-  init(nodes: [Node]) {
-    if !nodes.isEmpty { list.reserveCapacity(min(2 * nodes.count, Self.maxLinearSearchCount)) }
-    for (index, node) in nodes.enumerated() {
-      if let address = node.address { add(address.value, at: index) }
-    }
-    for (index, node) in nodes.enumerated() { add(node.name, at: index) }
-    for (index, node) in nodes.enumerated() {
-      for address in node.otherAddresses { add(address.value, at: index) }
-    }
-  }
-
-  /// Indexes etcd members by name and by the hosts of their client and peer URLs.
-  init(members: [Member]) {
-    for (index, member) in members.enumerated() {
-      add(member.name, at: index)
-      let urls = (member.clientURLs + member.peerURLs).compactMap { EndpointURL.parse($0.value) }
-      for url in urls { add(url.host, at: index) }
-    }
-  }
-
-  /// Maps a host name or address to an index. A host that is already present keeps its first index.
-  mutating func add(_ host: String, at index: Int) {
+  /// Maps a host name or address to an index. A host that is already present keeps its index, which is returned.
+  @discardableResult
+  mutating func add(_ host: String, at index: Int) -> Int? {
     let key = HostName.key(host)
-    guard find(key) == nil else { return }
+    if let owner = find(key) { return owner }
 
     // Only a qualified name has a first label, such as `m1` in `m1.example.com`.
     if let shortName = HostName.label(key) { addShortName(shortName, at: index) }
     store(key, at: index)
+    return nil
+  }
+
+  /// Gives a host that is already present another index.
+  mutating func move(_ host: String, to index: Int) {
+    let key = HostName.key(host)
+    if let place = list.firstIndex(where: { $0.key == key }) { list[place].index = index }
+    if !dictionary.isEmpty { dictionary[key] = index }
   }
 
   /// Lets `m1` find `m1.a.example`, unless `m1.b.example` has another index.
@@ -75,7 +62,7 @@ struct HostTable {
     if list.isEmpty { return nil }
     let key = HostName.key(host)
     if let index = find(key) { return index }
-    if let label = HostName.label(key) { return find(label) }
+    if let label = HostName.label(key) { return shortNames[label] == nil ? find(label) : nil }
     return shortNames[key].flatMap { $0 == Self.ambiguous ? nil : $0 }
   }
 

@@ -1,0 +1,64 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Pairs what no stated fact connects, and keeps the assumptions that this takes. Every pairing by position
+/// goes through `pair`.
+struct Guesses {
+  /// One of the things on either side of a pairing.
+  struct Item {
+    let index: Int
+    let name: String
+    /// What sets the item apart in an answer. Items with equal traits are interchangeable.
+    var traits = ""
+  }
+
+  private(set) var assumptions: [Located<Assumption>] = []
+  /// Whether anything was paired, even without an assumption.
+  private(set) var hasPaired = false
+
+  /// Pairs each item with a candidate, and returns their indices.
+  ///
+  /// - Parameters:
+  ///   - isAlwaysStated: Whether the pairing is in doubt even if there is no other. Otherwise the assumption
+  ///     is recorded only if another pairing could change an answer.
+  ///   - isLikely: Whether something suggests a pair. These are taken first, and the rest in order.
+  ///   - assumption: Returns the assumption for the names of the paired items and of their candidates.
+  mutating func pair(
+    _ items: [Item], with candidates: [Item], at span: Span, isAlwaysStated: Bool = false,
+    isLikely: (_ item: Int, _ candidate: Int) -> Bool = { _, _ in false },
+    assumption: ([String], [String]) -> Assumption = Assumption.sameMachines
+  ) -> [(item: Int, candidate: Int)] {
+    var free = candidates
+    var partners = items.map { item in
+      free.firstIndex { isLikely(item.index, $0.index) }.map { free.remove(at: $0) }
+    }
+    for index in items.indices where partners[index] == nil && !free.isEmpty {
+      partners[index] = free.removeFirst()
+    }
+
+    let pairs = zip(items, partners).compactMap { item, partner in partner.map { (item, $0) } }
+    guard !pairs.isEmpty else { return [] }
+
+    hasPaired = true
+    let matters = Self.differ(items, opposite: candidates) && Self.differ(candidates, opposite: items)
+    if isAlwaysStated || matters {
+      assumptions.append(Located(assumption(pairs.map(\.0.name), pairs.map(\.1.name)), span))
+    }
+    return pairs.map { ($0.index, $1.index) }
+  }
+
+  mutating func append(_ other: Guesses) {
+    assumptions += other.assumptions
+    hasPaired = hasPaired || other.hasPaired
+  }
+
+  /// Returns whether it matters to the opposite side which of these it gets, or whether it gets one at all.
+  private static func differ(_ items: [Item], opposite: [Item]) -> Bool {
+    items.count < opposite.count || items.contains { $0.traits != items[0].traits }
+  }
+}
+
+extension [FailureDomain] {
+  /// The domains as the traits of a `Guesses.Item`.
+  var traits: String { map { "\($0.level)=\($0.names)" }.sorted().joined() }
+}

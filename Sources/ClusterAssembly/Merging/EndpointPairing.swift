@@ -1,0 +1,98 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Compares the API servers' etcd endpoints with members that may have no address.
+extension ClusterBuilder {
+  /// Pairs the endpoints that match nothing with the members that have no address, and returns the URL of
+  /// each such member. A spec with "3 members" and three endpoints means those three. A member that is
+  /// paired with the address of a node is placed on that node.
+  mutating func pairEndpoints(
+    of lists: [EndpointList], with facts: [MemberFact], names: [String], places: inout [Int?]
+  ) -> [Int: Located<String>] {
+    guard !lists.isEmpty else { return [:] }
+
+    let endpoints = Self.distinctRemoteEndpoints(followingBalancers(in: lists).flatMap(\.endpoints))
+    memberTargets = targets(facts, places: places, entries: endpoints.map(\.host))
+    let unaddressed = facts.indices.filter { index in
+      facts[index].clientURLs.isEmpty && facts[index].peerURLs.isEmpty
+        && address(ofMember: facts[index], on: places[index]) == nil
+    }
+    guard !unaddressed.isEmpty else { return [:] }
+
+    var known = HostTable()
+    for (index, fact) in facts.enumerated() {
+      for host in [fact.name?.value, fact.node?.value].compactMap(\.self) + fact.hosts { known.add(host, at: index) }
+    }
+    let matches = endpoints.map { _, host in
+      known[host] ?? machines[host].flatMap { places.firstIndex(of: $0) }
+    }
+
+    let open = unaddressed.filter { !matches.contains($0) }
+    let unmatched = endpoints.indices.filter { index in
+      guard matches[index] == nil else { return false }
+      let resolution = machines.resolve(endpoints[index].host, among: memberTargets, inListOf: endpoints.count)
+      if case .machine = resolution { return open.allSatisfy { places[$0] == nil && facts[$0].node == nil } }
+      return resolution == .unknown
+    }
+    // Each endpoint needs a member of its own. A single DNS name may be a load balancer for all of them.
+    guard let first = unmatched.first, unmatched.count <= open.count else { return [:] }
+    let isSingleName = unmatched.count == 1 && IPAddress.parse(endpoints[first].host) == nil
+    if isSingleName, !open.contains(where: { names[$0] == HostName.shortName(endpoints[first].host) }) {
+      return [:]
+    }
+
+    // Endpoints differ if only some API servers list them, or if some are on control-plane nodes.
+    let items = unmatched.map { index in
+      let (endpoint, host) = endpoints[index]
+      let listers = lists.map { $0.endpoints.contains { $0.value == endpoint.value } }
+      return Guesses.Item(index: index, name: host, traits: "\(listers) \(machines[host] != nil)")
+    }
+    let candidates = open.map { index in
+      let name = (facts[index].name ?? facts[index].node)?.value
+      let traits = places[index].map { machines.item($0).traits } ?? name ?? ""
+      return Guesses.Item(index: index, name: names[index], traits: facts[index].domains.traits + traits)
+    }
+    let haveGeneratedNames = unmatched.allSatisfy { names.contains(HostName.shortName(endpoints[$0].host)) }
+    let pairs = machines.guesses.pair(
+      items, with: candidates, at: endpoints[first].endpoint.span,
+      isLikely: { haveGeneratedNames && HostName.shortName(endpoints[$0].host) == names[$1] },
+      assumption: { _, _ in .endpointsInOrder })
+
+    var urls: [Int: Located<String>] = [:]
+    for (endpoint, member) in pairs {
+      urls[member] = endpoints[endpoint].endpoint
+      places[member] = places[member] ?? machines.machine(identifiedBy: endpoints[endpoint].host)
+    }
+    return urls
+  }
+
+  private func address(ofMember fact: MemberFact, on node: Int?) -> Located<String>? {
+    if let node { return nodes[node].address }
+    return documents.lazy.flatMap(\.part.etcdHosts).first { $0.name == fact.node?.value }?.address
+  }
+
+  /// Returns the members as the targets of endpoints with these hosts.
+  private func targets(_ facts: [MemberFact], places: [Int?], entries: [String]) -> MachineTable.Targets {
+    guard entries.contains(where: { IPAddress.parse($0) == nil }) else { return MachineTable.Targets() }
+
+    let listedHosts = documents.flatMap { document in
+      document.part.etcdHosts.filter { document.naming(of: $0) == .host }.map(\.name)
+    }
+    let members = facts.indices.map { index -> (names: [String], hasHostName: Bool) in
+      let hosts = facts[index].hosts.filter { IPAddress.parse($0) == nil && !HostName.isLoopback($0) }
+      let node = places[index].flatMap { machines.records[$0].naming == .placeholder ? nil : $0 }
+      let own = [facts[index].name?.value, facts[index].node?.value].compactMap(\.self)
+      let names = (hosts + own + [node.map { nodes[$0].name }].compactMap(\.self)).filter { name in
+        IPAddress.parse(name) == nil && machines[name].map { machines.records[$0].naming } != .placeholder
+      }
+      let hasHostName =
+        !hosts.isEmpty || node.map(machines.hasHostName) == true
+        || own.contains { HostName.isQualified($0) || listedHosts.contains($0) }
+      return (names, hasHostName)
+    }
+    // Any name could belong to a member that has none.
+    guard members.allSatisfy({ !$0.names.isEmpty }) else { return MachineTable.Targets() }
+    return MachineTable.Targets(
+      names: members.flatMap(\.names), areHostNames: members.allSatisfy(\.hasHostName), entries: entries)
+  }
+}
