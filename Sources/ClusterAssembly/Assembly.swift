@@ -235,7 +235,8 @@ package struct Assembly {
           "checking \(path) separately, because no address ties it to another input; pass --merge to check them as one cluster"
         ))
     }
-    return resolved.flatMap(Partition.placingMachines).notingNearbyEtcd
+    return resolved.flatMap(Partition.placingMachines).notingNearbyEtcd(
+      otherFiles: options.otherFiles)
       + zip(options.declared, declared).map { cluster, documents in
         let merged = Partition.merged(documents, by: .declared, currentDirectory: directory)
         let own = merged?.documents ?? []

@@ -18,8 +18,19 @@ extension Document {
 
   /// Whether the document configures load balancers and nothing else.
   var isLoadBalancerOnly: Bool {
-    !part.isWhole && !(part.balancers.isEmpty && part.stated.etcdProxies.isEmpty) && part.flagSets.isEmpty
+    !part.isWhole && !(part.balancers.isEmpty && part.stated.etcdProxies.isEmpty)
+      && part.flagSets.isEmpty
       && part.nodes.isEmpty && part.members.isEmpty
+  }
+
+  /// Whether the document is a kubeadm config for a whole cluster, which does not list all nodes.
+  var isPartialKubeadmConfig: Bool {
+    part.isWhole && part.format == .kubeadm && part.nodesStatedAt == nil
+  }
+
+  /// Whether the document is a spec, a description or an inventory with all control-plane nodes.
+  var listsAllNodes: Bool {
+    part.nodesStatedAt != nil && [.haplan, .ansibleInventory].contains(part.format)
   }
 
   /// Whether the document runs etcd and nothing else.
@@ -127,7 +138,8 @@ extension [Document] {
     func home(_ documents: [Document]) -> String {
       documents[0].part.isWhole ? documents[0].path : PathName.common(documents.map(\.directory))
     }
-    return !isEmpty && !others.isEmpty && PathClassifier.areInOtherEnvironments(home(self), home(others))
+    return !isEmpty && !others.isEmpty
+      && PathClassifier.areInOtherEnvironments(home(self), home(others))
   }
 
   /// Whether all of `others` are in or below the directory of the first document.

@@ -148,7 +148,9 @@ package enum PathClassifier {
   /// Returns whether two paths name different environments below their common directory.
   static func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
     let shared = environments(in: PathName.common([one, other]))
-    let (own, others) = (environments(in: one).subtracting(shared), environments(in: other).subtracting(shared))
+    let (own, others) = (
+      environments(in: one).subtracting(shared), environments(in: other).subtracting(shared)
+    )
     return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
   }
 

@@ -28,7 +28,8 @@ struct BalancerHosts {
 
     if let vip = balancer.vip { shared.append(HostName.addressKey(vip.value)) }
     // The owner of a VRRP address has it as its real address.
-    for instance in balancer.vrrp where instance.healthyPriority.value != VRRPInstance.ownerPriority {
+    for instance in balancer.vrrp where instance.healthyPriority.value != VRRPInstance.ownerPriority
+    {
       shared += instance.addresses.map { HostName.addressKey($0.value) }
     }
     shared += balancer.boundAddresses.map(HostName.key)
@@ -51,6 +52,7 @@ struct BalancerHosts {
   /// Returns whether a host that is not a node's leads to a load balancer.
   func contains(_ host: String) -> Bool {
     guard !HostName.isLoopback(host) else { return false }
-    return isShared(host) || others.contains { HostName.areEquivalent(HostName.addressKey($0), host) }
+    return isShared(host)
+      || others.contains { HostName.areEquivalent(HostName.addressKey($0), host) }
   }
 }

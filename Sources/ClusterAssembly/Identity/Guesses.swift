@@ -40,7 +40,8 @@ struct Guesses {
     guard !pairs.isEmpty else { return [] }
 
     hasPaired = true
-    let matters = Self.differ(items, opposite: candidates) && Self.differ(candidates, opposite: items)
+    let matters =
+      Self.differ(items, opposite: candidates) && Self.differ(candidates, opposite: items)
     if isAlwaysStated || matters {
       assumptions.append(Located(assumption(pairs.map(\.0.name), pairs.map(\.1.name)), span))
     }

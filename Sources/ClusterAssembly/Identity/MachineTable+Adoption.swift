@@ -12,27 +12,29 @@ struct ReferencedMachine {
 
   fileprivate var owner: String { label ?? host.value }
 
-    /// Returns whether this address is a typo for that of `other`. No load balancer may list both,
-    /// and they must share a name or have transposed digits. If `others` is given, it is also
-    /// enough that this address takes the position of `other` in otherwise complete lists.
-    fileprivate func isTypo(of other: ReferencedMachine, inPlace others: [ReferencedMachine]?) -> Bool {
-      guard !hasNonBalancerSource, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers)
-      else {
-        return false
-      }
-      let hasSameName = label != nil && label == other.label
-      if hasSameName, HostName.areInSameSubnet(host.value, other.host.value) { return true }
-      if HostName.haveTransposedDigits(host.value, other.host.value) { return true }
-      guard let others, hasSameName || label == nil || other.balancers.isEmpty else { return false }
-      return others.allSatisfy { $0.owner == other.owner || $0.balancers.isSuperset(of: balancers) }
+  /// Returns whether this address is a typo for that of `other`. No load balancer may list both,
+  /// and they must share a name or have transposed digits. If `others` is given, it is also
+  /// enough that this address takes the position of `other` in otherwise complete lists.
+  fileprivate func isTypo(of other: ReferencedMachine, inPlace others: [ReferencedMachine]?) -> Bool
+  {
+    guard !hasNonBalancerSource, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers)
+    else {
+      return false
     }
+    let hasSameName = label != nil && label == other.label
+    if hasSameName, HostName.areInSameSubnet(host.value, other.host.value) { return true }
+    if HostName.haveTransposedDigits(host.value, other.host.value) { return true }
+    guard let others, hasSameName || label == nil || other.balancers.isEmpty else { return false }
+    return others.allSatisfy { $0.owner == other.owner || $0.balancers.isSuperset(of: balancers) }
+  }
 }
 
 /// Completes a table that has no complete list of nodes with the machines that other files refer to.
 extension MachineTable {
   /// Adds a control-plane node that has no files. `runsEtcd` is false if etcd is known to be external.
   mutating func addNodeWithoutFiles(
-    named name: String, address: Located<String>? = nil, zone: String? = nil, isUnnamed: Bool = false,
+    named name: String, address: Located<String>? = nil, zone: String? = nil,
+    isUnnamed: Bool = false,
     runsEtcd: Bool, at span: Span
   ) {
     var fact = NodeFact(name: name, span: span)
@@ -73,7 +75,8 @@ extension MachineTable {
 
     let open = pairWithUnaddressedNodes(machines, targets: targets, standIns: standIns)
     for machine in machines where self[machine.host.value] == nil {
-      addNodeWithoutFiles(named: name(for: machine), address: machine.host, runsEtcd: runEtcd, at: machine.host.span)
+      addNodeWithoutFiles(
+        named: name(for: machine), address: machine.host, runsEtcd: runEtcd, at: machine.host.span)
     }
     // A stand-in is one of the referenced machines, even if all of them have files of their own.
     if machines.count > 1 { remove(Set(open.filter { standIns.contains(nodes[$0].name) })) }
@@ -96,7 +99,8 @@ extension MachineTable {
     guard let first = unmatched.first else { return open }
 
     let items = unmatched.map {
-      Guesses.Item(index: $0, name: machines[$0].host.value, traits: "\(machines[$0].balancers.sorted())")
+      Guesses.Item(
+        index: $0, name: machines[$0].host.value, traits: "\(machines[$0].balancers.sorted())")
     }
     // A stand-in has the config of every node, so it does not matter which one it is.
     let candidates = open.map {
@@ -176,7 +180,8 @@ extension MachineTable {
     for index in nodes.indices where nodes[index].isNamedByAddress {
       let address = nodes[index].name
       let label = machines.first { $0.host.value == address }?.label
-      guard let name = aliases(of: index).first(where: isName) ?? label, isName(name), self[name] == nil
+      guard let name = aliases(of: index).first(where: isName) ?? label, isName(name),
+        self[name] == nil
       else { continue }
       rename(index, to: name)
       addHosts([Located(address, nodes[index].span)], to: index)

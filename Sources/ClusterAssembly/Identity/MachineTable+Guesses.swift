@@ -40,7 +40,9 @@ extension MachineTable {
       records[index].documents.first.map { $0 != number && !documents[$0].part.isLive } == true
         && (records[index].isListed || records[index].naming == .placeholder)
     }
-    let unmatched = own.filter { records[$0].documents.first == number && records[$0].naming != .placeholder }
+    let unmatched = own.filter {
+      records[$0].documents.first == number && records[$0].naming != .placeholder
+    }
     let isAnyMatched = unmatched.count < own.count
     let haveSameCount =
       part.isLive && part.nodesStatedAt != nil && isDeclared.count { $0 } == own.count
@@ -49,7 +51,8 @@ extension MachineTable {
     let open = nodes.indices.filter { index in
       guard isDeclared[index], !own.contains(index) else { return false }
       let isCountedBySpec = documents[records[index].documents[0]].part.format == .haplan
-      return haveSameCount || records[index].naming == .placeholder && (part.isLive || isCountedBySpec)
+      return haveSameCount
+        || records[index].naming == .placeholder && (part.isLive || isCountedBySpec)
     }
     guard let first = unmatched.first, !open.isEmpty else { return }
 
@@ -102,7 +105,9 @@ extension MachineTable {
 
   /// The control-plane nodes that have files of their own, but that no complete list has.
   private var unlistedMachines: [Int] {
-    nodes.indices.filter { nodes[$0].isControlPlane && records[$0].hasOwnFiles && !records[$0].isListed }
+    nodes.indices.filter {
+      nodes[$0].isControlPlane && records[$0].hasOwnFiles && !records[$0].isListed
+    }
   }
 
   /// Pairs the unlisted machines with the listed ones that have no files. The number in a name such as
@@ -111,7 +116,8 @@ extension MachineTable {
     let withoutFiles = nodes.indices.filter { nodes[$0].isControlPlane && !records[$0].hasOwnFiles }
     let unaddressed = withoutFiles.filter { index in
       records[index].fact?.hasGeneratedName == true
-        || records[index].isListed && records[index].fact?.addresses.isEmpty == true && !nodes[index].hasIP
+        || records[index].isListed && records[index].fact?.addresses.isEmpty == true
+          && !nodes[index].hasIP
     }
     // If the list names other machines as their files do, a name that it lacks is another machine's.
     let namesAgree = nodes.indices.contains { index in
@@ -131,8 +137,11 @@ extension MachineTable {
       records[$0].isListed && nodes[$0].isNamedByAddress && nodes[$0].guessedHosts.isEmpty
     }
     pair(
-      unlistedMachines.filter { !nodes[$0].hasAddress || !nodes[$0].hasIP && !nodes[$0].isNamedByAddress },
-      withListed: unnamed.filter { !records[$0].hasOwnFiles } + unnamed.filter { records[$0].hasOwnFiles },
+      unlistedMachines.filter {
+        !nodes[$0].hasAddress || !nodes[$0].hasIP && !nodes[$0].isNamedByAddress
+      },
+      withListed: unnamed.filter { !records[$0].hasOwnFiles }
+        + unnamed.filter { records[$0].hasOwnFiles },
       isLikely: { [nodes] in nodes[$0].name.trailingNumber == $1 + 1 })
   }
 
@@ -150,11 +159,14 @@ extension MachineTable {
 
     let areGenerated = listed.allSatisfy { records[$0].fact?.hasGeneratedName == true }
     let pairs = guesses.pair(
-      unlisted.map(item), with: listed.map(item), at: nodes[first].span, isAlwaysStated: !areGenerated,
+      unlisted.map(item), with: listed.map(item), at: nodes[first].span,
+      isAlwaysStated: !areGenerated,
       isLikely: isLikely)
     for (machine, node) in pairs {
       addDomains(nodes[machine].domains, to: node)
-      merge(machine, into: node, takingName: records[node].fact?.hasGeneratedName == true, isGuess: true)
+      merge(
+        machine, into: node, takingName: records[node].fact?.hasGeneratedName == true, isGuess: true
+      )
     }
     removeMerged(pairs)
   }
@@ -196,7 +208,8 @@ extension MachineTable {
   }
 
   private mutating func removeMerged(_ pairs: [(item: Int, candidate: Int)]) {
-    remove(Set(pairs.map(\.item)), successors: Dictionary(pairs.map { ($0, $1) }) { first, _ in first })
+    remove(
+      Set(pairs.map(\.item)), successors: Dictionary(pairs.map { ($0, $1) }) { first, _ in first })
   }
 
   // MARK: Generated names
@@ -207,11 +220,14 @@ extension MachineTable {
     let counted = nodes.indices.filter { records[$0].naming == .placeholder }
     let hosts = references.uniqued { HostName.shortName($0.value) }
     let matching = hosts.count { self[$0.value].map(counted.contains) == true }
-    guard counted.count == nodes.count, hosts.count == counted.count, (1..<hosts.count).contains(matching),
+    guard counted.count == nodes.count, hosts.count == counted.count,
+      (1..<hosts.count).contains(matching),
       hosts.allSatisfy({ IPAddress.parse($0.value) == nil })
     else { return }
 
-    let items = hosts.indices.map { Guesses.Item(index: $0, name: hosts[$0].value, traits: hosts[$0].value) }
+    let items = hosts.indices.map {
+      Guesses.Item(index: $0, name: hosts[$0].value, traits: hosts[$0].value)
+    }
     let pairs = guesses.pair(items, with: counted.map(item), at: hosts[0].span) { _, _ in
       false
     } assumption: { names, _ in

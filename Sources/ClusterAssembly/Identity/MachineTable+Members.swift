@@ -13,12 +13,16 @@ extension MachineTable {
     }
 
     let entries = documents.flatMap { document in
-      document.part.members.map { (fact: $0, machine: $0.node?.value ?? document.machine(running: $0)) }
+      document.part.members.map {
+        (fact: $0, machine: $0.node?.value ?? document.machine(running: $0))
+      }
     }
     let hosts = member.hosts.filter { !HostName.isLoopback($0) }
     let own = entries.filter { entry in
       if let id = member.id { return entry.fact.id == id }
-      return hosts.isEmpty ? entry.fact.name?.value == member.name?.value : entry.fact.hosts.contains(where: hosts.contains)
+      return hosts.isEmpty
+        ? entry.fact.name?.value == member.name?.value
+        : entry.fact.hosts.contains(where: hosts.contains)
     }
     // A member that no document lists was derived from its node.
     guard !own.isEmpty else { return true }
@@ -26,7 +30,8 @@ extension MachineTable {
     let names = own.compactMap(\.fact.name?.value)
     let ownHosts = own.flatMap(\.fact.hosts).filter { !HostName.isLoopback($0) }
     let related = entries.filter { entry in
-      entry.fact.name.map { names.contains($0.value) } == true || entry.fact.hosts.contains(where: ownHosts.contains)
+      entry.fact.name.map { names.contains($0.value) } == true
+        || entry.fact.hosts.contains(where: ownHosts.contains)
     }
     let machines = (own + related).compactMap(\.machine).map { self[$0] == nil ? name(of: $0) : $0 }
     let named = related.compactMap(\.fact.name?.value).flatMap(Member.nodeNames(of:))

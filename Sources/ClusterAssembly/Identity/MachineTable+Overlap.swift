@@ -18,7 +18,9 @@ extension MachineTable {
     var table = MachineTable(documents)
     for document in documents {
       for fact in document.otherMachines
-      where ([fact.name] + fact.addresses.map(\.value)).allSatisfy({ table.machine(identifiedBy: $0) == nil }) {
+      where ([fact.name] + fact.addresses.map(\.value)).allSatisfy({
+        table.machine(identifiedBy: $0) == nil
+      }) {
         table.add(listed: fact, in: document, isControlPlane: false)
       }
     }
@@ -40,7 +42,9 @@ extension MachineTable {
         other.records[match].naming != .placeholder || byAddress != nil
       else { continue }
 
-      if !records[index].roles.isDisjoint(with: other.records[match].roles) { return .contradiction }
+      if !records[index].roles.isDisjoint(with: other.records[match].roles) {
+        return .contradiction
+      }
       if byAddress == nil, !addresses.isEmpty, other.nodes[match].hasIP { hasOtherAddresses = true }
       result = max(result, byAddress == nil ? .names : .addresses)
     }

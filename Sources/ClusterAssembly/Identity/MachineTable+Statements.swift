@@ -22,7 +22,9 @@ extension MachineTable {
 
     // Listed machines go first, so that a copied config cannot take their place.
     let isKnown = found.map { machine(matching: $0) != nil }
-    let ranks = zip(found, isKnown).map { $1 ? 0 : $0.controlPlane == nil ? 3 : $0.isStated ? 1 : 2 }
+    let ranks = zip(found, isKnown).map {
+      $1 ? 0 : $0.controlPlane == nil ? 3 : $0.isStated ? 1 : 2
+    }
     let etcdHosts = documents.flatMap(\.part.etcdHosts)
     for index in found.indices.sorted(by: { ranks[$0] < ranks[$1] }) {
       add(found[index], etcdHosts: etcdHosts)
@@ -85,11 +87,14 @@ extension MachineTable {
       name: fact.name, address: fact.address, otherAddresses: fact.otherAddresses,
       domains: fact.domains, isControlPlane: isControlPlane, span: fact.span)
     return add(
-      node, Record(naming: document.naming(of: fact), fact: fact, precedence: document.part.precedence))
+      node,
+      Record(naming: document.naming(of: fact), fact: fact, precedence: document.part.precedence))
   }
 
   private mutating func merge(_ fact: NodeFact, into index: Int, precedence: Precedence) {
-    records[index].laterDomains += fact.domains.map { RankedValue(value: $0, precedence: precedence) }
+    records[index].laterDomains += fact.domains.map {
+      RankedValue(value: $0, precedence: precedence)
+    }
     addHosts(fact.addresses + [Located(fact.name, fact.span)], to: index)
     addAlias(fact.name, of: index)
     mergeFact(fact, into: index)
@@ -109,7 +114,9 @@ extension MachineTable {
   /// Resolves the failure domains of the machines that several documents describe.
   mutating func resolveFailureDomains() {
     for index in nodes.indices where !records[index].laterDomains.isEmpty {
-      let own = nodes[index].domains.map { RankedValue(value: $0, precedence: records[index].precedence) }
+      let own = nodes[index].domains.map {
+        RankedValue(value: $0, precedence: records[index].precedence)
+      }
       let all = own + records[index].laterDomains
       records[index].laterDomains = []
 
@@ -147,7 +154,9 @@ extension MachineTable {
 
   /// Adds a machine's files to that machine. A new machine is added if it runs etcd or the control plane.
   private mutating func add(_ found: DiscoveredMachine, etcdHosts: [NodeFact]) {
-    guard let index = machine(matching: found) ?? addNew(found, etcdHosts: etcdHosts) else { return }
+    guard let index = machine(matching: found) ?? addNew(found, etcdHosts: etcdHosts) else {
+      return
+    }
 
     addAlias(found.name, of: index)
     addHosts(found.hints, to: index)
@@ -165,7 +174,9 @@ extension MachineTable {
     }
 
     // An etcd config with the address of a node that has its own is a copy, and shows no further machine.
-    let isCopy = found.hosts.compactMap(machine(identifiedBy:)).contains { nodes[$0].isControlPlane }
+    let isCopy = found.hosts.compactMap(machine(identifiedBy:)).contains {
+      nodes[$0].isControlPlane
+    }
     guard let span = found.etcd, !isCopy else { return nil }
 
     let listed = found.hosts.firstResult { host in
@@ -192,7 +203,8 @@ extension MachineTable {
 
 extension NodeFact {
   fileprivate func has(_ host: String) -> Bool {
-    HostName.areEquivalent(name, host) || addresses.contains { HostName.areEquivalent($0.value, host) }
+    HostName.areEquivalent(name, host)
+      || addresses.contains { HostName.areEquivalent($0.value, host) }
   }
 }
 

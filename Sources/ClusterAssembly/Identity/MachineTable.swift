@@ -74,7 +74,9 @@ struct MachineTable {
   func name(of alias: String) -> String { indexByAlias[alias].map { nodes[$0].name } ?? alias }
 
   /// Returns the directories and former names of a machine.
-  func aliases(of index: Int) -> [String] { indexByAlias.filter { $0.value == index }.keys.sorted() }
+  func aliases(of index: Int) -> [String] {
+    indexByAlias.filter { $0.value == index }.keys.sorted()
+  }
 
   /// Returns whether a control-plane node is known only from a reference or a count.
   func lacksFiles(_ index: Int) -> Bool {
@@ -105,11 +107,14 @@ struct MachineTable {
   ) {
     var known = Set(nodes[index].addresses.map(\.value) + [nodes[index].name])
     var new = more.filter { host in
-      let isTaken = IPAddress.parse(host.value) == nil && machine(named: host.value) ?? index != index
+      let isTaken =
+        IPAddress.parse(host.value) == nil && machine(named: host.value) ?? index != index
       return !isTaken && known.insert(host.value).inserted
     }
     if isGuess { nodes[index].guessedHosts += new.map(\.value) }
-    if asPrimary, nodes[index].address == nil, !new.isEmpty { nodes[index].address = new.removeFirst() }
+    if asPrimary, nodes[index].address == nil, !new.isEmpty {
+      nodes[index].address = new.removeFirst()
+    }
     nodes[index].otherAddresses += new
     indexHosts(of: index)
   }
@@ -165,7 +170,8 @@ struct MachineTable {
   /// A machine's name outranks another's alias, and its first address outranks another's second.
   private mutating func indexHosts(of index: Int) {
     let node = nodes[index]
-    if let owner = hosts.add(node.name, at: index), owner != index, machine(named: node.name) == nil {
+    if let owner = hosts.add(node.name, at: index), owner != index, machine(named: node.name) == nil
+    {
       hosts.move(node.name, to: index)
     }
     if let address = node.address?.value, let owner = hosts.add(address, at: index),

@@ -8,7 +8,9 @@ extension Node {
   var isNamedByAddress: Bool { IPAddress.parse(name) != nil }
 
   /// The name, followed by the addresses and other names that no guess gave the node.
-  var statedHosts: [String] { [name] + addresses.map(\.value).filter { !guessedHosts.contains($0) } }
+  var statedHosts: [String] {
+    [name] + addresses.map(\.value).filter { !guessedHosts.contains($0) }
+  }
 
   func sharesDomain(with other: Node) -> Bool {
     domains.contains { own in other.domains.contains { $0.names == own.names } }

@@ -70,7 +70,8 @@ struct Resolver {
     // Environments often reuse private addresses and host names.
     let restsOnHosts = rule.strength == .sharedHost && rule.effect != .supersede
     let targets = link.targets.map(root).uniqued.filter {
-      $0 != source && !(restsOnHosts && documents.areInAnotherEnvironment(than: candidates[$0].documents))
+      $0 != source
+        && !(restsOnHosts && documents.areInAnotherEnvironment(than: candidates[$0].documents))
     }
     guard let target = targets.first else { return }
     if targets.count > 1 { return share(link, from: source, among: targets, rule) }

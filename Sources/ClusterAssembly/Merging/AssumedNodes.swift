@@ -13,7 +13,8 @@ extension ClusterBuilder {
       if let place = zones.firstIndex(where: { $0 == own }) ?? zones.indices.first {
         let zone = zones.remove(at: place)
         if own == nil, let zone {
-          machines.addDomains([FailureDomain(level: "zone", names: [zone], span: nodes[index].span)], to: index)
+          machines.addDomains(
+            [FailureDomain(level: "zone", names: [zone], span: nodes[index].span)], to: index)
         }
       }
     }

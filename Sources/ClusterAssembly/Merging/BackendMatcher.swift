@@ -12,7 +12,10 @@ struct BackendMatcher {
   /// The API servers by the hosts that a guess paired with them.
   private var guessedServers = HostTable()
 
-  init(_ machines: MachineTable, drafts: [BalancerDrafts.Draft], apiServers: [APIServer], members: [Member]) {
+  init(
+    _ machines: MachineTable, drafts: [BalancerDrafts.Draft], apiServers: [APIServer],
+    members: [Member]
+  ) {
     self.machines = machines
     targets = machines.controlPlaneTargets(for: drafts.flatMap { $0.backends.map(\.host) })
     for (index, server) in apiServers.enumerated() {
@@ -30,7 +33,8 @@ struct BackendMatcher {
   /// Returns the node that a load balancer runs on: the one that it names, or the one with its address.
   func node(of draft: BalancerDrafts.Draft) -> Int? {
     if let node = draft.host.flatMap(node(at:)) { return node }
-    guard draft.fact.kind.isSelfHosted, draft.fact.node == nil, let address = draft.fact.address else {
+    guard draft.fact.kind.isSelfHosted, draft.fact.node == nil, let address = draft.fact.address
+    else {
       return nil
     }
     return machines.machine(identifiedBy: HostName.addressKey(address.value))
@@ -40,7 +44,9 @@ struct BackendMatcher {
     if let server = node(of: fact, in: draft).flatMap({ servers[$0] }) {
       return Backend(fact, apiServer: server)
     }
-    if let guess = guessedServers[fact.host] { return Backend(fact, apiServer: guess, isInferred: true) }
+    if let guess = guessedServers[fact.host] {
+      return Backend(fact, apiServer: guess, isInferred: true)
+    }
     return Backend(fact, apiServer: nil, isStrayName: isStrayName(fact, in: draft))
   }
 
@@ -48,7 +54,8 @@ struct BackendMatcher {
   /// loopback address means the load balancer's own machine.
   private func node(of fact: BackendFact, in draft: BalancerDrafts.Draft) -> Int? {
     if HostName.isLoopback(fact.host) { return node(of: draft) }
-    return node(at: fact.host) ?? machines.machine(labeled: fact.label?.value, at: fact.host, among: targets)
+    return node(at: fact.host)
+      ?? machines.machine(labeled: fact.label?.value, at: fact.host, among: targets)
   }
 
   private func isStrayName(_ fact: BackendFact, in draft: BalancerDrafts.Draft) -> Bool {
@@ -68,7 +75,8 @@ struct BackendMatcher {
       let isForeign = nodes.allSatisfy { $0 == nil } && draft.program.map(programs.contains) == true
       guard !isForeign else { return [] }
       return zip(draft.backends, nodes).filter { fact, node in
-        node == nil && !fact.isBootstrap && !HostName.isLoopback(fact.host) && !isStrayName(fact, in: draft)
+        node == nil && !fact.isBootstrap && !HostName.isLoopback(fact.host)
+          && !isStrayName(fact, in: draft)
       }.map(\.0)
     }.uniqued { HostName.key($0.host) }
 
@@ -84,8 +92,10 @@ struct BackendMatcher {
     guard isOne || !areNames || free.count == 1 else { return }
 
     let pairs = guesses.pair(
-      unmatched.indices.map { Guesses.Item(index: $0, name: unmatched[$0].host) }, with: free.map(machines.item),
-      at: first.text.span, isAlwaysStated: true, assumption: { hosts, _ in .backendsAreAPIServers(hosts) })
+      unmatched.indices.map { Guesses.Item(index: $0, name: unmatched[$0].host) },
+      with: free.map(machines.item),
+      at: first.text.span, isAlwaysStated: true,
+      assumption: { hosts, _ in .backendsAreAPIServers(hosts) })
     for (backend, node) in pairs {
       if let server = servers[node] { guessedServers.add(unmatched[backend].host, at: server) }
     }

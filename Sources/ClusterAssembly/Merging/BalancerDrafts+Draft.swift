@@ -54,7 +54,9 @@ extension BalancerDrafts {
 
     func isOnSameMachine(as other: Draft) -> Bool {
       // A list may have a dedicated load balancer only under its name.
-      let names = [self, other].map { $0.host ?? ($0.isDescribed && !$0.fact.isUnnamed ? $0.name : nil) }
+      let names = [self, other].map {
+        $0.host ?? ($0.isDescribed && !$0.fact.isUnnamed ? $0.name : nil)
+      }
       if let own = names[0], let name = names[1], HostName.areEquivalent(own, name) { return true }
 
       // A VIP moves between machines, so it identifies none.

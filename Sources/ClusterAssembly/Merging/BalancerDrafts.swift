@@ -138,9 +138,12 @@ struct BalancerDrafts {
 
     all.removeAll { draft in configs.contains { $0.name == draft.name } }
     let pairs = pair(configs, with: unmatched)
-    all += pairs.flatMap { sections, entry, isCopy in sections.map { $0.assigned(to: entry, isCopy: isCopy) } }
+    all += pairs.flatMap { sections, entry, isCopy in
+      sections.map { $0.assigned(to: entry, isCopy: isCopy) }
+    }
     // A program without an entry keeps its name, and is assumed to share the last entry's VIP.
-    for var config in configs where !pairs.contains(where: { $0.sections[0].programName == config.programName }) {
+    for var config in configs
+    where !pairs.contains(where: { $0.sections[0].programName == config.programName }) {
       config.fact.vip = config.fact.vip ?? unmatched.last?.fact.vip
       all.append(config)
     }
@@ -190,7 +193,9 @@ struct BalancerDrafts {
   /// hosts, and an equal number of configs is assigned one each.
   private mutating func assignUnplacedConfigs(over hosts: [Draft]) {
     guard !hosts.isEmpty, all.allSatisfy({ $0.program != nil }) else { return }
-    let isAnyPlaced = hosts.contains { host in all.contains { $0.isOnSameMachine(as: host) || $0.host == host.name } }
+    let isAnyPlaced = hosts.contains { host in
+      all.contains { $0.isOnSameMachine(as: host) || $0.host == host.name }
+    }
     if isAnyPlaced { return }
 
     // Each program has one config file, and one draft for each section of that file.
@@ -222,7 +227,8 @@ struct BalancerDrafts {
       return Guesses.Item(index: index, name: names[index], traits: "\(backends)")
     }
     let candidates = entries.enumerated().map {
-      Guesses.Item(index: $0, name: $1.name, traits: $1.fact.isUnnamed ? $1.fact.domains.traits : $1.name)
+      Guesses.Item(
+        index: $0, name: $1.name, traits: $1.fact.isUnnamed ? $1.fact.domains.traits : $1.name)
     }
     return guesses.pair(items, with: candidates, at: configs[0].fact.span).map {
       (programs[$0], entries[$1], false)

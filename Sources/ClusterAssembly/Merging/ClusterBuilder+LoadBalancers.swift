@@ -10,7 +10,8 @@ extension ClusterBuilder {
     if seen.isEmpty { return }
     for backend in seen {
       guard let zone = backend.zone, let index = machines[backend.host] else { continue }
-      machines.addDomains([FailureDomain(level: "zone", names: [zone.value], span: zone.span)], to: index)
+      machines.addDomains(
+        [FailureDomain(level: "zone", names: [zone.value], span: zone.span)], to: index)
     }
   }
 
@@ -31,8 +32,10 @@ extension ClusterBuilder {
     guard declared != nil || documents.contains(where: { !$0.part.balancers.isEmpty }) else {
       return []
     }
-    let drafts = BalancerDrafts(documents, userList: declared, endpoint: endpoint, machines: machines)
-    var matcher = BackendMatcher(machines, drafts: drafts.all, apiServers: apiServers, members: members)
+    let drafts = BalancerDrafts(
+      documents, userList: declared, endpoint: endpoint, machines: machines)
+    var matcher = BackendMatcher(
+      machines, drafts: drafts.all, apiServers: apiServers, members: members)
     conflicts += drafts.conflicts
     machines.guesses.append(drafts.guesses)
     for node in declared?.compactMap(\.node) ?? [] where matcher.node(at: node.value) == nil {

@@ -46,7 +46,9 @@ extension ClusterBuilder {
 
     var numbers: [String: Int] = [:]
     for (index, node) in nodes.enumerated() {
-      guard let name = machines.records[index].fact?.group, let group = byName[name] else { continue }
+      guard let name = machines.records[index].fact?.group, let group = byName[name] else {
+        continue
+      }
       if group.role == .apiServers, group.unresolved.isEmpty, group.places.count > 1 {
         // A scaling group spreads its machines evenly, and no volume pins them to a zone.
         let number = numbers[name, default: 0]

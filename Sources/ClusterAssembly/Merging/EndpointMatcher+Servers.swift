@@ -13,7 +13,9 @@ extension EndpointMatcher {
     }
 
     let endpoints = endpoints(urls, from: node)
-    if endpoints.isEmpty { return EtcdServers(source: .missing, span: flag.valueSpan, endpoints: []) }
+    if endpoints.isEmpty {
+      return EtcdServers(source: .missing, span: flag.valueSpan, endpoints: [])
+    }
     if lacksAddresses(toMatch: endpoints, from: node) {
       return EtcdServers(
         source: .unknown("no file gives the etcd members' addresses"), span: flag.valueSpan,
@@ -28,7 +30,9 @@ extension EndpointMatcher {
   }
 
   /// A list with stray names keeps its source, so that the rules still check it.
-  private func servers(_ endpoints: [EtcdEndpoint], source: EtcdServers.Source, at span: Span, node: Int?)
+  private func servers(
+    _ endpoints: [EtcdEndpoint], source: EtcdServers.Source, at span: Span, node: Int?
+  )
     -> EtcdServers
   {
     let reason = uncertaintyReason(of: endpoints, from: node)

@@ -47,7 +47,8 @@ struct EndpointMatcher {
   }
 
   /// Indexes the members, unless no file lists endpoints to look up.
-  init(etcd: EtcdCluster, machines: MachineTable, targets: MachineTable.Targets, hasEndpoints: Bool) {
+  init(etcd: EtcdCluster, machines: MachineTable, targets: MachineTable.Targets, hasEndpoints: Bool)
+  {
     (self.etcd, self.machines, self.targets) = (etcd, machines, targets)
     guard hasEndpoints else { return }
 
@@ -158,8 +159,11 @@ struct EndpointMatcher {
 
   /// Resolves an endpoint by client URL, or by node for loopback, or else by member or node name or
   /// address. A peer port never matches, because it does not serve clients.
-  private func endpoint(_ text: Located<String>, from node: Int?, inListOf count: Int) -> EtcdEndpoint {
-    guard let url = EndpointURL.parse(text.value), !peerURLs.contains(EndpointKey(url)) || hasClientURL(url),
+  private func endpoint(_ text: Located<String>, from node: Int?, inListOf count: Int)
+    -> EtcdEndpoint
+  {
+    guard let url = EndpointURL.parse(text.value),
+      !peerURLs.contains(EndpointKey(url)) || hasClientURL(url),
       url.port != StandardPort.etcdPeer || hasClientURL(url)
     else { return EtcdEndpoint(text: text, member: nil) }
 
@@ -167,11 +171,15 @@ struct EndpointMatcher {
     if url.isLoopback {
       let local = node.flatMap { memberOnNode[$0] }
       let isLocalProxy = isProxy && (local == nil || url.port != StandardPort.etcd)
-      return isLocalProxy ? EtcdEndpoint(text: text, .loadBalancer) : EtcdEndpoint(text: text, member: local)
+      return isLocalProxy
+        ? EtcdEndpoint(text: text, .loadBalancer) : EtcdEndpoint(text: text, member: local)
     }
-    if let member = memberByClientURL[EndpointKey(url)] { return EtcdEndpoint(text: text, member: member) }
+    if let member = memberByClientURL[EndpointKey(url)] {
+      return EtcdEndpoint(text: text, member: member)
+    }
     if let member = hosts[url.host], !isProxy || url.port == StandardPort.etcd {
-      return EtcdEndpoint(text: text, member: etcd.members[member].listensOnOtherPort(than: url) ? nil : member)
+      return EtcdEndpoint(
+        text: text, member: etcd.members[member].listensOnOtherPort(than: url) ? nil : member)
     }
     if isProxy { return EtcdEndpoint(text: text, .loadBalancer) }
 
@@ -192,7 +200,9 @@ struct EndpointMatcher {
   /// Returns the reason why the list's targets are unknown, if an endpoint in doubt matters. It does
   /// not matter if the other endpoints include the local member, or more members than etcd can lose.
   func uncertaintyReason(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
-    guard let endpoint = endpoints.first(where: \.isUnresolved) ?? endpoints.first(where: { $0.doubt != nil }),
+    guard
+      let endpoint = endpoints.first(where: \.isUnresolved)
+        ?? endpoints.first(where: { $0.doubt != nil }),
       let doubt = endpoint.doubt, etcd.basis == .stated || doubt == .loadBalancer
     else { return nil }
 
@@ -202,7 +212,8 @@ struct EndpointMatcher {
 
     let text = endpoint.text.value
     return switch doubt {
-    case .loadBalancer: "\(text) is a load balancer in front of etcd, whose failures are not modeled"
+    case .loadBalancer:
+      "\(text) is a load balancer in front of etcd, whose failures are not modeled"
     case .strayName: "\(text) matches no etcd member, but may be a DNS alias"
     case .unresolved where EndpointURL.parse(text)?.isNamed == true:
       "\(text) is a DNS name that may resolve to any etcd member"

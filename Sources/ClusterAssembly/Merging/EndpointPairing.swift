@@ -21,7 +21,9 @@ extension ClusterBuilder {
 
     var known = HostTable()
     for (index, fact) in facts.enumerated() {
-      for host in [fact.name?.value, fact.node?.value].compactMap(\.self) + fact.hosts { known.add(host, at: index) }
+      for host in [fact.name?.value, fact.node?.value].compactMap(\.self) + fact.hosts {
+        known.add(host, at: index)
+      }
     }
     let matches = endpoints.map { _, host in
       known[host] ?? machines[host].flatMap { places.firstIndex(of: $0) }
@@ -30,14 +32,19 @@ extension ClusterBuilder {
     let open = unaddressed.filter { !matches.contains($0) }
     let unmatched = endpoints.indices.filter { index in
       guard matches[index] == nil else { return false }
-      let resolution = machines.resolve(endpoints[index].host, among: memberTargets, inListOf: endpoints.count)
-      if case .machine = resolution { return open.allSatisfy { places[$0] == nil && facts[$0].node == nil } }
+      let resolution = machines.resolve(
+        endpoints[index].host, among: memberTargets, inListOf: endpoints.count)
+      if case .machine = resolution {
+        return open.allSatisfy { places[$0] == nil && facts[$0].node == nil }
+      }
       return resolution == .unknown
     }
     // Each endpoint needs a member of its own. A single DNS name may be a load balancer for all of them.
     guard let first = unmatched.first, unmatched.count <= open.count else { return [:] }
     let isSingleName = unmatched.count == 1 && IPAddress.parse(endpoints[first].host) == nil
-    if isSingleName, !open.contains(where: { names[$0] == HostName.shortName(endpoints[first].host) }) {
+    if isSingleName,
+      !open.contains(where: { names[$0] == HostName.shortName(endpoints[first].host) })
+    {
       return [:]
     }
 
@@ -50,9 +57,12 @@ extension ClusterBuilder {
     let candidates = open.map { index in
       let name = (facts[index].name ?? facts[index].node)?.value
       let traits = places[index].map { machines.item($0).traits } ?? name ?? ""
-      return Guesses.Item(index: index, name: names[index], traits: facts[index].domains.traits + traits)
+      return Guesses.Item(
+        index: index, name: names[index], traits: facts[index].domains.traits + traits)
     }
-    let haveGeneratedNames = unmatched.allSatisfy { names.contains(HostName.shortName(endpoints[$0].host)) }
+    let haveGeneratedNames = unmatched.allSatisfy {
+      names.contains(HostName.shortName(endpoints[$0].host))
+    }
     let pairs = machines.guesses.pair(
       items, with: candidates, at: endpoints[first].endpoint.span,
       isLikely: { haveGeneratedNames && HostName.shortName(endpoints[$0].host) == names[$1] },
@@ -72,18 +82,25 @@ extension ClusterBuilder {
   }
 
   /// Returns the members as the targets of endpoints with these hosts.
-  private func targets(_ facts: [MemberFact], places: [Int?], entries: [String]) -> MachineTable.Targets {
-    guard entries.contains(where: { IPAddress.parse($0) == nil }) else { return MachineTable.Targets() }
+  private func targets(_ facts: [MemberFact], places: [Int?], entries: [String])
+    -> MachineTable.Targets
+  {
+    guard entries.contains(where: { IPAddress.parse($0) == nil }) else {
+      return MachineTable.Targets()
+    }
 
     let listedHosts = documents.flatMap { document in
       document.part.etcdHosts.filter { document.naming(of: $0) == .host }.map(\.name)
     }
     let members = facts.indices.map { index -> (names: [String], hasHostName: Bool) in
-      let hosts = facts[index].hosts.filter { IPAddress.parse($0) == nil && !HostName.isLoopback($0) }
+      let hosts = facts[index].hosts.filter {
+        IPAddress.parse($0) == nil && !HostName.isLoopback($0)
+      }
       let node = places[index].flatMap { machines.records[$0].naming == .placeholder ? nil : $0 }
       let own = [facts[index].name?.value, facts[index].node?.value].compactMap(\.self)
       let names = (hosts + own + [node.map { nodes[$0].name }].compactMap(\.self)).filter { name in
-        IPAddress.parse(name) == nil && machines[name].map { machines.records[$0].naming } != .placeholder
+        IPAddress.parse(name) == nil
+          && machines[name].map { machines.records[$0].naming } != .placeholder
       }
       let hasHostName =
         !hosts.isEmpty || node.map(machines.hasHostName) == true
@@ -93,6 +110,7 @@ extension ClusterBuilder {
     // Any name could belong to a member that has none.
     guard members.allSatisfy({ !$0.names.isEmpty }) else { return MachineTable.Targets() }
     return MachineTable.Targets(
-      names: members.flatMap(\.names), areHostNames: members.allSatisfy(\.hasHostName), entries: entries)
+      names: members.flatMap(\.names), areHostNames: members.allSatisfy(\.hasHostName),
+      entries: entries)
   }
 }

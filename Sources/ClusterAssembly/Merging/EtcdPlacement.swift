@@ -5,7 +5,9 @@ internal import Syntax
 extension [Document] {
   /// The documents, with stacked etcd assumed if one of them gives the nodes and none says where etcd runs.
   var withStackedEtcdAssumed: [Document] {
-    guard !contains(where: \.locatesEtcd), let (index, reason) = reasonToAssumeStacked else { return self }
+    guard !contains(where: \.locatesEtcd), let (index, reason) = reasonToAssumeStacked else {
+      return self
+    }
 
     var documents = self
     documents[index] = self[index].changed { part in
@@ -17,7 +19,8 @@ extension [Document] {
       if reason.value == .stackedEtcd {
         part.stated.declaration?.assumesStackedEtcd = true
       } else {
-        part.stated.guesses.insert(reason, at: reason.value == .etcdTopology(.stacked) ? 0 : part.stated.guesses.count)
+        part.stated.guesses.insert(
+          reason, at: reason.value == .etcdTopology(.stacked) ? 0 : part.stated.guesses.count)
       }
     }
     return documents
@@ -25,14 +28,18 @@ extension [Document] {
 
   /// The document whose nodes are assumed to run etcd, and the assumption to state.
   private var reasonToAssumeStacked: (document: Int, assumption: Located<Assumption>)? {
-    if let index = firstIndex(where: { $0.omittedEtcd != nil }), let reason = self[index].omittedEtcd {
+    if let index = firstIndex(where: { $0.omittedEtcd != nil }),
+      let reason = self[index].omittedEtcd
+    {
       // Any other file about the control plane may know better than a spec or a table that is silent.
       let isDescription = reason.value == .etcdTopology(.stacked)
       let isAlone = allSatisfy { $0.omittedEtcd != nil || $0.isLoadBalancerOnly }
       let isDeclaredSpec = reason.value == .noEtcdKey && contains(where: \.declaresNodes)
       if isDescription || isAlone && !isDeclaredSpec { return (index, reason) }
     }
-    return firstIndex(where: \.declaresNodes).map { ($0, Located(.stackedEtcd, self[$0].part.anchor)) }
+    return firstIndex(where: \.declaresNodes).map {
+      ($0, Located(.stackedEtcd, self[$0].part.anchor))
+    }
   }
 }
 
@@ -42,9 +49,12 @@ extension Document {
   var omittedEtcd: Located<Assumption>? {
     guard !locatesEtcd, !hasEtcdNearby else { return nil }
     // A scanned page is too weak a source for its table.
-    if let stated = part.stated.omittedEtcd { return root != nil && isPage && part.stated.serverTable != nil ? nil : stated }
+    if let stated = part.stated.omittedEtcd {
+      return root != nil && isPage && part.stated.serverTable != nil ? nil : stated
+    }
 
-    guard part.format == .haplan, part.stated.serverTable == nil, part.etcdAnchor == nil, !part.nodes.isEmpty
+    guard part.format == .haplan, part.stated.serverTable == nil, part.etcdAnchor == nil,
+      !part.nodes.isEmpty
     else { return nil }
     return part.nodesStatedAt.map { Located(.noEtcdKey, $0) }
   }
@@ -69,7 +79,9 @@ extension ClusterBuilder {
   /// The evidence that each control-plane node runs a member; `nil` if there is none.
   var evidenceForMemberOnEachNode: StackedEvidence? {
     let isStated = documents.contains { $0.part.memberList == .onEachNode }
-    if isStated || isImplicitlyStacked, !formsSeparateClusters { return isStated ? .stated : .implied }
+    if isStated || isImplicitlyStacked, !formsSeparateClusters {
+      return isStated ? .stated : .implied
+    }
     return assumesDefaults && isDatastoreUnknown ? .typical : nil
   }
 

@@ -11,7 +11,9 @@ extension [Document] {
         return document.changed { $0.balancers = [] }
       }
 
-      guard document.part.balancers.contains(where: { $0.etcdProxy != nil }) else { return document }
+      guard document.part.balancers.contains(where: { $0.etcdProxy != nil }) else {
+        return document
+      }
       return document.changed { part in
         part.stated.etcdProxies += part.balancers.compactMap(\.etcdProxy)
         part.balancers.removeAll { $0.etcdProxy != nil }
@@ -26,13 +28,15 @@ extension Document {
   var isEtcdProxyOnly: Bool { isLoadBalancerOnly && part.balancers.isEmpty }
 
   var holdsOnlyVIPs: Bool {
-    isLoadBalancerOnly && !isEtcdProxyOnly && part.balancers.allSatisfy { $0.kind == .keepalived && $0.backends == nil }
+    isLoadBalancerOnly && !isEtcdProxyOnly
+      && part.balancers.allSatisfy { $0.kind == .keepalived && $0.backends == nil }
   }
 }
 
 extension LoadBalancerFact {
   fileprivate var etcdProxy: EtcdProxy? {
-    guard let backends = backends?.value, backends.first?.text.value.hasSuffix(":\(StandardPort.etcd)") == true
+    guard let backends = backends?.value,
+      backends.first?.text.value.hasSuffix(":\(StandardPort.etcd)") == true
     else { return nil }
 
     let own = [vip ?? address].compactMap(\.self).map { address in

@@ -44,8 +44,9 @@ struct LeaseEvaluator {
     func isBehind(_ lease: IdentityLease) -> Bool {
       newest - lease.seconds > Self.maxRenewalLagSeconds
     }
-    let matched = leases.compactMap { lease in machines[lease.host].map { (node: $0, lease: lease) } }
-      .filter { nodes[$0.node].isControlPlane }.uniqued(by: \.node)
+    let matched = leases.compactMap { lease in machines[lease.host].map { (node: $0, lease: lease) }
+    }
+    .filter { nodes[$0.node].isControlPlane }.uniqued(by: \.node)
     let unmatched = leases.filter { machines[$0.host] == nil && !isBehind($0) }
     place = leases.first?.renewTime.span
     hasUnmatched = !unmatched.isEmpty

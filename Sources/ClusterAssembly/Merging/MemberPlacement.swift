@@ -9,7 +9,8 @@ extension ClusterBuilder {
   /// position among the remaining nodes, and among the `lists` of endpoints. An external member gets a
   /// dedicated machine.
   mutating func resolve(
-    _ facts: [MemberFact], prefix: String, topology: EtcdCluster.Topology?, lists: [EndpointList] = []
+    _ facts: [MemberFact], prefix: String, topology: EtcdCluster.Topology?,
+    lists: [EndpointList] = []
   ) -> [Member] {
     let isLive = hasLiveOutput
     var places = placesByHost(facts, topology: topology)
@@ -19,17 +20,20 @@ extension ClusterBuilder {
     let membersWithoutMachines = membersWithoutMachines(
       facts, nodeOfMember: places, topology: topology)
 
-    let assumesWorstCase = topology == nil && assumesUnmatchedMembersAreStacked(facts, places: places)
+    let assumesWorstCase =
+      topology == nil && assumesUnmatchedMembersAreStacked(facts, places: places)
     let statedPlaces = places
     var names = memberNames(facts, prefix: prefix)
     if topology == .stacked || assumesWorstCase
       || topology == nil && unseenNodesAreStacked(memberCount: facts.count)
     {
       placeByPosition(
-        facts, &places, names: names, skipping: membersWithoutMachines, isStacked: topology == .stacked)
+        facts, &places, names: names, skipping: membersWithoutMachines,
+        isStacked: topology == .stacked)
     }
     let guessedURLs = pairEndpoints(of: lists, with: facts, names: names, places: &places)
-    names = avoidingUserNames(names, of: facts, prefix: prefix, places: places, guessedURLs: guessedURLs)
+    names = avoidingUserNames(
+      names, of: facts, prefix: prefix, places: places, guessedURLs: guessedURLs)
 
     let placed = places.compactMap(\.self)
     let usesNodeNames = isLive && Set(placed).count == placed.count
@@ -83,15 +87,21 @@ extension ClusterBuilder {
     guessedURLs: [Int: Located<String>]
   ) -> [String] {
     let hosts = facts.indices.map { index -> String? in
-      let node = places[index].flatMap { machines.records[$0].naming == .placeholder ? nil : nodes[$0].name }
-      let host = guessedURLs[index].flatMap { EndpointURL.parse($0.value)?.host } ?? facts[index].hosts.first
+      let node = places[index].flatMap {
+        machines.records[$0].naming == .placeholder ? nil : nodes[$0].name
+      }
+      let host =
+        guessedURLs[index].flatMap { EndpointURL.parse($0.value)?.host } ?? facts[index].hosts.first
       return (node ?? host).flatMap { IPAddress.parse($0) == nil ? HostName.shortName($0) : nil }
     }
     let userNames = hosts.compactMap(\.self) + facts.compactMap(\.name?.value) + nodes.map(\.name)
-    guard userNames.contains(where: { HostName.number(in: $0, after: prefix) != nil }) else { return names }
+    guard userNames.contains(where: { HostName.number(in: $0, after: prefix) != nil }) else {
+      return names
+    }
 
     var taken = Set(facts.compactMap(\.name?.value))
-    var unused = (1...).lazy.map { "\(prefix)-\($0)" }.filter { !userNames.contains($0) }.makeIterator()
+    var unused = (1...).lazy.map { "\(prefix)-\($0)" }.filter { !userNames.contains($0) }
+      .makeIterator()
     return facts.indices.map { index in
       guard facts[index].name == nil, HostName.number(in: names[index], after: prefix) != nil else {
         return names[index]
@@ -107,9 +117,12 @@ extension ClusterBuilder {
     // Iterating over indices avoids copying the large facts.
     facts.indices.map { index -> Int? in
       if let stated = facts[index].node { return machines[stated.value] }
-      if let known = facts[index].hosts.firstResult(machines.machine(identifiedBy:)) { return known }
+      if let known = facts[index].hosts.firstResult(machines.machine(identifiedBy:)) {
+        return known
+      }
       guard let name = facts[index].name, let named = machines[name.value] else { return nil }
-      return topology == .stacked || topology == .external && machines.records[named].naming != .placeholder
+      return topology == .stacked
+        || topology == .external && machines.records[named].naming != .placeholder
         ? named : nil
     }
   }
@@ -128,7 +141,9 @@ extension ClusterBuilder {
       nodes[$0].isControlPlane && mayRunEtcd($0) && !places.contains($0)
         && (isStacked || !nodes[$0].hasIP)
     }
-    let members = unplaced.map { Guesses.Item(index: $0, name: names[$0], traits: facts[$0].traits) }
+    let members = unplaced.map {
+      Guesses.Item(index: $0, name: names[$0], traits: facts[$0].traits)
+    }
     let candidates = free.map(machines.item)
     let pairs = machines.guesses.pair(
       members, with: candidates, at: facts[first].span, assumption: Assumption.membersOnNodes)
@@ -168,8 +183,11 @@ extension ClusterBuilder {
 
       let name = stated?.value ?? worker(of: facts[index]) ?? names[index]
       let listed = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }
-      places[index] = machines.etcdMachine(named: name, listed: listed, at: stated?.span ?? facts[index].span)
-      if let address, machinesByAddress[address] == nil { machinesByAddress[address] = places[index] }
+      places[index] = machines.etcdMachine(
+        named: name, listed: listed, at: stated?.span ?? facts[index].span)
+      if let address, machinesByAddress[address] == nil {
+        machinesByAddress[address] = places[index]
+      }
     }
   }
 
@@ -180,7 +198,9 @@ extension ClusterBuilder {
       node.hasIP || !isAnyPlaced && IPAddress.parse(node.name) != nil
     }
     return (nodesStatedAt != nil || isAnyPlaced || nodes.contains(where: isAddressed))
-      && nodes.indices.allSatisfy { isAddressed(nodes[$0]) || !isAnyPlaced && machines.lacksFiles($0) }
+      && nodes.indices.allSatisfy {
+        isAddressed(nodes[$0]) || !isAnyPlaced && machines.lacksFiles($0)
+      }
   }
 
   /// Returns whether every control-plane node has a member.

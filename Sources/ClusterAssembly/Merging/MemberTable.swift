@@ -186,7 +186,8 @@ struct MemberTable {
     let node = fact.node.flatMap { machines[$0.value] }
     let addresses = node.map { machines.nodes[$0].addresses } ?? []
     // Two sources may refer to one machine by its name and by its address.
-    let owners = (endpoints.compactMap { machines.machine(identifiedBy: $0.host) } + [node].compactMap(\.self))
+    let owners =
+      (endpoints.compactMap { machines.machine(identifiedBy: $0.host) } + [node].compactMap(\.self))
       .map { HostName.key(machines.nodes[$0].name) }
     return Keys(
       name: fact.name?.value ?? (urls.isEmpty ? fact.node?.value : nil), node: node,

@@ -114,7 +114,8 @@ extension ClusterBuilder {
         // If two members have the same name, one of them is on another machine.
         guard let host = hosts.first, let name = member.name,
           members.count(where: { $0.name?.value == name.value }) == 1,
-          let index = machines.machine(namedBy: name.value), nodes[index].isControlPlane, !nodes[index].hasIP
+          let index = machines.machine(namedBy: name.value), nodes[index].isControlPlane,
+          !nodes[index].hasIP
         else { continue }
         machines.addHosts([name.map { _ in host }], to: index)
       }
@@ -124,7 +125,8 @@ extension ClusterBuilder {
   /// Adds a control-plane node that is only counted.
   mutating func addUnnamedNode(zone: String? = nil, at span: Span) {
     machines.addNodeWithoutFiles(
-      named: machines.unusedNodeName, zone: zone, isUnnamed: true, runsEtcd: !isDeclaredExternal, at: span)
+      named: machines.unusedNodeName, zone: zone, isUnnamed: true, runsEtcd: !isDeclaredExternal,
+      at: span)
   }
 
   /// Returns the machines that load balancers, the `kubernetes` Service and stacked etcd members

@@ -117,7 +117,9 @@ extension ClusterBuilder {
         var fact = MemberFact(span: text.span)
         fact.name = Located(url.host, text.span)
         fact.clientURLs = [text]
-        fact.node = Located((machines[url.host] ?? memberHosts[url.host]).map { nodes[$0].name } ?? url.host, text.span)
+        fact.node = Located(
+          (machines[url.host] ?? memberHosts[url.host]).map { nodes[$0].name } ?? url.host,
+          text.span)
         facts.append(fact)
       }
     }

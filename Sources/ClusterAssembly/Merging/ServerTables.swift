@@ -9,7 +9,9 @@ extension [Document] {
       guard document.part.stated.serverTable != nil else { return document }
 
       let isTrusted = document.root == nil || !document.isPage
-      let hasConfig = contains { $0.part.anchor != document.part.anchor && !$0.part.balancers.isEmpty }
+      let hasConfig = contains {
+        $0.part.anchor != document.part.anchor && !$0.part.balancers.isEmpty
+      }
       guard !isTrusted || hasConfig else { return document }
       return document.changed { ($0.balancers, $0.stated.balancersStatedAt) = ([], nil) }
     }

@@ -13,11 +13,11 @@ enum HostListPairing {
   /// list that fits several configs, or the other way around, joins none.
   private static func joiningByEvidence(_ sets: [[Int]], of documents: [Document]) -> [[Int]] {
     let wholes = wholes(of: sets, in: documents)
-    func indices(where predicate: (ClusterFragment) -> Bool) -> [Int] {
-      sets.indices.filter { wholes[$0].map { predicate(documents[$0].part) } == true }
+    func indices(where predicate: (Document) -> Bool) -> [Int] {
+      sets.indices.filter { wholes[$0].map { predicate(documents[$0]) } == true }
     }
-    let configs = indices { $0.format == .kubeadm && $0.nodesStatedAt == nil }
-    let lists = configs.isEmpty ? [] : indices { $0.nodesStatedAt != nil && [.haplan, .ansibleInventory].contains($0.format) }
+    let configs = indices(where: \.isPartialKubeadmConfig)
+    let lists = configs.isEmpty ? [] : indices(where: \.listsAllNodes)
     guard !lists.isEmpty else { return sets }
 
     let firsts = lists.compactMap { wholes[$0] }.map { documents[$0] }
@@ -42,13 +42,17 @@ enum HostListPairing {
       list.part.stated.distribution == nil, list.attached.isEmpty
     else { return false }
 
-    let overlap = MachineTable(config).overlap(with: MachineTable([list]))
-    let endpoints = [config[0], list].compactMap { $0.part.endpoint.map { HostName.addressKey($0.value) } }
+    let listed = MachineTable([list])
+    let overlap = MachineTable(config).overlap(with: listed)
+    let endpoints = [config[0], list].compactMap {
+      $0.part.endpoint.map { HostName.addressKey($0.value) }
+    }
     let names = [config[0], list].compactMap(\.distinctName)
     if overlap == .contradiction || Set(endpoints).count > 1 { return false }
     if overlap == .addresses { return true }
 
-    let sharesEndpoint = endpoints.count == 2 && !HostName.isLoopback(endpoints[0])
+    let isVIP = config[0].part.endpoint != nil && listed.balancerHosts.isShared(endpoints[0])
+    let sharesEndpoint = isVIP || endpoints.count == 2 && !HostName.isLoopback(endpoints[0])
     let haveOtherNames = Set(names).count > 1
     if haveOtherNames { return sharesEndpoint && config[0].directory == list.directory }
     return sharesEndpoint || names.count == 2 || overlap == .names

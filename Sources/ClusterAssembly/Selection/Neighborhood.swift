@@ -69,7 +69,8 @@ final class Neighborhood {
   }
 
   private func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
-    environments(in: one) != environments(in: other) && PathClassifier.areInOtherEnvironments(one, other)
+    environments(in: one) != environments(in: other)
+      && PathClassifier.areInOtherEnvironments(one, other)
   }
 
   private func environments(in path: String) -> Set<Substring> {

@@ -67,7 +67,8 @@ public final class Invocation: Sendable {
   }
 
   private var hasLoopbackPeerURL: Bool {
-    flag("initial-advertise-peer-urls")?.flag.text.flatMap { EndpointURL.parse($0) }?.isLoopback == true
+    flag("initial-advertise-peer-urls")?.flag.text.flatMap { EndpointURL.parse($0) }?.isLoopback
+      == true
   }
 
   /// The effective flags, one per name, in order of first appearance.

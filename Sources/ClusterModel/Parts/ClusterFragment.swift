@@ -101,7 +101,8 @@ public struct ClusterFragment: Sendable {
   @inlinable public var isPerMachine: Bool {
     !isWhole
       && (machineHint != nil || explicitMachine != nil || !flagSets.isEmpty
-        || stated.kubeletServer != nil || !stated.etcdProxies.isEmpty || balancers.contains { $0.name.isEmpty }
+        || stated.kubeletServer != nil || !stated.etcdProxies.isEmpty
+        || balancers.contains { $0.name.isEmpty }
         || nodes.contains { $0.name.isEmpty })
   }
 

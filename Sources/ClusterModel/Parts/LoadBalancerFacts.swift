@@ -79,7 +79,8 @@ public struct LoadBalancerFact: Sendable {
 
       // On another port, the proxy could run on a control-plane node.
       let areElsewhere = backends.allSatisfy { backend in
-        backend.flatMap { IPAddress.parse($0.host) }?.isLoopback == false && backend?.host != bound.host
+        backend.flatMap { IPAddress.parse($0.host) }?.isLoopback == false
+          && backend?.host != bound.host
           && backend?.port == bound.port
       }
       return areElsewhere ? bound.host : nil
@@ -95,7 +96,8 @@ public struct EtcdProxy: Sendable {
 
   /// Returns `nil` unless every backend has etcd's client port.
   public init?(listenAddresses: [Located<String>], backends: [Located<String>]) {
-    guard !backends.isEmpty, backends.allSatisfy({ $0.value.hasSuffix(":\(StandardPort.etcd)") }) else {
+    guard !backends.isEmpty, backends.allSatisfy({ $0.value.hasSuffix(":\(StandardPort.etcd)") })
+    else {
       return nil
     }
     (self.listenAddresses, self.backends) = (listenAddresses, backends)
@@ -104,14 +106,19 @@ public struct EtcdProxy: Sendable {
   /// Returns whether an endpoint may be the proxy: it listens there, and the endpoint is not a backend.
   public func accepts(_ url: EndpointURL) -> Bool {
     let isBackend = backends.contains {
-      url.port == StandardPort.etcd && HostName.areEquivalent(HostName.addressKey($0.value), url.host)
+      url.port == StandardPort.etcd
+        && HostName.areEquivalent(HostName.addressKey($0.value), url.host)
     }
     return !isBackend
       && listenAddresses.contains { listen in
-        guard listen.value.split(separator: ":").last.flatMap({ Int($0) }) == url.port else { return false }
-        guard let own = HostPort.parse(listen.value).flatMap({ IPAddress.parse($0.host) }), !own.isUnspecified
+        guard listen.value.split(separator: ":").last.flatMap({ Int($0) }) == url.port else {
+          return false
+        }
+        guard let own = HostPort.parse(listen.value).flatMap({ IPAddress.parse($0.host) }),
+          !own.isUnspecified
         else { return true }
-        return own.isLoopback ? url.isLoopback : IPAddress.parse(url.host).map { $0 == own } ?? !url.isLoopback
+        return own.isLoopback
+          ? url.isLoopback : IPAddress.parse(url.host).map { $0 == own } ?? !url.isLoopback
       }
   }
 }

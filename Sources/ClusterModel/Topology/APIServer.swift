@@ -88,10 +88,14 @@ public struct EtcdEndpoint: Sendable {
   public let member: Int?
   public let doubt: Doubt?
 
-  public init(text: Located<String>, member: Int?) { (self.text, self.member, doubt) = (text, member, nil) }
+  public init(text: Located<String>, member: Int?) {
+    (self.text, self.member, doubt) = (text, member, nil)
+  }
 
   /// Creates an endpoint that matches no member.
-  public init(text: Located<String>, _ doubt: Doubt?) { (self.text, member, self.doubt) = (text, nil, doubt) }
+  public init(text: Located<String>, _ doubt: Doubt?) {
+    (self.text, member, self.doubt) = (text, nil, doubt)
+  }
 
   /// Whether the endpoint may reach any member, so that it is not a mistake.
   public var isUnresolved: Bool { doubt == .unresolved || doubt == .loadBalancer }

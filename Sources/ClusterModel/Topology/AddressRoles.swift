@@ -121,10 +121,13 @@ extension Cluster {
     case .loopback, .node, .unknown: break
     }
 
-    let port = balancer.listedBackends.firstResult { HostPort.parse($0.text.value)?.port } ?? StandardPort.apiServer
+    let port =
+      balancer.listedBackends.firstResult { HostPort.parse($0.text.value)?.port }
+      ?? StandardPort.apiServer
     let ownAddresses = [endpoint].compactMap(\.self) + balancer.listenAddresses
     return ownAddresses.compactMap { HostPort.parse($0.value) }.contains {
-      HostName.areEquivalent($0.host, HostName.addressKey(host)) && $0.port ?? StandardPort.apiServer == port
+      HostName.areEquivalent($0.host, HostName.addressKey(host))
+        && $0.port ?? StandardPort.apiServer == port
     }
   }
 

@@ -10,7 +10,9 @@ public final class Backend: Sendable {
   /// Whether the nodes are known by other host names, so that this one works only if it is a DNS alias.
   public let isStrayName: Bool
 
-  public init(_ fact: BackendFact, apiServer: Int?, isInferred: Bool = false, isStrayName: Bool = false) {
+  public init(
+    _ fact: BackendFact, apiServer: Int?, isInferred: Bool = false, isStrayName: Bool = false
+  ) {
     self.isStrayName = isStrayName
     self.fact = fact
     self.apiServer = apiServer

@@ -110,7 +110,9 @@ extension Cluster {
   /// Members on other machines are external only if the control plane was found elsewhere, since its unit
   /// files may just be missing from the input.
   public func placement(of etcd: EtcdCluster) -> EtcdCluster.Placement {
-    let hosts = etcd.members.map { $0.node.flatMap { nodes.indices.contains($0) ? nodes[$0] : nil } }
+    let hosts = etcd.members.map {
+      $0.node.flatMap { nodes.indices.contains($0) ? nodes[$0] : nil }
+    }
     let isStacked = hosts.contains { $0?.isControlPlane == true }
     let isExternal = hosts.contains { $0?.isControlPlane == false }
     if isStacked, isExternal { return .mixed }

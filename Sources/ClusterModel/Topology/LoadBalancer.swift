@@ -212,7 +212,9 @@ public struct LoadBalancer: Sendable {
         var fact = backend.fact
         (fact.isDisabled, fact.check) = (false, nil)
         fact.text = fact.text.map { _ in backend.fact.host }
-        return Backend(fact, apiServer: backend.apiServer, isInferred: backend.isInferred, isStrayName: backend.isStrayName)
+        return Backend(
+          fact, apiServer: backend.apiServer, isInferred: backend.isInferred,
+          isStrayName: backend.isStrayName)
       }, list: list)
     return other
   }
@@ -225,7 +227,9 @@ public struct LoadBalancer: Sendable {
       let left = backends.filter { $0.apiServer == nil || apiServers[$0.apiServer] != nil }
       other.backends = .stated(
         left.map {
-          Backend($0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred, isStrayName: $0.isStrayName)
+          Backend(
+            $0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred,
+            isStrayName: $0.isStrayName)
         }, list: list)
     }
     return other

@@ -13,7 +13,8 @@ public struct MachineNames {
   /// the letter case, the spelling of an address and a missing domain do not matter, as long as only
   /// one machine fits.
   public func machine(_ text: String) -> String? {
-    if let named = exactMachine(text) ?? onlyMachine(matching: { HostName.areEquivalent($0, text) }) {
+    if let named = exactMachine(text) ?? onlyMachine(matching: { HostName.areEquivalent($0, text) })
+    {
       return named
     }
     return clusters.firstResult { cluster in
@@ -44,7 +45,8 @@ public struct MachineNames {
 
   private func onlyMachine(matching matches: (String) -> Bool) -> String? {
     let named = clusters.flatMap { $0.nodes.map(\.name) + $0.stated.workerNames }.filter(matches)
-    let found = (named.isEmpty ? clusters.flatMap { $0.machines(withAlias: matches) } : named).uniqued
+    let found = (named.isEmpty ? clusters.flatMap { $0.machines(withAlias: matches) } : named)
+      .uniqued
     return found.count == 1 ? found[0] : nil
   }
 }
@@ -72,7 +74,8 @@ extension Cluster {
     else { return nil }
 
     let names = nodes.map(\.name) + etcd.members.flatMap { [$0.name] + $0.hosts }
-    return names.contains { HostName.number(in: $0, after: "etcd") != nil } ? nil : etcd.members[number - 1]
+    return names.contains { HostName.number(in: $0, after: "etcd") != nil }
+      ? nil : etcd.members[number - 1]
   }
 
   fileprivate func guess(connecting text: String, toMemberOn machine: String) -> String? {
@@ -83,20 +86,25 @@ extension Cluster {
       + "`etcdctl member list` show them"
 
     let isOwnName = HostName.areEquivalent(machine, text)
-    if !isOwnName, node?.guessedHosts.contains(where: { HostName.areEquivalent($0, text) }) == true {
-      return "only a guess connects \(text) to \(machine); use the node's own name, or \(askForAddresses)"
+    if !isOwnName, node?.guessedHosts.contains(where: { HostName.areEquivalent($0, text) }) == true
+    {
+      return
+        "only a guess connects \(text) to \(machine); use the node's own name, or \(askForAddresses)"
     }
     if let member = member(numbered: text), member.isNameStated {
-      return "only its position connects \(text) to etcd member \(member.name); use the member's own name"
+      return
+        "only its position connects \(text) to etcd member \(member.name); use the member's own name"
     }
     if let member = members.first(where: { $0.hasGuessedURL && $0.isNameStated }) {
-      return "only a guess connects etcd member \(member.name) to \(member.hosts[0]); give each member's address"
+      return
+        "only a guess connects etcd member \(member.name) to \(member.hosts[0]); give each member's address"
     }
 
     // A node without a member may have lost it to another node by the same guess.
     let affected = members.isEmpty && node?.isControlPlane == true ? etcd.members : members
     guard affected.contains(where: \.hasGuessedNode) else { return nil }
-    return "only a guess says which etcd member runs on \(machine); set each member's `node`, or \(askForAddresses)"
+    return
+      "only a guess says which etcd member runs on \(machine); set each member's `node`, or \(askForAddresses)"
   }
 }
 

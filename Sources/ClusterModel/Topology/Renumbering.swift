@@ -41,7 +41,8 @@ extension Member {
       peerURLs: keepsAddresses ? peerURLs : [], listenURLs: keepsAddresses ? listenURLs : [],
       node: node, isLearner: isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
       id: keepsAddresses ? id : nil, domains: domains, span: span, statedNode: statedNode,
-      hasGuessedURL: keepsAddresses && hasGuessedURL, hasGuessedNode: keepsAddresses && hasGuessedNode)
+      hasGuessedURL: keepsAddresses && hasGuessedURL,
+      hasGuessedNode: keepsAddresses && hasGuessedNode)
   }
 
   /// Returns a copy with another learner status.

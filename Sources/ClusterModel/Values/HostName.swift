@@ -58,7 +58,9 @@ public enum HostName {
     return one == other || label(one) == other || label(other) == one
   }
 
-  public static func isLoopback(_ host: String) -> Bool { host == "localhost" || IPAddress.isLoopback(host) }
+  public static func isLoopback(_ host: String) -> Bool {
+    host == "localhost" || IPAddress.isLoopback(host)
+  }
 
   /// Returns whether a host is a name with a domain.
   public static func isQualified(_ host: String) -> Bool { label(host) != nil }

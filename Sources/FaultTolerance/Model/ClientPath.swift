@@ -73,11 +73,13 @@ enum ClientPath {
   private func aliasDoubt(in cluster: Cluster) -> String? {
     if case .server = self { return nil }
     return cluster.balancers.firstResult { balancer in
-      guard let stray = balancer.listedBackends.first(where: { $0.isStrayName && $0.isStray }) else { return nil }
+      guard let stray = balancer.listedBackends.first(where: { $0.isStrayName && $0.isStray })
+      else { return nil }
 
       let reached = Set(balancer.listedBackends.compactMap(\.apiServer)).count
       let isEnough = reached > max(1, cluster.etcd.tolerance) || reached == cluster.apiServers.count
-      return isEnough ? nil : "backend \(stray.fact.host) matches no control-plane node, but may be a DNS alias"
+      return isEnough
+        ? nil : "backend \(stray.fact.host) matches no control-plane node, but may be a DNS alias"
     }
   }
 

@@ -340,11 +340,14 @@ package struct DescriptionReader {
   /// Returns whether a key ends in a noun for something other than machines, as `clients` and `etcd_settings`
   /// do. A key such as `master_config` may still have one mapping for each machine.
   private func namesOtherThings(_ entry: Entry, _ keyTerms: KeyTerms) -> Bool {
-    guard keyTerms.hasOnlySubjectsAndFillers, let noun = KeyTerms.words(of: entry.key.text).last?.inLowercase,
-      KeyTerms(noun)?.terms.allSatisfy({ $0 == .filler }) == true, !["cluster", "list", "ha"].contains(noun)
+    guard keyTerms.hasOnlySubjectsAndFillers,
+      let noun = KeyTerms.words(of: entry.key.text).last?.inLowercase,
+      KeyTerms(noun)?.terms.allSatisfy({ $0 == .filler }) == true,
+      !["cluster", "list", "ha"].contains(noun)
     else { return false }
 
-    let describesEach = entry.value.children.allSatisfy { $0.kind == .mapping } && entry.value.kind != .scalar
+    let describesEach =
+      entry.value.children.allSatisfy { $0.kind == .mapping } && entry.value.kind != .scalar
     return noun.hasPrefix("client") || !describesEach
   }
 }

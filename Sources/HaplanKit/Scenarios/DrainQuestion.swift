@@ -56,7 +56,9 @@ package struct DrainQuestion: Sendable {
     var located = query
     located.machines = machines
     let report = DrainReport(query, located.decide(Assessment(cluster)))
-    guard report.status == .yes, let guess = query.machines.firstResult(names.guess(about:)) else { return report }
+    guard report.status == .yes, let guess = query.machines.firstResult(names.guess(about:)) else {
+      return report
+    }
     return DrainReport(query, .unknown(.unknownMachine, guess))
   }
 

@@ -22,11 +22,12 @@ struct LiveMembers {
   /// Reads the command output among the inputs. The result is empty if there is no member list.
   init(_ source: MigrationSource) {
     let live = source.parts.filter { $0.isLive && !$0.members.isEmpty }
-    // The output also names the endpoints that failed.
+    // The output also names the endpoints that failed. A list of pods has no IDs, and is not etcd's answer.
     let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap { part in
       let answered = part.stated.respondingEndpoints.map(\.value)
       return part.members.filter {
-        $0.clientURLs.isEmpty || $0.clientURLs.contains { answered.contains($0.value) }
+        $0.clientURLs.isEmpty && $0.id != nil
+          || $0.clientURLs.contains { answered.contains($0.value) }
       }
     }
     guard let list = live.first(where: { $0.memberList.statedAt != nil }) else { return }

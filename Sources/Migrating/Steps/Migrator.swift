@@ -138,7 +138,9 @@ package struct Migrator {
 
   /// Refuses a name that only a guess connects to its etcd member, because a removal cannot be undone.
   static func requireStatedIdentity(of name: String, in cluster: Cluster) throws(Refusal) {
-    if let guess = MachineNames([cluster]).guess(about: name) { throw Refusal("--dead \(name): \(guess)") }
+    if let guess = MachineNames([cluster]).guess(about: name) {
+      throw Refusal("--dead \(name): \(guess)")
+    }
   }
 
   func unsupported(in clusters: [Cluster]) -> Refusal {

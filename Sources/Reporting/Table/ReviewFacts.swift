@@ -44,7 +44,9 @@ enum ReviewFacts {
 
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
     let placement = cluster.placement(of: etcd)
-    let kind = placement == .unknown ? "" : placement == .mixed ? ", partly stacked" : ", \(placement.rawValue)"
+    let kind =
+      placement == .unknown
+      ? "" : placement == .mixed ? ", partly stacked" : ", \(placement.rawValue)"
     if case .atLeast(let count) = etcd.membership {
       return "member count unknown (at least \(count))\(kind)"
     }

@@ -13,7 +13,9 @@ enum StrayNames {
   static func replacements(of hosts: [String], by unlisted: [String]) -> String? {
     var left = unlisted
     let pairs = hosts.compactMap { host -> (String, String)? in
-      let distances = left.map { Spelling.distance(HostName.shortName($0), HostName.shortName(host)) }
+      let distances = left.map {
+        Spelling.distance(HostName.shortName($0), HostName.shortName(host))
+      }
       return distances.min().flatMap(distances.firstIndex).map { (host, left.remove(at: $0)) }
     }
     guard !pairs.isEmpty else { return nil }
@@ -24,6 +26,8 @@ enum StrayNames {
 extension EtcdServers {
   /// The hosts of the endpoints that work only if they are DNS aliases.
   var strayNames: [String] {
-    endpoints.filter { $0.doubt == .strayName }.compactMap { EndpointURL.parse($0.text.value)?.host }
+    endpoints.filter { $0.doubt == .strayName }.compactMap {
+      EndpointURL.parse($0.text.value)?.host
+    }
   }
 }

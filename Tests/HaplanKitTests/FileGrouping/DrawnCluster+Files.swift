@@ -53,14 +53,17 @@ extension DrawnCluster {
 
   private var inventory: String {
     [("masters", nodes), ("etcd", members), ("loadbalancers", balancers)].map { group, machines in
-      let hosts = machines.map { name($0) + (etcdForm == .short ? "" : " ansible_host=\($0.address)") }
+      let hosts = machines.map {
+        name($0) + (etcdForm == .short ? "" : " ansible_host=\($0.address)")
+      }
       return "[\(group)]\n\(hosts.joined(separator: "\n"))\n"
     }.joined()
   }
 
   private var kubeadm: String {
     let urls = etcdURLs.map { "\"\($0)\"" }.joined(separator: ", ")
-    let external = "etcd:\n  external:\n    endpoints: [\(urls)]\n    caFile: /a\n    certFile: /b\n    keyFile: /c\n"
+    let external =
+      "etcd:\n  external:\n    endpoints: [\(urls)]\n    caFile: /a\n    certFile: /b\n    keyFile: /c\n"
     return """
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: InitConfiguration
@@ -93,7 +96,8 @@ extension DrawnCluster {
     }
 
     let servers = nodes.flatMap { node -> [File] in
-      let flags = "--advertise-address=\(node.address) --etcd-servers=\(etcdURLs.joined(separator: ","))"
+      let flags =
+        "--advertise-address=\(node.address) --etcd-servers=\(etcdURLs.joined(separator: ","))"
       return [
         unit("kube-apiserver", on: node, flags), unit("kube-controller-manager", on: node),
         unit("kube-scheduler", on: node),
@@ -137,7 +141,10 @@ extension DrawnCluster {
 
         """
       return [
-        (path(machine, "haproxy", "cfg"), "listen api\n  mode tcp\n  bind *:\(port)\n\(servers.joined())"),
+        (
+          path(machine, "haproxy", "cfg"),
+          "listen api\n  mode tcp\n  bind *:\(port)\n\(servers.joined())"
+        ),
         (path(machine, "keepalived", "conf"), keepalived),
       ]
     }

@@ -67,10 +67,13 @@ struct DrawnCluster {
 
     // The second scheme has the names that haplan generates, but counts from zero.
     let (prefixes, first) = random.pick([
-      (["cp", "kv", "proxy"], 1), (["master-", "etcd-", "lb-"], 0), (["fra-k0", "fra-e0", "fra-l0"], 1),
+      (["cp", "kv", "proxy"], 1), (["master-", "etcd-", "lb-"], 0),
+      (["fra-k0", "fra-e0", "fra-l0"], 1),
     ])
     func machines(role: Int, _ numbers: [Int]) -> [Machine] {
-      numbers.map { Machine(short: "\(prefixes[role])\(first + $0)", address: "10.8.\(role).\($0 + 1)") }
+      numbers.map {
+        Machine(short: "\(prefixes[role])\(first + $0)", address: "10.8.\(role).\($0 + 1)")
+      }
     }
 
     let count = random.pick([3, 3, 5])

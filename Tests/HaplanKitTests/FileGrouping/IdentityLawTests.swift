@@ -21,7 +21,8 @@ import Testing
       let reading = repository.read(random.oneIn(3) ? files.map(\.path) : nil)
       let input: Comment = "\(drawn)\n\(files.map { "--- \($0.path)\n\($0.text)" }.joined())"
       guard reading.problems.isEmpty, reading.clusters.count == 1 else {
-        Issue.record("\(reading.clusters.count) clusters, \(reading.problems.count) problems: \(input)")
+        Issue.record(
+          "\(reading.clusters.count) clusters, \(reading.problems.count) problems: \(input)")
         continue
       }
 
@@ -64,7 +65,8 @@ import Testing
   }
 
   /// Returns the answer of `what-if`; `nil` if it is unknown, or if a name is refused.
-  private func isUp(without lost: Set<Machine>, in reading: Reading, _ drawn: DrawnCluster) -> Bool? {
+  private func isUp(without lost: Set<Machine>, in reading: Reading, _ drawn: DrawnCluster) -> Bool?
+  {
     // Without a list of the nodes, a stale backend is taken for a node whose files are missing.
     guard drawn.listsNodes || drawn.fault != .staleBackends else { return nil }
 

@@ -258,7 +258,7 @@ struct EtcdServersIncomplete: Rule {
     let title =
       replaced.isEmpty
       ? "add \(names) to \(setting)"
-      : "replace \(Words.listed(replaced)) with the URL of \(names) in \(setting)"
+      : "replace \(Words.listed(replaced)) with the \(Words.noun("URL", for: missing.count)) of \(names) in \(setting)"
     return Fix(
       title, safety: view.isManagedByKubeadm(server) ? .suggestion : safety,
       [.setFlag(flagSet: set, name: "etcd-servers", value: value)])

@@ -73,12 +73,12 @@ struct EtcdServersUnknownEndpoint: Rule {
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
     violation.grade = isAlone ? Self.allUnknownGrade : nil
     violation.subject = Self.subject(of: server)
-    if endpoint.doubt == .strayName, let host = EndpointURL.parse(endpoint.text.value)?.host {
+    if endpoint.doubt == .strayName {
       let members = view.cluster.etcd.members
       let unlisted = members.indices.filter { !server.servers.members.contains($0) }
       let names = unlisted.compactMap { view.cluster.statedName(of: members[$0]) }
-      violation.help = StrayNames.replacements(of: [host], by: names) ?? violation.help
-      violation.notes = [StrayNames.note([host], owner: "member")]
+      violation.help = StrayNames.replacements(of: strayNames, by: names) ?? violation.help
+      violation.notes = [StrayNames.note(strayNames, owner: "member")]
     }
     if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")

@@ -80,12 +80,16 @@ struct LBBackendMissing: Rule {
         violation.cause = violation.help
       }
       let strayNames = backends.filter { $0.isStray && $0.isStrayName }.map(\.fact.host)
-      if let help = StrayNames.replacements(of: strayNames, by: missing.map { cluster.apiServers[$0].name }) {
+      if let help = StrayNames.replacements(
+        of: strayNames, by: missing.map { cluster.apiServers[$0].name })
+      {
         // The name may be a DNS alias, and a fix would then list one API server twice.
         violation.fix = nil
         violation.help = "\(help) in the backends"
         violation.notes = [StrayNames.note(strayNames, owner: "node")]
-      } else if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
+      } else if missing.count == cluster.apiServers.count,
+        view.assessment.status(of: .apiWrite) == .down
+      {
         violation.grade = Self.noBackendsGrade
       }
       return violation
@@ -192,7 +196,9 @@ struct LBBackendMissing: Rule {
         cluster.stated.outages != nil
           || view.files(naming: typo.host) > view.files(naming: typo.backend.fact.host)
       }
-      let makesLoop = mistypedBackends.contains { cluster.isLoop($0.host, behind: cluster.balancers[balancer]) }
+      let makesLoop = mistypedBackends.contains {
+        cluster.isLoop($0.host, behind: cluster.balancers[balancer])
+      }
       guard areConfirmed, !makesLoop, mistypedBackends.count == missing.count else { return nil }
       let changes = mistypedBackends.map { typo -> Change in
         let port = HostPort.parse(typo.backend.text.value)?.port

@@ -77,7 +77,9 @@ struct LBBackendStale: Rule {
     let backends = balancer.listedBackends
     let live = backends.filter { $0.apiServer != nil }.count
     let knowsAddresses = view.cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
-    return backends.indices.filter { backends[$0].isStray && (knowsAddresses || backends[$0].isStrayName) }
+    return backends.indices.filter {
+      backends[$0].isStray && (knowsAddresses || backends[$0].isStrayName)
+    }
     .map { position in
       let backend = backends[position]
       var violation = Violation(
@@ -85,7 +87,9 @@ struct LBBackendStale: Rule {
         at: backend.text.span)
       violation.related = [.init("the control-plane nodes", at: place)]
       violation.subject = balancer.name
-      if backend.isStrayName { violation.notes = [StrayNames.note([backend.fact.host], owner: "node")] }
+      if backend.isStrayName {
+        violation.notes = [StrayNames.note([backend.fact.host], owner: "node")]
+      }
       let isThere =
         place.file != backend.text.span.file && view.names(backend.fact.host, in: place.file)
       let isSeen = view.cluster.controlPlaneBasis == .seen
