@@ -2,9 +2,10 @@ package import ClusterModel
 
 /// A service's tolerance for failures of one class.
 package struct ToleranceRow: Sendable, Hashable {
-  /// The exact figures for a service that is up.
+  /// The figures for a service that is up.
   package struct Figures: Sendable, Hashable {
-    /// The greatest k such that the service survives every set of k failures.
+    /// The greatest k such that the service survives every set of k failures. This may be only an upper
+    /// bound, so anything but a serializer must use `ToleranceRow.tolerance`.
     package let guaranteed: Int
     /// The greatest k such that the service survives some set of k failures.
     package let bestCase: Int
@@ -24,4 +25,13 @@ package struct ToleranceRow: Sendable, Hashable {
   package let reason: String?
   /// Whether missing facts, such as unplaced machines, could lower the figures.
   package let isUpperBound: Bool
+
+  /// The number of failures that are survived in the worst case, with its certainty.
+  package var tolerance: FailureTolerance { tolerance(of: figures) }
+
+  /// Returns the tolerance in the figures for some elements of this class, which are as certain as the row.
+  func tolerance(of figures: Figures?) -> FailureTolerance {
+    guard let count = figures?.guaranteed else { return .unknown }
+    return isUpperBound ? .atMost(count) : .exact(count)
+  }
 }

@@ -281,13 +281,14 @@ struct OpenDocument {
   private static func tolerance(of cluster: Cluster) -> String {
     let assessment = Assessment(cluster)
     let rows = (assessment.onceStarted ?? assessment).tolerance(of: .controlPlane).map { row in
-      let number = row.figures.map { figures in
-        figures.weakestCut == nil
-          ? "any"
-          : figures.guaranteed == 0
-            ? "**none**" : "\(row.isUpperBound ? "≤ " : "")\(figures.guaranteed)"
-      }
-      return "| \(Words.plural(of: row.failureClass)) | \(row.total) | \(number ?? "unknown") |"
+      let number =
+        switch row.tolerance {
+        case .unknown: "unknown"
+        case .exact(0), .atMost(0): "**none**"
+        case .exact(let count): row.figures?.weakestCut == nil ? "any" : "\(count)"
+        case .atMost(let count): "≤ \(count)"
+        }
+      return "| \(Words.plural(of: row.failureClass)) | \(row.total) | \(number) |"
     }
     let summary = assessment.summary
     let items = summary.markdownItems()

@@ -85,7 +85,7 @@ extension Assessment {
       if let own { return own }
     }
     var asked: [Requirements.Survive] = []
-    if tolerance(of: .controlPlane, against: .machine)?.figures?.guaranteed == 0 {
+    if tolerance(against: .machine).hasSinglePointOfFailure {
       asked.append(Self.singleFailureGoal(.machine, 1))
     }
     if let level = levelWithSinglePointOfFailure {
@@ -97,11 +97,8 @@ extension Assessment {
   /// The first failure-domain type with a single point of failure, in the order of the summary.
   package var levelWithSinglePointOfFailure: String? {
     let main = cluster.mainLevel
-    return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main }).first { level in
-      guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { return false }
-      return row.figures?.guaranteed == 0 && (level == main || row.total > 1)
-        && !acceptsSingleDomain(at: level)
-    }
+    return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main }).first(
+      where: hasFatalDomain)
   }
 
   /// Returns the goals of a cluster without requirements: to survive as many machine and `level`
@@ -109,8 +106,8 @@ extension Assessment {
   package func defaultGoals(at level: String) -> [Requirements.Survive] {
     let classes = [FailureClass.machine] + (cluster.levels.contains(level) ? [.domain(level)] : [])
     return classes.map { failureClass in
-      guard let row = tolerance(of: .controlPlane, against: failureClass), !row.isUpperBound,
-        let count = row.figures?.guaranteed, count < row.total
+      guard let row = tolerance(of: .controlPlane, against: failureClass),
+        let count = row.tolerance.proven, count < row.total
       else { return Self.singleFailureGoal(failureClass, 1) }
       return Self.singleFailureGoal(failureClass, max(1, count))
     }
@@ -161,9 +158,7 @@ extension Assessment {
 
   /// The loss of one domain of the main type, if only machines without a domain leave it in doubt.
   private var possibleTolerance: Requirements.Survive? {
-    guard let level = cluster.mainLevel,
-      let row = tolerance(of: .controlPlane, against: .domain(level)), row.isUpperBound,
-      let count = row.figures?.guaranteed, count > 0
+    guard let level = cluster.mainLevel, tolerance(against: .domain(level)).isInDoubt
     else { return nil }
     return Self.singleFailureGoal(.domain(level), 1)
   }
@@ -172,7 +167,7 @@ extension Assessment {
   private var currentTolerance: [Requirements.Survive] {
     mainClasses.compactMap { failureClass in
       guard let row = tolerance(of: .controlPlane, against: failureClass),
-        let count = row.figures?.guaranteed, count > 0, count < row.total, !row.isUpperBound
+        let count = row.tolerance.proven, count > 0, count < row.total
       else { return nil }
       return Self.singleFailureGoal(failureClass, count)
     }

@@ -12,7 +12,7 @@ extension Assessment {
       guard let row = tolerance(of: .controlPlane, against: failureClass),
         let events = model.elementClass(failureClass)?.events
       else { return true }
-      guard let guaranteed = row.figures?.guaranteed else { return false }
+      guard let limit = row.tolerance.limit else { return false }
       // A load balancer without a failure domain may be in whichever one fails.
       let isPlaced = model.unplaced[failureClass.name] == nil
       let worst = isPlaced ? model : model(suspecting: [failureClass.name])
@@ -20,7 +20,7 @@ extension Assessment {
         let diagram = try? DecisionDiagram(
           worst.formulas, root: worst.knownBalancersLost, order: worst.inOrder(events))
       else { return false }
-      return row.isUpperBound || diagram.smallestCut().map { $0 > guaranteed } ?? true
+      return row.tolerance.isInDoubt || diagram.smallestCut().map { $0 > limit } ?? true
     }
   }
 }

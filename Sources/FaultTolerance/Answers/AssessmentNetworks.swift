@@ -21,8 +21,7 @@ extension Assessment {
       let names = places.filter { $0.level == level }.flatMap(\.names).uniqued
       let isRouted = [.distant, .routed].contains(where: DomainType(level).has)
       guard isRouted, names.count > 1,
-        (onceStarted ?? self).tolerance(of: .controlPlane, against: .domain(level))?.figures?
-          .guaranteed ?? 0 > 0
+        (onceStarted ?? self).tolerance(against: .domain(level)).limit ?? 0 > 0
       else { return nil }
       return (level, names)
     }

@@ -2,6 +2,20 @@ package import ClusterModel
 internal import Reliability
 
 extension Assessment {
+  /// Returns the control plane's tolerance for failures of one class, which is unknown if the cluster has
+  /// no such class.
+  package func tolerance(against failureClass: FailureClass) -> FailureTolerance {
+    tolerance(of: .controlPlane, against: failureClass)?.tolerance ?? .unknown
+  }
+
+  /// Returns the control plane's tolerance for failures among some elements of one class.
+  package func tolerance(among elements: [Element]) -> FailureTolerance {
+    guard let failureClass = elements.first?.failureClass,
+      let row = tolerance(of: .controlPlane, against: failureClass)
+    else { return .unknown }
+    return row.tolerance(of: figures(of: .controlPlane, among: elements))
+  }
+
   /// Computes a service's tolerance for failures of one class.
   func findTolerance(of service: Service, against elements: ElementClass) -> ToleranceRow {
     func row(

@@ -152,14 +152,14 @@ extension Assessment {
       guard let unplaced = model.unplaced[level] else { return [] }
       let services = [.controlPlane] + Service.allCases
       let rows = services.compactMap { self.tolerance(of: $0, against: .domain(level)) }
-      guard let row = rows.first(where: \.isUpperBound), let figures = row.figures else {
-        return []
+      let bound = rows.firstResult { row -> Int? in
+        if case .atMost(let count) = row.tolerance { count } else { nil }
       }
+      guard let bound else { return [] }
       return unplaced.map { place in
         gap(
           level,
-          "\(place.element.name) has no \(level), so \(level) tolerance is at most "
-            + "\(figures.guaranteed)",
+          "\(place.element.name) has no \(level), so \(level) tolerance is at most \(bound)",
           about: place.element.label, at: place.span)
       }
     }

@@ -15,8 +15,7 @@ extension Assessment {
     guard gone.isEmpty, let shape = SuppositionShape(cluster) else { return nil }
     func compute() -> TypicalTolerance? {
       guard let supposed, supposed.status(of: .controlPlane) == .works,
-        let row = supposed.tolerance(of: .controlPlane, against: .machine),
-        let machines = row.figures?.guaranteed, machines > 0
+        let machines = supposed.tolerance(against: .machine).proven, machines > 0
       else { return nil }
       return TypicalTolerance(machines: machines, coversClientAccess: supposed.coversClientAccess)
     }

@@ -19,8 +19,8 @@ extension Assessment {
       return .down(service, symptom: symptom(of: service))
     }
     if let count = knownTolerance(of: .controlPlane, against: .machine) { return .machines(count) }
-    if let row = tolerance(of: .etcdQuorum, against: .etcdMember), let figures = row.figures {
-      return .members(figures.guaranteed)
+    if let count = tolerance(of: .etcdQuorum, against: .etcdMember)?.tolerance.proven {
+      return .members(count)
     }
     return cluster.isControlPlaneComplete ? supposed?.margin ?? .unknown : .unknown
   }
@@ -28,18 +28,18 @@ extension Assessment {
   /// Returns how many failures a service is known to survive. Unlike the tolerance of a design, this does
   /// not count on load balancers that no input shows, and every kubelet must keep an API server.
   package func knownTolerance(of service: Service, against failureClass: FailureClass) -> Int? {
-    guard let guaranteed = tolerance(of: service, against: failureClass)?.figures?.guaranteed else {
+    guard let count = tolerance(of: service, against: failureClass)?.tolerance.proven else {
       return nil
     }
-    guard guaranteed > 0, [.apiWrite, .nodeHeartbeats, .controlPlane].contains(service) else {
-      return guaranteed
+    guard count > 0, [.apiWrite, .nodeHeartbeats, .controlPlane].contains(service) else {
+      return count
     }
     if service != .apiWrite,
       elements(of: failureClass).contains(where: { !kubeletsCutOff(by: [$0]).isEmpty })
     {
       return 0
     }
-    return knownBalancersTolerance(against: failureClass).map { min(guaranteed, $0) }
+    return knownBalancersTolerance(against: failureClass).map { min(count, $0) }
   }
 
   /// Returns the other machines whose kubelets have no API server after these failures.

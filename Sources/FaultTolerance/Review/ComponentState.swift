@@ -75,11 +75,11 @@ extension Assessment {
     let figures = rows.compactMap(\.figures)
     let isKnown = sources.allSatisfy { $0.status(of: .controlPlane).reason == nil }
     guard isKnown, rows.allSatisfy({ $0.reason == nil }) else { return state(.unknown) }
-    let limits = figures.filter { $0.weakestCut != nil }.map(\.guaranteed)
+    let limits = rows.filter { $0.figures?.weakestCut != nil }.compactMap(\.tolerance.limit)
     let spare = limits.reduce(isBlocked ? max(0, up - 1) : up, min)
     let mayKeepVIP = component == .apiServer && spare > 0 && working.model.isVIPReleaseUnknown
     return state(
-      mayKeepVIP || rows.contains(where: \.isUpperBound) ? .atMost(spare) : .exact(spare),
+      mayKeepVIP || rows.contains(where: \.tolerance.isInDoubt) ? .atMost(spare) : .exact(spare),
       canFailOver: spare > 0 || up > 1 && figures.allSatisfy { $0.bestCase > 0 })
   }
 

@@ -100,7 +100,7 @@ extension Assessment {
       return MatrixOutcome(
         kind.failureClass == nil ? figures(of: service, among: elements) : row?.figures,
         after: count,
-        isUpperBound: row?.isUpperBound == true || mayLoseBalancers && service == .apiWrite)
+        isInDoubt: row?.tolerance.isInDoubt == true || mayLoseBalancers && service == .apiWrite)
     }
     if let cut, cut.count < count {
       // The weakest cut may have a cause of its own, which other combinations do not share.

@@ -90,8 +90,8 @@ extension FailureList {
 
   /// Returns the most failures of a kind that are proven to be survived.
   private func survived(_ kind: ReviewGroup.Kind) -> Int {
-    let row = assessment.tolerance(of: .controlPlane, against: kind.failureClass ?? .node)
-    guard row?.isUpperBound == false, let count = figures(of: kind)?.guaranteed else { return 0 }
+    let tolerance = assessment.tolerance(among: assessment.elements(ofKind: kind))
+    guard let count = tolerance.proven else { return 0 }
     return min(count, assessment.provenBalancerTolerance(against: kind))
   }
 

@@ -27,13 +27,14 @@ package enum MatrixOutcome: Int, Sendable {
   }
 
   /// Creates the outcome of any `count` failures in the class that `figures` describes.
-  init(_ figures: ToleranceRow.Figures?, after count: Int, isUpperBound: Bool = false) {
+  init(_ figures: ToleranceRow.Figures?, after count: Int, isInDoubt: Bool = false) {
     guard let figures else {
       self = .unknown
       return
     }
-    if figures.weakestCut == nil || count <= figures.guaranteed {
-      self = isUpperBound ? .unknown : .works
+    let isTooFewForOutage = figures.weakestCut.map { count < $0.count } ?? true
+    if isTooFewForOutage {
+      self = isInDoubt ? .unknown : .works
     } else {
       self = count > figures.bestCase ? .down : .mayFail
     }

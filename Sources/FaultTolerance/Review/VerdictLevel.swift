@@ -23,19 +23,26 @@ extension Assessment {
     }
     // A partial view of the cluster proves nothing.
     guard cluster.isControlPlaneComplete else { return .open }
-    let machines = tolerance(of: .controlPlane, against: .machine)
-    if machines?.figures?.guaranteed == 0 { return .fatal }
-    var isOpen =
-      machines?.figures == nil || cluster.mainLevel == nil && cluster.mentionsFailureDomains
-    for level in cluster.levels where !acceptsSingleDomain(at: level) {
-      guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { continue }
-      let isMain = level == cluster.mainLevel
-      // A secondary level with only one domain is trivially a single point of failure, so ignore
-      // it.
-      if row.figures?.guaranteed == 0, isMain || row.total > 1 { return .fatal }
-      if isMain, row.figures == nil || row.isUpperBound { isOpen = true }
+    let machines = tolerance(against: .machine)
+    if machines.hasSinglePointOfFailure || cluster.levels.contains(where: hasFatalDomain) {
+      return .fatal
     }
+
+    let areDomainsOpen =
+      cluster.mainLevel.map { level in
+        tolerance(against: .domain(level)).proven == nil && !acceptsSingleDomain(at: level)
+      } ?? cluster.mentionsFailureDomains
+    let isOpen = machines.proven == nil || areDomainsOpen
     return isOpen || !unplacedDependencies.isEmpty || !cluster.unevaluated.isEmpty ? .open : .sound
+  }
+
+  /// Returns whether a failure domain of this type is a single point of failure that its owner has not
+  /// accepted. The only domain of a secondary type is trivially one, so it does not count.
+  package func hasFatalDomain(at level: String) -> Bool {
+    guard let row = tolerance(of: .controlPlane, against: .domain(level)),
+      row.tolerance.hasSinglePointOfFailure
+    else { return false }
+    return (level == cluster.mainLevel || row.total > 1) && !acceptsSingleDomain(at: level)
   }
 
   /// The external dependencies whose machines and failure domains are unknown. Any failure may take
@@ -65,8 +72,8 @@ extension Assessment {
     cluster.levels.filter { $0 != cluster.mainLevel || acceptsSingleDomain(at: $0) }.compactMap {
       level in
       let domains = elements(of: .domain(level))
-      let row = tolerance(of: .controlPlane, against: .domain(level))
-      return domains.count == 1 && row?.figures?.guaranteed == 0 ? domains[0] : nil
+      let isFatal = tolerance(against: .domain(level)).hasSinglePointOfFailure
+      return domains.count == 1 && isFatal ? domains[0] : nil
     }
   }
 }

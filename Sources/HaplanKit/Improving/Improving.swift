@@ -115,9 +115,18 @@ package enum Improving {
       start, for: unmetGoals, areImplicit: asked.isEmpty, isDetailed: isDetailed)
     var result = makeEntry(outcome.answer, goals: outcome.goals)
     if isDetailed, case .change(_, let best, _) = outcome.answer {
-      result.losses = Comparison.regressions(from: start, to: Assessment(best.cluster))
+      result.losses = Comparison.regressions(from: start, to: Assessment(best.cluster)).filter {
+        isProven(before: $0, in: start)
+      }
     }
     return result
+  }
+
+  /// Returns `false` for a tolerance that was only an upper bound, because the change may not lower it.
+  private static func isProven(before loss: DiffReport.Fact, in start: Assessment) -> Bool {
+    guard loss.metric == .tolerance, let failureClass = loss.failureClass else { return true }
+    let row = start.tolerance(of: loss.service ?? .controlPlane, against: failureClass)
+    return row?.tolerance.isInDoubt != true
   }
 
   /// The answer that proposes no change, whether or not the goals are met.

@@ -20,10 +20,10 @@ struct DesignFigure {
     self.meaning = meaning
   }
 
-  /// Returns a number of failures. An upper bound of 0 is exact.
-  static func tolerance(_ count: Int, isUpperBound: Bool) -> DesignFigure {
-    isUpperBound && count > 0
-      ? DesignFigure("at most \(count)") : DesignFigure("\(count)", meaning: .count(count))
+  /// Returns a number of failures, or `nil` if it is unknown.
+  static func tolerance(_ tolerance: FailureTolerance) -> DesignFigure? {
+    if let count = tolerance.proven { return DesignFigure("\(count)", meaning: .count(count)) }
+    return tolerance.limit.map { DesignFigure("at most \($0)") }
   }
 
   var count: Int? { if case .count(let count) = meaning { count } else { nil } }
@@ -133,11 +133,8 @@ struct DesignFigures {
         $0.metric == .tolerance && $0.service == .controlPlane && $0.failureClass == type
       }
       guard let text = figure?.value.spoken else { continue }
-      let row = assessment.tolerance(of: .controlPlane, against: type)
-      let count = row?.figures?.guaranteed
-      var value =
-        down ?? count.map { .tolerance($0, isUpperBound: row?.isUpperBound == true) }
-        ?? DesignFigure(text)
+      let tolerance = assessment.tolerance(against: type)
+      var value = down ?? .tolerance(tolerance) ?? DesignFigure(text)
       // A component keeps its own figure in a faulty cluster, as do load balancers from a partial list.
       if down != nil || type == .loadBalancer && cluster.stated.balancersStatedAt == nil,
         let component = components.first(where: { $0.failureClass == type })
@@ -151,16 +148,14 @@ struct DesignFigures {
       guard type == .machine else { continue }
       add(
         "tolerance/control-plane-node", .tolerance, "control-plane nodes",
-        down ?? (row?.figures == nil ? nil : nodeTolerance(assessment)) ?? DesignFigure("unknown"),
+        down ?? (tolerance == .unknown ? nil : nodeTolerance(assessment))
+          ?? DesignFigure("unknown"),
         counting: "control-plane node")
     }
   }
 
   private func nodeTolerance(_ assessment: Assessment) -> DesignFigure? {
     let nodes = ReviewGroup.machines(of: assessment.cluster).first { $0.kind == .controlPlaneNode }
-    let isBound = assessment.tolerance(of: .controlPlane, against: .node)?.isUpperBound == true
-    return assessment.figures(of: .controlPlane, among: nodes?.elements ?? []).map {
-      .tolerance($0.guaranteed, isUpperBound: isBound)
-    }
+    return .tolerance(assessment.tolerance(among: nodes?.elements ?? []))
   }
 }

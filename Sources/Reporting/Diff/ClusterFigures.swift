@@ -137,13 +137,16 @@ package struct ClusterFigures {
     figures += assessment.tolerance(of: service).map { row in
       // If failures of this type can never take the service down, their count does not matter.
       let isAny = row.figures.map { $0.weakestCut == nil } ?? false
-      let number = row.figures.map { isAny ? "any" : String($0.guaranteed) }
+      let text =
+        switch row.tolerance {
+        case .exact(let count): isAny ? "any" : "\(count)"
+        case .atMost(let count): isAny ? "≤ any" : "≤ \(count)"
+        case .unknown: "unknown"
+        }
       return Figure(
         metric: .tolerance, subject: "\(Words.plural(of: row.failureClass)) that can be lost",
         service: service, failureClass: row.failureClass,
-        value: .init(
-          number.map { row.isUpperBound ? "≤ \($0)" : $0 } ?? "unknown",
-          number: row.figures.map { isAny ? .infinity : Double($0.guaranteed) }),
+        value: .init(text, number: row.tolerance.limit.map { isAny ? .infinity : Double($0) }),
         meaning: .moreIsBetter)
     }
     if let points = assessment.singlePointsOfFailure(of: service) {

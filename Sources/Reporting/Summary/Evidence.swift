@@ -116,8 +116,7 @@ struct Evidence {
       return unknown.append(.zones)
     }
     let row = working.tolerance(of: .controlPlane, against: .domain(level))
-    guard row?.figures?.guaranteed != 0, row?.figures == nil || row?.isUpperBound == true
-    else { return }
+    guard row?.tolerance.proven == nil else { return }
     let names = working.unplaced(at: level).map(\.name)
     unknown.append(.tolerance(level: level, unplaced: names, reason: row?.reason))
   }

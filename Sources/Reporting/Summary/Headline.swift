@@ -203,7 +203,7 @@ struct Headline {
     guard let row = assessment.tolerance(of: .controlPlane, against: .machine) else {
       return "fault tolerance unknown: the input has no machines"
     }
-    guard let count = row.figures?.guaranteed else {
+    guard let count = row.tolerance.proven else {
       return "fault tolerance unknown" + (row.reason.map { ": \($0)" } ?? "")
     }
     guard count > 0 else {
@@ -238,30 +238,20 @@ struct Headline {
   /// The clauses on the failure domains that are survived, and on one that is not. Either may be empty.
   private var domainOutcome: (survived: String, fatal: String) {
     guard let main = cluster.mainLevel else { return ("", "") }
-    let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
-    let count = row?.figures?.guaranteed
-    if count == 0, !assessment.acceptsSingleDomain(at: main) {
-      return ("", notSurvivedClause(main))
-    }
+    if assessment.hasFatalDomain(at: main) { return ("", notSurvivedClause(main)) }
     // A type that nests inside the main one goes without saying, but one that crosses it does not.
     let others = cluster.levelsWidestFirst.filter { level in
       cluster.requiredLevels.contains(level) && DomainType(level).has(.distant)
         || [level, main].contains { DomainType($0).has(.crossing) }
     }
     let survived = ([main] + others).uniqued.map(survivedClause).joined()
-    // Skip a level with only one domain, since losing it is obviously fatal.
-    let fatal = cluster.levelsWidestFirst.first { level in
-      let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
-      return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
-    }
+    let fatal = cluster.levelsWidestFirst.first(where: assessment.hasFatalDomain)
     return (survived, fatal.map(notSurvivedClause) ?? "")
   }
 
   /// Returns an empty string unless the loss of such a domain is proven to be survived.
   private func survivedClause(_ level: String) -> String {
-    guard let row = assessment.tolerance(of: .controlPlane, against: .domain(level)),
-      !row.isUpperBound,
-      let count = row.figures?.guaranteed, count > 0
+    guard let count = assessment.tolerance(against: .domain(level)).proven, count > 0
     else { return "" }
     return " or any \(Words.counted(count, DomainType(level).noun))"
   }
@@ -338,7 +328,7 @@ struct Headline {
   /// The tolerance that is left if some members reject their config, or `nil` if none is lost that way.
   private var reducedEtcdTolerance: String? {
     guard cluster.refused.contains(where: { $0.component == .etcd }),
-      let left = assessment.tolerance(of: .etcdQuorum, against: .etcdMember)?.figures?.guaranteed,
+      let left = assessment.tolerance(of: .etcdQuorum, against: .etcdMember)?.tolerance.proven,
       left < cluster.etcd.tolerance
     else { return nil }
 

@@ -25,7 +25,5 @@ extension Assessment {
   }
 
   /// The number of machine failures that the control plane always survives, if it is known.
-  var machineTolerance: Int? {
-    tolerance(of: .controlPlane, against: .machine)?.figures?.guaranteed
-  }
+  var machineTolerance: Int? { tolerance(against: .machine).proven }
 }

@@ -166,6 +166,17 @@ import Testing
     }
   }
 
+  /// The number may be only an upper bound, so other code asks a `FailureTolerance`.
+  @Test func `only the serializers read a raw tolerance`() {
+    let readers = Sources.all.filter { file in
+      file.lines.contains { $0.contains(".guaranteed") || $0.contains(".isUpperBound") }
+    }
+    let owners = ["ToleranceRow", "AssessmentTolerance"]
+    let serializers = ["TableCSV", "TableFacts", "TableJSON"]
+    let names = readers.compactMap { $0.path.split(separator: "/").last.map(String.init) }
+    #expect(Set(names) == Set((owners + serializers).map { "\($0).swift" }))
+  }
+
   /// A lazy `compactMap` calls its closure twice for an element, and traps if the results differ.
   @Test func `no lazy sequence uses compactMap`() {
     for file in Sources.all {

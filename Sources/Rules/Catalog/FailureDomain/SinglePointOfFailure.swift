@@ -204,8 +204,7 @@ struct SinglePointOfFailure: Rule {
     guard hasStartupFailure(cluster) else { return false }
     let started = cluster.with(
       balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: [])
-    let row = Assessment(started).tolerance(of: .controlPlane, against: .machine)
-    return row?.figures?.guaranteed != 0
+    return !Assessment(started).tolerance(against: .machine).hasSinglePointOfFailure
   }
 
   // MARK: An outage
