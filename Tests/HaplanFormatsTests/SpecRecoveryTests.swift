@@ -24,6 +24,7 @@ import Testing
       switch mark.kind {
       case .recoveredKey(.renamed(let key)): "\(mark.text) as \(key)"
       case .recoveredKey(.moved(let section, _)): "\(mark.text) in \(section ?? "root")"
+      case .recoveredKey(.ignored(let section)): "\(mark.text) left in \(section)"
       case .unreadKey(let concern?): "\(mark.text) \(concern.isRequirement ? "unproven" : "unread")"
       default: nil
       }
@@ -38,9 +39,11 @@ import Testing
     ("requirements: {survie: [2 nodes]}", ["survie as survive"]),
     ("requirments: {survive: [2 nodes]}", ["requirments as requirements"]),
     ("requirements:\nsurvive: [2 nodes]", ["survive in requirements"]),
-    ("workers:\n  count: 9\n  requirements:\n    survive: [2 nodes]", ["requirements in root"]),
-    ("workers:\n  count: 9\n  requirements:\n  survive: [2 nodes]", ["requirements in root"]),
-    ("owner:\n  team: a\n  requirements: {survive: [2 nodes]}", ["requirements in root"]),
+    (
+      "loadBalancers:\n  count: 2\n  requirements:\n    survive: [2 nodes]",
+      ["requirements in root"]
+    ),
+    ("loadBalancers:\n  count: 2\n  requirements:\n  survive: [2 nodes]", ["requirements in root"]),
     ("x-goal: &goal [2 nodes]\nrequirements: {survie: *goal}", ["survie as survive"]),
     ("requirements: {survive: 2 nodes}", []), ("requirements:\n- survive: [2 nodes]", []),
     ("requirements: {survive: [2 nodes, a big fire]}", ["requirements.survive unproven"]),
@@ -51,6 +54,19 @@ import Testing
     let part = try part(Self.base + lines)
     #expect(goals(part) == ["2 nodes"])
     #expect(warnings(part) == expected)
+  }
+
+  @Test(arguments: [
+    ("workers:\n  count: 9\n  requirements:\n    survive: [2 nodes]", "workers"),
+    ("workers:\n  count: 9\n  requirements:\n  survive: [2 nodes]", "workers"),
+    ("owner:\n  team: a\n  requirements: {survive: [2 nodes]}", "owner"),
+  ])
+  func `requirements in another section are reported, but not moved`(lines: String, section: String)
+    throws
+  {
+    let part = try part(Self.base + lines)
+    #expect(goals(part) == [])
+    #expect(warnings(part) == ["requirements left in \(section)"])
   }
 
   @Test func `commas separate the items of a list without brackets`() throws {

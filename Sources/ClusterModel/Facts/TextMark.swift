@@ -54,6 +54,8 @@ public struct TextMark: Sendable, Hashable {
     /// `section` is `nil` for the top level. `indentation` has the new indentation of each line, and is
     /// empty if that alone would not move the key.
     case moved(section: String?, indentation: [Located<String>])
+    /// The key may be meant for the top level, but was left in this section, which is about something else.
+    case ignored(section: String)
   }
 
   /// The way to restate an unread key.
@@ -91,7 +93,7 @@ public struct TextMark: Sendable, Hashable {
   public let group: Int
   /// Whether the text is in a unit or manifest, which a machine runs verbatim.
   public let isInUnitOrManifest: Bool
-  /// For `unreadKey`, whether the key has nothing to do with fault tolerance, as `costCenter` does.
+  /// For `unreadKey` and `recoveredKey`, whether the key has nothing to do with fault tolerance, as `costCenter` does.
   public var isIncidental = false
 
   /// The value, if `improve` made it up.

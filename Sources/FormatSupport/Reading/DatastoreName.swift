@@ -2,6 +2,18 @@ internal import Syntax
 
 /// Names a datastore by its kind and its host, so that no credential reaches the model.
 package enum DatastoreName {
+  /// The products that can replace etcd, and the services that host them.
+  private static let products: Set<Substring> = [
+    "postgres", "postgresql", "mysql", "mariadb", "sqlite", "dqlite", "nats", "kine", "rds",
+    "aurora",
+    "cloudsql", "cockroachdb", "galera",
+  ]
+
+  /// Returns whether a name or a connection string mentions a database that can replace etcd.
+  package static func isDatabase(_ text: String) -> Bool {
+    text.inLowercase.split { !$0.isLetter }.contains(where: products.contains)
+  }
+
   /// Returns a plain name as it is, and a connection string as `postgres at db.example.com`.
   package static func of(_ text: String) -> String {
     guard text.utf8.contains(where: { "=@:;?".utf8.contains($0) }) else { return text }

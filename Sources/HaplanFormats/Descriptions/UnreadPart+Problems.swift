@@ -125,7 +125,11 @@ extension UnreadPart {
     let nearestTopology = words.firstResult {
       Spelling.nearest(to: $0, among: ["stacked", "external", "embedded", "dedicated"], most: 2)
     }
-    guard nearestTopology != nil || !cluster.description.statesEtcd else { return nil }
+    // The nodes' `datastore` may be where a hypervisor keeps their disks.
+    let mayBeVMStorage = key.textEquals("datastore") && context.terms.subject == .controlPlane
+    guard nearestTopology != nil || !cluster.description.statesEtcd && !mayBeVMStorage else {
+      return nil
+    }
 
     // One word cannot replace a phrase such as `not stacked`.
     let hint = words.count == 1 ? Self.suggestion(nearestTopology) : ""

@@ -171,7 +171,17 @@ extension SpecRecovery {
       // If only the key's own line has slipped, its entries follow it on the same level.
       let adoptsRest = written.value.isNull && !rest.isEmpty
       let value = adoptsRest ? written.value.withEntries(Array(rest)) : written.value
-      guard let valid = trial(of: value, as: inner, path: path + [key]).value else { continue }
+      guard let valid = trial(of: value, as: inner, path: path + [key]).value,
+        Self.fits(valid, as: key)
+      else { continue }
+
+      // Such a section may have a key of the same name for its own purposes, so the move is only suggested.
+      guard Self.isControlPlaneSection(holder, in: shape) else {
+        if Self.hasRoom(for: key, among: entries) {
+          mark(written.key, as: .ignored(section: String(holder.key.text.prefix(60))))
+        }
+        continue
+      }
 
       // A description may keep any section under `controlPlane`, and a count under a component.
       let mayBeIntended =
@@ -212,6 +222,17 @@ extension SpecRecovery {
       && holder.key.text.first?.isLetter == true && !holder.key.text.hasPrefix("x-")
   }
 
+  /// Returns whether the spec owns a section's keys. Of the workers, it knows only the number.
+  private static func isControlPlaneSection(_ holder: Entry, in shape: Shape) -> Bool {
+    shape.valueShape(of: holder.key.text) != nil && !holder.key.textEquals("workers")
+  }
+
+  /// Returns `false` for a value that the schema accepts as free text, but that means something else, as
+  /// the datastore of a VM's disks does.
+  private static func fits(_ value: DataNode, as key: String) -> Bool {
+    key != "datastore" || DatastoreName.isDatabase(value.text)
+  }
+
   // MARK: Both
 
   private static func isStray(_ entry: Entry, in shape: Shape) -> Bool {
@@ -248,7 +269,10 @@ extension SpecRecovery {
     }
 
     let section = path.isEmpty ? nil : path.joined(separator: ".")
-    mark(entry.key, as: .moved(section: section, indentation: indentation))
+    let isAboutWorkers = (path.first ?? entry.key.text) == "workers"
+    mark(
+      entry.key, as: .moved(section: section, indentation: indentation),
+      isIncidental: isAboutWorkers)
     noteRestructuring(of: path + [entry.key.text])
   }
 

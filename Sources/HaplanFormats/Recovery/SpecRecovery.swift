@@ -67,11 +67,12 @@ struct SpecRecovery {
     return ValidPart(of: recovered, shape: shape, key: path.last)
   }
 
-  mutating func mark(_ key: DataNode, as recovery: TextMark.Recovery) {
-    marks.append(
-      TextMark(
-        kind: .recoveredKey(recovery), span: key.valueSpan, text: String(key.text.prefix(60)),
-        isInUnitOrManifest: false))
+  mutating func mark(_ key: DataNode, as recovery: TextMark.Recovery, isIncidental: Bool = false) {
+    var mark = TextMark(
+      kind: .recoveredKey(recovery), span: key.valueSpan, text: String(key.text.prefix(60)),
+      isInUnitOrManifest: false)
+    mark.isIncidental = isIncidental
+    marks.append(mark)
   }
 
   mutating func noteRestructuring(of path: [String]) {

@@ -60,7 +60,8 @@ struct DescriptionKeyUnread: Rule {
     return violation
   }
 
-  /// The fixes are safe, because they only write down the reading that the result already has.
+  /// The fixes write down the reading that the result already has. A key may be valid in another section
+  /// for a reason of its own, so a move that decides anything needs a review.
   private func violation(ofRecovered mark: TextMark, _ recovery: TextMark.Recovery) -> Violation {
     switch recovery {
     case .renamed(let key):
@@ -76,8 +77,18 @@ struct DescriptionKeyUnread: Rule {
         "misplaced key `\(mark.text)` was read as \(reading)", at: mark.span)
       violation.help = step
       if !indentation.isEmpty {
-        violation.setFix(step, safety: .safe, indentation.map { .replaceText($0.span, $0.value) })
+        let changes = indentation.map { Change.replaceText($0.span, $0.value) }
+        violation.setFix(step, safety: mark.isIncidental ? .safe : .unsafe, changes)
+        violation.fixRisk = "the key's place is a guess, and the verdict may depend on it"
       }
+      return violation
+
+    case .ignored(let section):
+      var violation = Violation(
+        "`\(mark.text)` is under `\(section)`, so it does not apply to the control plane",
+        at: mark.span)
+      violation.help =
+        "if it should, move `\(mark.text)` to the top level; otherwise prefix the key with `x-`"
       return violation
     }
   }
