@@ -7,11 +7,19 @@ public struct Requirements: Sendable {
     /// The name of the class, such as `node`, `zone` or `load-balancer`.
     public let className: String
     public let count: Int
+    /// Whether only control-plane nodes fail, although the class `node` includes etcd's own hosts too.
+    public let sparesEtcdHosts: Bool
     /// The class that `className` names.
     public var failureClass: FailureClass { FailureClass(className) }
+    /// The name that reads back as the same failures.
+    public var writtenName: String { sparesEtcdHosts ? Self.controlPlaneNode : className }
+
+    /// The name for the nodes without etcd's own hosts.
+    public static let controlPlaneNode = "control-plane-node"
 
     public init(className: String, count: Int) {
-      self.className = className
+      sparesEtcdHosts = className == Self.controlPlaneNode
+      self.className = sparesEtcdHosts ? FailureClass.node.name : className
       self.count = count
     }
   }
@@ -62,12 +70,13 @@ public struct Requirements: Sendable {
 extension [Requirements.Failures] {
   /// The failures as messages show them: `1 zone + 2 nodes`.
   public var described: String {
-    map { Words.counted($0.count, $0.className) }.joined(separator: " + ")
+    map { Words.counted($0.count, $0.writtenName) }.joined(separator: " + ")
   }
 
   /// Returns the failures under the names that a cluster with these failure-domain types has for them.
   public func named(like levels: [String]) -> Self {
     map { failure in
+      if failure.sparesEtcdHosts { return failure }
       let name = DomainType.meant(by: failure.className, among: levels + FailureClass.names)
       return .init(className: name ?? failure.className, count: failure.count)
     }

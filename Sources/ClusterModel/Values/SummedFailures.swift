@@ -3,9 +3,9 @@ extension [Requirements.Failures] {
   package var summed: [Requirements.Failures] {
     var sums: [Requirements.Failures] = []
     for failure in self {
-      if let index = sums.firstIndex(where: { $0.className == failure.className }) {
+      if let index = sums.firstIndex(where: { $0.writtenName == failure.writtenName }) {
         let count = sums[index].count + failure.count
-        sums[index] = Requirements.Failures(className: failure.className, count: count)
+        sums[index] = Requirements.Failures(className: failure.writtenName, count: count)
       } else {
         sums.append(failure)
       }

@@ -15,9 +15,19 @@ struct FailureLimits: Hashable {
   private(set) var ranking: [Int] = []
 
   init(_ failures: [Requirements.Failures], in model: SystemModel) {
+    // The limits of nodes and machines are shared, so one that includes etcd's hosts decides for all.
+    let sparesEtcdHosts = failures.allSatisfy {
+      $0.sparesEtcdHosts || ![.node, .machine].contains($0.failureClass)
+    }
     for failure in failures {
       guard let elements = model.elementClass(failure.failureClass) else { continue }
-      let (events, count) = (elements.events, max(0, failure.count))
+      var events = elements.events
+      if failure.sparesEtcdHosts, sparesEtcdHosts {
+        let names = Set(model.cluster.controlPlaneNodes.map(\.name))
+        events = elements.elements.filter { names.contains($0.element.name) }.map(\.event)
+      }
+
+      let count = max(0, failure.count)
       ranking += events
       if let index = allowances.firstIndex(where: { $0.failureClass == elements.failureClass }) {
         allowances[index].count = Self.sum(allowances[index].count, count)

@@ -140,7 +140,8 @@ extension DescriptionReader {
     var failures: [Requirements.Failures] = []
     for written in countedFailures {
       guard let knownClass = failureClass(named: written.className) else { return nil }
-      failures.append(.init(className: knownClass.name, count: written.count))
+      failures.append(
+        written.sparesEtcdHosts ? written : .init(className: knownClass.name, count: written.count))
     }
     return failures
   }

@@ -69,7 +69,8 @@ package struct DescriptionReading {
     return rejected.isEmpty ? marks : marks.sorted { $0.span < $1.span }
   }
 
-  /// Whether the file is in the spec's notation. In free-form keys, a requirement is only a guess.
+  /// Whether the file is in the spec's notation. In free-form keys, a requirement outside a section of
+  /// requirements is only a guess.
   private var usesSpecNotation: Bool {
     cluster.description.isPlainSpec || cluster.description.spec.statesNodes
   }
@@ -99,11 +100,14 @@ package struct DescriptionReading {
         concern = other.concern(given: known, isValueRepeated: Set(values).count < values.count)
         if concern != nil { leaf = other }
       }
-      if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil {
+      let isStatedRequirement = leaf.context.path.last == "requirements"
+      if let hint = concern.map(\.hint), !leaf.context.path.isEmpty, leaf.value.number == nil,
+        !isStatedRequirement
+      {
         if reported[leaf.context.path, default: []].contains(hint) { concern = nil }
         reported[leaf.context.path, default: []].append(hint)
       }
-      if !usesSpecNotation { concern?.isRequirement = false }
+      if !usesSpecNotation, !leaf.isInRequirementsSection { concern?.isRequirement = false }
       concern?.value = values.joined(separator: ", ")
       var mark = TextMark(
         kind: .unreadKey(concern), span: leaf.span, text: group.key, isInUnitOrManifest: false)

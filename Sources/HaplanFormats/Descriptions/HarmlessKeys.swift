@@ -30,6 +30,14 @@ enum HarmlessKeys {
     return [word, singular].contains { sections.contains($0) || topics.contains($0) }
   }
 
+  /// Returns whether an entry is harmless below these keys. Backups are, unless they are required.
+  static func contains(_ entry: DescriptionReader.Entry, below path: [String]) -> Bool {
+    let isRequiredBackup =
+      path.last == "requirements" && !entry.key.text.hasPrefix("x-")
+      && KeyTerms.words(of: entry.key.text).contains { $0.inLowercase.hasPrefix("backup") }
+    return !isRequiredBackup && contains(entry)
+  }
+
   static func contains(_ entry: DescriptionReader.Entry) -> Bool {
     let key = entry.key.text
     // A key that only holds a YAML anchor counts wherever an alias refers to it.

@@ -37,7 +37,7 @@ package struct Remainder {
   private mutating func visit(_ entry: DescriptionReader.Entry, in outer: UnreadPart.Context) {
     let isKeyUsed = isUsed(entry.key.span)
     let isPartlyUsed = isKeyUsed || isPartlyUsed(entry.value)
-    if !isPartlyUsed, HarmlessKeys.contains(entry) { return }
+    if !isPartlyUsed, HarmlessKeys.contains(entry, below: outer.path) { return }
     let terms = KeyTerms(entry.key.text)
     // A key may be a statement itself: `external_etcd: true`, or a host without a value.
     if isKeyUsed, entry.value.isNull || terms != nil && entry.value.boolean != nil {
@@ -45,7 +45,8 @@ package struct Remainder {
     }
     guard terms != nil || isPartlyUsed else {
       let isHarmless =
-        entry.value.kind == .mapping && entry.value.entries.allSatisfy(HarmlessKeys.contains)
+        entry.value.kind == .mapping
+        && entry.value.entries.allSatisfy { HarmlessKeys.contains($0, below: [entry.key.text]) }
       if !isHarmless {
         parts.append(UnreadPart(key: entry.key, value: entry.value, context: outer))
       }

@@ -60,7 +60,8 @@ extension UnreadPart {
   private var isAboutAnotherTopic: Bool {
     // `backup_masters` are masters, although `backup` is another topic.
     let keys = context.path + (terms?.subject == .controlPlane ? [] : [key.text])
-    return keys.contains { Section(key: $0) == .foreign }
+    // Whatever its topic, an entry of the cluster's own `requirements` is one.
+    return keys.prefix { $0 != "requirements" }.contains { Section(key: $0) == .foreign }
   }
 
   private var isFlag: Bool { flag != nil || (context.terms.has(.flags) && value.kind != .mapping) }

@@ -45,18 +45,25 @@ extension UnreadPart {
 
     if keyWords.contains("failover") || keyWords.contains("takeover") {
       let isDuration = value.text.first?.isNumber == true
-      return isDuration ? Self.uncheckedRequirement(example: "controllerTakeover: 30s") : nil
+      if isDuration { return Self.uncheckedRequirement(example: "controllerTakeover: 30s") }
+      return pathWords.contains("requirements") ? Self.uncheckedRequirement(hint: nil) : nil
     }
-    if isAboutFailures { return survivalConcern(stated: stated) }
-    // Any other kind is worth a warning only if no requirement was read at all.
-    return stated == nil ? otherRequirementConcern : nil
+    if isInRequirementsSection, pathWords.contains("maintenance") {
+      return Self.uncheckedRequirement(example: "duringMaintenance: {node: 1}")
+    }
+    return isAboutFailures ? survivalConcern(stated: stated) : otherRequirementConcern
   }
 
   /// Returns the concern about failures to tolerate. There is no concern if an entry such as
   /// `zone_redundant: true`, without a verb such as `survive`, only repeats a stated requirement.
   private func survivalConcern(stated: Requirements?) -> TextMark.Concern? {
     let goal = [Requirements.Failures(className: domainType ?? "machine", count: failureCount)]
-    let isCovered = !hasSurvivalVerb && stated?.survive.contains { $0.failures == goal } == true
+    // `upgrade: 1 zone` and `upgrade: {zone: 1}` add a condition to those failures.
+    let isConditional =
+      RequirementsReader.parseFailures(value.text) != nil
+      || context.path.last.map { Section(key: $0) != .goals } == true
+    let isCovered =
+      !hasSurvivalVerb && !isConditional && stated?.survive.contains { $0.failures == goal } == true
     return isCovered ? nil : Self.uncheckedRequirement(example: "survive: [\(goal.described)]")
   }
 
@@ -65,7 +72,7 @@ extension UnreadPart {
     if value.text.hasPrefix("99") {
       return Self.uncheckedRequirement(example: "availability: 99.9%")
     }
-    if keyWords.contains("rpo") || keyWords.contains("loss") {
+    if ["rpo", "loss", "backup", "backups"].contains(where: pathWords.contains) {
       return Self.uncheckedRequirement(example: "dataLoss: 1h")
     }
     // A number inside a section is probably a limit: `sla: {rto: 5}`.

@@ -81,9 +81,10 @@ package struct UnreadPart {
     var inner = context
     inner.path.append(key.text)
     inner.terms = context.terms + (own ?? KeyTerms.ending(key.text) ?? KeyTerms())
-    return mappings.flatMap(\.entries).filter { !HarmlessKeys.contains($0) }.flatMap {
-      UnreadPart(key: $0.key, value: $0.value, context: inner).leaves
-    }
+    return mappings.flatMap(\.entries).filter { !HarmlessKeys.contains($0, below: inner.path) }
+      .flatMap {
+        UnreadPart(key: $0.key, value: $0.value, context: inner).leaves
+      }
   }
 
   /// Returns the entries below a node at any depth, apart from the harmless ones.

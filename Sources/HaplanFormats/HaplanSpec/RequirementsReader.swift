@@ -77,24 +77,36 @@ package struct RequirementsReader {
     return Requirements.Failures(className: key.text, count: count)
   }
 
-  /// Parses `1 zone + 1 node` or `any zone and one master`, allowing plurals. Returns `nil` for any
-  /// other text.
+  /// Parses `1 zone + 2 etcd members` or `any zone and one master`, allowing plurals. Returns `nil` for
+  /// any other text.
   package static func parseFailures(_ text: String) -> [Requirements.Failures]? {
     var failures: [Requirements.Failures] = []
     let sum = text.hasSubstring(" and ") ? text.replacing(" and ", with: "+") : text
     for term in sum.fields(at: "+", keepsEmpty: true) {
       var words = term.fields(at: " ").map(String.init)
-      if words.count == 3, words[0] == "any" { words.removeFirst() }
-      guard words.count == 2, let count = Int(words[0]) ?? countWords[words[0]],
-        (0...ClusterSchema.maxListCount).contains(count)
+      if words.count > 2, words[0] == "any", count(in: words[1]) != nil { words.removeFirst() }
+      guard words.count > 1, let count = count(in: words[0]),
+        (0...ClusterSchema.maxListCount).contains(count),
+        let name = className(of: words.dropFirst(), count: count)
       else { return nil }
-      let name = words[1]
-      let bare = name.hasSuffix("s") ? String(name.dropLast()) : name
-      failures.append(
-        Requirements.Failures(
-          className: informalClassNames[bare]?.name ?? (count == 1 ? name : bare), count: count))
+      failures.append(Requirements.Failures(className: name, count: count))
     }
     return failures.isEmpty ? nil : failures
+  }
+
+  private static func count(in word: String) -> Int? { Int(word) ?? countWords[word] }
+
+  /// Returns the class that a noun names. One word may be any failure-domain type, but several must be a
+  /// component type, as `API servers` is.
+  private static func className(of words: ArraySlice<String>, count: Int) -> String? {
+    let name = words.joined(separator: "-")
+    let singular = name.hasSuffix("s") ? String(name.dropLast()) : name
+    if let known = informalClassNames[singular] { return known.name }
+    guard words.count > 1 else { return count == 1 ? name : singular }
+
+    let lowercase = singular.inLowercase
+    let types = FailureClass.names + [Requirements.Failures.controlPlaneNode]
+    return types.contains(lowercase) ? lowercase : nil
   }
 
   private static let countWords = ["any": 1, "a": 1, "an": 1, "one": 1, "two": 2, "three": 3]
@@ -103,6 +115,7 @@ package struct RequirementsReader {
   private static let informalClassNames: [String: FailureClass] = [
     "master": .node, "control-plane": .node, "member": .etcdMember, "voter": .etcdMember,
     "balancer": .loadBalancer, "loadbalancer": .loadBalancer, "apiserver": .apiServer,
+    "voting-member": .etcdMember, "etcd-voting-member": .etcdMember,
   ]
 
   private mutating func readMaintenance(_ node: DataNode?) -> Located<[Requirements.Failures]>? {

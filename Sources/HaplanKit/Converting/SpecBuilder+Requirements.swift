@@ -32,7 +32,7 @@ extension SpecBuilder {
 
   private static func counts(_ failures: [Requirements.Failures]) -> SpecMap {
     var map = SpecMap()
-    for failure in failures.summed { map.add(failure.className, .number("\(failure.count)")) }
+    for failure in failures.summed { map.add(failure.writtenName, .number("\(failure.count)")) }
     return map
   }
 

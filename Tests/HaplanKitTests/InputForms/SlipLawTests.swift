@@ -130,6 +130,11 @@ import Testing
     ]
 
     for variant in variants(of: spec, { [$0 + [random.pick(unrelated)]] }).sampled(every: 11) {
+      // In `requirements`, a key that is not known to be harmless is a requirement.
+      if ["purchased", "wiki"].contains(where: { variant["requirements"]?[$0] != nil }) {
+        continue
+      }
+
       let item = try scan(variant)
       let report = item.check
       #expect(answer(report) == expected, item.comment)
