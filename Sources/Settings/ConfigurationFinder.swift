@@ -27,6 +27,8 @@ package struct ConfigurationFinder {
   private var byDirectory: [String: Configuration?] = [:]
   private var explicitConfiguration: Configuration??
   package private(set) var faults: [Fault] = []
+  /// A notice for each config file that was ignored, because its directory has another one.
+  package private(set) var notices: [String] = []
 
   /// The config files of a git revision, by absolute path; `nil` to search the disk.
   private var revision: [String: [UInt8]]?
@@ -91,11 +93,17 @@ package struct ConfigurationFinder {
       }
       passed.append(directory)
       let base = directory == "/" ? "" : directory
-      let path = Self.fileNames.map { "\(base)/\($0)" }.first { path in
+      let paths = Self.fileNames.map { "\(base)/\($0)" }.filter { path in
         revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
       }
-      if let path, revision != nil || directory == start || !System.isWorldWritable(directory) {
+      if let path = paths.first,
+        revision != nil || directory == start || !System.isWorldWritable(directory)
+      {
         found = load(path, displayPath: displayPath(path), directory: base)
+        for other in paths.dropFirst() {
+          let (ignored, used) = (displayPath(other), displayPath(path))
+          notices.append("ignored \(ignored): \(used) takes precedence; merge the two files")
+        }
         break
       }
       guard directory != "/", System.kind(of: "\(base)/.git") == nil,

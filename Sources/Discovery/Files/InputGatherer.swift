@@ -196,6 +196,7 @@ package struct InputGatherer {
           freshness: item.freshness))
     }
     list.faults = finder.faults
+    list.notices += finder.notices.uniqued.sorted(by: ByteSearch.isOrdered)
     list.unreadable.sort { ByteSearch.isOrdered($0.path, $1.path) }
     return list
   }
