@@ -1,4 +1,6 @@
+internal import ClusterModel
 internal import FormatSupport
+internal import HaplanKit
 internal import Reporting
 internal import Rules
 internal import Syntax
@@ -7,7 +9,9 @@ internal import Syntax
 enum IgnoreComments {
   /// Returns one comment for each statement in which a finding starts. Findings about suppressions
   /// are skipped.
-  static func proposals(for report: CheckReport, reason: String) -> [Proposal] {
+  static func proposals(for report: CheckReport, of reading: Reading, reason: String) -> [Proposal]
+  {
+    let readers = clustersByFile(in: reading)
     let byFile = Dictionary(
       grouping: report.findings.filter { $0.category != .suppression }, by: \.span.file)
     return byFile.sorted { $0.key < $1.key }.flatMap { id, findings -> [Proposal] in
@@ -19,9 +23,20 @@ enum IgnoreComments {
         firstLine(ofStatementAt: finding.span, in: file, lines: lines, strings: strings)
       }
       return byLine.sorted { $0.key < $1.key }.compactMap { line, findings in
-        proposal(for: findings, above: lines.range(ofLine: line), in: file, reason: reason)
+        let names = findings.map { name(of: $0, among: readers[id] ?? []) }
+        return proposal(
+          for: findings, names: names, above: lines.range(ofLine: line), in: file, reason: reason)
       }
     }
+  }
+
+  private static func clustersByFile(in reading: Reading) -> [FileID: [ClusterName]] {
+    let files = reading.filesWithCompanions()
+    var clusters: [FileID: [ClusterName]] = [:]
+    for cluster in reading.models {
+      for file in files(cluster) { clusters[file, default: []].append(cluster.identity) }
+    }
+    return clusters
   }
 
   /// A comment would break a JSON file or a sheet for other programs.
@@ -48,24 +63,30 @@ enum IgnoreComments {
 
   /// Returns the comment, indented like the line below it, or `nil` if it would break a Markdown table.
   private static func proposal(
-    for findings: [Finding], above line: Range<Int>, in file: SourceFile, reason: String
+    for findings: [Finding], names: [String], above line: Range<Int>, in file: SourceFile,
+    reason: String
   ) -> Proposal? {
     let start = max(line.lowerBound, file.byteOrderMarkLength)
     let text = file.bytes[start..<max(start, line.upperBound)]
     if PathName.isPage(file.path), text.first == UInt8(ascii: "|") { return nil }
 
     let indent = String(decoding: text.prefix(while: \.isBlank), as: UTF8.self)
-    let names = Set(findings.map(name)).sorted().joined(separator: ", ")
-    let comment = "\(indent)# haplan: ignore[\(names)]" + (reason.isEmpty ? "" : " \(reason)")
+    let list = Set(names).sorted().joined(separator: ", ")
+    let comment = "\(indent)# haplan: ignore[\(list)]" + (reason.isEmpty ? "" : " \(reason)")
     let edit = TextEdit(
       Span(file.id, start, start), comment + EditedText(file).lineBreak(at: start))
     return Proposal(resolving: findings, by: fix([edit]), in: file.path)
   }
 
-  /// Returns a finding's rule with its subject, so that the comment hides no other risk.
-  private static func name(of finding: Finding) -> String {
-    let subject = finding.risk.subject
-    return subject.isEmpty ? finding.rule : "\(finding.rule)(\(subject))"
+  /// Returns a finding's rule with its subject, so that the comment hides no other risk. If several
+  /// `clusters` read the file, any of them may inherit the line, so the subject names the finding's own.
+  private static func name(of finding: Finding, among clusters: [ClusterName]) -> String {
+    guard clusters.count > 1, let cluster = clusters.first(where: { $0.text == finding.cluster })
+    else {
+      return SuppressionSubject.name(of: finding, cluster: nil)
+    }
+    let isAmbiguous = clusters.count { $0.own == cluster.own } > 1
+    return SuppressionSubject.name(of: finding, cluster: isAmbiguous ? cluster.text : cluster.own)
   }
 
   static func fix(_ edits: [TextEdit]) -> Finding.FixEdits {

@@ -24,7 +24,7 @@ struct RuleFixes {
   /// Returns the proposals, sorted by severity and then by safety.
   func proposals(in state: FixState) -> [Proposal] {
     if case .accept(let reason) = way {
-      return IgnoreComments.proposals(for: state.report, reason: reason)
+      return IgnoreComments.proposals(for: state.report, of: state.reading, reason: reason)
     }
     return proposals(for: state.report.findings, in: state)
   }

@@ -162,7 +162,7 @@ package enum Checking {
     let today = { CalendarDay(daysSince1970: System.daysSince1970) }
     var review = SuppressionReview(files: files) { today() }
     guard !review.isEmpty else { return [] }
-    findings = review.filter(findings)
+    findings = review.filter(findings, of: reading.models.map(\.identity))
 
     func severity(of rule: RuleMetadata, in file: FileID) -> Severity? {
       guard let profile = profiles[file] else { return nil }

@@ -6,6 +6,8 @@ internal import Syntax
 
 /// Generates a plan's config files as one directory that haplan reads back as a single cluster.
 package enum PlanArtifacts {
+  private static let specPath = "cluster.yaml"
+
   /// Returns the files in the order to write them, or none if the plan has no placement.
   package static func files(
     _ plan: Plan
@@ -18,7 +20,7 @@ package enum PlanArtifacts {
       files += try Self.files(of: cluster, for: tool)
     }
     let spec = PlannedSpec.text(plan, (cluster, files))
-    files.insert(Artifact(path: "cluster.yaml", text: spec, machine: nil), at: 0)
+    files.insert(Artifact(path: specPath, text: spec, machine: nil), at: 0)
     return [SetupGuide(plan: plan, cluster: cluster, files: files).file] + files
   }
 
@@ -37,15 +39,10 @@ package enum PlanArtifacts {
         "no files were written, because \(fault.message) [\(fault.rule)]"
           + (fault.help.map { "; \($0)" } ?? ""))
     }
-    let strict = Checking.findings(inDrafts: drafts, profile: .prod).filter {
-      $0.finding.severity >= .warning
-    }
+    let strict = Checking.findings(inDrafts: drafts, profile: .prod)
     let files = drafts.map { path, text in
-      (
-        path,
-        PlanSuppressions.comments(on: Set(strict.filter { $0.path == path }.map(\.finding.rule)))
-          + text
-      )
+      let own = strict.filter { $0.path == path }.map(\.finding)
+      return (path, PlanSuppressions.comments(on: own, isInSpec: path == specPath) + text)
     }
     return (
       files,

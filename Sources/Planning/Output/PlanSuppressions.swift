@@ -1,9 +1,10 @@
 internal import ClusterModel
 internal import Rules
+internal import Syntax
 
 /// Writes suppression comments for findings that follow from the request, such as a single zone
 /// when only one was offered. Findings about the generated configuration are not suppressed.
-package enum PlanSuppressions {
+enum PlanSuppressions {
   /// Returns the reason for suppressing a rule, or `nil` if its findings are never intended.
   private static func reason(for rule: String) -> String? {
     switch Catalog.rule(named: rule)?.about.tradeoff {
@@ -19,16 +20,13 @@ package enum PlanSuppressions {
     reason(for: finding.rule) != nil || finding.rule == Catalog.placeholder.name
   }
 
-  /// Returns the rules that report a warning or error for the planned cluster.
-  static func weaknesses(_ evaluation: PlanEvaluation) -> Set<String> {
-    Set(evaluation.findings(in: .prod).filter { $0.severity >= .warning }.map(\.rule))
-  }
-
-  /// Returns the file-level suppression comments for the given rules.
-  package static func comments(on rules: Set<String>) -> String {
-    rules.sorted().compactMap { rule in
-      reason(for: rule).map { "# haplan: ignore-file[\(rule)] \($0)\n" }
-    }.joined()
+  /// Returns the file-level comments for the warnings and errors among `findings`. Each covers only its own
+  /// failure domain. In a spec, to which other clusters can be added, it also covers only its own cluster.
+  static func comments(on findings: [Finding], isInSpec: Bool) -> String {
+    findings.filter { $0.severity >= .warning }.compactMap { finding in
+      let name = SuppressionSubject.name(of: finding, cluster: isInSpec ? finding.cluster : nil)
+      return reason(for: finding.rule).map { "# haplan: ignore-file[\(name)] \($0)\n" }
+    }.uniqued.sorted().joined()
   }
 }
 

@@ -19,8 +19,8 @@ package struct PlannedSpec {
     guard let placement = plan.best?.placement else { return [] }
     // The weaknesses of a plan that misses a goal are not as planned.
     let accepted =
-      plan.isFeasible ? PlanSuppressions.weaknesses(PlanEvaluation(placement, plan.request)) : []
-    return Array((PlanSuppressions.comments(on: accepted) + text(plan)).utf8)
+      plan.isFeasible ? PlanEvaluation(placement, plan.request).findings(in: .prod) : []
+    return Array((PlanSuppressions.comments(on: accepted, isInSpec: true) + text(plan)).utf8)
   }
 
   /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.

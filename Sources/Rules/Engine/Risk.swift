@@ -38,7 +38,7 @@ package struct Risk: Hashable, Sendable {
   }
 
   /// Splits a text at everything that would end a suppression's list or its comment.
-  private static func words(in text: String) -> [Substring] {
+  static func words(in text: String) -> [Substring] {
     text.split { $0.isWhitespace || $0 < " " || ",()[]#".contains($0) }
   }
 }

@@ -8,7 +8,7 @@ package struct Suppression: Sendable {
   /// A rule as written in the suppression: `rule` or `rule(subject)`.
   package struct Name: Sendable {
     package let rule: String
-    /// The subject that limits the suppression; `nil` if it covers every finding of the rule.
+    /// The risk or cluster that limits the suppression; `nil` if it covers every finding of the rule.
     var subject: String?
     package let span: Span
 

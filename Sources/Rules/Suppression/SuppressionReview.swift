@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Syntax
 
 /// Filters out suppressed findings, and reports unused and expired suppressions.
@@ -26,20 +27,23 @@ package struct SuppressionReview {
   package var isEmpty: Bool { files.isEmpty }
 
   /// Returns whether a finding of `rule` at `place` is suppressed.
-  package func accepts(_ rule: String, about risk: Risk, at place: Span) -> Bool {
-    matchingSuppression(of: rule, about: risk, at: place) != nil
+  package func accepts(_ rule: String, about risk: Risk, in cluster: ClusterName, at place: Span)
+    -> Bool
+  {
+    matchingSuppression(of: rule, about: risk, in: cluster, at: place) != nil
   }
 
   /// Returns the indices of the suppression and rule name that match a finding of `rule` at `place`.
-  private func matchingSuppression(of rule: String, about risk: Risk, at place: Span) -> (
-    entry: Int, name: Int
-  )? {
+  private func matchingSuppression(
+    of rule: String, about risk: Risk, in cluster: ClusterName?, at place: Span
+  ) -> (entry: Int, name: Int)? {
     guard let (_, lines, entries) = files[place.file] else { return nil }
     let line = lines.position(of: Int(place.start)).line
     for (index, entry) in entries.enumerated()
     where !entry.isExpired && entry.suppression.covers(place, line: line) {
-      let name = entry.suppression.names.firstIndex {
-        $0.rule == rule && $0.subject.map(risk.isIncluded) != false
+      let name = entry.suppression.names.firstIndex { name in
+        guard name.rule == rule else { return false }
+        return name.subject.map { SuppressionSubject.includes($0, risk: risk, of: cluster) } ?? true
       }
       if let name { return (index, name) }
     }
@@ -47,12 +51,14 @@ package struct SuppressionReview {
   }
 
   /// Returns the findings that are not suppressed, and records the others in `accepted`.
-  package mutating func filter(_ findings: [Finding]) -> [Finding] {
-    findings.filter { finding in
+  package mutating func filter(_ findings: [Finding], of clusters: [ClusterName]) -> [Finding] {
+    let byName = Dictionary(clusters.map { ($0.text, $0) }) { first, _ in first }
+    return findings.filter { finding in
       let file = finding.span.file
+      let cluster = finding.cluster.map { byName[$0] ?? ClusterName($0) }
       guard
         let (entry, name) = matchingSuppression(
-          of: finding.rule, about: finding.risk, at: finding.span),
+          of: finding.rule, about: finding.risk, in: cluster, at: finding.span),
         let suppression = files[file]?.entries[entry].suppression
       else { return true }
       files[file]?.entries[entry].usedNameIndices.insert(name)

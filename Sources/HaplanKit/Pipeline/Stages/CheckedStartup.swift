@@ -64,7 +64,7 @@ struct CheckedStartup: Sendable {
     }
     return StartupFailures.check(view) { rule, risk, place in
       settings.isIgnored(rule, in: place.file)
-        || comments.accepts(rule.name, about: risk, at: place)
+        || comments.accepts(rule.name, about: risk, in: cluster.identity, at: place)
         || misread.contains { $0.overlaps(place) }
     }
   }
