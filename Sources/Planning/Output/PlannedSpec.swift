@@ -41,7 +41,10 @@ package struct PlannedSpec {
   var text: String {
     var builder = SpecBuilder(Cluster(merging: [fragment], name: request.name) { _ in nil })
     builder.isCompact = true
-    guard let (generated, files) = emitted else { return builder.yaml }
+    let assumption =
+      providedBalancer?.kind == .cloud
+      ? "# Assumed: the load balancer that you provide for the endpoint is redundant.\n" : ""
+    guard let (generated, files) = emitted else { return assumption + builder.yaml }
     // kubespray's variables are read with the inventory.
     builder.sources = files.filter { !$0.path.hasPrefix("group_vars/") }.map {
       ($0.path, $0.machine)
@@ -52,7 +55,7 @@ package struct PlannedSpec {
     return """
       # The topology chosen by `haplan plan`, with the zones and requirements that the other files lack.
       # README.md has the steps to build it.
-      \(builder.yaml)
+      \(assumption)\(builder.yaml)
       """
   }
 
@@ -74,6 +77,7 @@ package struct PlannedSpec {
     part.members = placement.isFullyStacked ? [] : members
     part.memberList = placement.isFullyStacked ? .onEachNode : .complete(nowhere)
     part.balancers = request.kept.all(in: cluster).map(balancer) + cluster.balancers.map(balancer)
+    part.balancers += [providedBalancer].compactMap(\.self)
     part.stated.balancersStatedAt = part.balancers.isEmpty ? nil : nowhere
     part.flagSets = Component.allCases.flatMap(flagSets)
     let stated = request.existing?.stated.requirements
@@ -117,6 +121,28 @@ package struct PlannedSpec {
       }
       return fact
     }
+  }
+
+  /// What the user provides for an endpoint that no planned machine serves, without which no requirement
+  /// is proven: DNS records for a generated name, or their own load balancer for a requested address.
+  private var providedBalancer: LoadBalancerFact? {
+    let hasRequirement = !request.required.isEmpty || request.unavailability != nil
+    guard hasRequirement, cluster.balancers.isEmpty, request.kept.all(in: cluster).isEmpty else {
+      return nil
+    }
+
+    var fact = LoadBalancerFact(name: "api", span: nowhere)
+    guard let endpoint = request.endpoint else {
+      fact.kind = .dns
+      return emitted?.cluster.endpointAddress.text == MarkedPlaceholder.host ? fact : nil
+    }
+
+    // What serves an existing endpoint is a fact to find out, not part of the design.
+    let host = HostName.addressKey(endpoint)
+    let isNode = cluster.nodes.contains { [$0.name, $0.address].contains(host) }
+    guard endpoint != request.existing?.endpoint?.value, !isNode else { return nil }
+    fact.kind = .cloud
+    return fact
   }
 
   private func balancer(on machine: PlannedCluster.Machine) -> LoadBalancerFact {

@@ -19,6 +19,8 @@ spec:
       - {name: etcd-3, clientURL: https://198.51.100.3:2379, domains: {zone: c}}  # replace: address of etcd-3
       - {name: etcd-4, clientURL: https://198.51.100.4:2379, domains: {zone: d}}  # replace: address of etcd-4
       - {name: etcd-5, clientURL: https://198.51.100.5:2379, domains: {zone: e}}  # replace: address of etcd-5
+  loadBalancers:
+    - {name: api, kind: dns}
   sources:
     - {path: inventory.yaml}
   requirements:
