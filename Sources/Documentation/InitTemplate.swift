@@ -86,7 +86,8 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     let files = Set(cluster.files).subtracting(companions).sorted()
     let assessment = Assessment(cluster)
     let held = [FailureClass.node, .domain("zone")].filter { failureClass in
-      (assessment.tolerance(of: .controlPlane, against: failureClass)?.figures?.guaranteed ?? 0) > 0
+      assessment.tolerance(against: failureClass).provesSurvival(of: 1)
+        && assessment.meets([.init(className: failureClass.name, count: 1)])
     }
     let sources = files.compactMap { id -> String? in
       guard let path = reading.file(id)?.path else { return nil }

@@ -259,6 +259,8 @@ package struct Topics: Sendable {
 
         any zone and one node   `and` for +; any, a, an, one, two or three as COUNT
         zone=1,node=1           on the command line
+        2 etcd members          a TYPE with spaces
+        control-plane node      node, without the hosts of external etcd
         control-plane, master   node
         member, voter           etcd-member
         apiserver               api-server

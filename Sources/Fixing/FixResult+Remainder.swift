@@ -47,6 +47,7 @@ extension FixResult {
         && !(followsTopology && waiting.contains(finding.cluster ?? ""))
     }
     return findings.flatMap { tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil) }
+      .uniqued { [$0.place, $0.text] }
   }
 
   private func tasks(for finding: Finding, _ obstacle: Obstacle?) -> [FixText.Task] {
@@ -57,7 +58,9 @@ extension FixResult {
     let placeholders = reading.models.flatMap(\.stated.marks).compactMap { mark in
       mark.madeUpValue.flatMap { spans.contains(mark.span) ? (mark.span, $0) : nil }
     }
-    if finding.rule == Catalog.placeholder.name, !placeholders.isEmpty {
+    // A requirement that depends on placeholders needs no step besides replacing them.
+    let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
+    if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
       return placeholders.map { task($1.instruction, at: $0) }
     }
     if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {

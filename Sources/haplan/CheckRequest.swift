@@ -11,7 +11,7 @@ import SystemCalls
 struct CheckRequest {
   var input = InputRequest()
   var output = CheckFormat.text
-  /// The `--fail-on` level, or `nil` to use the config file's, which defaults to `error`.
+  /// The `--fail-on` level, or `nil` to use that of each cluster's config, which defaults to `error`.
   var failOn: FailOn?
   /// Additional reports to write to files.
   var reports: [(format: CheckFormat, path: String)] = []
@@ -43,8 +43,6 @@ struct CheckRequest {
   /// Applies the config file's run-wide settings where the command line gives none.
   private mutating func applyConfiguration() throws(ExitStatus) {
     let configuration = Configuration.ofRun(input.options)
-    failOn = failOn ?? configuration?.failOn.flatMap(FailOn.init)
-
     let configured = newBaseline == nil ? configuration?.baseline : nil
     guard let path = input.options.baselinePath ?? configured else { return }
     input.options.baseline = try Baseline.readOrExit(path)
@@ -85,11 +83,14 @@ struct CheckRequest {
     try reportAndExit(on: list.with(written.texts), reading: fixedReading)
   }
 
-  /// The lowest severity that causes exit status 1, or `nil` for `never`.
-  private var failingSeverity: Severity? { (failOn ?? .error).severity }
+  /// Gives each finding the lowest severity that causes exit status 1.
+  private func applyFailOn(to findings: inout [Finding], of reading: Reading) {
+    if findings.isEmpty { return }
 
-  private func failsRun(_ finding: Finding) -> Bool {
-    failingSeverity.map { finding.severity >= $0 } ?? false
+    var configured = ConfiguredFailOn(reading)
+    for index in findings.indices {
+      findings[index].failOn = failOn.map(\.severity) ?? configured.severity(for: findings[index])
+    }
   }
 
   private func reportAndExit(on list: InputList, reading: Reading) throws(ExitStatus) -> Never {
@@ -114,7 +115,8 @@ struct CheckRequest {
     let advice = FixAdvice(list, reading: reading, options: input.options)
     report = advice.added(to: report, isTopologyOnly: !hasHumanReadableOutput)
 
-    if input.isQuiet { report.findings.removeAll { !failsRun($0) } }
+    applyFailOn(to: &report.findings, of: reading)
+    if input.isQuiet { report.findings.removeAll { !$0.failsRun } }
     try deliver(report)
     return report
   }
@@ -138,7 +140,7 @@ struct CheckRequest {
 
   private func exitStatus(for report: CheckReport) -> ExitStatus {
     guard report.problems.isEmpty, !hasUnwrittenFixes else { return .impossible }
-    return report.findings.contains(where: failsRun) ? .found : .done
+    return report.findings.contains(where: \.failsRun) ? .found : .done
   }
 
   /// Checks the inputs now and whenever one changes, until interrupted.
@@ -177,7 +179,7 @@ struct CheckRequest {
   /// The options for the summaries and the result line, which `--quiet` omits.
   private var textFooter: CheckText.Footer? {
     if input.isQuiet { return nil }
-    return .init(failOn: failingSeverity, isWhole: input.isVerbose, isAfterFix: isEdited)
+    return .init(isWhole: input.isVerbose, isAfterFix: isEdited)
   }
 
   private func render(_ report: CheckReport, _ format: CheckFormat) -> [UInt8] {
@@ -188,7 +190,7 @@ struct CheckRequest {
     case .concise: CheckConcise.render(report)
     case .json: CheckJSON.form(report.files).render(report)
     case .sarif: CheckSARIF.render(report, root: Repository.root)
-    case .junit: CheckJUnit.render(report, failOn: failingSeverity)
+    case .junit: CheckJUnit.render(report)
     case .github: CheckGitHub.render(report, root: Repository.root)
     case .gitlab: CheckGitLab.render(report, root: Repository.root)
     case .checkstyle: CheckCheckstyle.render(report)

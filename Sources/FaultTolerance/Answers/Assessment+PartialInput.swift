@@ -37,12 +37,22 @@ extension Assessment {
       let isLost = losses(of: .machine, in: [.machine, .node, .apiServer]).count > 0
       return isLost ? [Element(.machine, server.name)] : nil
     }
-    if isEtcdOnly {
-      let members = losses(of: .etcdMember, in: [.machine, .node, .etcdMember])
-      return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum)
+    let members = losses(of: .etcdMember, in: [.machine, .node, .etcdMember])
+    if isEtcdOnly { return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum) }
+    if failures.contains(where: \.failureClass.containsEveryMachine),
+      let machines = witness([losses(of: .machine, in: [.machine])], service)
+    {
+      return machines
     }
-    guard failures.contains(where: \.failureClass.containsEveryMachine) else { return nil }
-    return witness([losses(of: .machine, in: [.machine])], service)
+
+    // Every service needs a quorum, and all but etcd need an API server, however they are connected.
+    guard [.stated, .assumed].contains(cluster.controlPlaneBasis) else { return nil }
+    let nodes = cluster.controlPlaneNodes
+    let lostNodes = losses(of: .machine, in: [.machine, .node]).count
+    if service != .etcdQuorum, !nodes.isEmpty, nodes.count <= lostNodes {
+      return nodes.map { Element(.machine, $0.name) }
+    }
+    return cluster.etcd.basis == .seen ? nil : witness(failures, .etcdQuorum)
   }
 }
 

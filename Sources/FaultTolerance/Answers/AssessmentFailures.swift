@@ -72,7 +72,8 @@ extension Assessment {
     return isSurvived ? nil : reason(unplacedAt: levels)
   }
 
-  private var hasOpenListOfBalancers: Bool {
+  /// Whether some working load balancers are known, and there may be others.
+  var hasOpenListOfBalancers: Bool {
     guard case .open = model.clientPath else { return false }
     return !cluster.isEndpointExternal && model.knownBalancersLost != .never
   }

@@ -31,6 +31,10 @@ package struct RequirementOutcome: Sendable {
     case illustrativeCluster
     /// The failures can take down all of these load balancers, and there may be others.
     case tooFewBalancersFound(count: Int)
+    /// No input shows what serves this endpoint. Without one, no input shows how clients connect.
+    case unknownClientAccess(endpoint: String?)
+    /// The result depends on these values, which a fix made up.
+    case madeUpValues([Located<MadeUpValue>])
 
     /// The reason as a clause.
     package var reason: String {
@@ -41,6 +45,28 @@ package struct RequirementOutcome: Sendable {
         "it needs more than the 1 load balancer that was found"
       case .tooFewBalancersFound(let count):
         "it needs more than the \(count) load balancers that were found"
+      case .unknownClientAccess(let endpoint?):
+        "no load balancer or VIP is known to serve \(endpoint)"
+      case .unknownClientAccess(nil):
+        "the input does not show how clients reach the API servers"
+      case .madeUpValues(let values):
+        "it depends on \(values.count == 1 ? "a value" : "values") that a fix made up"
+      }
+    }
+  }
+
+  /// The part of the path from clients to etcd for which a requirement is met, if that is not all of it.
+  package enum Scope: Sendable, CaseIterable {
+    /// A spec or description mentions neither an endpoint nor a load balancer.
+    case withoutClientAccess
+    /// Every node has a proxy of its own, and other clients have no redundant address.
+    case insideCluster
+
+    /// The words that follow "met".
+    package var qualifier: String {
+      switch self {
+      case .withoutClientAccess: "for etcd and the API servers only"
+      case .insideCluster: "for clients inside the cluster only"
       }
     }
   }
@@ -51,6 +77,8 @@ package struct RequirementOutcome: Sendable {
   package let span: Span
   /// The reason for `notProven`, unless that is a missing fact which `kind` shows.
   package var doubt: Doubt?
+  /// The limit of `met`; `nil` if there is none.
+  package var scope: Scope?
 
   /// Whether the result depends on the number and placement of machines.
   package var concernsTopology: Bool {
@@ -88,14 +116,17 @@ extension Assessment {
       + unread.map { .init(kind: .unread(key: $0.value), status: .notProven, span: $0.span) }
   }
 
+  /// Returns whether a requirement to survive these failures would be met.
+  package func meets(_ failures: [Requirements.Failures]) -> Bool {
+    let entry = Requirements.Survive(
+      failures: failures, service: .controlPlane, span: cluster.anchor)
+    return outcome(ofSurviving: entry).status == .met
+  }
+
   private func evaluateRequirements() -> [RequirementOutcome] {
     guard let stated = cluster.stated.requirements else { return [] }
 
-    var outcomes = stated.survive.map { entry in
-      outcome(ofSurviving: entry.failures, service: entry.service, at: entry.span) {
-        .survive(entry, $0)
-      }
-    }
+    var outcomes = stated.survive.map(outcome(ofSurviving:))
     if let entry = stated.duringMaintenance {
       outcomes.append(
         outcome(ofSurviving: entry.value.withDrainedNode, service: .controlPlane, at: entry.span) {
@@ -115,6 +146,12 @@ extension Assessment {
     }
   }
 
+  private func outcome(ofSurviving entry: Requirements.Survive) -> RequirementOutcome {
+    outcome(ofSurviving: entry.failures, service: entry.service, at: entry.span) {
+      .survive(entry, $0)
+    }
+  }
+
   private func outcome(
     ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
     kind: (Survival) -> RequirementOutcome.Kind
@@ -124,28 +161,24 @@ extension Assessment {
       survival = .fails(witness: witness)
     }
 
-    let needsClientAccess = service == .controlPlane || service == .apiWrite
-    if survival == .survives, needsClientAccess,
+    if survival == .survives, needsClientAccess(service),
       let reason = unplacedFoundBalancersReason(for: failures)
     {
       survival = .unknown(reason)
     }
 
     let outcome = RequirementOutcome(kind: kind(survival), status: survival.status, span: span)
-    guard survival == .survives, needsClientAccess, canLoseFoundBalancers(to: failures) else {
-      return outcome
-    }
-    let count = Set(entryPoint.balancers.map(\.machineName)).count
-    return outcome.unproven(because: .tooFewBalancersFound(count: count))
+    return limitingToEvidence(outcome, of: service, failures: failures)
   }
 
   private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
     let status = status(of: .apiWrite)
     let expected = status == .works ? unavailability(of: .apiWrite) : nil
-    return RequirementOutcome(
+    let outcome = RequirementOutcome(
       kind: .availability(limit: limit.value, expected: expected),
       status: .init(isMet: status == .down ? false : expected.map { $0 <= limit.value }),
       span: limit.span)
+    return limitingToEvidence(outcome, of: .apiWrite, failures: nil)
   }
 
   private func outcome(ofTakeover limit: Located<Int64>) -> RequirementOutcome {
@@ -162,7 +195,7 @@ extension Assessment {
 }
 
 extension RequirementOutcome {
-  fileprivate func unproven(because doubt: Doubt) -> RequirementOutcome {
+  func unproven(because doubt: Doubt) -> RequirementOutcome {
     let kind: Kind =
       switch kind {
       case .survive(let entry, _): .survive(entry, .unknown(doubt.reason))

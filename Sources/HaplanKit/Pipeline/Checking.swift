@@ -44,15 +44,17 @@ package enum Checking {
       version: HaplanVersion.text, clusters: summaries, findings: deduplicated(findings, reading),
       problems: problems(of: reading), skipped: reading.skipped, fileCount: reading.fileCount,
       rules: checker.rules.map { $0.about }, suppressed: suppressed)
-    report.unprovenCount =
-      clusters.map(\.unprovenCount).reduce(0, +) + hiddenPolicies.findings.count
+    let tally = RequirementTally(clusters, settings)
+    report.unprovenCount = tally.unprovenCount + hiddenPolicies.findings.count
+    report.deselectedCount = tally.deselectedCount
+    report.limitedScopes = tally.limitedScopes
     report.unchecked = reading.unchecked + unattachedTemplates.map { ($0.path, $0.reason) }
 
     if let baseline = options.baseline {
       let baselineNotices = baseline.apply(to: &report)
       report.notices = baselineNotices
     }
-    report.notices += hiddenPolicies.notices
+    report.notices += hiddenPolicies.notices + tally.notices
     if detail == .complete,
       let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs)
     {

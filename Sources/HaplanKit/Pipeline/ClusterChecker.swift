@@ -117,14 +117,14 @@ final class CheckedCluster: Sendable {
   let findings: [Finding]
   let profile: Profile
   let report: ClusterReport?
-  let unprovenCount: Int
+  let requirements: [RequirementOutcome]
   let acceptsSingleDomain: Bool
 
   fileprivate init(_ view: ClusterView, findings: [Finding], report: ClusterReport?) {
     let assessment = view.assessment
     cluster = view.cluster
     profile = view.profile
-    unprovenCount = assessment.requirements.count { $0.status == .notProven }
+    requirements = assessment.requirements
     acceptsSingleDomain = assessment.cluster.levels.contains(where: assessment.acceptsSingleDomain)
     self.findings = findings
     self.report = report

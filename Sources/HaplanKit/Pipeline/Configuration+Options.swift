@@ -3,7 +3,7 @@ internal import Syntax
 internal import SystemCalls
 
 extension Configuration {
-  /// Returns the config of the first input, which supplies run-wide settings such as `fail-on`.
+  /// Returns the config of the first input, which supplies run-wide settings such as `baseline`.
   /// Returns `nil` if there is none or if it is invalid, which is reported when the inputs are
   /// read.
   package static func ofRun(_ options: Options) -> Configuration? {

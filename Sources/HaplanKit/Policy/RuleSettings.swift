@@ -43,10 +43,20 @@ struct RuleSettings: Sendable {
 
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
   func isEnabled(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
+    !isIgnored(about, in: file) && isSelected(about, in: file)
+  }
+
+  private func isSelected(_ about: RuleMetadata, in file: FileID?) -> Bool {
     let configured = file.flatMap { configurations[$0]?.selected } ?? []
     let selected = options.selected.isEmpty ? configured : options.selected
-    return !isIgnored(about, in: file)
-      && (selected.isEmpty || !selected.isDisjoint(with: [about.name, about.category.rawValue]))
+    return selected.isEmpty || !selected.isDisjoint(with: [about.name, about.category.rawValue])
+  }
+
+  /// Returns the name of the flag or setting that selects only other rules, or `nil` if there is none.
+  func selection(excluding about: RuleMetadata, in file: FileID) -> String? {
+    if isSelected(about, in: file) { return nil }
+    return options.selected.isEmpty
+      ? configurations[file].map { "`select` in \($0.path)" } : "--select"
   }
 
   /// Returns whether `--ignore` or the config ignores a rule for a file.
@@ -60,10 +70,21 @@ struct RuleSettings: Sendable {
   /// `nil` if the rule is off.
   func severity(of about: RuleMetadata, in file: FileID, graded: Severity?) -> Severity? {
     guard isEnabled(about, in: file) else { return nil }
-    let asked = options.severities
-    if let severity = asked[about.name] ?? asked[about.category.rawValue] { return severity }
-    let configured = configurations[file]?.severities ?? [:]
-    return configured[about.name] ?? configured[about.category.rawValue] ?? graded
+    let own = override(of: about, in: file) ?? graded
+
+    // This rule reports some of the unproven requirements, which must not escape their severity.
+    guard about.name == Catalog.uncheckableRequirement.name else { return own }
+    return [own, override(of: Catalog.unprovenRequirement, in: file, byNameOnly: true)]
+      .compactMap(\.self).max()
+  }
+
+  private func override(of about: RuleMetadata, in file: FileID, byNameOnly: Bool = false)
+    -> Severity?
+  {
+    func severity(in overrides: [String: Severity]?) -> Severity? {
+      overrides?[about.name] ?? (byNameOnly ? nil : overrides?[about.category.rawValue])
+    }
+    return severity(in: options.severities) ?? severity(in: configurations[file]?.severities)
   }
 
   /// Returns a cluster's profile from `--profile`, its spec, the config or automatic detection, in
@@ -95,4 +116,9 @@ struct RuleSettings: Sendable {
 
   /// Returns the absolute paths of the cluster's files that have a config.
   func paths(of cluster: Cluster) -> [String] { cluster.files.compactMap { paths[$0] } }
+}
+
+extension Cluster {
+  /// The file that gives the control-plane nodes, whose config has the settings for the whole cluster.
+  var mainFile: FileID { (controlPlaneStatedAt ?? anchor).file }
 }

@@ -21,6 +21,10 @@ package struct CheckReport {
 
   /// The number of requirements that were neither confirmed nor refuted.
   package var unprovenCount = 0
+  /// The scope of each requirement that is met only for a part of the path from clients to etcd.
+  package var limitedScopes: [RequirementOutcome.Scope] = []
+  /// The number of other requirements, if `select` has turned off the rule that checks them.
+  package var deselectedCount = 0
   /// Whether any cluster was checked against a requirement.
   var hasRequirements: Bool {
     unprovenCount > 0 || clusters.contains { $0.cluster.stated.requirements != nil }

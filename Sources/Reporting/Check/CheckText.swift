@@ -1,21 +1,19 @@
 internal import ClusterModel
-package import Rules
+internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// Renders findings in rustc's style, followed by each cluster's summary.
 package enum CheckText {
-  /// Options for the summaries and the result line that end a report.
+  /// Options for the summaries that end a report.
   package struct Footer {
-    /// The lowest severity that fails the run, or `nil` if findings never fail it.
-    package var failOn: Severity?
     /// Whether to show every cluster and finding in full, however many there are.
     package var isWhole = false
     /// Whether fixes have just been written. The summaries then come first, and the findings are what is left.
     package var isAfterFix = false
 
-    package init(failOn: Severity? = .error, isWhole: Bool = false, isAfterFix: Bool = false) {
+    package init(isWhole: Bool = false, isAfterFix: Bool = false) {
       self.isAfterFix = isAfterFix
-      self.failOn = failOn
       self.isWhole = isWhole
     }
   }
@@ -32,7 +30,7 @@ package enum CheckText {
 
     if let ending {
       blocks = addingSummaries(of: report, to: blocks, on: terminal, ending: ending)
-      blocks += closingBlocks(of: report, on: terminal, ending: ending)
+      blocks += closingBlocks(of: report, on: terminal)
     } else if !blocks.isEmpty {
       // End with a blank line, because another report may follow.
       blocks.append("")
@@ -52,16 +50,14 @@ package enum CheckText {
   }
 
   /// Returns the unchecked files, the recommended command and the result line.
-  private static func closingBlocks(of report: CheckReport, on terminal: Terminal, ending: Footer)
-    -> [String]
-  {
+  private static func closingBlocks(of report: CheckReport, on terminal: Terminal) -> [String] {
     var blocks: [String] = []
     if !report.unchecked.isEmpty { blocks.append(uncheckedBlock(of: report, on: terminal)) }
     if let fix = report.fixCommand {
       let command = terminal.theme.paint(Visible.text(fix.command.text), .strong)
       blocks.append("\(invitation(fix, report))\n  \(command)\n")
     }
-    return blocks + [resultLine(of: report, on: terminal, ending: ending)]
+    return blocks + [resultLine(of: report, on: terminal)]
   }
 
   private static func summaryBlock(of report: CheckReport, on terminal: Terminal, ending: Footer)
@@ -91,9 +87,7 @@ package enum CheckText {
   }
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.
-  private static func resultLine(of report: CheckReport, on terminal: Terminal, ending: Footer)
-    -> String
-  {
+  private static func resultLine(of report: CheckReport, on terminal: Terminal) -> String {
     func line(_ result: String, _ role: Theme.Role, _ text: String) -> String {
       // A script may read the last line, so it is wrapped only if the terminal's width is known.
       let device = terminal.isWidthKnown ? terminal : Terminal(width: .max, theme: terminal.theme)
@@ -104,15 +98,21 @@ package enum CheckText {
     guard report.problems.isEmpty else {
       return line("could not check", .error, counts)
     }
-    if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
+    if report.findings.contains(where: \.failsRun) {
       return line("failed", .error, counts + caveats(report))
     }
     let isEveryFileSkipped = report.fileCount > 0 && report.skipped.count == report.fileCount
     if isEveryFileSkipped, !report.hasRequirements {
-      return line("nothing checked", .warning, "only templates were recognized")
+      let reason = "only templates were recognized"
+      let hasVerdict = report.clusters.contains(where: \.cluster.isControlPlaneComplete)
+      return hasVerdict
+        ? line("passed", .help, "\(counts)\(caveats(report)) (\(reason))")
+        : line("nothing checked", .warning, reason)
     }
 
-    let hasToleratedWarnings = ending.failOn == .error && report.count(.warning) > 0
+    let hasToleratedWarnings = report.findings.contains {
+      $0.severity == .warning && $0.failOn == .error
+    }
     let hint = hasToleratedWarnings ? " (--fail-on warning would fail)" : ""
     return line("passed", .help, counts + caveats(report) + hint)
   }
@@ -181,6 +181,13 @@ package enum CheckText {
     var text = ""
     if report.unprovenCount > 0 {
       text += ", \(Words.counted(report.unprovenCount, "requirement")) not proven"
+    }
+    if report.deselectedCount > 0 {
+      text += ", \(Words.counted(report.deselectedCount, "requirement")) not checked"
+    }
+    for scope in RequirementOutcome.Scope.allCases where report.limitedScopes.contains(scope) {
+      let count = report.limitedScopes.count { $0 == scope }
+      text += ", \(Words.counted(count, "requirement")) met \(scope.qualifier)"
     }
     if !report.suppressed.isEmpty { text += ", \(report.suppressed.count) suppressed" }
     if !report.uncheckedPaths.isEmpty {

@@ -16,10 +16,10 @@ extension CheckReport {
 
   private mutating func mergeDuplicates(of clusters: [Cluster]) {
     guard findings.count > 1 else { return }
-    // Report a finding in a file shared by several clusters only once.
+    // Report a finding in a file shared by several clusters only once, unless it fails only some.
     var told: [Span: Set<String>] = [:]
     findings = findings.filter {
-      told[$0.span, default: []].insert("\($0.rule) \($0.message)").inserted
+      told[$0.span, default: []].insert("\($0.rule) \($0.failsRun) \($0.message)").inserted
     }
     // Findings in a file that describes several clusters are not merged.
     var names: [FileID: MachineNameIndex?] = [:]

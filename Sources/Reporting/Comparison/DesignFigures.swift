@@ -74,7 +74,7 @@ struct DesignFigures {
         result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
       add(
         "requirement/\(result.id)", .requirements, result.text,
-        DesignFigure(result.status.word, meaning: meaning))
+        DesignFigure(result.result, meaning: meaning))
     }
     let summary = described.summaryWithoutFix
     if !summary.errors.isEmpty {

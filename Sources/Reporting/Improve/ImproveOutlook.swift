@@ -76,9 +76,12 @@ struct ImproveOutlook {
         ? "No changes needed to survive \(loss)." : "The topology already survives \(loss)."
     }
     guard before.findings.isEmpty else { return "The machines can stay as they are." }
-    let results = assessment.requirements.map(\.status)
-    return !results.isEmpty && results.allSatisfy { $0 == .met }
-      ? "No changes needed: all requirements are met." : "No changes needed to the topology."
+    let results = assessment.requirements
+    guard !results.isEmpty, results.allSatisfy({ $0.status == .met }) else {
+      return "No changes needed to the topology."
+    }
+    let scope = results.firstResult(\.scope).map { " \($0.qualifier)" } ?? ""
+    return "No changes needed: all requirements are met\(scope)."
   }
 
   /// The requirements that the changes meet, unless the new headline shows that.

@@ -23,6 +23,16 @@ package struct RequirementResult {
   let demand: String
   /// The failures that break the requirement; empty if there are none.
   let witness: [Element]
+  private let scope: RequirementOutcome.Scope?
+
+  /// The status with its scope, such as `met for etcd and the API servers only`.
+  var result: String { status.word + (scope.map { " \($0.qualifier)" } ?? "") }
+
+  /// The detail, followed by the scope.
+  fileprivate var qualifiedDetail: String? {
+    guard let scope else { return detail }
+    return (detail.map { "\($0), " } ?? "") + scope.qualifier
+  }
 
   /// The requirement and the reason for its status, on one line.
   var line: String { text + (detail.map { " (\($0))" } ?? "") }
@@ -43,7 +53,7 @@ package struct RequirementResult {
         result.status == .met ? .good : result.status == .notMet ? .alarm : .doubtful
       return ReviewGrid.Row(cells: [
         .init(result.text.sentenceCased),
-        .init(result.status.word, detail: result.reason(in: failures), tone),
+        .init(result.result, detail: result.reason(in: failures), tone),
       ])
     }
     return ReviewGrid(kind: .requirements, headings: ["Requirement", "Result"], rows: rows)
@@ -52,6 +62,7 @@ package struct RequirementResult {
   init(_ outcome: RequirementOutcome, of assessment: Assessment) {
     let cluster = assessment.cluster
     status = outcome.status
+    scope = outcome.scope
     witness = outcome.status == .notMet ? outcome.witness : []
     switch outcome.kind {
     case .survive(let entry, let survival):
@@ -101,12 +112,15 @@ package struct RequirementResult {
   }
 
   private static func id(of failures: [Requirements.Failures]) -> String {
-    failures.map { "\($0.className)=\($0.count)" }.joined(separator: "+")
+    failures.map { "\($0.writtenName)=\($0.count)" }.joined(separator: "+")
   }
 
   private static func words(for failures: [Requirements.Failures]) -> String {
-    failures.map { Words.counted($0.count, Words.noun(of: $0.failureClass)) }
-      .joined(separator: " plus ")
+    failures.map { failure in
+      let noun =
+        failure.sparesEtcdHosts ? "control-plane node" : Words.noun(of: failure.failureClass)
+      return Words.counted(failure.count, noun)
+    }.joined(separator: " plus ")
   }
 
   private static func detail(_ survival: Assessment.Survival, in cluster: Cluster) -> String? {
@@ -144,7 +158,9 @@ extension JSONForm<[RequirementResult]> {
         $0.key("id", .text, "An identifier that does not depend on wording.") { $0.id }
         $0.key("requirement", .text, "The requirement in words.") { $0.text }
         $0.key("status", .word, "Whether the cluster meets the requirement.") { $0.status }
-        $0.optional("detail", .text, "The reason for the status.") { $0.detail }
+        $0.optional("detail", .text, "The reason for the status, or the limit of `met`.") {
+          $0.qualifiedDetail
+        }
       })
   }
 }

@@ -150,6 +150,8 @@ package enum Catalog {
   package static var outOfReach: RuleMetadata { LBOutOfReach.about }
   /// The rule that reports a requirement that cannot be checked.
   package static var unprovenRequirement: RuleMetadata { RequirementUnproven.about }
+  /// The rule for the requirements that are unproven for lack of a failure-domain type or failure rates.
+  package static var uncheckableRequirement: RuleMetadata { RequirementLevelUnknown.about }
 
   /// The rules that decide which errors a cluster has at the default severities: those that can report
   /// one, and those that supersede them.

@@ -37,6 +37,11 @@ package struct Finding: Sendable {
   /// The locations of the findings that were merged into this one.
   package var mergedSpans: [Span] = []
 
+  /// The lowest severity that fails the run for the finding's cluster or file; `nil` for `never`.
+  package var failOn: Severity? = .error
+  /// Whether the finding makes `check` exit 1.
+  package var failsRun: Bool { failOn.map { severity >= $0 } ?? false }
+
   /// Every location that has the fault.
   package var occurrences: [Span] {
     ([span] + (groupMessage == nil ? [] : related.map(\.span)) + mergedSpans).uniqued

@@ -55,7 +55,8 @@ import Testing
 
   @Test func `a plan for one zone has no unused suppression`() throws {
     _ = try run("plan --zones a --survive node=1 --emit talos --output-folder out")
-    #expect(try directory.read("out/cluster.yaml").contains("ignore-file[single-point-of-failure]"))
+    #expect(
+      try directory.read("out/cluster.yaml").contains("ignore-file[single-point-of-failure(zone "))
     #expect(try !run("check out").contains("unused-suppression"))
     #expect(try run("check --profile prod out").contains("1 suppressed"))
   }

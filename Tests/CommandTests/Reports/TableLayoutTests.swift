@@ -140,7 +140,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v12 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v13 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

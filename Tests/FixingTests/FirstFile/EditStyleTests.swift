@@ -16,9 +16,10 @@ import Testing
     let improved = TypedFile(before, path: path).improved
     #expect(improved.text == after, "\(improved.text)", sourceLocation: sourceLocation)
     let isMarked = ["# replace:", "# confirm:", "replace-this-"].contains(where: after.contains)
-    #expect(
-      improved.findings.filter { $0.severity > .note }.map(\.rule)
-        == (isMarked ? ["placeholder-left"] : []), sourceLocation: sourceLocation)
+    // A requirement that depends on a marked value is unproven.
+    let rules = improved.findings.filter { $0.severity > .note }.map(\.rule)
+    let others = rules.filter { !isMarked || $0 != "requirement-unproven" }
+    #expect(others == (isMarked ? ["placeholder-left"] : []), sourceLocation: sourceLocation)
     let crlf = TypedFile(before.replacing("\n", with: "\r\n"), path: path).improved
     #expect(crlf.text == after.replacing("\n", with: "\r\n"), sourceLocation: sourceLocation)
   }

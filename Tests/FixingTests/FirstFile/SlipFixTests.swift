@@ -7,8 +7,8 @@ import Testing
     controlPlane:
       count: 3
     etcd: stacked
-    workers:
-      count: 6
+    loadBalancers:
+      count: 2
     requirements:
       survive:  # agreed with the DBAs
         - 1 node

@@ -1,4 +1,4 @@
-package import Rules
+internal import Rules
 internal import Syntax
 
 /// Renders a check report as JUnit XML: one suite per cluster, and one test case per finding or
@@ -11,12 +11,12 @@ package enum CheckJUnit {
     var errors = 0
   }
 
-  /// Returns the report as UTF-8. Findings at or above `failOn` are failures; the others are
+  /// Returns the report as UTF-8. Findings that fail the run are failures; the others are
   /// passing cases with output. The `inputs` suite has input problems (as errors) and file-level
   /// findings.
-  package static func render(_ report: CheckReport, failOn: Severity? = .note) -> [UInt8] {
-    var suites = report.clusters.map { cluster in suite(of: cluster.name, report, failOn) }
-    let inputsSuite = inputsSuite(report, failOn)
+  package static func render(_ report: CheckReport) -> [UInt8] {
+    var suites = report.clusters.map { cluster in suite(of: cluster.name, report) }
+    let inputsSuite = inputsSuite(report)
     if !inputsSuite.cases.isEmpty { suites.append(inputsSuite) }
     let tests = suites.reduce(0) { $0 + $1.cases.count }
     let failures = suites.reduce(0) { $0 + $1.failures }
@@ -36,9 +36,7 @@ package enum CheckJUnit {
     return Array((lines.joined(separator: "\n") + "\n</testsuites>\n").utf8)
   }
 
-  private static func suite(
-    of cluster: String, _ report: CheckReport, _ failOn: Severity?
-  ) -> Suite {
+  private static func suite(of cluster: String, _ report: CheckReport) -> Suite {
     let own = report.findings.filter { $0.cluster == cluster }
     let found = Set(own.map(\.rule))
     var suite = Suite(name: cluster)
@@ -46,11 +44,11 @@ package enum CheckJUnit {
       suite.cases.append(
         "    <testcase classname=\"haplan.\(rule.category.rawValue)\" name=\"\(rule.name)\"/>")
     }
-    for finding in own { suite.add(finding, report.files, failOn) }
+    for finding in own { suite.add(finding, report.files) }
     return suite
   }
 
-  private static func inputsSuite(_ report: CheckReport, _ failOn: Severity?) -> Suite {
+  private static func inputsSuite(_ report: CheckReport) -> Suite {
     let names = Set(report.clusters.map(\.name))
     var suite = Suite(name: "inputs")
     for problem in report.problems.problems {
@@ -66,15 +64,15 @@ package enum CheckJUnit {
         ].joined(separator: "\n"))
     }
     for finding in report.findings where finding.cluster.map({ !names.contains($0) }) ?? true {
-      suite.add(finding, report.files, failOn)
+      suite.add(finding, report.files)
     }
     return suite
   }
 }
 
 extension CheckJUnit.Suite {
-  mutating func add(_ finding: Finding, _ files: FileTexts, _ failOn: Severity?) {
-    let isFailure = failOn.map { finding.severity >= $0 } ?? false
+  mutating func add(_ finding: Finding, _ files: FileTexts) {
+    let isFailure = finding.failsRun
     if isFailure { failures += 1 }
     let place = files.place(finding.span)
     let details =

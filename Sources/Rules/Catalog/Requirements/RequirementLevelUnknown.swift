@@ -97,8 +97,6 @@ struct RequirementLevelUnknown: Rule {
       })
     else { return nil }
     let assumptions = view.cluster.stated.assumptions
-    // Assumptions that could not be parsed are already reported as an input error.
-    if let assumptions, assumptions.classes.isEmpty, assumptions.elements.isEmpty { return nil }
     let reason =
       assessment.status(of: .apiWrite).reason
       ?? (assumptions == nil

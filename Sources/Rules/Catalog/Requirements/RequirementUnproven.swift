@@ -3,17 +3,18 @@ import FaultTolerance
 import Syntax
 
 struct RequirementUnproven: Rule {
-  /// description-key-unread reports the key, so this is silent unless the user sets a severity.
-  private static let unreadGrade = Grade(
-    "the requirement was not understood, which description-key-unread reports", lab: nil,
+  /// Another rule reports the cause, so this is silent unless the user sets a severity.
+  private static let repeatedGrade = Grade(
+    "another finding reports the cause, such as a key that was not understood", lab: nil,
     standard: nil, prod: nil)
 
   static let about = RuleMetadata(
-    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning, unreadGrade],
+    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning, repeatedGrade],
     summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
     rationale: """
       A requirement that was not verified must not look like one that is met. For example, two \
-      load balancers without a zone may both be in the same zone.
+      load balancers without a zone may both be in the same zone, and an endpoint that nothing is \
+      known to serve may be one machine. A value that a fix made up proves nothing until you confirm it.
       """,
     remedy: "Provide the fact that the finding names.",
     sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
@@ -23,6 +24,10 @@ struct RequirementUnproven: Rule {
           "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked",
           "loadBalancers: {count: 2, kind: haproxy, vip: 10.0.0.4}",
           "requirements: {survive: [1 machine, ⟦1 zone⟧]}")),
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane: {count: 3, endpoint: 10.0.0.4:6443}", "etcd: stacked",
+          "requirements: {survive: [⟦1 machine⟧]}")),
       .good(
         ExampleCluster.spec(
           "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked", "loadBalancers:",
@@ -60,6 +65,9 @@ struct RequirementUnproven: Rule {
         "requirement \"\(outcome.risk.subject)\" cannot be proven: \(doubt.reason)",
         ofRequirementAt: outcome.span)
       violation.help = Self.help(for: doubt, in: view.cluster)
+      if case .madeUpValues(let values) = doubt {
+        violation.related += values.map { .init("made up by a fix", at: $0.span) }
+      }
       return violation
     }
 
@@ -83,7 +91,7 @@ struct RequirementUnproven: Rule {
         ofRequirementAt: outcome.span)
       violation.help =
         "correct the requirement; `haplan explain spec.requirements` lists the valid forms"
-      violation.grade = Self.unreadGrade
+      violation.grade = Self.repeatedGrade
       return violation
     }
   }
@@ -110,9 +118,7 @@ struct RequirementUnproven: Rule {
   private func takeover(_ limit: Located<Int64>, known: [Component: Double], _ view: ClusterView)
     -> Violation?
   {
-    guard view.assessment.status(of: .controlPlane) != .down,
-      let component = Component.electing.first(where: { known[$0] == nil })
-    else { return nil }
+    guard let component = Component.electing.first(where: { known[$0] == nil }) else { return nil }
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
     var violation = view.violation(
@@ -125,6 +131,7 @@ struct RequirementUnproven: Rule {
       isAlone
       ? "run \(component.program) on at least 2 nodes"
       : "add the manifest or flags of \(component.program), with leader election enabled"
+    if view.assessment.status(of: .controlPlane) == .down { violation.grade = Self.repeatedGrade }
     return violation
   }
 
@@ -137,7 +144,25 @@ struct RequirementUnproven: Rule {
     case .tooFewBalancersFound:
       "add the config of the other load balancers, or list them all as `load-balancers` under "
         + "`clusters` in .haplan.yaml"
+    case .unknownClientAccess: clientAccessHelp(cluster)
+    case .madeUpValues(let values):
+      MadeUpValue.instruction(for: values.map(\.value)) { Words.few($0) }
+        + ", and delete any `# replace:` or `# confirm:` comment"
     }
+  }
+
+  private static func clientAccessHelp(_ cluster: Cluster) -> String {
+    let isDNSName = cluster.endpoint.map { IPAddress.parse(HostName.addressKey($0.value)) == nil }
+    // The user has said that there is no load balancer, so the name must lead to the nodes.
+    let isRoundRobin = isDNSName == true && cluster.stated.balancersStatedAt != nil
+    let value = isRoundRobin ? "[{name: api, kind: dns}]" : "{count: N, vip: IP}"
+
+    let step = "declare what serves the endpoint"
+    guard cluster.stated.site?.entry == nil else {
+      return "\(step) under `clusters` in .haplan.yaml, as in `load-balancers: \(value)`"
+    }
+    let place = cluster.formats.contains(.haplan) ? "" : " in a spec that you pass with --merge"
+    return "\(step)\(place), as in `loadBalancers: \(value)`"
   }
 
   private static func missingTopologyHelp(_ cluster: Cluster) -> String {

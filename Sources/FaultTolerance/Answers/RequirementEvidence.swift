@@ -1,0 +1,99 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Keeps a requirement from being met by the model's assumptions, or by values that a fix made up.
+extension Assessment {
+  /// Returns the outcome, unproven or with a scope if the input shows less than `met` would claim.
+  /// `failures` is `nil` for an availability, which any failure affects.
+  func limitingToEvidence(
+    _ outcome: RequirementOutcome, of service: Service, failures: [Requirements.Failures]?
+  ) -> RequirementOutcome {
+    guard outcome.status == .met else { return outcome }
+
+    var outcome = outcome
+    if needsClientAccess(service), hasGapInClientPath {
+      outcome.scope = chosenScope
+      if outcome.scope == nil, let doubt = doubtAboutClientAccess(after: failures) {
+        return outcome.unproven(because: doubt)
+      }
+    }
+
+    let madeUp = cluster.stated.marks.compactMap { mark in
+      mark.madeUpValue.map { Located($0, mark.span) }
+    }
+    let decisive = madeUp.filter { affects($0.value, service: service, failures: failures) }
+    return decisive.isEmpty ? outcome : outcome.unproven(because: .madeUpValues(decisive))
+  }
+
+  /// Returns whether a service is down if nothing serves the endpoint.
+  func needsClientAccess(_ service: Service) -> Bool {
+    func usesEndpoint(_ instance: ControllerInstance) -> Bool {
+      instance.path == .endpoint && cluster.server(of: instance) == nil
+    }
+    return switch service {
+    case .controlPlane, .apiWrite: true
+    case .nodeHeartbeats: ClientPath.ofKubelets(in: cluster) == nil
+    case .scheduling: cluster.schedulers.contains(where: usesEndpoint)
+    case .reconciliation: cluster.controllerManagers.contains(where: usesEndpoint)
+    case .etcdQuorum: false
+    }
+  }
+
+  /// Whether the model assumes that some clients reach the API. A node's own proxy serves no other client.
+  private var hasGapInClientPath: Bool {
+    if case .open = model.clientPath { true } else { entryPoint.kind == .nodeLocal }
+  }
+
+  /// The scope that the input has chosen, if it leaves some or all clients out on purpose. Config files
+  /// that lack a load balancer have chosen nothing, because its file may just be missing.
+  private var chosenScope: RequirementOutcome.Scope? {
+    if cluster.isEndpointExternal { return .insideCluster }
+    if entryPoint.kind == .nodeLocal {
+      let host = cluster.endpoint.map { HostName.addressKey($0.value) }
+      let isLocal = host.map { $0 == "localhost" || IPAddress.isLoopback($0) } ?? true
+      return isLocal ? .insideCluster : nil
+    }
+
+    let mentionsEndpoint = cluster.endpoint != nil || cluster.lacks(.endpoint)
+    let mentionsBalancers = !cluster.balancers.isEmpty || cluster.stated.balancersStatedAt != nil
+    let isSpecOnly = cluster.formats == [.haplan]
+    return isSpecOnly && !mentionsEndpoint && !mentionsBalancers ? .withoutClientAccess : nil
+  }
+
+  /// Returns the reason why clients may lose the API, given a list of load balancers that may be incomplete.
+  private func doubtAboutClientAccess(after failures: [Requirements.Failures]?)
+    -> RequirementOutcome.Doubt?
+  {
+    guard hasOpenListOfBalancers else {
+      return .unknownClientAccess(endpoint: cluster.endpoint?.value)
+    }
+    guard let failures else {
+      return coversClientAccess ? nil : .unknownClientAccess(endpoint: nil)
+    }
+    guard canLoseFoundBalancers(to: failures) else { return nil }
+    return .tooFewBalancersFound(count: Set(entryPoint.balancers.map(\.machineName)).count)
+  }
+
+  /// Returns whether the real value could make a service fail where the made-up one does not.
+  private func affects(_ value: MadeUpValue, service: Service, failures: [Requirements.Failures]?)
+    -> Bool
+  {
+    // A detail of a new machine, which has a mark of its own.
+    if value.text == MadeUpValue.unknown.text { return false }
+    let isAboutBalancers =
+      value.text == MadeUpValue.vip.text || value.placedMachines == .loadBalancers
+    if isAboutBalancers, !needsClientAccess(service) { return false }
+    guard let failures else { return true }
+
+    let lostLevels = failures.map(\.className).filter(cluster.levels.contains)
+    let isPlacementOrDomainCount = value.placedMachines != nil || Int(value.text) != nil
+    if isPlacementOrDomainCount { return !lostLevels.isEmpty }
+
+    let domains =
+      cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
+      + cluster.balancers.flatMap(\.domains)
+    let isDomain = domains.contains { $0.names.contains(value.text) }
+    // The real domain may be inside any domain of another type. Any other value is a machine or the VIP.
+    return !isDomain || !lostLevels.isEmpty
+  }
+}

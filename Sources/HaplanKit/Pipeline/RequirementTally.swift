@@ -1,0 +1,30 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Rules
+internal import Syntax
+
+/// Counts the requirements that a run can pass without having shown them to be met in full.
+struct RequirementTally {
+  private(set) var unprovenCount = 0
+  /// The number of other requirements, if `select` has turned off the rule that checks them.
+  private(set) var deselectedCount = 0
+  private(set) var limitedScopes: [RequirementOutcome.Scope] = []
+  /// One notice for each `--select` or `select` that turns requirements off.
+  private(set) var notices: [String] = []
+
+  init(_ clusters: [CheckedCluster], _ settings: RuleSettings) {
+    for checked in clusters where !checked.requirements.isEmpty {
+      let unproven = checked.requirements.count { $0.status == .notProven }
+      unprovenCount += unproven
+
+      let file = checked.cluster.mainFile
+      guard let setting = settings.selection(excluding: Catalog.unmetRequirement, in: file) else {
+        limitedScopes += checked.requirements.compactMap(\.scope)
+        continue
+      }
+      deselectedCount += checked.requirements.count - unproven
+      notices.append("the requirements are not checked, because \(setting) omits `requirements`")
+    }
+    notices = notices.uniqued
+  }
+}
