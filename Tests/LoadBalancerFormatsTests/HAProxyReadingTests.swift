@@ -142,12 +142,18 @@ import Testing
     #expect(read.lines.filter { $0.hasPrefix("mark") }.count == 2)
   }
 
+  @Test func `an etcd pool is read, but not as a load balancer for the API`() throws {
+    let text = "listen etcd\n bind :2379\n server a 10.0.0.1:2379 check\n"
+    let part = try #require(Rendering(text, path: "etcd.cfg").result.parts.first)
+    #expect(part.balancers.isEmpty)
+    #expect(part.stated.etcdProxies.flatMap(\.backends).map(\.value) == ["10.0.0.1:2379"])
+  }
+
   static let foreign: [(path: String, text: String)] = [
     (
       "web.cfg",
       "frontend web\n bind :443\n default_backend api\nbackend api\n server a 10.0.0.1:80\n"
     ),
-    ("etcd.cfg", "listen etcd\n bind :2379\n server a 10.0.0.1:2379 check\n"),
     ("nginx.conf", "stream { upstream backend { server 10.0.0.1:80; } server { listen 80; } }\n"),
     (
       "map.yaml",

@@ -123,9 +123,16 @@ enum NginxFixtures {
     #expect(check.detection == 20_000)
   }
 
+  @Test func `an etcd upstream is read, but not as a load balancer for the API`() throws {
+    let text =
+      "stream { upstream etcd { server 10.0.0.1:2379; } server { listen 2379; proxy_pass etcd; } }"
+    let part = try #require(Rendering(text, path: "nginx.conf").result.parts.first)
+    #expect(part.balancers.isEmpty)
+    #expect(part.stated.etcdProxies.flatMap(\.backends).map(\.value) == ["10.0.0.1:2379"])
+  }
+
   static let foreign = [
     "http { upstream web { server 10.0.0.1:80; } server { listen 80; location / { proxy_pass http://web; } } }",
-    "stream { upstream etcd { server 10.0.0.1:2379; } server { listen 2379; proxy_pass etcd; } }",
     "stream { upstream mc { server 10.0.0.1:22623; } server { listen 22623; proxy_pass mc; } }",
     "int main() { upstream(); server(\"10.0.0.1:6443\"); }",
   ]

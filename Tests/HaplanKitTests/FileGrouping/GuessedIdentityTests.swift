@@ -3,6 +3,8 @@ import FaultTolerance
 import HaplanKit
 import Migrating
 import Reporting
+import Rules
+import Syntax
 import Testing
 
 /// A command acts only on the machine that the user named, and a guess that matters is stated.
@@ -64,6 +66,19 @@ import Testing
       try guesses(nodes: "k1, k2, k3, k4") == [
         .membersOnNodes(["e1", "e2", "e3"], nodes: ["k1", "k2", "k3"])
       ])
+  }
+
+  @Test func `can-drain does not say yes if only a guess places the members`() throws {
+    let nodes =
+      "NAME STATUS ROLES AGE VERSION\n"
+      + (1...3).map { "k\($0) Ready control-plane 9d v1.33.1\n" }.joined()
+    let spec = Self.spec(nodes: "k1, k2, k3", etcd: "{topology: stacked, members: [e1, e2, e3]}")
+    var options = Options()
+    options.merges = true
+    let input = try LawCase(
+      "guessed", [("depot.yaml", spec), ("nodes.txt", nodes)], options: options)
+    #expect(MachineNames(input.reading.clusters).guess(about: "k2") != nil)
+    #expect(DrainQuestion(machines: ["k2"]).report(of: input.reading).status == .unknown)
   }
 
   @Test func `no fix makes a load balancer its own backend`() throws {
