@@ -62,8 +62,8 @@ final class CandidateIndex {
   lazy var outputsByHost: [String: [Int]] = table(
     withKnownMachines.filter { self[$0].areCommandOutput }, keys: { $0.hosts })
 
-  /// The links from per-machine files to the lists that have their machines.
-  lazy var sharedMachineLinks = findSharedMachines()
+  /// By group of per-machine files: the lists that have its machines.
+  lazy var listsWithSameMachines = findListsWithSameMachines()
 
   /// Returns the machines that a candidate lists or configures.
   func machines(of index: Int) -> MachineTable {

@@ -67,22 +67,20 @@ enum EtcdMembersRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let byMachine = index.sharedMachineLinks.filter {
-      index[$0.source].filter { !$0.isLoadBalancerOnly }.areEtcdMembers
-    }
-    return byMachine
-      + index.withKnownMachines.compactMap { source in
-        // A load balancer in the members' directory does not make them a cluster of their own.
-        let areMembers = index[source].filter { !$0.isLoadBalancerOnly }.areEtcdMembers
-        guard areMembers || index[source].areGenericConfigs else { return nil }
-
-        var targets = index.clustersByHost.matching(
-          index[source].flatMap { MemberLists($0).voters })
-        if areMembers {
-          targets = targets.filter { index[$0].contains(where: \.part.isWhole) }
-        }
-        return Link(source: source, targets: targets)
+    index.withKnownMachines.compactMap { source in
+      // A load balancer in the members' directory does not make them a cluster of their own.
+      let areMembers = index[source].filter { !$0.isLoadBalancerOnly }.areEtcdMembers
+      guard areMembers || index[source].areGenericConfigs else { return nil }
+      if areMembers, let lists = index.listsWithSameMachines[source] {
+        return Link(source: source, targets: lists)
       }
+
+      var targets = index.clustersByHost.matching(index[source].flatMap { MemberLists($0).voters })
+      if areMembers {
+        targets = targets.filter { index[$0].contains(where: \.part.isWhole) }
+      }
+      return Link(source: source, targets: targets)
+    }
   }
 }
 

@@ -7,7 +7,9 @@ enum SpecMachinesRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.sharedMachineLinks.filter { index[$0.targets[0]][0].part.format == .haplan }
+    index.listsWithSameMachines.sorted { $0.key < $1.key }.compactMap { source, lists in
+      index[lists[0]][0].part.format == .haplan ? Link(source: source, targets: lists) : nil
+    }
   }
 }
 
@@ -18,23 +20,42 @@ enum NodeFilesRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let byMachine = Dictionary(index.sharedMachineLinks.map { ($0.source, $0.targets) }) {
-      first, _ in first
-    }
-    // A kubeadm config that names no node belongs to the list that has the machines of the files beside it.
-    let configs = index.sharedMachineLinks.filter { index[$0.source][0].part.isWhole }
-    return configs
-      + index.withKnownMachines.filter { areNodeFiles(index[$0]) }.map { source in
-        let hosts = index[source].flatMap {
-          $0.part.endpoint == nil ? MemberLists($0).voters : $0.hosts
-        }
-        let hasOwnHosts = index[source].contains { $0.part.endpoint != nil || $0.configures(.etcd) }
-        let referenced = index.clustersByHost.matching(hasOwnHosts ? hosts : []).filter { target in
-          index[target].contains { $0.part.isWhole && !$0.part.nodes.isEmpty }
-            && index.overlap(of: source, with: target) != .contradiction
-        }
-        return Link(source: source, targets: byMachine[source] ?? referenced)
+    index.withKnownMachines.compactMap { source in
+      let isConfigWithFiles = index[source].count > 1 && index[source][0].isPartialKubeadmConfig
+      guard isConfigWithFiles || areNodeFiles(index[source]) else { return nil }
+      if let lists = index.listsWithSameMachines[source] {
+        return Link(source: source, targets: lists)
       }
+
+      let referenced =
+        isConfigWithFiles
+        ? listsWithBackends(of: source, in: index) : listsWithHosts(of: source, in: index)
+      return Link(
+        source: source,
+        targets: referenced.filter { index.overlap(of: source, with: $0) != .contradiction })
+    }
+  }
+
+  /// Returns the lists of nodes that the load balancers beside a kubeadm config route to.
+  private static func listsWithBackends(of source: Int, in index: CandidateIndex) -> [Int] {
+    let backends = index[source].flatMap { MemberLists($0).backends }
+    return index.clustersByHost.matching(backends.filter { IPAddress.parse($0) != nil }).filter {
+      index[$0][0].mayListNodes(of: index[source][0])
+    }
+  }
+
+  /// Returns the descriptions that have the endpoint or the etcd hosts of per-machine files.
+  private static func listsWithHosts(of source: Int, in index: CandidateIndex) -> [Int] {
+    guard index[source].contains(where: { $0.part.endpoint != nil || $0.configures(.etcd) }) else {
+      return []
+    }
+
+    let hosts = index[source].flatMap {
+      $0.part.endpoint == nil ? MemberLists($0).voters : $0.hosts
+    }
+    return index.clustersByHost.matching(hosts).filter { target in
+      index[target].contains { $0.part.isWhole && !$0.part.nodes.isEmpty }
+    }
   }
 
   private static func areNodeFiles(_ documents: [Document]) -> Bool {
@@ -46,15 +67,11 @@ enum NodeFilesRule: LinkRule {
 extension CandidateIndex {
   /// Returns the lists other than specs that have a candidate's machines.
   func inventories(sharingMachinesWith source: Int) -> [Int] {
-    sharedMachineLinks.first { $0.source == source }?.targets.filter {
-      self[$0][0].part.format != .haplan
-    } ?? []
+    (listsWithSameMachines[source] ?? []).filter { self[$0][0].part.format != .haplan }
   }
 
-  /// Returns a link from each group of per-machine files to the closest lists that have its machines.
-  ///
-  /// Names such as `m1` recur in many clusters, so they count only if the files are near the list.
-  func findSharedMachines() -> [Link] {
+  /// Returns the closest lists that have the machines of each group of per-machine files.
+  func findListsWithSameMachines() -> [Int: [Int]] {
     let sources = withKnownMachines.filter { source in
       self[source].contains { $0.machine != nil }
         && self[source].allSatisfy {
@@ -63,7 +80,7 @@ extension CandidateIndex {
         }
     }
     let lists = sources.isEmpty ? [] : regular.filter { self[$0][0].listsMachines }
-    guard !lists.isEmpty else { return [] }
+    guard !lists.isEmpty else { return [:] }
 
     var listsByHost: [String: [Int]] = [:]
     for list in lists {
@@ -71,29 +88,42 @@ extension CandidateIndex {
     }
     let neighborhood = Neighborhood(lists.map { self[$0][0] })
 
-    return sources.compactMap { source in
-      let directory = self[source][0].clusterDirectory
-      let near = Set(neighborhood.indices(near: directory).map { lists[$0] })
-      let sharing = listsByHost.matching(machines(of: source).keys).filter {
-        !self[source][0].part.isWhole || self[$0][0].mayListNodes(of: self[source][0])
-      }
-      let considered =
-        sharing.filter(near.contains) + sharing.filter { !near.contains($0) }.prefix(Self.limit)
-      let scores = considered.compactMap { list -> (list: Int, score: [Int])? in
-        let overlap = overlap(of: source, with: list)
-        let isNear = near.contains(list) || self[list][0].isBesideCollection(directory)
-        guard overlap == .addresses || overlap == .names && isNear,
-          !self[source].areInAnotherEnvironment(than: self[list]),
-          !ClusterKind.differ(self[source], self[list])
-        else { return nil }
-        let common = PathName.common([directory, self[list][0].directory])
-        return (list, [overlap == .addresses ? 1 : 0, common == "." ? 0 : common.count])
-      }
-      guard let best = scores.map(\.score).max(by: { $0.lexicographicallyPrecedes($1) }) else {
-        return nil
-      }
-      return Link(source: source, targets: scores.filter { $0.score == best }.map(\.list).sorted())
+    var result: [Int: [Int]] = [:]
+    for source in sources {
+      let sharing = listsByHost.matching(machines(of: source).keys)
+      let near = neighborhood.indices(near: self[source][0].clusterDirectory).map { lists[$0] }
+      result[source] = closest(of: sharing, to: source, near: Set(near))
     }
+    return result
+  }
+
+  /// Returns the lists with the best evidence, and among those the nearest; `nil` if none fits. Names such as
+  /// `m1` recur in many clusters, so they count only if the files are near the list.
+  private func closest(of lists: [Int], to source: Int, near: Set<Int>) -> [Int]? {
+    let documents = self[source]
+    let directory = documents[0].clusterDirectory
+    let considered =
+      lists.filter(near.contains) + lists.filter { !near.contains($0) }.prefix(Self.limit)
+    let fitting = considered.compactMap {
+      list -> (list: Int, overlap: MachineTable.Overlap, depth: Int)? in
+      guard !documents[0].part.isWhole || self[list][0].mayListNodes(of: documents[0]),
+        !documents.areInAnotherEnvironment(than: self[list]),
+        !ClusterKind.differ(documents, self[list])
+      else { return nil }
+
+      let overlap = overlap(of: source, with: list)
+      let isNear = near.contains(list) || self[list][0].isBesideCollection(directory)
+      guard overlap == .addresses || overlap == .names && isNear else { return nil }
+
+      let common = PathName.common([directory, self[list][0].directory])
+      return (list, overlap, common == "." ? 0 : common.count)
+    }
+
+    guard let best = fitting.max(by: { ($0.overlap, $0.depth) < ($1.overlap, $1.depth) }) else {
+      return nil
+    }
+    return fitting.filter { ($0.overlap, $0.depth) == (best.overlap, best.depth) }.map(\.list)
+      .sorted()
   }
 }
 
