@@ -33,11 +33,25 @@ extension ClusterBuilder {
     machines = MachineTable(documents)
     machines.pairUnmatchedMachines(of: documents)
     if nodesStatedAt != nil, machines.records.first?.naming == .placeholder {
-      let backends = documents.flatMap(\.part.balancers).flatMap { $0.backends?.value ?? [] }
-      machines.nameCountedNodes(after: backends.map { Located($0.host, $0.text.span) })
+      for hosts in listsOfNodeHosts { machines.nameCountedNodes(after: hosts) }
     }
     conflicts += machines.conflicts
     placeByGroups()
+  }
+
+  /// The lists that should each name every node: the backends and, for stacked etcd, its members and endpoints.
+  private var listsOfNodeHosts: [[Located<String>]] {
+    let backends = documents.flatMap(\.part.balancers).flatMap { $0.backends?.value ?? [] }
+    let backendHosts = backends.map { Located($0.host, $0.text.span) }
+    guard first({ $0.part.topology })?.value == .stacked else { return [backendHosts] }
+
+    let endpoints = documents.flatMap(\.part.flagSets).flatMap {
+      $0.flag("etcd-servers")?.list(in: nil) ?? []
+    }
+    return [
+      backendHosts, documents.flatMap(\.part.members).compactMap(\.name),
+      endpoints.map { $0.map(HostName.addressKey) },
+    ]
   }
 
   /// Records a conflict if complete lists of control-plane nodes disagree. Linked documents of one

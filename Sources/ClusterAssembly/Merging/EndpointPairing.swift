@@ -103,7 +103,7 @@ extension ClusterBuilder {
           && machines[name].map { machines.records[$0].naming } != .placeholder
       }
       let hasHostName =
-        !hosts.isEmpty || node.map(machines.hasHostName) == true
+        !hosts.isEmpty || facts[index].isNamedAfterHost || node.map(machines.hasHostName) == true
         || own.contains { HostName.isQualified($0) || listedHosts.contains($0) }
       return (names, hasHostName)
     }

@@ -71,6 +71,8 @@ public struct HostFact: Sendable, Hashable {
 public struct MemberFact: Sendable {
   /// The name; `nil` if none is given, in which case the cluster uses `etcd-1`, `etcd-2` and so on.
   public var name: Located<String>?
+  /// Whether the name is that of a host, as in a list of `hosts`, and not only a label.
+  public var isNamedAfterHost = false
   public var clientURLs: [Located<String>] = []
   public var peerURLs: [Located<String>] = []
   /// The client listen URLs besides the advertised ones, without wildcard or loopback addresses.

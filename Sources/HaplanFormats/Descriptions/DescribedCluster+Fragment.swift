@@ -225,6 +225,7 @@ extension DescribedCluster {
           fact.clientURLs = [address]
         }
         fact.name = machine.label
+        fact.isNamedAfterHost = machine.address == nil && list.key.inLowercase.hasSubstring("host")
         fact.span = machine.span
         fact.isLearner = machine.isLearner?.value ?? false
         if let index = machine.node {

@@ -50,11 +50,10 @@ extension SpecBuilder {
     // A spec has at most one stacked member for each control-plane node.
     let fits =
       etcd.members.count <= cluster.controlPlaneNodes.count || !cluster.isControlPlaneComplete
-    // An installer's `external` also decides which members the API servers list, so it is kept.
-    if etcd.topology?.value == .external { return EtcdCluster.Topology.external.rawValue }
     return switch cluster.placement(of: etcd) {
     case .stacked where fits: EtcdCluster.Topology.stacked.rawValue
     case .external, .mixed: EtcdCluster.Topology.external.rawValue
+    case .stacked where etcd.topology?.value == .external: EtcdCluster.Topology.external.rawValue
     case .stacked, .unknown: "unknown"
     }
   }
