@@ -32,6 +32,10 @@ package struct SpecBuilder {
       {
         return .local
       }
+      // External members on the nodes are written as stacked, for which a spec assumes only the local one.
+      let isExternalOnNodes =
+        cluster.etcd.topology?.value == .external && cluster.placement(of: cluster.etcd) == .stacked
+      if server.servers.source == .assumed, isExternalOnNodes { return .all }
       // A new member has no address yet, so the list cannot be written out.
       guard server.listsNewMember else { return nil }
       return server.servers.members.count > 1 ? .all : .local
