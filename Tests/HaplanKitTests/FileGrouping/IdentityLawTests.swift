@@ -3,6 +3,7 @@ import FaultTolerance
 import HaplanKit
 import Migrating
 import Reporting
+import Syntax
 import TestSupport
 import Testing
 

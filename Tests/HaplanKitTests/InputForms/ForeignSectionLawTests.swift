@@ -2,6 +2,7 @@ import ClusterModel
 import FaultTolerance
 import HaplanKit
 import Rules
+import Syntax
 import TestSupport
 import Testing
 
