@@ -58,6 +58,7 @@ public enum HostName {
     return one == other || label(one) == other || label(other) == one
   }
 
+  /// Returns whether a host leads only to the machine that connects.
   public static func isLoopback(_ host: String) -> Bool {
     host == "localhost" || IPAddress.isLoopback(host)
   }

@@ -121,10 +121,9 @@ import Testing
       rule: .etcdPeers, context: ["east/m1/etcd.service": etcd(1, 1)],
       linked: ("west/m2/etcd.service", etcd(1, 2)), unlinked: ("west/m1/etcd.service", etcd(1, 1))),
     Case(
-      rule: .nodeFiles,
-      context: ["a/hosts.ini": inventory(1), "fetched/m1/kube-apiserver.service": apiServer(1)],
-      linked: ("fetched/m1/etcd.service", etcd(1, 1)),
-      unlinked: ("fetched/m1/etcd.service", etcd(2, 1))),
+      rule: .nodeFiles, context: ["a/hosts.ini": inventory(1)],
+      linked: ("fetched/m1/kube-apiserver.service", apiServer(1)),
+      unlinked: ("fetched/m1/kube-apiserver.service", apiServer(2))),
     Case(
       rule: .etcdMembers, context: ["a/hosts.ini": inventory(1)],
       linked: ("store/m1/etcd.service", etcd(1, 1)), unlinked: ("store/m1/etcd.service", etcd(2, 1))
