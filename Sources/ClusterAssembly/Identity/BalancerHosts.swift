@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The names and addresses at which the documents put a load balancer.
 struct BalancerHosts {
-  /// The keys of the addresses that are no node's own: VIPs, and those of managed or dedicated proxies.
+  /// The keys of the addresses that belong to no node: VIPs, and those of managed or dedicated proxies.
   private var shared: [String] = []
   /// The control-plane endpoint and the load balancers' machines, any of which may also be a node.
   private var others: [String] = []

@@ -8,7 +8,7 @@ struct Guesses {
   struct Item {
     let index: Int
     let name: String
-    /// What sets the item apart in an answer. Items with equal traits are interchangeable.
+    /// The properties that can affect an answer. Items with equal traits are interchangeable.
     var traits = ""
   }
 

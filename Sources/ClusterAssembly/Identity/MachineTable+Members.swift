@@ -43,7 +43,7 @@ extension MemberFact {
   /// The hosts of the member's URLs.
   var hosts: [String] { (clientURLs + peerURLs).compactMap { EndpointURL.parse($0.value)?.host } }
 
-  /// What sets the member apart in a verdict, as the traits of a `Guesses.Item`.
+  /// The properties that can affect a verdict, as the traits of a `Guesses.Item`.
   var traits: String { "\(isLearner) \(isStarted) \(domains.traits)" }
 
   /// Whether the member has neither a name nor a URL.

@@ -173,7 +173,7 @@ extension MachineTable {
       return add(node, Record(naming: found.naming))
     }
 
-    // An etcd config with the address of a node that has its own is a copy, and shows no further machine.
+    // If a node already has an etcd config, another one with its address is a copy, not another machine.
     let isCopy = found.hosts.compactMap(machine(identifiedBy:)).contains {
       nodes[$0].isControlPlane
     }

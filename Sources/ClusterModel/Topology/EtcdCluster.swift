@@ -8,7 +8,7 @@ public final class EtcdCluster: Sendable {
     case stacked, external
   }
 
-  /// Where the members really run. The raw values appear in the output.
+  /// The actual location of the members. The raw values appear in the output.
   public enum Placement: String, Sendable, CaseIterable {
     case stacked, external, mixed, unknown
   }

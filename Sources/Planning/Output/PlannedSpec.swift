@@ -123,8 +123,8 @@ package struct PlannedSpec {
     }
   }
 
-  /// What the user provides for an endpoint that no planned machine serves, without which no requirement
-  /// is proven: DNS records for a generated name, or their own load balancer for a requested address.
+  /// The DNS records or load balancer that the user provides if no planned machine serves the endpoint.
+  /// Without it, no requirement is proven.
   private var providedBalancer: LoadBalancerFact? {
     let hasRequirement = !request.required.isEmpty || request.unavailability != nil
     guard hasRequirement, cluster.balancers.isEmpty, request.kept.all(in: cluster).isEmpty else {
@@ -137,7 +137,7 @@ package struct PlannedSpec {
       return emitted?.cluster.endpointAddress.text == MarkedPlaceholder.host ? fact : nil
     }
 
-    // What serves an existing endpoint is a fact to find out, not part of the design.
+    // The load balancer of an existing endpoint is not part of the design, so it stays unknown.
     let host = HostName.addressKey(endpoint)
     let isNode = cluster.nodes.contains { [$0.name, $0.address].contains(host) }
     guard endpoint != request.existing?.endpoint?.value, !isNode else { return nil }

@@ -68,7 +68,7 @@ import Testing
   /// Returns the answer of `what-if`; `nil` if it is unknown, or if a name is refused.
   private func isUp(without lost: Set<Machine>, in reading: Reading, _ drawn: DrawnCluster) -> Bool?
   {
-    // Without a list of the nodes, a stale backend is taken for a node whose files are missing.
+    // Without a list of the nodes, a stale backend is assumed to be a node whose files are missing.
     guard drawn.listsNodes || drawn.fault != .staleBackends else { return nil }
 
     var question = WhatIfQuestion()
