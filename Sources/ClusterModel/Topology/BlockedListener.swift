@@ -34,15 +34,16 @@ extension Cluster {
     guard let host = (stated.endpointAddress ?? endpoint).map({ HostName.addressKey($0.value) }),
       !balancers.isEmpty
     else { return false }
+
+    let apiVIPs = balancers.filter { balancer in
+      balancer.format == .haplan || balancer.kind == .kubeVIP || balancer.directPort != nil
+        || !balancer.listedBackends.isEmpty
+    }.compactMap(\.vip?.value)
     return balancers.allSatisfy { balancer in
-      guard let vip = balancer.vip?.value, vip != host, balancer.kind.isSelfHosted else {
-        return false
-      }
-      return IPAddress.parse(vip).map {
-        $0.bytes.dropLast() == IPAddress.parse(host)?.bytes.dropLast()
-      } == true
-        && (balancer.format == .haplan || balancer.kind == .kubeVIP || balancer.directPort != nil
-          || !balancer.listedBackends.isEmpty)
+      guard let vip = balancer.vip?.value, vip != host, balancer.kind.isSelfHosted,
+        apiVIPs.contains(vip), let address = IPAddress.parse(vip)
+      else { return false }
+      return address.bytes.dropLast() == IPAddress.parse(host)?.bytes.dropLast()
     } && endpointNode == nil && AddressRoles(self)[host] == .unknown
   }
 

@@ -63,12 +63,14 @@ import Testing
       let paths = cluster.balancers.map(\.span.file).filter { !nodeFiles.contains($0) }.uniqued
         .compactMap { item.reading.file($0)?.path.dropFirst(item.directory.count + 1) }
       guard let first = paths.first else { continue }
-      count += 1
 
       let files = item.files + [(".haplan.yaml", Self.policy)]
       let whole = try LawCase(item.name, files)
       for deleted in [[first], paths].uniqued {
         let reduced = try LawCase(item.name, files.filter { !deleted.contains($0.path[...]) })
+        // If a spec lists the file under `sources`, the run fails with "could not check".
+        guard reduced.reading.problems.isEmpty else { continue }
+        count += 1
         Self.expectNothingGained(from: whole, in: reduced)
       }
     }
