@@ -10,7 +10,7 @@ extension SpecBuilder {
     guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else { return nil }
     var map = SpecMap()
     map.add("topology", topology(of: etcd))
-    if !isCompact || !areMembersImplied { map.add("members", .list(etcd.members.map(member))) }
+    if !isCompact || !areMembersImplied { map.add("members", members(of: etcd)) }
     map.add("flags", flags)
     map.add("overrides", .list(cluster.overrides.map(override)))
     map.add("backup", backup)
@@ -41,7 +41,7 @@ extension SpecBuilder {
     map.add("name", etcd.name)
     map.add("resources", .texts(etcd.resources.map(\.value)))
     map.add("topology", topology(of: etcd))
-    map.add("members", .list(etcd.members.map(member)))
+    map.add("members", members(of: etcd))
     return map.value
   }
 
@@ -58,7 +58,13 @@ extension SpecBuilder {
     }
   }
 
-  private func member(_ member: Member) -> JSONValue {
+  private func members(of etcd: EtcdCluster) -> JSONValue {
+    // An external member without `node` has a machine of its own, which would overstate the tolerance.
+    let isExternal = topology(of: etcd) == EtcdCluster.Topology.external.rawValue
+    return .list(etcd.members.map { member($0, writesNode: isExternal || !$0.hasGuessedNode) })
+  }
+
+  private func member(_ member: Member, writesNode: Bool) -> JSONValue {
     var map = SpecMap()
     map.add("name", member.name)
     // A guess must not become a stated fact.
@@ -73,7 +79,9 @@ extension SpecBuilder {
     }
     map.add("clientURL", Self.oneOrMore(urls))
     map.add("peerURL", Self.oneOrMore(member.peerURLs.map(\.value)))
-    if let node, node.isControlPlane || node.name != member.name { map.add("node", node.name) }
+    if let node, writesNode, node.isControlPlane || node.name != member.name {
+      map.add("node", node.name)
+    }
     if member.isLearner { map.add("learner", .boolean(true)) }
     if !member.canVote { map.add("started", .boolean(false)) }
     map.add("flags", flags.own(.etcd, on: node?.name ?? member.name))

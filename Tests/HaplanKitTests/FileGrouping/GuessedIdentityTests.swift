@@ -37,6 +37,13 @@ import Testing
       try repair(of: name, in: LawCase("stated", spec: stated))?.hasPrefix("remove k2 ") == true)
   }
 
+  @Test func `convert does not state a guessed node as a fact`() throws {
+    let guessed = Self.spec(nodes: "k1, k2, k3", etcd: "{topology: stacked, members: [e1, e2, e3]}")
+    let converted = SpecBuilder(try #require(LawCase("guessed", spec: guessed).cluster)).yaml
+    let refusal = try #require(repair(of: "k2", in: LawCase("converted", spec: converted)))
+    #expect(refusal.contains("only a guess says which etcd member runs on k2"))
+  }
+
   @Test func `a node's own name beats the name of a member elsewhere`() throws {
     let members = "[{name: k2, node: k1}, {name: k1, node: k2}, {name: k3, node: k3}]"
     let input = try LawCase(
