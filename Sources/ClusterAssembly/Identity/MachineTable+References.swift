@@ -47,7 +47,8 @@ extension MachineTable {
 
     // A single name may be a DNS record or a load balancer for all of the targets.
     let mayLeadToAll = count == 1 && !targets.resembles(host)
-    let isComparable = targets.comparesNames && !mayLeadToAll && !Placeholder.isUnknown(host)
+    let isPlaceholder = Placeholder.isUnknown(host) || host.hasPrefix(MadeUpValue.prefix)
+    let isComparable = targets.comparesNames && !mayLeadToAll && !isPlaceholder
     return isComparable && !HostName.isLoopback(host) ? .nothing : .unknown
   }
 

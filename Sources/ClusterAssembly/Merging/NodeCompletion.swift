@@ -50,6 +50,8 @@ extension ClusterBuilder {
     let single = documents.compactMap(\.part.stated.start).first(where: \.value.isSingle)
     if let single, seen.count == 1 {
       nodeCountEvidence = (.stated, single.span)
+    } else if let list = k0sMemberList(ofLength: seen.count) {
+      nodeCountEvidence = (.stated, list)
     } else if let assumed,
       !assumed.isFromProvisioner || seen.count < 2 || seen.count < assumed.zones.count
     {
@@ -59,6 +61,16 @@ extension ClusterBuilder {
       !isFirstMissing
     {
       nodeCountEvidence = (.seen, seen[0].span)
+    }
+  }
+
+  /// Returns the place of a complete member list from k0s, whose controllers each run one member.
+  private func k0sMemberList(ofLength count: Int) -> Span? {
+    documents.firstResult { document in
+      let isFromK0s = document.part.stated.management?.tool == .k0s && document.part.isLive
+      let isStacked = document.part.topology?.value == .stacked
+      return isFromK0s && isStacked && document.part.members.count == count
+        ? document.part.memberList.statedAt : nil
     }
   }
 
