@@ -171,7 +171,10 @@ import Testing
       "can-drain", "elk2", "-", of: paste("Ready", "Ready", "Ready"),
       "cannot tell: the machine that runs etcd member 10.90.1.2 is unknown", 2),
     Question("can-drain", "elk1", "-", of: paste("Ready", "Ready", "NotReady"), "no: ", 1),
-    Question("can-drain", "elk3", "-", of: paste("Ready", "Ready", "NotReady"), "yes: ", 0),
+    // Nothing shows that the unhealthy member is the one on the node that is down.
+    Question(
+      "can-drain", "elk3", "-", of: paste("Ready", "Ready", "NotReady"),
+      "cannot tell: only a guess says which etcd member runs on elk3", 2),
     Question("status", "-", of: table(cordoned, cordoned, cordoned), "Now everything is up", 0),
     Question(
       "status", "-", of: table(cordoned, cordoned, "Ready"),

@@ -153,9 +153,13 @@ import Testing
   func `a stock config identifies its installer, before and after convert`(example: String) throws {
     let path = Haplan.root.appendingPathComponent("examples/stock/\(example)").path
     let files = ["spec.yaml": try Self.run(["convert", path], [:]).output]
+    let names = [
+      "kops": "b,c", "talhelper": "cp-2,cp-3", "k3s": "server-2,server-3",
+      "rke2": "server-2,server-3", "kubespray": "etcd2,etcd3",
+    ]
+    let dead = names[example] ?? "etcd-2,etcd-3"
     for input in [path, "spec.yaml"] {
-      let text = try Self.run(["migrate", input, "--dead", "etcd-2,etcd-3", "--recover"], files)
-        .words
+      let text = try Self.run(["migrate", input, "--dead", dead, "--recover"], files).words
       #expect(
         Self.tools(in: text) == [example == "talhelper" ? "talos" : example], "\(text.prefix(600))")
     }

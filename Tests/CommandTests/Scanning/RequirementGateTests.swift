@@ -44,7 +44,8 @@ import Testing
       "examples/hosts.ini": Self.oneHost,
     ]
     let result = try run(["check"], files)
-    #expect(result.status == 0 && !result.stdout.contains("requirement"), "\(result.stdout)")
+    #expect(result.status == 0, "\(result.stdout)")
+    #expect(result.stdout.contains("passed: no findings in 2 files, 1 requirement met for etcd"))
     #expect(try run(["check", "hack/kind.yaml"], files).status == 1)
   }
 

@@ -29,9 +29,10 @@ import Testing
   @Test func `the commands agree on the examples and recorded cases`() throws {
     let counts = try Self.check(
       Self.underPolicy(LawCorpus.examples + LawCorpus.recorded.sampled))
-    Sample.expectCases(counts.met, atLeast: 150)
+    // Most of these inputs do not show a load balancer, so they prove no requirement.
+    Sample.expectCases(counts.met, atLeast: 100)
     Sample.expectCases(counts.notMet, atLeast: 300)
-    Sample.expectCases(counts.notProven, atLeast: 300)
+    Sample.expectCases(counts.notProven, atLeast: 350)
   }
 
   private static func check(_ cases: [LawCase]) throws -> (met: Int, notMet: Int, notProven: Int) {
