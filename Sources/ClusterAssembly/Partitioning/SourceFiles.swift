@@ -4,7 +4,8 @@ internal import Syntax
 extension SourceFact {
   /// Returns the source's path, resolved against the path of its spec.
   package func path(besides spec: String) -> String {
-    let path = path.value
+    let path =
+      path.value.count > 1 && path.value.hasSuffix("/") ? String(path.value.dropLast()) : path.value
     guard !path.hasPrefix("/"), let directory = PathName.directory(of: spec) else { return path }
     var segments = directory.split(separator: "/", omittingEmptySubsequences: false).map(
       String.init)
@@ -33,12 +34,19 @@ struct SourceFiles {
     for index in all.indices where !taken.contains(index) {
       for source in all[index].part.sources {
         let path = source.path(besides: all[index].path)
-        let own = path == all[index].path ? [] : (places[path] ?? []).filter { !taken.contains($0) }
+        let contents =
+          places[path]
+          ?? all.indices.filter {
+            all[$0].path.hasPrefix(path + "/") && all[$0].part.format != .haplan
+          }
+        let own = contents.filter { all[$0].path != all[index].path && !taken.contains($0) }
         taken.formUnion(own)
         var parts = own.map { documents[$0] }
         for place in parts.indices {
+          let fallback = places[path] == nil ? parts[place].machine : nil
           parts[place].machine =
-            source.node?.value ?? parts[place].part.machineHint?.value ?? PathName.stem(path)
+            source.node?.value ?? parts[place].part.machineHint?.value ?? fallback
+            ?? PathName.stem(path)
         }
         if let problem = Self.unlistedMachineProblem(source, parts, of: all[index].part) {
           problems.append(problem)

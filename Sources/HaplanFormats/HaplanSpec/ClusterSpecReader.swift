@@ -56,7 +56,7 @@ struct ClusterSpecReader {
     }
     if let balancers = section("loadBalancers") { readBalancers(balancers) }
     for source in section("sources")?.children ?? [] {
-      guard let path = source.located("path") else { continue }
+      guard let path = source.located("path") ?? source.located else { continue }
       part.sources.append(SourceFact(path: path, node: source.located("node")))
     }
     readDependencies(in: section)

@@ -77,7 +77,9 @@ package enum ClusterSchema {
     .init(
       "dependencies", .list(of: dependency), "External services that the control plane needs.",
       example: "[{name: vault, kind: kms, domains: {zone: a}}]"),
-    .init("sources", .list(of: source), "Config files that belong to this cluster."),
+    .init(
+      "sources", .list(of: .either([.text(example: "lb-1"), source])),
+      "Config files and directories that belong to this cluster."),
     .init(
       "requirements", requirements, "Requirements that `haplan check` enforces.",
       example: "{survive: [1 zone]}"),
@@ -285,7 +287,7 @@ package enum ClusterSchema {
     [
       .init(
         "path", .text(example: "cp-1/kube-apiserver.service"), isRequired: true,
-        "Path, relative to the spec."),
+        "Path of a file or a directory, relative to the spec."),
       .init("node", .text(example: "cp-1"), "The machine that the file configures."),
     ])
 

@@ -126,6 +126,19 @@ final class FileCache: @unchecked Sendable {
     return file
   }
 
+  /// Returns the visible files in a directory and its subdirectories; none if the path is not a directory.
+  func paths(below directory: String, depth: Int = 4) -> [String] {
+    guard depth > 0 else { return [] }
+
+    let (files, directories) = names(inDirectory: directory)
+    func paths(of names: [String]) -> [String] {
+      names.filter { !$0.hasPrefix(".") }.sorted(by: ByteSearch.isOrdered)
+        .map { directory == "." ? $0 : "\(directory)/\($0)" }
+    }
+    return paths(of: files)
+      + paths(of: directories).flatMap { self.paths(below: $0, depth: depth - 1) }
+  }
+
   fileprivate func names(inDirectory directory: String) -> (files: [String], directories: [String])
   {
     if isClosed { return Self.names(of: Array(texts.keys), inDirectory: directory) }

@@ -99,15 +99,20 @@ struct FileReading: Sendable {
     for index in readings.indices {
       for source in readings[index].documents.flatMap(\.part.sources) {
         let path = source.path(besides: readings[index].file.path)
-        guard known.insert(path).inserted else { continue }
-        do throws(System.Failure) {
-          let file = cache.add(path, try cache.bytes(of: path))
-          let input = InputList.Input(file: file, origin: .named)
-          readings.append(
-            cache.withCompanions(of: nil) { read(input, isStrict: false, companions: $0) })
-        } catch {
-          readings[index].problems.append(
-            InputProblem("source \(path) \(error.message)", source.path.span))
+        let contents = cache.paths(below: path)
+        for file in contents.isEmpty ? [path] : contents where known.insert(file).inserted {
+          do throws(System.Failure) {
+            let input = InputList.Input(
+              file: cache.add(file, try cache.bytes(of: file)), origin: .named)
+            let reading = cache.withCompanions(of: nil) {
+              read(input, isStrict: false, companions: $0)
+            }
+            // As in a scan, a directory may have files of other tools.
+            if contents.isEmpty || reading.isRecognized { readings.append(reading) }
+          } catch {
+            readings[index].problems.append(
+              InputProblem("source \(file) \(error.message)", source.path.span))
+          }
         }
       }
     }
