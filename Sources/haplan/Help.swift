@@ -10,7 +10,8 @@ enum Help {
 
   /// The options that `--help` shows, by command. A command that is missing shows its own options.
   private static let commonOptions = [
-    "check": "output fail-on survive fix diff select ignore add-ignore baseline config",
+    "check":
+      "output fail-on survive fix unsafe-fixes diff select ignore add-ignore reason baseline config",
     "improve": "output survive diff write control-planes",
     "diff": "output rev strict",
     "table": "output compare summary survive assume check update",

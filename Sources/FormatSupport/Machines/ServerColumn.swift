@@ -41,10 +41,14 @@ package enum ServerColumn: Hashable {
     .enumerated().map { ($1.0, (column: $1.1, rank: $0)) })
 
   /// The words that may precede `IP` in the heading of an address on which a node could serve.
-  private static let networks = [
-    "prod", "production", "node", "host", "server", "data", "os", "k8s", "static", "private",
-    "internal", "lan",
-  ]
+  private static let networks =
+    [
+      "prod", "production", "node", "host", "server", "data", "os", "k8s", "static", "private",
+      "internal", "lan",
+    ] + managementNetworks
+
+  /// A node may serve on such a network too, but any other address comes first.
+  private static let managementNetworks = ["mgmt", "management"]
 
   package init?(heading: String) {
     let text = Words.normalized(heading)
@@ -81,6 +85,8 @@ package enum ServerColumn: Hashable {
 
   /// Returns the position of a heading in the order in which a row's cells are read.
   package static func rank(ofHeading heading: String) -> Int {
-    byHeading[Words.normalized(heading)]?.rank ?? .max
+    let text = Words.normalized(heading)
+    return byHeading[text]?.rank
+      ?? (managementNetworks.contains(where: text.hasPrefix) ? .max : .max - 1)
   }
 }
