@@ -79,7 +79,17 @@ package struct WhatIfQuestion: Sendable {
       addDetails(to: &entry, from: assessment)
       return entry
     }
-    return WhatIfReport(clusters: entries)
+    guard groupsFailures, partition == nil, !(maintained + failed).isEmpty else {
+      return WhatIfReport(clusters: entries)
+    }
+
+    // A reader wants the clusters that have one of the named elements.
+    let isAffected = assessments.map { assessment in
+      (maintained + failed).contains { ElementNames.has(assessment, $0) }
+    }
+    var report = WhatIfReport(clusters: zip(entries, isAffected).filter(\.1).map(\.0))
+    report.unaffected = zip(entries, isAffected).filter { !$1 }.map(\.0.name)
+    return report
   }
 
   private var isOneScenario: Bool { sweep == nil && partition == nil }

@@ -75,6 +75,12 @@ package struct WhatIfReport {
   package typealias Scenario = (failed: [Element], services: [Outcome], stopped: [Service])
 
   package let clusters: [Entry]
+  /// The other clusters, which have none of the failed elements.
+  package var unaffected: [String] = []
+
+  var unaffectedSentence: String? {
+    unaffected.isEmpty ? nil : "Not affected: \(unaffected.joined(separator: ", "))."
+  }
 
   package init(clusters: [Entry]) { self.clusters = clusters }
 }

@@ -38,6 +38,7 @@ package enum WhatIfText {
       for note in page.notes { screen.add(terminal.paragraph(note)) }
       if let next = page.next { screen.add(commands: [next.command.text], after: next.invitation) }
     }
+    if let sentence = report.unaffectedSentence { screen.add(terminal.paragraph(sentence)) }
     return screen.bytes
   }
 
@@ -94,7 +95,8 @@ package enum WhatIfText {
       let closing = page.labeled.map { "\($0.label): \($0.text)." } + page.notes
       return [title, items] + tables + closing.map { [Markdown.prose($0)] }
     }
-    let lines = paragraphs.filter { !$0.isEmpty }.joined(separator: [""])
+    let ending = [report.unaffectedSentence].compactMap(\.self).map(escaped)
+    let lines = (paragraphs + [ending]).filter { !$0.isEmpty }.joined(separator: [""])
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
