@@ -52,9 +52,10 @@ struct TableDocument {
   func update() throws -> Bool {
     var new = text
     if TableCheck.Kind(of: text) == .document {
-      new = TableCheck.updated(text, report)
+      new =
+        TableCheck.addingFirstTables(to: text, at: path, report) ?? TableCheck.updated(text, report)
     } else if TableCheck.hasSameClusters(text, report), let bytes = regenerated {
-      new = String(decoding: bytes, as: UTF8.self)
+      new = text.prefix { $0 == TableCheck.byteOrderMark } + String(decoding: bytes, as: UTF8.self)
     }
     if new != text {
       if let reason = System.reasonNotToWrite(System.realPath(path) ?? path) {

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// Compares tables that were written earlier with the current results, and updates them.
 package enum TableCheck {
@@ -16,7 +17,7 @@ package enum TableCheck {
 
     /// Detects the kind of a file from its text.
     package init(of text: String) {
-      let start = text.drop(while: \.isWhitespace)
+      let start = text.drop { $0.isWhitespace || $0 == TableCheck.byteOrderMark }
       if start.hasPrefix("{") {
         self = .json
       } else if !start.hasPrefix("<!DOCTYPE html>") {
@@ -28,6 +29,9 @@ package enum TableCheck {
       }
     }
   }
+
+  /// The character with which some editors start a file. It is not part of a table.
+  package static let byteOrderMark: Character = "\u{FEFF}"
 
   /// The maximum number of differences to list.
   private static let maxDifferences = 8
@@ -44,7 +48,11 @@ package enum TableCheck {
       return (facts: TableFacts(lines: lines), layout: table.layout, isEdited: table.isEdited)
     }
     guard !left.isEmpty || isJSON else {
-      return (["no haplan table found; add one with `haplan table -o markdown`"], [])
+      return (
+        [
+          "no haplan table found; to add one, run `haplan table --update` on a Markdown or HTML page"
+        ], []
+      )
     }
     var (notices, news): ([String], [String]) = ([], [])
     for facts in report.clusters.map({ TableFacts($0) }) {
@@ -117,9 +125,30 @@ package enum TableCheck {
     return result + text[next...]
   }
 
+  /// Returns a page with the tables at its end, or `nil` if it has a table or is another kind of file.
+  package static func addingFirstTables(to text: String, at path: String, _ report: TableReport)
+    -> String?
+  {
+    guard WrittenTable.all(in: text).isEmpty else { return nil }
+
+    let name = path.inLowercase
+    let lineBreak = text.contains("\r\n") ? "\r\n" : "\n"
+    if [".html", ".htm"].contains(where: name.hasSuffix) {
+      let tables = report.clusters.map { "\n\(TableHTML.block($0, of: report))\n" }.joined()
+      let end = text.ranges(of: "</body>").last?.lowerBound ?? text.endIndex
+      return text[..<end] + tables.replacing("\n", with: lineBreak) + text[end...]
+    }
+    guard [".md", ".markdown"].contains(where: name.hasSuffix) else { return nil }
+
+    let breaks = text.isEmpty ? 0 : max(0, 2 - text.reversed().prefix(while: \.isNewline).count)
+    let tables = String(decoding: TableMarkdown.render(report), as: UTF8.self)
+    return text + (String(repeating: "\n", count: breaks) + tables).replacing("\n", with: lineBreak)
+  }
+
   /// Returns the range of the Markdown overview that ends this text, if haplan wrote one there.
   private static func overview(in text: Substring) -> Range<String.Index>? {
-    let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    let lines = text.drop { $0 == byteOrderMark }
+      .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     let rows = Array(lines.reversed().drop(while: \.isEmpty).prefix { $0.hasPrefix("|") })
     guard let header = rows.last, let end = rows.first,
       TableMarkdown.overviewHeaders.contains(String(header))

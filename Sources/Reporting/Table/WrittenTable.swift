@@ -17,7 +17,7 @@ struct WrittenTable {
     var checksum: Substring = ""
     var start = text.startIndex
     for line in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
-      let trimmed = line.drop { $0 == " " }
+      let trimmed = line.drop { $0 == " " || $0 == TableCheck.byteOrderMark }
       if let found = TableLayout(marker: trimmed) {
         (layout, visible, start) = (found, [], trimmed.startIndex)
       } else if trimmed.hasPrefix(TableFacts.opening) {
