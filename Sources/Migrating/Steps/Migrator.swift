@@ -36,7 +36,15 @@ package struct Migrator {
   /// Returns the tool whose commands to print, and the evidence for it. Without any, that is plain etcd.
   func chosenTool(for clusters: [Cluster]) -> (tool: ManagingTool, evidence: String?) {
     if let tool { return (tool, "--tool") }
-    guard let found = clusters.firstResult(\.stated.management) else { return (.etcd, nil) }
+    guard let found = clusters.firstResult(\.stated.management) else {
+      // The steps for etcdctl manage a systemd unit, which a static pod does not have.
+      let hasEtcdPods = clusters.flatMap(\.stated.presence.sightings).contains {
+        $0.failureClass == .etcdMember && $0.evidence == .podReady
+      }
+      return hasEtcdPods
+        ? (.kubeadm, "the static etcd pods; if another installer manages them, pass --tool")
+        : (.etcd, nil)
+    }
     return (
       found.tool, "\(found.evidence.rawValue) in \(Visible.text(found.fileName ?? "the input"))"
     )

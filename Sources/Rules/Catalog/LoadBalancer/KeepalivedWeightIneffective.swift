@@ -30,7 +30,8 @@ struct KeepalivedWeightIneffective: Rule {
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", "priority 120", script: "weight ⟦10⟧"),
         file: "lb-1/keepalived.conf",
-        beside: ExampleKeepalived.other("priority 100", name: "lb-2", script: "weight 10")),
+        beside: ExampleKeepalived.other("priority 100", name: "lb-2", script: "weight 10"),
+        becomes: "-11"),
       .bad(
         ExampleKeepalived.instance(
           "nopreempt", "virtual_router_id 51", "priority 101", script: "weight ⟦-20⟧"),
@@ -105,7 +106,9 @@ struct KeepalivedWeightIneffective: Rule {
       reason =
         "\(member.name) only drops from priority \(top) to \(left), not below \(next)"
       label = "must exceed the priority gap of \(top - next)"
-      if weight < 0, next > 1, next - 1 - top >= -253 { wanted = next - 1 - top }
+      // A positive weight is part of the priority, so replacing it narrows the gap.
+      let gap = top - max(0, weight) - next
+      if next > 1, gap < 253 { wanted = -gap - 1 }
     }
     var violation = Violation(
       "VIP \(group.address) does not move when \(script.name.value) fails: \(reason)", at: span)
@@ -117,10 +120,8 @@ struct KeepalivedWeightIneffective: Rule {
       wanted == 0
       ? "remove `weight` so that a failed check releases the VIP immediately"
       : "set `weight \(wanted)` to drop below the next priority, or remove `weight`"
-    if weight < 0 {
-      violation.setFix(
-        "set `weight \(wanted)`", safety: .unsafe, [.replaceText(span, String(wanted))])
-    }
+    violation.setFix(
+      "set `weight \(wanted)`", safety: .unsafe, [.replaceText(span, String(wanted))])
     return violation
   }
 }
