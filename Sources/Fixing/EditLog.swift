@@ -115,6 +115,10 @@ struct EditLog {
       for change in part {
         guard case .remove(let machine, _) = change, wording.hasStatedName(change) else { continue }
         result.append(nearest(to: machine.span, "remove the \(machine.kind.noun) \(machine.name)"))
+        for balancer in cluster.balancers(hostedOn: machine.name)
+        where cluster.listsBalancerOfEachNode {
+          result.append(nearest(to: balancer.span, "remove the load balancer \(balancer.name)"))
+        }
         rest.removeAll { $0 == change }
       }
       if rest.contains(.shareEndpoint),

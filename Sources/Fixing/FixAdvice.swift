@@ -79,8 +79,12 @@ package struct FixAdvice {
 
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
   private func improvement(of report: CheckReport) -> Run? {
-    let topologyFindings = report.findings.filter {
-      $0.callsForOtherTopology && $0.severity > .note
+    // An error without a fix of its own may be about a setting that `improve` changes, such as the endpoint.
+    let advised = Set(report.clusters.filter { $0.fixedCluster != nil }.map(\.name))
+    let topologyFindings = report.findings.filter { finding in
+      guard !finding.callsForOtherTopology else { return finding.severity > .note }
+      return finding.severity == .error && !finding.hasApplicableFix
+        && finding.cluster.map(advised.contains) == true
     }
     let faulty = Set(topologyFindings.compactMap(\.cluster))
     let candidates = editableClusters(of: report, among: faulty)
@@ -160,17 +164,21 @@ package struct FixAdvice {
       return nil
     }
 
+    // For a file that haplan cannot write, the command prints a patch.
+    let refusal = FixedFiles.refusal(for: improveList, standardInput: nil)
+    let isReadOnly = paths.allSatisfy { System.kind(of: $0) == .file && refusal($0) != nil }
     let result = Fixer.fix(
       improveList, reading: improveReading, options: optionsWithBaseline,
       way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
-      refusal: FixedFiles.refusal(for: improveList, standardInput: nil))
+      refusal: isReadOnly ? FixedFiles.encodingRefusal : refusal)
     let changed = result.topologyChanges.map(\.cluster)
     guard !changed.isEmpty, faulty.isSuperset(of: changed), result.isConclusive else { return nil }
 
     // The fixer took `--survive` as its goal, so the printed command needs that flag too.
     var printedOptions = improveOptions
     printedOptions.survive = options.survive
-    let command = printedOptions.command(["improve", "--write"] + result.unsafeFlag)
+    let command = printedOptions.command(
+      ["improve", isReadOnly ? "--diff" : "--write"] + result.unsafeFlag)
     guard matchesCheck else { return recheck(after: command, result: result) }
     return Run(
       command: command, result: result, after: result.report,

@@ -61,7 +61,10 @@ extension FixResult {
     // A requirement that depends on placeholders needs no step besides replacing them.
     let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
     if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
-      return placeholders.map { task($1.instruction, at: $0) }
+      return placeholders.uniqued(by: \.1).map { span, value in
+        let count = reading.models.flatMap(\.stated.marks).count { $0.madeUpValue == value }
+        return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
+      }
     }
     if let obstacle, obstacle != .suggestion, let fix = finding.fixes.first {
       return [task("\(fix.title) (skipped: \(obstacle.text))", at: finding.span)]

@@ -79,12 +79,17 @@ struct RuleFixes {
 
   /// Returns the first fix of a finding that may be applied.
   private func fix(of finding: Finding, _ state: FixState) -> Finding.FixEdits? {
+    let allowsUnsafe: Bool
     switch way {
-    case .accept: nil
-    case .fix(let unsafe), .improve(_, let unsafe):
-      finding.fixes.first {
-        !$0.edits.isEmpty && $0.safety != .suggestion && (unsafe || !isUnsafe(finding, $0, state))
-      }
+    case .accept: return nil
+    case .fix(let unsafe): allowsUnsafe = unsafe
+    // Changing the cluster so that it meets its requirements is what `improve` is for.
+    case .improve(_, let unsafe):
+      allowsUnsafe = unsafe || finding.rule == Catalog.unmetRequirement.name
+    }
+    return finding.fixes.first {
+      !$0.edits.isEmpty && $0.safety != .suggestion
+        && (allowsUnsafe || !isUnsafe(finding, $0, state))
     }
   }
 

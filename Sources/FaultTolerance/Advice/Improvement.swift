@@ -81,6 +81,7 @@ package struct Improvement: Sendable {
     var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
     var best = search.bestOption(atMost: limit)
+    var plainSearch = search
     if let count = best?.count, let stricter = goals.requiringPreferred {
       var other = ImprovementSearch(layout, stricter, verifier)
       if let option = other.bestOption(atMost: count), option.count == count,
@@ -90,7 +91,7 @@ package struct Improvement: Sendable {
         search = other
       }
     }
-    self.best = best
+    self.best = best.map { plainSearch.withoutNeedlessPlacements($0) }
     isProvenMinimal = search.isComplete
     blockingRules = search.blockingRules
     blockedGoals = best == nil ? goals.unmet : []

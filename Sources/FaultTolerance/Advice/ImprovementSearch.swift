@@ -125,6 +125,18 @@ struct ImprovementSearch: Sendable {
     return search(scope, atMost: nil)
   }
 
+  /// Returns the option without guessed failure domains, if no goal is about those. Machines of a kind that
+  /// grows or moves keep theirs, because a count cannot place only some machines.
+  mutating func withoutNeedlessPlacements(_ option: Improvement.Option) -> Improvement.Option {
+    let placedKinds = option.changes.filter { $0.requiresWork && $0.target != nil }.map(
+      \.machine?.kind)
+    let needed = option.changes.filter {
+      $0.action != "place" || placedKinds.contains($0.machine?.kind)
+    }
+    guard goals.unmetLevels.isEmpty, needed.count < option.changes.count else { return option }
+    return verifiedOption(needed) ?? option
+  }
+
   private mutating func promotingLearners() -> Improvement.Option? {
     let learners = layout.cluster.etcd.members.filter {
       $0.isLearner && $0.isStarted && !$0.isMachineGone

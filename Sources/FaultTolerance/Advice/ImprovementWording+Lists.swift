@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Syntax
 
 /// The updates that keep etcd, `--etcd-servers` and the load balancers' backends in step with the machines.
@@ -9,7 +9,7 @@ extension ImprovementWording {
     let steps = [
       memberClause(impliedBy: option.changes),
       endpointsClause(impliedBy: option.changes).map { _ in
-        "update --etcd-servers on every API server"
+        "update \(setting) on every API server"
       },
       backendsClause(impliedBy: option.changes).map { _ in
         "update the backends of \(Words.few(balancers))"
@@ -20,10 +20,10 @@ extension ImprovementWording {
 
   /// The imperative for everything that the option changes in `--etcd-servers`.
   package var listingClause: String {
-    let removal = "update --etcd-servers"
+    let removal = "update \(setting)"
     guard extendsLists || option.changes.contains(.listMembers) else { return removal }
     return shortensLists
-      ? "list exactly the remaining etcd members in --etcd-servers" : extensionClause
+      ? "list exactly the remaining etcd members in \(setting)" : extensionClause
   }
 
   /// Returns the imperative for the etcd members of new control-plane nodes. It goes without saying
@@ -43,15 +43,9 @@ extension ImprovementWording {
 
   /// Returns the imperative for the load balancers of new nodes, if the input lists one for each node.
   package func balancerClause(impliedBy changes: [TopologyChange]) -> String? {
-    func hosted(in cluster: Cluster) -> [LoadBalancer] {
-      cluster.balancers.filter { $0.node != nil && $0.kind != .nodeLocal }
-    }
-    let original = improvement.original
-    guard original.formats == [.haplan], Set(hosted(in: original).map(\.span)).count > 1 else {
-      return nil
-    }
+    guard improvement.original.listsBalancerOfEachNode else { return nil }
 
-    let hosts = hosted(in: option.cluster).map(option.cluster.machine(of:))
+    let hosts = option.cluster.hostedBalancers.map(option.cluster.machine(of:))
     let count = changes.count { change in
       guard case .add(let machine, _) = change else { return false }
       return machine.kind == .controlPlaneNode && hosts.contains(machine.name)
@@ -85,6 +79,8 @@ extension ImprovementWording {
     return listing.isEmpty ? nil : "update the load balancer backends"
   }
 
+  private var setting: String { improvement.original.etcdEndpointsSetting }
+
   private var extendsLists: Bool {
     option.cluster.apiServers.contains { $0.listsNewMember && $0.servers.endpoints.count > 1 }
   }
@@ -110,7 +106,7 @@ extension ImprovementWording {
       return added.filter { !listed.contains($0.name) }
     }.filter { !$0.isEmpty }
 
-    let generic = "list every etcd member in --etcd-servers"
+    let generic = "list every etcd member in \(setting)"
     guard let added = gains.first, Set(gains.map { $0.map(\.name) }).count == 1 else {
       return generic
     }
@@ -118,12 +114,37 @@ extension ImprovementWording {
     let existing = added.filter { member in before.etcd.members.contains { $0.name == member.name }
     }
     if existing.isEmpty {
-      return "list the new \(Words.noun("member", for: added.count)) in --etcd-servers"
+      return "list the new \(Words.noun("member", for: added.count)) in \(setting)"
     }
 
     let areKnown =
       existing.count == added.count && added.allSatisfy(\.isNameStated)
       && !before.etcd.members.contains(where: \.hasGuessedURL)
-    return areKnown ? "add \(Words.listed(added.map(\.name))) to --etcd-servers" : generic
+    return areKnown ? "add \(Words.listed(added.map(\.name))) to \(setting)" : generic
+  }
+}
+
+extension Cluster {
+  fileprivate var hostedBalancers: [LoadBalancer] {
+    balancers.filter { $0.node != nil && $0.kind != .nodeLocal }
+  }
+
+  /// Returns the load balancers that run on a node and serve other machines.
+  package func balancers(hostedOn node: String) -> [LoadBalancer] {
+    hostedBalancers.filter { $0.node.map { nodes[$0].name } == node }
+  }
+
+  /// Whether a spec or description has a separate entry for the load balancer of each node.
+  package var listsBalancerOfEachNode: Bool {
+    formats == [.haplan] && Set(hostedBalancers.map(\.span)).count > 1
+  }
+
+  /// The setting in which the user lists the etcd endpoints. k3s and RKE2 derive the flag from their own.
+  package var etcdEndpointsSetting: String {
+    let isDerived = apiServers.contains { server in
+      guard case .flag(let set) = server.servers.source else { return false }
+      return flagSets[set].format == .k3s && flagSets[set].style == .derived
+    }
+    return isDerived ? "`datastore-endpoint`" : "--etcd-servers"
   }
 }

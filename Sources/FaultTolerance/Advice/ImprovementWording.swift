@@ -238,9 +238,7 @@ package struct ImprovementWording {
   /// Returns the words for the load balancer that comes or goes with a node.
   private func hostedBalancer(_ change: TopologyChange) -> String {
     func kinds(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
-      let own = cluster.balancers.filter { balancer in
-        balancer.kind != .nodeLocal && balancer.node.map { cluster.nodes[$0].name } == machine.name
-      }
+      let own = cluster.balancers(hostedOn: machine.name)
       return own.isEmpty || machine.kind == .balancer
         ? nil : Words.listed(own.map(\.kind.rawValue).uniqued)
     }

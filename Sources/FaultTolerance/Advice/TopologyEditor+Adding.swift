@@ -130,9 +130,21 @@ extension TopologyEditor {
     let server = apiServers.count - 1
     balancers = balancers.map { $0.also(leadingTo: server) }
     for balancer in model.balancers where balancers[balancer].node == old {
-      addBalancer(named: name, like: balancer, on: index, nil)
+      addBalancer(named: balancerName(besides: name), like: balancer, on: index, nil)
     }
     return true
+  }
+
+  /// Returns a name for the load balancer on a new node in the style of the others, or else the node's.
+  private func balancerName(besides node: String) -> String {
+    let hosted = balancers.filter { $0.node != nil }
+    let haveOwnNames = hosted.allSatisfy { balancer in
+      !balancer.isUnnamed && balancer.node.map { nodes[$0].name } != balancer.name
+    }
+    guard cluster.listsBalancerOfEachNode, haveOwnNames else { return node }
+
+    let taken = balancers.map(\.name) + nodes.map(\.name) + cluster.stated.workerNames
+    return NameGenerator.host(after: hosted.map(\.name), isTaken: taken.contains) ?? node
   }
 
   /// Returns a name for a stacked member in the style of the others: its node's name, or a number.

@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Reliability
 internal import Syntax
 
@@ -43,17 +43,13 @@ extension SystemModel {
     noteMachineGaps()
   }
 
-  /// Returns the condition that at most half of the voting members are up.
+  /// Returns the condition that too few voting members are up.
   private func lostQuorum(of position: Int) -> Formula {
     if position == 0, cluster.datastoreName != nil { return .never }
     let etcd = cluster.etcdClusters[position]
     let voters = etcd.members.indices.filter { !etcd.members[$0].isLearner }
     let down = voters.map { membersDown[position][$0] }
-    // Two nodes with fencing keep running on one (OpenShift's two-node topology).
-    if position == 0, cluster.stated.fencing != nil, down.count == 2 {
-      return formulas.all(of: down)
-    }
-    return formulas.atLeast(down.count - down.count / 2, of: down)
+    return formulas.atLeast(down.count - cluster.membersNeeded(in: etcd) + 1, of: down)
   }
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
@@ -243,4 +239,13 @@ extension SystemModel {
 extension Member {
   /// Whether this is a voting member whose machine is unknown.
   var hasUnknownMachine: Bool { !isLearner && node == nil && canVote }
+}
+
+extension Cluster {
+  /// Returns the number of voting members that must be up. That is the quorum, except that two nodes with
+  /// fencing keep running on one (OpenShift's two-node topology).
+  package func membersNeeded(in etcd: EtcdCluster) -> Int {
+    let isFenced = etcd.name == nil && etcd.voters.count == 2 && stated.fencing != nil
+    return isFenced ? 1 : etcd.voters.count / 2 + 1
+  }
 }

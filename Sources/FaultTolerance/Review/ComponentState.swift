@@ -56,12 +56,12 @@ extension Assessment {
     let learners = cluster.etcdClusters.flatMap(\.members).count(where: \.isLearner)
     let total = elements(of: component).count - (component == .etcdMember ? learners : 0)
     let counted = cluster.etcdClusters.filter { !$0.voters.isEmpty }
-    let quorum = counted.count > 1 ? counted.reduce(0) { $0 + $1.quorum } : total / 2 + 1
+    let needed = max(1, counted.map(cluster.membersNeeded).reduce(0, +))
     let up = scenario.runningCount(of: component)
     func state(_ tolerance: ComponentState.Tolerance, canFailOver: Bool = true) -> ComponentState {
       ComponentState(
         total: total, up: up, tolerance: tolerance, canFailOver: canFailOver,
-        minimum: component == .etcdMember ? quorum : 1)
+        minimum: component == .etcdMember ? needed : 1)
     }
     if let fault = scenario.fault(of: component) { return state(.down(fault), canFailOver: false) }
     if component == .loadBalancer, !entryPoint.isComplete {
@@ -90,9 +90,10 @@ extension Assessment {
     guard stores.count > 1 else { return [(cluster.etcd, whole)] }
 
     let scenario = ScenarioState(working.model, failed: [])
-    let spares = stores.map { scenario.votersUp(of: $0).count - $1.quorum }
+    let spares = stores.map { scenario.votersUp(of: $0).count - cluster.membersNeeded(in: $1) }
     return zip(stores, spares).map { store, spare in
       let (position, etcd) = store
+      let needed = cluster.membersNeeded(in: etcd)
       let tolerance: ComponentState.Tolerance =
         switch whole.tolerance {
         case _ where !etcd.isComplete: .unknown
@@ -104,8 +105,8 @@ extension Assessment {
         default: .exact(spare)
         }
       let state = ComponentState(
-        total: etcd.voters.count, up: spare + etcd.quorum, tolerance: tolerance,
-        canFailOver: spare > 0, minimum: etcd.quorum)
+        total: etcd.voters.count, up: spare + needed, tolerance: tolerance,
+        canFailOver: spare > 0, minimum: needed)
       return (etcd, state)
     }
   }

@@ -105,10 +105,9 @@ extension ScenarioState {
 
   private var lostQuorum: FailureCause? {
     requiredEtcdClusters(of: .controlPlane).firstResult { position in
-      // The status of the main cluster takes fencing into account.
       let isLost = position == 0 ? status(of: .etcdQuorum) == .down : !hasQuorum(of: position)
       guard isLost, let left = members(of: position) else { return nil }
-      return .noQuorum(left, quorum: cluster.etcdClusters[position].quorum)
+      return .noQuorum(left, quorum: cluster.membersNeeded(in: cluster.etcdClusters[position]))
     }
   }
 

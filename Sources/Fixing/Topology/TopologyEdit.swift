@@ -4,9 +4,9 @@ internal import Syntax
 
 /// The edits that give a cluster some of the changes that `improve` recommends.
 struct TopologyEdit {
-  /// The condition that the edited cluster must meet.
+  /// The condition that the edited cluster must meet, besides having the planned machines.
   enum Test: String {
-    /// It meets the goals, with exactly the intended roles and failure domains.
+    /// It meets the goals, with exactly the intended etcd endpoints and types of load balancer.
     case outline
     /// It meets the goals.
     case goals
@@ -25,15 +25,17 @@ struct TopologyEdit {
   /// Returns whether the cluster that is read from the edited file passes the test. Its startup
   /// failures are left to the fixes that follow.
   func isAchieved(in cluster: Cluster) -> Bool {
+    let names = improvement.original.statedMachineNames
+    guard cluster.layout(naming: names) == option.cluster.layout(naming: names) else {
+      return false
+    }
+
     let after = Assessment(cluster.withoutStartupFailures)
-    let level = improvement.level
     return switch test {
     case .outline:
       after.keeps(improvement.goals) && cluster.machineOutline == option.cluster.machineOutline
     case .goals: after.keeps(improvement.goals)
-    case .progress:
-      after.losesNothing(of: improvement.goals)
-        && cluster.distribution(at: level) == option.cluster.distribution(at: level)
+    case .progress: after.losesNothing(of: improvement.goals)
     }
   }
 }
@@ -57,15 +59,34 @@ extension Cluster {
     return lines.sorted()
   }
 
-  /// Returns the number of API servers, etcd members and load balancers in each failure domain of a type.
-  fileprivate func distribution(at level: String?) -> [[Int]] {
-    [
-      apiServers.map { places([], on: $0.node) },
-      etcd.members.map { places($0.domains, on: $0.node) },
-      balancers.map { places($0.domains, on: $0.node) },
-    ].map { machines in
-      Dictionary(grouping: machines) { $0.first { $0.level == level }?.names }.values.map(\.count)
-        .sorted()
+  /// The names that the user gave to nodes, etcd members and load balancers.
+  fileprivate var statedMachineNames: Set<String> {
+    Set(
+      controlPlaneNodes.filter { !$0.isUnnamed }.map(\.name)
+        + etcd.members.filter(\.isNameStated).map(\.name)
+        + balancers.filter { !$0.isUnnamed }.map(\.name))
+  }
+
+  /// Returns each machine as the components on it and its failure domains. Only `names` are compared, because
+  /// the others are generated from a position.
+  fileprivate func layout(naming names: Set<String>) -> [[String]: Int] {
+    var hosted: [Int: [String]] = [:]
+    var apart: [[String]] = []
+    func add(_ role: String, _ name: String, on node: Int?, in domains: [FailureDomain] = []) {
+      let facts =
+        [names.contains(name) ? "\(role) \(name)" : role]
+        + places(domains, on: node).map { "\($0.level) \($0.names)" }
+      if let node { hosted[node, default: []] += facts } else { apart.append(facts) }
     }
+
+    for server in apiServers { add("API server", server.name, on: server.node) }
+    for member in etcd.members {
+      add(member.isLearner ? "learner" : "member", member.name, on: member.node, in: member.domains)
+    }
+    // A file may have one kube-vip entry for the instances on all control-plane nodes.
+    for balancer in balancers where balancer.kind != .kubeVIP {
+      add("load balancer", balancer.name, on: balancer.node, in: balancer.domains)
+    }
+    return Dictionary((apart + hosted.values).map { ($0.uniqued.sorted(), 1) }, uniquingKeysWith: +)
   }
 }

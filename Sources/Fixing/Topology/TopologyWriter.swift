@@ -117,6 +117,9 @@ struct TopologyWriter {
         if machine.list != .members {
           changes[machine.list, default: []].append(MachineEdit(.remove, machine.name, from: from))
         }
+        changes[.balancers, default: []] += listedBalancers(on: machine, in: cluster).map {
+          MachineEdit(.remove, $0.name, on: machine.name)
+        }
         if machine.list == .members || member != nil {
           changes[.members, default: []].append(
             MachineEdit(.remove, member ?? machine.name, from: from))
@@ -127,19 +130,30 @@ struct TopologyWriter {
       .allJoined
   }
 
-  /// Returns the additions for a new machine: itself, and the etcd member on a control-plane node.
+  /// Returns the load balancers on a control-plane node, if the file has an entry for each node's.
+  private func listedBalancers(on machine: TopologyChange.Machine, in version: Cluster)
+    -> [LoadBalancer]
+  {
+    guard machine.list == .nodes, cluster.listsBalancerOfEachNode else { return [] }
+    return version.balancers(hostedOn: machine.name)
+  }
+
+  /// Returns the additions for a new machine: itself, and whatever else runs on a control-plane node.
   private func additions(of machine: TopologyChange.Machine)
     -> [(list: MachineEdit.List, edit: MachineEdit)]
   {
     let target = option.changes.first { $0.machine == machine }?.target
     let domains = newDomains(of: machine, target: target)
     let address = address(of: machine.name)
-    let own = (machine.list, MachineEdit(.add, machine.name, to: domains, address: address))
-    guard machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) else {
-      return [own]
+    var edits = [(machine.list, MachineEdit(.add, machine.name, to: domains, address: address))]
+    if machine.list == .nodes, let member = member(on: machine.name, in: option.cluster) {
+      edits.append(
+        (.members, MachineEdit(.add, member.name, on: machine.name, to: domains, address: address)))
     }
-    let edit = MachineEdit(.add, member.name, on: machine.name, to: domains, address: address)
-    return [own, (.members, edit)]
+    return edits
+      + listedBalancers(on: machine, in: option.cluster).map {
+        (.balancers, MachineEdit(.add, $0.name, on: machine.name, address: address))
+      }
   }
 
   /// Returns the URLs that an API server lists after the changes; `nil` for one that is unknown.

@@ -119,6 +119,10 @@ package struct EditedText {
     guard prefix.allSatisfy(\.isWhitespace) else { return [insertion(at: end, ", \(entry)")] }
     let line = lineBreak(at: end) + prefix + entry
     let endOfLine = self.line(at: end).upperBound
+    // After a trailing comma, the comment on that line stays with its entry.
+    if bytes[safe: end] == UInt8(ascii: ","), endsLine(at: end + 1) {
+      return [insertion(at: endOfLine, line + ",")]
+    }
     guard endsLine(at: end), endOfLine > end else { return [insertion(at: end, ",\(line)")] }
     return [insertion(at: end, ","), insertion(at: endOfLine, line)]
   }

@@ -18,7 +18,7 @@ package struct MachineEdit {
 
   package var action: Action
   package let name: String
-  /// For a new etcd member, the control-plane node that it runs on.
+  /// For an etcd member or a load balancer, the control-plane node with which it comes or goes.
   package let node: String?
   /// The failure domain that the machine leaves, if it has one.
   let origin: String?

@@ -76,8 +76,10 @@ extension FileReading {
     let name = input.file.name.inLowercase
     if [".yaml", ".yml", ".json"].contains(where: name.hasSuffix) { return nil }
     if let error = input.file.knownError() {
+      // An excerpt would mask most words of the error, so the problem is about the whole file.
       return InputProblem(
-        "this error means that \(error.value.meaning); \(error.value.next())", error.span)
+        "this error means that \(error.value.meaning); \(error.value.next())",
+        Span(error.span.file, 0, 0))
     }
     let isPaste =
       !name.hasSubstring(".") || [".txt", ".log", ".out"].contains(where: name.hasSuffix)

@@ -209,13 +209,14 @@ package struct ClusterDraft {
       ["\(line)  # \(isSeen ? "guess" : "unknown"): the address that clients connect to"]
     case .foundBalancers, .balancers(_, _, _, _, _, isSeen: true):
       ["\(line)  # guess: the load balancers that were found are all"]
-    case .balancers:
+    case .balancers(let kind, _, _, _, _, _):
       [
-        "\(line)  # if you run the load balancers",
-        "load-balancers: {count: 1, kind: cloud}  # if a provider runs them",
+        "\(kind == .cloud ? "load-balancers: {count: N, vip: IP}" : line)  # if you run the load balancers",
+        "load-balancers: [{name: api, kind: cloud}]  # if a provider runs them",
+        "load-balancers: [{name: api, kind: dns}]  # if a DNS name resolves to every node",
         "load-balancers: []  # if there is no load balancer or VIP",
       ]
-    case .nodeCount, .foundNodes, .inventoryGroups, .allEtcdEndpoints: []
+    case .nodeCount, .foundNodes, .inventoryGroups, .allEtcdEndpoints, .roundRobin: []
     }
   }
 }

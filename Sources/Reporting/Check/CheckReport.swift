@@ -206,7 +206,7 @@ package struct ClusterReport: Sendable {
   /// Whether `addFix` has searched for a change of topology, and found none.
   package private(set) var isSearchExhausted = false
   /// The cluster once its findings are fixed, if that is known.
-  fileprivate var fixedCluster: Cluster?
+  package fileprivate(set) var fixedCluster: Cluster?
   /// Whether `fixedCluster` is the result of the recommended command, rather than of the advice.
   fileprivate var isFixedByCommand = false
   /// The steps of the advice, if it changes or places a machine.

@@ -127,7 +127,8 @@ package enum CheckText {
       case (total, _): "all \(total) findings"
       default: "\(fix.fixedCount) of the \(total) findings"
       }
-    return "To fix \(findings), run:"
+    let isPatch = fix.command.arguments.contains("--diff")
+    return "\(isPatch ? "For a patch that fixes" : "To fix") \(findings), run:"
   }
 
   /// Returns only the problems, for commands that report no findings.

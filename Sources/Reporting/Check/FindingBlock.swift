@@ -7,6 +7,10 @@ struct FindingBlock {
   private(set) var first: Finding
   /// Further findings of the same rule and with the same remedy, which are listed by location.
   private(set) var others: [Finding] = []
+  /// The findings of other rules that the same change of topology fixes.
+  private var alsoFixed: [Finding] = []
+
+  private init(first: Finding) { self.first = first }
 
   /// Fewer findings than this share a block only if their messages are equal too.
   private static let minCountOfDifferentMessages = 3
@@ -31,7 +35,31 @@ struct FindingBlock {
         blocks.append(FindingBlock(first: finding))
       }
     }
-    return blocks
+    return joiningSharedFixes(blocks)
+  }
+
+  /// Joins the blocks that one change of topology fixes. The gravest finding is shown in full.
+  private static func joiningSharedFixes(_ blocks: [FindingBlock]) -> [FindingBlock] {
+    func fix(of block: FindingBlock) -> [String?] {
+      [block.first.cluster, block.first.fixes.first?.title ?? block.first.help]
+    }
+    let shared = Set(blocks.filter { $0.others.isEmpty && $0.first.isFixedByTopology }.map(fix))
+
+    var joined: [FindingBlock] = []
+    var indices: [[String?]: Int] = [:]
+    for block in blocks {
+      let canJoin = block.others.isEmpty && shared.contains(fix(of: block))
+      guard canJoin, let index = indices[fix(of: block)] else {
+        if canJoin { indices[fix(of: block)] = joined.count }
+        joined.append(block)
+        continue
+      }
+
+      var finding = block.first
+      if finding.severity > joined[index].first.severity { swap(&finding, &joined[index].first) }
+      joined[index].alsoFixed.append(finding)
+    }
+    return joined
   }
 
   /// Returns everything that the findings of a block must have in common.
@@ -50,6 +78,9 @@ struct FindingBlock {
         other.occurrences.map(files.place).joined(separator: ", ")
           + (other.message == first.message ? "" : ": \(other.message)")
       }
+      entry.otherLocations += alsoFixed.sorted { $0.span < $1.span }.map {
+        CheckEntry($0, files).line
+      }
       return entry
     }
     var finding = first
@@ -66,5 +97,12 @@ struct FindingBlock {
         "\(files.path(file)):\(Words.truncated(lines.uniqued.sorted().map(String.init), after: 6))"
     }.sorted { $0.precedes($1) }
     return entry
+  }
+}
+
+extension Finding {
+  /// Whether the remedy is a verified change of topology, as opposed to general advice.
+  fileprivate var isFixedByTopology: Bool {
+    !helpSteps.isEmpty || concernsTopology && plannedFix != nil
   }
 }

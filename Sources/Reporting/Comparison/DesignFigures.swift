@@ -49,11 +49,10 @@ struct DesignFigures {
     isIncomplete = described.typicalTopology != nil || !assessment.coversClientAccess
     addSize(assessment)
     addTolerance(assessment, components: components)
-    for row in components {
-      guard let failover = row.failover else { continue }
+    for row in components where row.canFailOver {
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        DesignFigure(failover))
+        DesignFigure(row.failover ?? "unknown"))
     }
     etcdFailoverNote = table?.reconnection.map {
       "An API server that lists several etcd members can take \($0) to leave a dead one"

@@ -76,7 +76,7 @@ extension FailureList {
         : "\(members(left.count, of: left)) left, and quorum is \(quorum)"
     case .noAPIServer: "no API server is left"
     case .listedMembersLost(let names):
-      "the API servers list only \(Words.few(names)) in --etcd-servers"
+      "the API servers list only \(Words.few(names)) in \(cluster.etcdEndpointsSetting)"
     case .balancersLost(let indices): clause(forLostBalancers: indices, of: failure)
     case .dependency(let element): clause(forDependency: element, of: failure)
     case .knownBalancersLost: "up only if there is another load balancer"

@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import FaultTolerance
 
 /// Draws the effect of losing a failure domain: an icon, a title, one square per vote, and an
 /// explanation.
@@ -43,7 +42,7 @@ extension PictureModel.Band {
   /// Returns the height.
   @discardableResult
   static func drawGauge(
-    _ canvas: inout PictureCanvas, _ count: Aftermath.Count, _ x: Double, _ y: Double,
+    _ canvas: inout PictureCanvas, _ count: PictureModel.Gauge, _ x: Double, _ y: Double,
     _ room: Double, isOnAlarm: Bool = false
   ) -> Double {
     let step = min(17, room / (Double(count.total) + 0.5))
@@ -78,9 +77,17 @@ extension PictureModel.Band {
     return TextMeasure.answer.wrapped(title(level) ?? "\(DomainType(level).noun) unknown", room)
   }
 
-  /// Returns the explanation or the missing fact, wrapped for a narrow diagram.
+  /// Returns the width of the gauge in a narrow diagram, with the space after it.
+  private func gaugeWidth(_ frame: PictureFrame) -> Double {
+    guard let total = answer?.count?.total else { return 0 }
+    return min(17 * (Double(total) + 0.5), (frame.right - frame.left) / 3) + 8
+  }
+
+  /// Returns the failure with its explanation, or the missing fact, wrapped for a narrow diagram.
   private func explanation(_ frame: PictureFrame) -> [String] {
-    TextMeasure.small.wrapped(answer?.why ?? gap, frame.right - frame.left - 24)
+    TextMeasure.small.wrapped(
+      answer.map { "\($0.headings[0]): \($0.why)" } ?? gap,
+      frame.right - frame.left - 24 - gaugeWidth(frame))
   }
 
   /// Draws a domain's banner in a narrow diagram: its name, the result and the reason. Connections
@@ -117,18 +124,12 @@ extension PictureModel.Band {
     }
     canvas.openDesignResult()
     defer { canvas.close() }
-    var x = left + 12
-    let lines = explanation(frame)
-    if let count = answer?.count, lines.count == 1 {
-      let free = right - x - 28 - TextMeasure.small.width(lines[0])
-      // Omit the squares if they do not fit; the text has the same numbers.
-      if free >= Double(count.total) * 7 {
-        Self.drawGauge(&canvas, count, x + 0.5, y + 31, free, isOnAlarm: isFatal)
-        x += min(17, free / (Double(count.total) + 0.5)) * Double(count.total) + 16
-      }
+    let width = gaugeWidth(frame)
+    if let count = answer?.count {
+      Self.drawGauge(&canvas, count, left + 12.5, y + 31, width - 8, isOnAlarm: isFatal)
     }
-    for (index, line) in lines.enumerated() {
-      canvas.text(x, y + 42 + Double(index) * 16, line, .small, ink)
+    for (index, line) in explanation(frame).enumerated() {
+      canvas.text(left + 12 + width, y + 42 + Double(index) * 16, line, .small, ink)
     }
   }
 }

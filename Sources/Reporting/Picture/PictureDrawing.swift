@@ -59,7 +59,7 @@ struct PictureDrawing {
       ? [
         "A filled square stays up, and an empty one is lost. The squares before the bar must stay up."
       ] : [])
-      + (hasBadge ? ["A box with a cross is a single point of failure."] : [])
+      + (hasBadge ? ["A box with a cross is or runs a single point of failure."] : [])
   }
 
   /// Draws the clients, and the dependencies whose failure domain is unknown, below the domains.
@@ -153,17 +153,12 @@ struct PictureDrawing {
       bands.text(x, y + 10, TextMeasure.bold.first(of: head.title, room), .bold, "hp-ink")
       bands.text(x, y + 26, TextMeasure.small.first(of: head.rule, room), .small, "hp-soft")
     }
-    if let headings = model.bands.compactMap(\.answer).first?.headings {
-      // A narrow picture has the answers in banners, so their heading takes a line of its own.
-      if !frame.isWide { y += 40 }
-      let width = frame.isWide ? frame.answer - 6 : frame.right - frame.left
-      let shown = TextMeasure.bold.first(of: headings, width)
+    // A narrow picture names the failure in each banner.
+    if frame.isWide, let headings = model.bands.compactMap(\.answer).first?.headings {
+      let shown = TextMeasure.bold.first(of: headings, frame.answer - 6)
       bands.openDesignResult()
-      bands.text(
-        frame.isWide ? frame.answerX : frame.columns.first ?? frame.left, y + 10, shown, .bold,
-        "hp-ink")
+      bands.text(frame.answerX, y + 10, shown, .bold, "hp-ink")
       bands.close()
-      if !frame.isWide { y -= 20 }
     }
     y += 38
   }

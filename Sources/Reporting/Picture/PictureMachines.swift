@@ -138,7 +138,7 @@ struct TierConnections {
       } else if ways.values.allSatisfy(wanted.isSubset) {
         wanted.count == 1
           ? ["connect to the only \(own)", "use \(own)"]
-          : ["connect to \(all)", "use \(all)", "all routes"]
+          : ["connect to \(all)", "use \(all)", "use all \(all.split(separator: " ").last ?? "")"]
       } else if isUniform {
         ["no route to \(Words.listed(missed.sorted().map(named)))", "routes missing"]
       } else {

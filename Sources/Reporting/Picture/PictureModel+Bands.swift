@@ -48,11 +48,13 @@ extension PictureModel {
     }
     if !works, !bands.isEmpty {
       let present = assessment.cluster.failures.isEmpty ? nil : assessment.now
-      let aftermath = (present ?? assessment).aftermath(of: [])
-      let isDown = aftermath.status == .down
+      let outcomes = (present ?? assessment).outcomes(afterFailing: [])
+      let status = (present ?? assessment).status(of: .controlPlane)
+      let deciding = outcomes.first { $0.status == status }
       bands[0].answer = Answer(
-        works: isDown ? false : nil, title: isDown ? "Down" : "Unknown", count: nil,
-        why: aftermath.why, headings: [present == nil ? "As configured" : "Now"], isDown: isDown)
+        works: status == .down ? false : nil, title: status == .down ? "Down" : "Unknown",
+        count: nil, why: status.reason ?? deciding?.why ?? "",
+        headings: [present == nil ? "As configured" : "Now"], isDown: status == .down)
       bands[0].gap = ""
     }
     return bands
@@ -94,9 +96,26 @@ extension FailureList {
       case .unknown: (nil, "Unknown")
       case .down: (false, row.effect.apiLoss?.sentenceCased ?? "Control plane down")
       }
-    let count = works == nil ? nil : assessment.aftermath(of: [row.failure.namedElements[0]]).count
     return .init(
-      works: works, title: title, count: count, why: prefix + reason(for: row), headings: headings)
+      works: works, title: title, count: works == nil ? nil : gauge(for: row.effect),
+      why: prefix + reason(for: row), headings: headings)
+  }
+
+  /// Returns the count behind the main cause of an outage, or else that of the etcd members.
+  private func gauge(for effect: FailureEffect) -> PictureModel.Gauge? {
+    switch effect.causes.first {
+    case .noQuorum(let left, let needed):
+      return .init(left: left.count, total: left.total, needed: needed)
+    case .noAPIServer, .listedMembersLost:
+      return .init(left: 0, total: cluster.apiServers.count, needed: 1)
+    case .balancersLost(let used): return .init(left: 0, total: used.count, needed: 1)
+    default: break
+    }
+
+    let total = cluster.etcd.voters.count
+    guard effect.result != .down, cluster.etcd.isComplete, total > 0 else { return nil }
+    let left = effect.left.first { $0.tier == .etcd(position: 0) }?.count ?? total
+    return .init(left: left, total: total, needed: cluster.membersNeeded(in: cluster.etcd))
   }
 }
 

@@ -7,11 +7,18 @@ internal import Syntax
 struct PictureModel {
   typealias Tier = PictureMachines.Tier
 
+  /// The instances of the tier that decides a result: how many are left, and how many must be.
+  struct Gauge {
+    let left: Int
+    let total: Int
+    let needed: Int
+  }
+
   struct Answer {
     /// Whether the control plane stays up, or `nil` if that is unknown.
     let works: Bool?
     let title: String
-    let count: Aftermath.Count?
+    let count: Gauge?
     let why: String
     /// The heading that names the failure, and a shorter alternative.
     let headings: [String]
@@ -74,7 +81,7 @@ struct PictureModel {
   /// The tiers that have at least one machine.
   let tiers: [Tier]
   let bands: [Band]
-  /// The machines that are single points of failure.
+  /// The machines that are single points of failure, or that run a process that is one.
   let singlePointMachines: Set<Int>
   /// The domains of `innerLevel` that are single points of failure.
   let fatalRacks: Set<String>
@@ -118,7 +125,7 @@ struct PictureModel {
     let failures = FailureList(assessment)
     let outages = failures.isDrawn ? failures.singles.filter { $0.effect.result == .down } : []
     let points = outages.flatMap(\.failure.namedElements)
-    let events = Set(points.compactMap(assessment.event))
+    let events = Set(points.compactMap { assessment.event(of: failures.machines.hosts[$0] ?? $0) })
     singlePointMachines = Set(
       machines.all.indices.filter {
         assessment.event(of: machines.all[$0].element).map(events.contains) == true

@@ -91,7 +91,13 @@ struct Evidence {
       }
     }
     guard isAssumed, cluster.etcd.topology?.value != .stacked else { return }
-    assumed.append(.allEtcdEndpoints)
+    let partial = cluster.apiServers.filter {
+      $0.servers.isStated
+        && (1..<max(1, cluster.etcd.voters.count)).contains($0.servers.members.count)
+    }
+    let assumption: Assumption =
+      partial.isEmpty ? .allEtcdEndpoints : .otherEtcdServers(unlike: partial.map(\.name))
+    if !assumed.contains(assumption) { assumed.append(assumption) }
   }
 
   private mutating func addClientAccess(_ working: Assessment) {

@@ -72,30 +72,62 @@ struct Headline {
   }
 
   /// Whether the headline says what the cluster survives, and names no failure that it does not survive.
-  var isSurvival: Bool {
+  var isSurvival: Bool { claimsMachineTolerance && fatalLevel == nil && fatalCrash == nil }
+
+  private var claimsMachineTolerance: Bool {
     claim == .outcome && assessment.machineTolerance ?? 0 > 0
-      && assessment.status(of: .controlPlane) == .works && domainOutcome.fatal.isEmpty
+      && assessment.status(of: .controlPlane) == .works
   }
 
-  /// The unmet requirements as predicates. Those of a cluster that is down go without saying.
-  var demands: [String] {
+  /// The crash of a process that is a single point of failure although its machine is not, as a phrase.
+  var fatalCrash: String? {
+    guard !cluster.balancers.isEmpty, claimsMachineTolerance,
+      assessment.singlePointsOfFailure(of: .controlPlane)?.contains(where: { !$0.isDomain }) == true
+    else { return nil }
+
+    let failures = FailureList(assessment)
+    let row = failures.singles.first { row in
+      assessment.isSinglePointOfFailure(row)
+        && row.failure.namedElements.contains { failures.machines.hosts[$0] != nil }
+    }
+    return row.map { failures.phrase(for: $0.failure) }
+  }
+
+  /// An unmet requirement.
+  struct Demand: Hashable, Sendable {
+    /// The words that follow "must".
+    let predicate: String
+    /// Whether the headline ends with the failure domain that breaks the requirement.
+    var isInHeadline = false
+  }
+
+  /// The unmet requirements. Those of a cluster that is down go without saying.
+  var demands: [Demand] {
     let unmet = assessment.requirements.filter { $0.status == .notMet }
     guard !unmet.isEmpty, outage == nil else { return [] }
+
+    let fatalLevel = claimsMachineTolerance ? fatalLevel : nil
     return unmet.map { outcome in
-      if case .survive(let entry, _) = outcome.kind, entry.service == .controlPlane,
-        entry.failures.map(\.failureClass) == [.machine], isSurvival, domainOutcome.survived.isEmpty
-      {
-        return "survive \(entry.failures[0].count)"
+      let whole = Demand(predicate: RequirementResult(outcome, of: assessment).demand)
+      guard case .survive(let entry, _) = outcome.kind, entry.service == .controlPlane,
+        entry.failures.count == 1, let failures = entry.failures.first
+      else { return whole }
+
+      if failures.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
+        return Demand(predicate: "survive \(failures.count)")
       }
-      return RequirementResult(outcome, of: assessment).demand
+      let isInHeadline = failures.count == 1 && failures.failureClass.name == fatalLevel
+      return Demand(predicate: whole.predicate, isInHeadline: isInHeadline)
     }.uniqued
   }
 
   var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
 
-  static func title(_ headline: String, demands: [String], isSurvival: Bool) -> String {
-    guard !demands.isEmpty else { return headline }
-    return headline + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(demands)
+  static func title(_ headline: String, demands: [Demand], isSurvival: Bool) -> String {
+    let marked = headline + (demands.contains(where: \.isInHeadline) ? " (required)" : "")
+    let others = demands.filter { !$0.isInHeadline }.map(\.predicate)
+    guard !others.isEmpty else { return marked }
+    return marked + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(others)
   }
 
   /// Whether the title starts with a verb whose subject is the cluster.
@@ -218,10 +250,10 @@ struct Headline {
       return (isConditional ? "" : "not highly available: ")
         + "\(unnamed ?? Words.listed(names)) \(verb) a single point of failure"
     }
-    let domains = domainOutcome
+    let exception = fatalLevel.map(notSurvivedClause) ?? fatalCrash.map { ", but not \($0)" }
     return survives(
       machines: count, coversClientAccess: assessment.coversClientAccess,
-      isConditional: isConditional) + domains.survived + domains.fatal
+      isConditional: isConditional) + survivedDomains + (exception ?? "")
   }
 
   /// The claim on machines, narrowed to the components that the input covers.
@@ -235,18 +267,21 @@ struct Headline {
     return "\(subject) \(isConditional ? "would " : adverb)survive \(loss)"
   }
 
-  /// The clauses on the failure domains that are survived, and on one that is not. Either may be empty.
-  private var domainOutcome: (survived: String, fatal: String) {
-    guard let main = cluster.mainLevel else { return ("", "") }
-    if assessment.hasFatalDomain(at: main) { return ("", notSurvivedClause(main)) }
+  /// The type of failure domain that has a single point of failure, preferably the main one.
+  private var fatalLevel: String? {
+    guard let main = cluster.mainLevel else { return nil }
+    return ([main] + cluster.levelsWidestFirst).first(where: assessment.hasFatalDomain)
+  }
+
+  /// The clauses on the failure domains that are survived, which may be empty.
+  private var survivedDomains: String {
+    guard let main = cluster.mainLevel, !assessment.hasFatalDomain(at: main) else { return "" }
     // A type that nests inside the main one goes without saying, but one that crosses it does not.
     let others = cluster.levelsWidestFirst.filter { level in
       cluster.requiredLevels.contains(level) && DomainType(level).has(.distant)
         || [level, main].contains { DomainType($0).has(.crossing) }
     }
-    let survived = ([main] + others).uniqued.map(survivedClause).joined()
-    let fatal = cluster.levelsWidestFirst.first(where: assessment.hasFatalDomain)
-    return (survived, fatal.map(notSurvivedClause) ?? "")
+    return ([main] + others).uniqued.map(survivedClause).joined()
   }
 
   /// Returns an empty string unless the loss of such a domain is proven to be survived.

@@ -8,7 +8,8 @@ extension NextStep {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
     }
-    let example = yaml.map { ", as in `\($0)`" } ?? ""
+    let example =
+      (yaml.map { ", as in `\($0)`" } ?? "") + settings.compactMap(\.alternative).joined()
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
     case .growSingleNode(let input):
@@ -38,7 +39,7 @@ extension NextStep {
       }
     case .editSpec(let settings, let path, let hasHeader):
       let place = path + (hasHeader ? " under `spec`" : "")
-      return "add \(Words.listed(settings.map(\.subject))) to \(place)\(example)"
+      return "add \(Words.listed(settings.map(\.subject).uniqued)) to \(place)\(example)"
     case .mergeSpec: return "state the missing facts in a spec\(example), and pass it with --merge"
     case .passNodeCount: return "pass the number of nodes with --control-planes N"
     case .add(let listing, let config): return "add \(listing.text) to \(input(config))"
@@ -107,10 +108,16 @@ extension NextStep.Setting {
     case .nodeCount, .foundNodes, .inventoryGroups: "the number of nodes"
     case .nodeZones: "the zones"
     case .endpoint: "the endpoint"
-    case .balancers(_, 0, _, _, _, _): "the load balancer"
+    case .balancers(_, 0, _, _, _, _), .roundRobin: "the load balancer"
     case .balancers, .foundBalancers: "the number of load balancers"
     case .allEtcdEndpoints: "the etcd members that each API server uses"
     }
+  }
+
+  /// The clause that follows the step's example.
+  fileprivate var alternative: String? {
+    guard case .roundRobin(let name) = self else { return nil }
+    return "; if \(name) resolves to every control-plane node, use `[{name: api, kind: dns}]`"
   }
 
   /// The setting as a line of an entry in `.haplan.yaml`, if it has one.
@@ -129,7 +136,7 @@ extension NextStep.Setting {
     case .foundBalancers(let vip):
       return FlowKey("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
     case .balancers: return balancerValue.map { FlowKey("load-balancers", $0) }
-    case .allEtcdEndpoints: return nil
+    case .allEtcdEndpoints, .roundRobin: return nil
     }
   }
 

@@ -166,6 +166,7 @@ struct NextSteps {
   private mutating func askClientAccess() {
     let declaration = cluster.stated.declaration
     if evidence.unknown.contains(.endpoint) {
+      if endpointName != nil { return askBalancers(at: SharedEndpoint.exampleHost) }
       guard cluster.endpoint == nil || entry != nil && declaration?.endpoint == nil else { return }
       let address = cluster.controlPlaneNodes.first?.address?.value ?? SharedEndpoint.exampleHost
       return ask(.endpoint(Self.endpoint(at: address), isSeen: false))
@@ -189,7 +190,29 @@ struct NextSteps {
     if cluster.endpoint == nil, seen != nil, entry != nil {
       ask(.endpoint(Self.endpoint(at: address, port: listener?.port), isSeen: true))
     }
+    askBalancers(at: address)
+  }
+
+  private mutating func askBalancers(at address: String) {
     ask(balancers(at: address))
+    if sharedBalancers.isEmpty, let endpointName { ask(.roundRobin(name: endpointName)) }
+  }
+
+  /// The endpoint's host, if it is a DNS name.
+  private var endpointName: String? {
+    guard let host = cluster.endpoint.map({ HostName.addressKey($0.value) }) else { return nil }
+    return IPAddress.parse(host) == nil && !Placeholder.isUnknown(host) ? host : nil
+  }
+
+  /// Whether the zones are named as AWS or Google Cloud names them: `eu-west-1a` or `europe-west1-b`.
+  private var isInCloudZones: Bool {
+    let zones = cluster.places.filter { $0.level == "zone" }.flatMap(\.names)
+    return !zones.isEmpty
+      && zones.allSatisfy { zone in
+        let beforeLetter = zone.dropLast().last { $0 != "-" }
+        return zone.count { $0 == "-" } >= 2 && zone.last?.isLetter == true
+          && beforeLetter?.isNumber == true
+      }
   }
 
   /// The address on which a load balancer accepts clients from other machines.
@@ -217,7 +240,7 @@ struct NextSteps {
   /// Returns the load balancers that were found.
   private func balancers(at address: String) -> NextStep.Setting {
     let found = sharedBalancers.uniqued { $0.program?.name ?? $0.name }
-    let kind = found.first?.kind
+    let kind = found.first?.kind ?? (isInCloudZones ? .cloud : nil)
     let holders = found.count { $0.vip.map { HostName.addressKey($0.value) == address } ?? true }
     let count = max(1, holders)
     // The address of a single proxy may be its machine's own.
@@ -308,7 +331,7 @@ extension NextStep.Setting {
     case .nodeCount, .foundNodes, .nodeZones: 1
     case .endpoint: 2
     case .allEtcdEndpoints: 3
-    case .balancers, .foundBalancers: 4
+    case .balancers, .foundBalancers, .roundRobin: 4
     }
   }
 }

@@ -48,8 +48,8 @@ package struct Summary: Hashable, Sendable {
   package var next: [NextStep] = []
   /// The other steps and alternatives, which only `--verbose` shows.
   package var furtherSteps: [NextStep] = []
-  /// The unmet requirements as predicates, such as `survive 2`.
-  var demands: [String] = []
+  /// The unmet requirements that the title adds to the headline.
+  var demands: [Headline.Demand] = []
   /// Whether the headline says only what the cluster survives.
   var isSurvival = false
   /// Whether `onceFixed` waits for the repair of a running cluster, rather than for a component to start.
@@ -68,6 +68,12 @@ package struct Summary: Hashable, Sendable {
   /// The headline with the unmet requirements.
   package var title: String {
     Headline.title(headline, demands: demands, isSurvival: isSurvival)
+  }
+
+  /// Puts a present failure in place of the claim about the design.
+  fileprivate mutating func replaceHeadline(withDamage text: String) {
+    (headline, isSurvival, awaitsRepair) = (text, false, true)
+    demands = demands.map { Headline.Demand(predicate: $0.predicate) }
   }
 
   private var unreadLine: String? {
@@ -140,16 +146,12 @@ extension Assessment {
     if !cluster.failures.isEmpty, let now = summary.now, summary.onceFixed == nil {
       summary.onceFixed =
         cluster.hasSupposed || !cluster.etcd.members.allSatisfy(\.canVote) ? nil : summary.headline
-      summary.headline = now
-      summary.isSurvival = false
-      summary.awaitsRepair = true
+      summary.replaceHeadline(withDamage: now)
       if isEndangered { summary.standing = .fatal }
     }
     if case .reported(let error, _) = damage {
       summary.onceFixed = summary.onceFixed ?? summary.headline
-      summary.headline = error.meaning
-      summary.isSurvival = false
-      summary.awaitsRepair = true
+      summary.replaceHeadline(withDamage: error.meaning)
       summary.standing = error.provesOutage || summary.standing == .fatal ? .fatal : .open
     }
     func waits(_ fact: Unknown) -> Bool { fact.isAboutDomains || fact.isAboutClientAccess }
@@ -172,7 +174,8 @@ extension Assessment {
       && (!coversClientAccess || cluster.stated.isStarter || unread.contains { $0.concern != nil }
         || requirements.contains { $0.status == .notProven })
     let isOutageUnproven = claim.isOutageUnproven
-    let known = claim.componentsFailingOnEveryNode != nil ? .fatal : isUnproven ? .open : standing
+    let isFatal = claim.componentsFailingOnEveryNode != nil || claim.fatalCrash != nil
+    let known = isFatal ? .fatal : isUnproven ? .open : standing
     return Summary(
       standing: isOutageUnproven ? .open : known,
       headline: claim.headline,

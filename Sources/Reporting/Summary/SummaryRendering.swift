@@ -19,7 +19,13 @@ extension Summary {
   }
 
   /// The headline with a period. A present failure starts with a machine's name, which keeps its case.
-  var sentence: String { now == headline ? title + "." : title.sentence }
+  /// If only errors explain the cross beside it, it counts them.
+  var sentence: String {
+    let hasOtherCause = standing == .fatal || !demands.isEmpty || errors.isEmpty
+    let text =
+      title + (hasOtherCause ? "" : "; the config has \(Words.counted(errors.count, "error"))")
+    return now == headline ? text + "." : text.sentence
+  }
 
   /// Everything that the summary says, for comparing two summaries.
   package var texts: [String] { [mark + title] + lines.map { "\($0.label): \($0.text)" } }

@@ -111,6 +111,8 @@ extension Condition {
     switch kind {
     case .assumed(.nodesFound(let count)): "\(listing.text), or --control-planes \(count)"
     case .unknownNodeCount: "\(listing.text), or --control-planes 3"
+    case .unknownEtcd where listing == .members:
+      "\(listing.text), or of `kubectl get pods -n kube-system -o wide` if etcd runs as pods"
     case .assumed, .unknownEtcd: listing.text
     }
   }

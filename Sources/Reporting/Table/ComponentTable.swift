@@ -10,9 +10,13 @@ struct ComponentTable {
     let failureClass: FailureClass
     let state: ComponentState
     let title: String
-    /// The time that a failover takes; `nil` if none can happen, or if no event times it.
+    let canFailOver: Bool
+    /// The time that a failover takes; `nil` if none can happen, or if it is unknown.
     let failover: String?
     var learners = 0
+
+    /// Whether a failover can happen, and the input does not give its time.
+    var lacksTime: Bool { canFailOver && failover == nil }
   }
 
   let rows: [Row]
@@ -39,6 +43,7 @@ struct ComponentTable {
     reconnection = times.reconnection
     notes = [
       stores.first?.failover == nil ? nil : times.etcdNote,
+      Self.noteOnMissingTimes(of: rows.filter(\.lacksTime), in: assessment.cluster),
       working.gone.isEmpty ? nil : "The figures are for the machines that are still up.",
     ].compactMap(\.self)
   }
@@ -48,14 +53,15 @@ struct ComponentTable {
   ) -> [Row] {
     let stores = assessment.etcdStates(in: working).filter { $0.state.total > 0 }
     return stores.map { etcd, state in
-      let isMain = etcd.name == nil
-      let canLoseAny = if case .exact(0) = state.tolerance { false } else { state.canFailOver }
+      // etcd elects a leader even if the API servers or the clients depend on one member.
+      let canFailOver = if case .down = state.tolerance { false } else { state.up > state.minimum }
       let topology = assessment.cluster.placement(of: etcd).rawValue
       let suffix = ["unknown": "", "mixed": " (partly stacked)"][topology] ?? " (\(topology))"
       return Row(
         failureClass: .etcdMember, state: state,
         title: (stores.count > 1 ? "etcd \(etcd.name ?? "main")" : "etcd") + suffix,
-        failover: isMain && canLoseAny ? times.time(of: .etcdMember) : nil,
+        canFailOver: canFailOver,
+        failover: etcd.name == nil && canFailOver ? times.time(of: .etcdMember) : nil,
         learners: etcd.members.count(where: \.isLearner))
     }
   }
@@ -71,10 +77,33 @@ struct ComponentTable {
     return components.compactMap { title, failureClass in
       let state = assessment.state(of: failureClass, in: working)
       guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
+      let canFailOver =
+        state.canFailOver && state.up > 1 && !assessment.entryPoint.bypasses(failureClass)
       return Row(
-        failureClass: failureClass, state: state, title: title,
-        failover: state.canFailOver ? times.time(of: failureClass) : nil)
+        failureClass: failureClass, state: state, title: title, canFailOver: canFailOver,
+        failover: canFailOver ? times.time(of: failureClass) : nil)
     }
+  }
+
+  /// Returns the sentence that says how to get the failover times that these rows lack.
+  private static func noteOnMissingTimes(of rows: [Row], in cluster: Cluster) -> String? {
+    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
+    let isManaged = !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
+    let inputs = rows.map { row -> String? in
+      guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
+        return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
+      }
+      return isManaged ? nil : "the load balancers' config"
+    }
+    guard !inputs.isEmpty else { return nil }
+
+    let needed = Words.listed(inputs.compactMap(\.self).uniqued)
+    if needed.isEmpty {
+      return "The API servers' failover time depends on the managed load balancer."
+    }
+    let step =
+      cluster.formats == [.haplan] ? "list \(needed) under `sources`" : "also pass \(needed)"
+    return "For the other failover times, \(step)."
   }
 
   /// The grid, in which the controller manager and the scheduler share a row if their figures agree.
@@ -150,22 +179,30 @@ struct ComponentTable {
     }
   }
 
-  /// Returns whether clients use the address of one instance of a component, and so cannot fail over.
-  private func isBypassed(_ component: FailureClass) -> Bool {
-    entryPoint.kind == .oneMachine
-      && component == (entryPoint.balancers.isEmpty ? .apiServer : .loadBalancer)
-  }
-
   /// Returns the reason why a component can lose fewer instances than it has to spare.
   private func limitation(of component: FailureClass) -> String? {
     switch component {
     case .etcdMember: nil
     case .apiServer where keepsVIP: "the VIP stays on a node whose API server has stopped"
-    case _ where isBypassed(component): "clients connect to only one of them"
+    case _ where entryPoint.bypasses(component): "clients connect to only one of them"
     case .apiServer: "clients or controllers reach only some of them"
-    case .loadBalancer: "only some of them lead to an API server"
+    case .loadBalancer: balancerLimitation
     default: "only some of them reach an API server"
     }
+  }
+
+  private var balancerLimitation: String? {
+    let used = entryPoint.balancers
+    if used.count < cluster.balancers.count(where: { $0.kind != .nodeLocal }) {
+      return "clients connect to only some of them"
+    }
+    if used.contains(where: { cluster.apiServers(behind: $0).count < cluster.apiServers.count }) {
+      return "not all of them route to every API server"
+    }
+    let mayKeepVIP = used.contains {
+      (cluster.vrrpHold(of: $0)?.onProxyFailure ?? .givesUp) != .givesUp
+    }
+    return mayKeepVIP ? "the VIP stays on a machine whose proxy has stopped" : nil
   }
 
   private func failoverCell(of row: Row) -> ReviewGrid.Cell {
@@ -174,10 +211,7 @@ struct ComponentTable {
     if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
       return .init("no election", detail: "replicas conflict", .alarm)
     }
-    if row.failureClass == .etcdMember, case .exact(0) = row.state.tolerance { return .init("–") }
-    if isBypassed(row.failureClass) { return .init("–") }
-    return .init(
-      row.failover ?? (row.state.canFailOver && row.state.up > 1 ? "unknown" : "–"))
+    return .init(row.failover ?? (row.canFailOver ? "" : "–"))
   }
 
   private static func title(ofBalancersIn cluster: Cluster) -> String {
@@ -198,6 +232,13 @@ struct ComponentTable {
   /// Returns the fewest machines or failure domains whose loss causes an outage. In a tie, machines come first.
   static func smallestOutage(_ assessment: Assessment) -> [Element]? {
     machineAndDomainRows(assessment).compactMap(\.figures?.weakestCut).min { $0.count < $1.count }
+  }
+}
+
+extension EntryPoint {
+  /// Returns whether clients use the address of one instance of a component, and so cannot fail over.
+  fileprivate func bypasses(_ component: FailureClass) -> Bool {
+    kind == .oneMachine && component == (balancers.isEmpty ? .apiServer : .loadBalancer)
   }
 }
 

@@ -7,14 +7,15 @@ struct FailoverTimes {
   /// Every event that a failure can cause, earliest first.
   let events: [TimelineEvent]
 
-  /// Returns the time as a table cell, or `nil` if no event ends a failover of the component.
+  /// Returns the time as a table cell, or `nil` if it is unknown or no event ends a failover.
   func time(of component: FailureClass) -> String? {
     let own = events(ending: component)
     guard let slowest = own.last else { return nil }
+    if slowest.time.isUnbounded { return "may never finish" }
     if let time = slowest.time.spoken { return time }
 
     let afterPowerLoss = own.last { $0.triggers.contains(where: \.unless.isEmpty) }?.time.spoken
-    return afterPowerLoss.map { "\($0) after a power loss, unknown after a crash" } ?? "unknown"
+    return afterPowerLoss.map { "\($0) after a power loss" }
   }
 
   /// The time that an API server may need to leave a dead etcd member, if it lists several.

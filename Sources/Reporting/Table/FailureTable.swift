@@ -65,7 +65,8 @@ extension FailureList {
     return switch row.effect.result {
     case .up: .good
     case .unknown: .doubtful
-    case .degraded, .down: .bad
+    case .degraded: .degraded
+    case .down: .bad
     }
   }
 }

@@ -101,9 +101,6 @@ private struct CaveatLists {
   var missingInputs: [String] {
     var inputs = assumesIndependentMachines ? [MissingFactHints.domains("zone", of: cluster)] : []
     inputs += gaps.compactMap { $0.file ?? MissingFactHints.hint(for: $0, of: cluster) }
-    if let timed, timed.timelineEvents.contains(where: \.needsBalancerConfig) {
-      inputs.append("the load balancer's config, which gives its failover times")
-    }
     return inputs.uniqued
   }
 
@@ -228,7 +225,7 @@ extension Assumption {
   /// Returns whether this assumption was made in place of the missing fact.
   fileprivate func fills(_ gap: MissingFact, of assessment: Assessment) -> Bool {
     switch self {
-    case .allEtcdEndpoints: gap.topic == .etcdEndpoints
+    case .allEtcdEndpoints, .otherEtcdServers: gap.topic == .etcdEndpoints
     case .datastoreStaysUp: gap.topic == .datastore
     case .clientAccess(let missing): missing.message == gap.message
     case .sharedAddress: gap == assessment.missingClientAccessFact

@@ -13,6 +13,8 @@ struct ReviewGrid {
 
   enum Tone {
     case plain, good, doubtful, bad
+    /// Up, but some requests fail.
+    case degraded
     /// Bad enough to stand out on the page.
     case alarm
 

@@ -111,10 +111,10 @@ struct FixDiff {
     if old.count == 1, new.count == 1, keepsIndent {
       let change = WordChange(from: old[0], to: new[0])
       if change.removed.isEmpty, !change.added.isEmpty {
-        // The printable line has the offsets of the original, but may lack its comment.
+        // The ellipsis shows that the words extend a line. The printable line has the offsets of the original, but may lack its comment.
         let range = change.added.indices.shifted(by: -new[0].startIndex).clamped(
           to: added[0].indices)
-        return painted([Array(added[0][range])], against: [], sign: "+", .fix)
+        return painted([Array(added[0][range])], against: [], sign: "+ …", .fix)
       }
       if isShown, change.isOneValue { return [] }
     }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 extension EtcdCluster {
@@ -81,7 +82,11 @@ extension ClusterView {
 
   /// Returns the name of the setting that holds the server's etcd endpoints, for use in help.
   func endpointsSetting(of server: APIServer) -> String {
-    if case .flag = server.servers.source { "--etcd-servers" } else { "the etcd endpoints" }
+    if case .flag = server.servers.source {
+      cluster.etcdEndpointsSetting
+    } else {
+      "the etcd endpoints"
+    }
   }
 
   /// Returns whether the endpoint list is managed by kubeadm rather than set by a handwritten flag.

@@ -47,6 +47,106 @@ import Testing
       ])
   }
 
+  @Test func `findings that have one fix share a block, and the required zone is marked`() throws {
+    let spec = """
+      controlPlane: {nodes: [{name: m1, zone: a}, {name: m2, zone: a}, {name: m3, zone: b}, {name: m4, zone: c}]}
+      etcd: stacked
+      requirements: {survive: [1 zone]}
+
+      """
+    let text = try run(["check"], on: spec)
+    #expect(text.hasPrefix("error[requirement-unmet]") && text.ranges(of: "\nfix: ").count == 1)
+    #expect(text.contains("warning[etcd-even-member-count]") && text.contains("(required)"))
+  }
+
+  @Test func `an endpoint on one node comes with its command, and etcd still fails over`() throws {
+    let spec = """
+      controlPlane:
+        endpoint: 10.0.0.1:6443
+        nodes: [{name: m1, address: 10.0.0.1}, {name: m2, address: 10.0.0.2}, {name: m3, address: 10.0.0.3}]
+      etcd: stacked
+
+      """
+    #expect(try run(["check"], on: spec).contains("\n  haplan improve --write cluster.yaml\n"))
+    #expect(try run(["table"], on: spec).contains("| etcd (stacked) | 3 | 2 | 1 | up to 2 s |"))
+    #expect(try run(["improve"], on: spec).ranges(of: "with your VIP").count == 1)
+  }
+
+  @Test func `improve shortens the lease to meet a takeover requirement`() throws {
+    let spec = """
+      controlPlane: {count: 3, scheduler: {flags: {leader-elect-lease-duration: 137s}}}
+      etcd: stacked
+      requirements: {controllerTakeover: 45s}
+
+      """
+    let text = try run(["improve"], on: spec)
+    #expect(text.contains("--leader-elect-lease-duration=15s") && text.contains("improve --write"))
+    #expect(!text.contains("no safe") && !text.contains("No change found"))
+  }
+
+  @Test(arguments: [
+    ("{zones: {us-east-2a: 1, us-east-2b: 1, us-east-2c: 1}}", "kind: cloud"),
+    ("{zones: {dc-1: 1, dc-2: 1, dc-3: 1}}", "vip: IP"),
+    ("{count: 3, endpoint: api.example.org:6443}", "kind: dns"),
+  ])
+  func `the suggested load balancer fits the input`(controlPlane: String, hint: String) throws {
+    let text = try run(["check"], on: "controlPlane: \(controlPlane)\netcd: stacked\n")
+    #expect(text.replacing(/\s+/, with: " ").contains(hint), "\(text)")
+  }
+
+  @Test func `table --update adds the first table to a page, and keeps a byte order mark`() throws {
+    let directory = try TemporaryDirectory()
+    func update(count: Int) throws -> Data {
+      try directory.write("cluster.yaml", "controlPlane: {count: \(count)}\netcd: stacked\n")
+      #expect(
+        try Haplan.run(["table", "--update", "page.md", "cluster.yaml"], cwd: directory.url).status
+          == 0)
+      return try Data(contentsOf: directory.file("page.md"))
+    }
+
+    for start in ["\u{FEFF}", "# Design\n"] {
+      try directory.write("page.md", Data(start.utf8))
+      #expect(try update(count: 3).starts(with: start.utf8))
+      let page = try update(count: 5)
+      let text = String(decoding: page, as: UTF8.self)
+      #expect(page.starts(with: start.utf8) && text.ranges(of: "<!-- haplan table").count == 1)
+      #expect(text.contains("any 2 machines"))
+    }
+    let spec = ["table", "--update", "cluster.yaml", "cluster.yaml"]
+    #expect(try Haplan.run(spec, cwd: directory.url).status == 1)
+    #expect(try !directory.read("cluster.yaml").contains("haplan table"))
+  }
+
+  @Test func `a spec can list a directory under sources`() throws {
+    let directory = try TemporaryDirectory()
+    try directory.write(
+      "cluster.yaml", "controlPlane: {count: 3}\netcd: stacked\nsources: [edge1/]\n")
+    try directory.write("edge1/notes.txt", "Rebooted in May.\n")
+    try directory.write(
+      "edge1/haproxy.cfg",
+      "listen api\n  mode tcp\n  bind *:6443\n  server a 10.0.0.1:6443\n  server b 10.0.0.2:6443\n")
+    let result = try Haplan.run(["check", "cluster.yaml"], cwd: directory.url)
+    #expect(
+      result.stdout.contains("edge1 routes to only 2 of 3") && result.status == 0,
+      "\(result.stdout)")
+  }
+
+  @Test func `a runbook for static etcd pods does not manage a systemd unit`() throws {
+    let rows = ["etcd", "kube-apiserver"].flatMap { pod in
+      (1...3).map {
+        "\(pod)-n\($0)  \(pod == "etcd" && $0 == 3 ? "0/1  Error" : "1/1  Running")  10.0.0.\($0)  n\($0)\n"
+      }
+    }
+    let nodes = (1...3).map { "n\($0)  Ready  control-plane  9d  v1.33.1\n" }
+    let dump =
+      "NAME  STATUS  ROLES  AGE  VERSION\n\(nodes.joined())\nNAME  READY  STATUS  IP  NODE\n\(rows.joined())"
+    let text = try run(["migrate", "--dead", "n3"], on: dump, path: "dump.txt")
+    #expect(
+      text.contains("These steps use kubeadm, based on the static etcd pods"), "\(text.prefix(600))"
+    )
+    #expect(!text.contains("etcd.service"))
+  }
+
   @Test func `improve --write lists the changes by line, and then the verdict`() throws {
     #expect(
       try run(["improve", "--write"], on: Self.faulty) == """
@@ -93,7 +193,7 @@ import Testing
       """
     let output = try run(["check"], on: text)
     #expect(
-      output.contains("\nfix: add 10.1.1.3 to --etcd-servers\n  + https://10.1.1.3:2379\n\n"),
+      output.contains("\nfix: add 10.1.1.3 to --etcd-servers\n  + … https://10.1.1.3:2379\n\n"),
       "\(output)")
   }
 

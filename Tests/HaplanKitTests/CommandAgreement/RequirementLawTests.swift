@@ -77,7 +77,8 @@ import Testing
       // A cluster that is down meets no requirement, which its headline need not repeat.
       let headline = text.prefix { $0 != "\n" }
       let isDown = headline.contains(/\sdown|will not start/)
-      #expect(headline.contains(" must ") == (unmet > 0) || isDown, "\(headline) \(item.comment)")
+      let hasDemand = headline.contains(/\smust\s|\(required\)/)
+      #expect(hasDemand == (unmet > 0) || isDown, "\(headline) \(item.comment)")
     }
     return (
       all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }

@@ -40,7 +40,9 @@ package struct DescriptionEditing {
         parts.append(SpecEditing(spec: root, text: text, level: level).edits(role, own))
         continue
       }
-      if role == .balancers, !own.isEmpty, let host = singleBalancerHost {
+      // In any other form, a node's load balancer is a role of that node.
+      if role == .balancers, own.allSatisfy({ $0.node != nil }) { continue }
+      if role == .balancers, let host = singleBalancerHost {
         parts.append(listEdits(replacing: host, own))
         continue
       }

@@ -115,7 +115,7 @@ package struct SpecEditing {
       oldHost: address.map { HostReference($0).name.value } ?? reference?.host?.value)
     var settings = settings
     if let node = change.node {
-      // A member without `node` runs on the node with its name or address.
+      // An entry without `node` runs on the node with its name or address.
       if old["node"] != nil || node != change.name && address == nil {
         settings.append(("node", text.scalar(node, like: old["node"])))
       }

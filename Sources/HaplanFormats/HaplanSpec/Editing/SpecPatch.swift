@@ -112,7 +112,11 @@ package struct SpecPatch {
         self.edits(of: item.value, before, after) ?? [TextEdit(item.span, written(after, at: item))]
     }
     let added = new.filter { !old.map(name).contains(name($0)) }.map { item -> NewChild in
-      guard let change = additions.first(where: { text.scalar($0.name) == name(item) }) else {
+      // A member or a load balancer may have the name of its node.
+      let named = additions.filter { text.scalar($0.name) == name(item) }
+      let host = entries(of: item).first { $0.key == "node" }?.value
+      guard let change = named.first(where: { $0.node.map(text.scalar) == host }) ?? named.first
+      else {
         return NewChild(value: written(item, at: last))
       }
       let settings = entries(of: item).filter { key, value in

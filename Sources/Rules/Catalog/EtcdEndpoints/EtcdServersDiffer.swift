@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdServersDiffer: Rule {
@@ -45,7 +46,8 @@ struct EtcdServersDiffer: Rule {
       "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
         + difference(endpointKeys(other, view), expected), at: span)
     violation.related = [.init("list on \(first.name)", at: firstSpan)]
-    violation.help = "list every voting member in --etcd-servers on every API server"
+    violation.help =
+      "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"
     violation.subject = EtcdServersUnknownEndpoint.subject(
       of: endpointKeys(other, view).isSuperset(of: expected) ? first : other)
     return [violation]

@@ -14,6 +14,7 @@ struct RequirementUnmet: Rule {
     remedy: "Change the topology to meet the requirement, or relax the requirement.",
     sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
     supersedes: ["requirement-level-unknown", "requirement-unproven"],
+    fixRisk: "a shorter lease is lost sooner if the API is slow",
     examples: [
       .bad(
         ExampleCluster.spec(
@@ -26,6 +27,10 @@ struct RequirementUnmet: Rule {
         ExampleCluster.spec(
           "controlPlane: {count: 3}", "etcd: stacked",
           "requirements: {controllerTakeover: ⟦20s⟧}")),
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane: {count: 3, scheduler: {flags: {leader-elect-lease-duration: 137s}}}",
+          "etcd: stacked", "requirements: {controllerTakeover: ⟦45s⟧}")),
       .good(
         ExampleCluster.spec(
           "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked",
@@ -81,17 +86,31 @@ struct RequirementUnmet: Rule {
     _ outcome: RequirementOutcome, in violation: inout Violation, _ view: ClusterView
   ) {
     let slow = outcome.slowComponents
-    let leases = view.electingComponents.filter { slow.contains($0.invocation.component) }
-      .compactMap { $0.place([.lease, .retryPeriod]) }.uniqued
+    let electors = view.electingComponents.filter { slow.contains($0.invocation.component) }
+    let leases = electors.compactMap { $0.place([.lease, .retryPeriod]) }.uniqued
     violation.related += leases.map { .init("this sets the takeover time", at: $0) }
     violation.causes = leases
-    if view.offersAdvice, let remedy = view.assessment.remedy(for: outcome) {
-      violation.help = remedy.text
-    } else if case .certificateOrBackup(let result) = outcome.kind {
-      violation.help = result.help
-    } else {
-      violation.help = "raise `controllerTakeover`; no safe leader election timings are this short"
+    if case .certificateOrBackup(let result) = outcome.kind {
+      let remedy = view.offersAdvice ? view.assessment.remedy(for: outcome) : nil
+      violation.help = remedy?.text ?? result.help
+      return
     }
+    guard case .takeover(let limit, _) = outcome.kind,
+      let timings = Assessment.timings(within: limit)
+    else {
+      violation.help = "raise `controllerTakeover`; no safe leader election timings are this short"
+      return
+    }
+
+    let title = Remedy.retime(slow, timings).text
+    let changes = electors.flatMap { elector in
+      LeaderElection.Timing.allCases.map { timing in
+        timings.byTiming[timing].flatMap { elector.change(timing, to: $0) }
+      }
+    }
+    violation.help = title
+    guard !changes.isEmpty, !changes.contains(nil) else { return }
+    violation.setFix(title, safety: .unsafe, changes.compactMap(\.self).uniqued)
   }
 
   private func explainFailures(
