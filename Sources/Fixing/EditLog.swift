@@ -126,6 +126,9 @@ struct EditLog {
         let item = edit.edits.last(where: { $0.replacement.hasSubstring(vip) })
       {
         result += wording.ownClauses(of: [.shareEndpoint]).map { Change($0, by: item, word: vip) }
+        if item.replacement.hasSubstring(LoadBalancer.Kind.kubeVIP.rawValue) {
+          result.append(Change("run kube-vip on each control-plane node", by: item, word: vip))
+        }
         rest.removeAll { $0 == .shareEndpoint }
       }
       let place = rest.firstResult(\.machine).flatMap {

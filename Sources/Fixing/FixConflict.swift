@@ -135,7 +135,11 @@ struct FixConflict {
           other.message == place.message
             || other.matches(place, movedTo: moved(other, in: key.path))
         }
-      if isOld == true { continue }
+      // A requirement that was not met stays unproven until the user replaces the placeholders.
+      let awaitsPlaceholders =
+        finding.rule == Catalog.unprovenRequirement.name
+        && oldErrors.contains([finding.cluster, Catalog.unmetRequirement.name])
+      if isOld == true || awaitsPlaceholders && culprit != nil { continue }
 
       let isAboutWrittenText = ([finding.span] + finding.related.map(\.span)).contains { span in
         let path = after.files.file(span.file)?.path ?? ""

@@ -67,7 +67,10 @@ extension ScenarioState {
   var doubt: FailureCause? {
     guard let reason = status(of: .controlPlane).reason else { return nil }
     guard model.status(of: .controlPlane, in: states) == .works else { return .other(reason) }
-    return states.holds(model.vipMayStay) ? .vipMayStay : .knownBalancersLost
+    if states.holds(model.vipMayStay) { return .vipMayStay }
+    return proxies.contains(where: isUp(balancer:))
+      ? .other("no known load balancer takes over, but the input may not show all of them")
+      : .knownBalancersLost
   }
 
   /// Returns the tiers that lack an instance. `worst` is the state if unplaced machines are lost too.

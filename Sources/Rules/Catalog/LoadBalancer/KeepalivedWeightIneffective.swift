@@ -31,7 +31,7 @@ struct KeepalivedWeightIneffective: Rule {
         ExampleKeepalived.instance("virtual_router_id 51", "priority 120", script: "weight ⟦10⟧"),
         file: "lb-1/keepalived.conf",
         beside: ExampleKeepalived.other("priority 100", name: "lb-2", script: "weight 10"),
-        becomes: "-11"),
+        becomes: "-21"),
       .bad(
         ExampleKeepalived.instance(
           "nopreempt", "virtual_router_id 51", "priority 101", script: "weight ⟦-20⟧"),
@@ -106,9 +106,10 @@ struct KeepalivedWeightIneffective: Rule {
       reason =
         "\(member.name) only drops from priority \(top) to \(left), not below \(next)"
       label = "must exceed the priority gap of \(top - next)"
-      // A positive weight is part of the priority, so replacing it narrows the gap.
-      let gap = top - max(0, weight) - next
-      if next > 1, gap < 253 { wanted = -gap - 1 }
+      // Positive weights raise the priorities. The new weight must also work once the peers have it too.
+      let rival = min(next, others.compactMap(\.instance.priority.value).max() ?? next)
+      let gap = top - max(0, weight) - rival
+      if rival > 1, gap < 253 { wanted = -gap - 1 }
     }
     var violation = Violation(
       "VIP \(group.address) does not move when \(script.name.value) fails: \(reason)", at: span)

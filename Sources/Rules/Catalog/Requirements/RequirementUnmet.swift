@@ -72,10 +72,12 @@ struct RequirementUnmet: Rule {
     case .availability:
       return "availability requirement is not met: \(failureReason([], .apiWrite, view))"
     case .takeover(let limit, let latest):
-      let slow = outcome.slowComponents
-      return "takeover requirement of \(GoDuration.format(limit)) is not met: "
-        + "\(Words.listed(slow.map(\.program))) can take "
-        + "\(seconds(slow.compactMap { latest[$0] }.max() ?? 0)) to fail over"
+      let slow = outcome.slowComponents.map { (name: $0.program, time: seconds(latest[$0] ?? 0)) }
+      let clauses = slow.map(\.time).uniqued.map { time in
+        "\(Words.listed(slow.filter { $0.time == time }.map(\.name))) can take \(time)"
+      }
+      return
+        "takeover requirement of \(GoDuration.format(limit)) is not met: \(Words.listed(clauses)) to fail over"
     case .certificateOrBackup(let result):
       return "requirement \"\(result.key) \(result.limit.value)\" is not met: \(result.detail)"
     case .unread(let key): return "requirement `\(key)` was not understood"

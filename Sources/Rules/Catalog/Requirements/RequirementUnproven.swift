@@ -155,7 +155,8 @@ struct RequirementUnproven: Rule {
     let isDNSName = cluster.endpoint.map { IPAddress.parse(HostName.addressKey($0.value)) == nil }
     // The user has said that there is no load balancer, so the name must lead to the nodes.
     let isRoundRobin = isDNSName == true && cluster.stated.balancersStatedAt != nil
-    let value = isRoundRobin ? "[{name: api, kind: dns}]" : "{count: N, vip: IP}"
+    let machines = cluster.levels.contains("zone") ? "zones: {ZONE: N}" : "count: N"
+    let value = isRoundRobin ? "[{name: api, kind: dns}]" : "{\(machines), vip: IP}"
 
     let step = "declare what serves the endpoint"
     guard cluster.stated.site?.entry == nil else {
