@@ -83,7 +83,7 @@ package enum HAProxyFormat: Format {
     var part = reader.part(of: pools, shared)
     part.stated.etcdProxies = etcdProxies
     part.includedFiles = [main?.id].compactMap(\.self)
-    part.stated.marks += newerReleaseRejections(of: config, input)
+    part.stated.marks += releaseRejections(of: config, input)
     let about = (pools.flatMap(\.sections) + config.sections.filter { $0.keyword == "defaults" })
       .flatMap(\.lines).filter { !["timeout", "log", "balance", "bind"].contains($0.keyword) }
     part.discardSettings(
@@ -112,12 +112,12 @@ package enum HAProxyFormat: Format {
     return problems
   }
 
-  /// Returns marks for what newer releases reject: removed keywords, and a missing final newline,
+  /// Returns marks for what some releases reject, including a missing final newline,
   /// which HAProxy treats as a truncated file (src/cfgparse.c).
-  private static func newerReleaseRejections(of config: HAProxyConfig, _ input: FormatInput)
+  private static func releaseRejections(of config: HAProxyConfig, _ input: FormatInput)
     -> [TextMark]
   {
-    var places = HAProxyKeywords.newerReleaseRejections(in: config.sections)
+    var places = HAProxyKeywords.releaseRejections(in: config.sections)
     let bytes = input.file.bytes
     if input.isFile, input.ending == "cfg", let last = bytes.last, last != 0x0A {
       let place = input.file.located(bytes.count - 1..<bytes.count)

@@ -122,11 +122,37 @@ enum HAProxyKeywords {
     }
   }
 
-  /// Returns the first keyword that 2.1 rejects and the first that 2.5 rejects. Older releases are
-  /// still in use.
-  static func newerReleaseRejections(
-    in sections: [HAProxyConfig.Section]
-  ) -> [(what: String, place: Located<String>)] {
+  /// Returns the first instance of each thing that only some releases reject. The input does not give the
+  /// release, and old ones are still in use.
+  static func releaseRejections(in sections: [HAProxyConfig.Section]) -> [(
+    what: String, place: Located<String>
+  )] {
+    let checks = sections.flatMap(\.lines).filter { $0.begins("option", "httpchk") }.map(\.words)
+    let frontends = Set(sections.filter { $0.keyword == "frontend" }.map(\.name))
+    let namesake = sections.first { $0.keyword == "backend" && frontends.contains($0.name) }
+    let others: [(String, ConfigWord?)] = [
+      (
+        "2.7 and later reject a header in the version string; move it to `http-check send hdr`",
+        checks.compactMap { $0.dropFirst(4).first }.first {
+          $0.text.utf8.contains(UInt8(ascii: "\n"))
+        }
+      ),
+      (
+        "3.0 and earlier reject a host in `option httpchk`; `http-check send hdr Host` works in all releases since 2.2",
+        checks.firstResult { $0.dropFirst(5).first }
+      ),
+      (
+        "3.3 and later reject a backend that has the same name as a frontend; rename one of them",
+        namesake?.header.arguments.first
+      ),
+    ]
+    return removedKeywordRejections(in: sections)
+      + others.compactMap { what, word in word.map { (what, $0.located) } }
+  }
+
+  private static func removedKeywordRejections(in sections: [HAProxyConfig.Section]) -> [(
+    what: String, place: Located<String>
+  )] {
     let words = sections.flatMap(\.lines).compactMap { line -> (since: String, word: ConfigWord)? in
       if line.keyword == "nbproc" { return ("2.5", line.words[0]) }
       let word = line.keyword == "option" ? line.arguments.first : line.words[0]

@@ -99,7 +99,7 @@ enum HAProxyValues {
   /// The maximum number of arguments per keyword (`alertif_too_many_args`).
   private static let maxArgumentCounts = [
     "daemon": 0, "maxconn": 1, "user": 1, "group": 1, "chroot": 1, "pidfile": 1, "nbthread": 1,
-    "mode": 1, "retries": 1, "default_backend": 1, "timeout": 2, "httpchk": 4,
+    "mode": 1, "retries": 1, "default_backend": 1, "timeout": 2, "httpchk": 5,
   ]
 
   /// Reports an extra argument, as in `retries 3 times`.

@@ -108,7 +108,7 @@ struct VersionSkew: Rule {
       Self.replicaSkewViolation(
         members, "etcd members",
         help: "upgrade all members to each minor version before starting on the next")
-      ?? Self.unsafeUpgradeTo36(members)
+      ?? Self.unsafeUpgrade(members)
     let kubelets = running(.kubelet) { "kubelet on \($0)" }
     let servers = programs(.apiServer) + running(.apiServer) { "kube-apiserver on \($0)" }
     let differing = Self.replicaSkewViolation(servers, "API servers", help: Self.help)
@@ -141,21 +141,29 @@ struct VersionSkew: Rule {
       + upgraded.violations(running(.kubeProxy) { _ in "kube-proxy" }, mostBehind: 3)
   }
 
-  /// Reports a 3.6 member alongside an early 3.5 member, which can resurrect removed members as
-  /// voters (etcd.io, "Upgrade etcd from v3.5 to v3.6").
-  private static func unsafeUpgradeTo36(_ members: [Program]) -> Violation? {
-    let first = KubernetesVersion(major: 3, minor: 5, patch: 24)
-    guard let new = members.first(where: { $0.release == Release(major: 3, minor: 6) }),
-      let old = members.first(where: {
-        $0.release == Release(major: 3, minor: 5) && $0.version.patch != nil && $0.version < first
-      })
-    else { return nil }
-    let text = old.version.patch.map { "3.5.\($0)" } ?? "3.5"
-    var found = violation(
-      "etcd members run \(text) and 3.6", old, new,
-      help: "upgrade all members to 3.5.24 or later before upgrading to 3.6")
-    found.notes = ["with these versions, removed members can reappear as voting members"]
-    return found
+  /// The patch release that every member needs before the next minor release, and the risk of an older one
+  /// (etcd.io, "Upgrade etcd from v3.5 to v3.6" and "from v3.6 to v3.7").
+  private static let upgradeMinimums: [(minor: Int, patch: Int, risk: String)] = [
+    (5, 32, "with older versions, removed members can reappear as voting members"),
+    (6, 11, "etcd's upgrade guide requires that version on every member for a rolling upgrade"),
+  ]
+
+  /// Reports a member of the next minor release alongside one that is too old for that upgrade.
+  private static func unsafeUpgrade(_ members: [Program]) -> Violation? {
+    upgradeMinimums.firstResult { minor, patch, risk in
+      guard let new = members.first(where: { $0.release == Release(major: 3, minor: minor + 1) }),
+        let old = members.first(where: {
+          $0.release == Release(major: 3, minor: minor) && $0.version.patch ?? patch < patch
+        })
+      else { return nil }
+
+      var found = violation(
+        "etcd members run 3.\(minor).\(old.version.patch ?? 0) and 3.\(minor + 1)", old, new,
+        help:
+          "upgrade all members to 3.\(minor).\(patch) or later before upgrading to 3.\(minor + 1)")
+      found.notes = [risk]
+      return found
+    }
   }
 
   /// Reports an etcd older than 3.5.11, which lacks the /livez and /readyz endpoints that kubeadm
