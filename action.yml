@@ -37,6 +37,10 @@ runs:
       run: |
         set -euo pipefail
         if command -v haplan >/dev/null; then exit 0; fi
+        if ! command -v swift >/dev/null; then
+          echo "::error::This runner has no Swift to build haplan with. Set the action's \`release\` input, install haplan or Swift in an earlier step, or use \`runs-on: ubuntu-24.04\`."
+          exit 1
+        fi
         # An action is unpacked without its history, so the commit is identified by its content. The
         # binary loads the toolchain's libraries, so the toolchain is part of the key too.
         cd "$SOURCES"
