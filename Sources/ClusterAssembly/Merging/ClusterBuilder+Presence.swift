@@ -9,8 +9,11 @@ extension ClusterBuilder {
   ) {
     stated.presence.learnerPromoter = learnerPromoter
     defer {
+      // An error that a scan finds beside the cluster's config may be long over.
+      let hasConfig = documents.contains { !$0.part.isLive && $0.part.isWhole }
       stated.presence.pastedError = first {
-        $0.part.authority == .documentation ? nil : $0.part.stated.presence.pastedError
+        let isStale = $0.part.authority == .documentation || hasConfig && $0.root != nil
+        return isStale ? nil : $0.part.stated.presence.pastedError
       }
     }
     defer { resolveProcesses(&stated, balancers: balancers) }

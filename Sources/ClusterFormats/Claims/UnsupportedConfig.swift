@@ -1,5 +1,6 @@
 package import FormatSupport
 internal import InstallerFormats
+internal import ProvisioningFormats
 internal import Syntax
 
 /// Recognizes the files that configure a control plane in a way that haplan cannot evaluate, so that a
@@ -20,6 +21,24 @@ package enum UnsupportedConfig {
     name == "Vagrantfile" && installers.contains { ByteSearch.contains($0, in: bytes) }
   }
 
+  /// Returns the name of the program of a Pulumi project, if it mentions a way to install a control plane.
+  private static func pulumiProgram(beside input: FormatInput) -> String? {
+    guard PathName.stem(input.file.name) == "Pulumi", input.outline.has(key: "runtime") else {
+      return nil
+    }
+
+    let tools: [StaticString] = ["talos", "Talos", "k3s", "rke2", "kubeadm", "k0s"]
+    let endings = [".ts", ".js", ".py", ".go", ".cs"]
+    let directory = PathName.directory(of: input.file.path) ?? "."
+    return input.companionNames(inDirectory: directory).files.sorted(by: ByteSearch.isOrdered).first
+    { name in
+      guard endings.contains(where: name.hasSuffix),
+        let file = input.peek(PathName.normalized("\(directory)/\(name)"))
+      else { return false }
+      return tools.contains { ByteSearch.contains($0, in: file.bytes) }
+    }
+  }
+
   /// Returns why a file that no format recognized is worth naming, and what to do; `nil` if it is not.
   package static func reason(for input: FormatInput) -> String? {
     if isInstallingVagrantfile(named: input.file.name, input.file.bytes) {
@@ -28,6 +47,16 @@ package enum UnsupportedConfig {
         + "in a spec"
     }
     guard input.isData else { return nil }
+    if AnsibleInventoryFormat.isDynamicInventory(input) {
+      let command = AnsibleInventoryFormat.listingCommand(for: input.file.path)
+      return
+        "is an Ansible inventory plugin, which haplan does not run; to check its hosts, run `\(command)`"
+    }
+    if let program = pulumiProgram(beside: input) {
+      return
+        "runs the Pulumi program \(program), which haplan does not evaluate; describe the cluster in a spec "
+        + "from `haplan init`, or check the output of `kubectl get nodes -o yaml`"
+    }
     let steps = input.file.path.fields(at: "/")
     if let name = endpointVariables.first(where: input.outline.has(key:)),
       !steps.contains(where: { $0 == "roles" || $0.hasSuffix("_vars") })

@@ -28,6 +28,15 @@ public struct ClusterSite: Sendable, Hashable {
     public init(name: String, groups: [String]) { (self.name, self.groups) = (name, groups) }
   }
 
+  /// A line outside the cluster's config that may define the holder of the API's address.
+  public struct Holder: Sendable, Hashable {
+    public let address: String
+    /// The file and the line, as `path:line`.
+    public let place: String
+
+    public init(address: String, place: String) { (self.address, self.place) = (address, place) }
+  }
+
   /// The place for further facts.
   public enum Home: Sendable, Hashable {
     /// The cluster's own spec or description.
@@ -49,6 +58,8 @@ public struct ClusterSite: Sendable, Hashable {
   public var input = CommandInput(paths: [])
   /// The reason why `live:` could not be read, if it is a known error.
   public var queryError: KnownError?
+  /// The likely holder of the API's address, if no load balancer is known.
+  public var holder: Holder?
 
   public init(home: Home, isScanned: Bool, hasHosts: Bool) {
     (self.home, self.isScanned, self.hasHosts) = (home, isScanned, hasHosts)

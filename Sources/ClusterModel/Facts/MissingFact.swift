@@ -12,6 +12,8 @@ public struct MissingFact: Sendable, Hashable {
     case vip
     /// Which machines the etcd members run on.
     case machines
+    /// Which components share a machine, if the input places them in a way that haplan does not read.
+    case placement
     case kubernetesVersion
     case datastore = "etcd"
     /// Which nodes dqlite elects to vote.

@@ -298,12 +298,25 @@ extension NodeTableFormat {
     }.uniqued(by: \.name.value)
   }
 
+  /// Returns the zone in `aws:///ZONE/INSTANCE` or `gce://PROJECT/ZONE/NAME`. Other providers omit it.
+  private static func zone(inProviderID id: String) -> String? {
+    let steps = id.split(separator: "/")
+    let hasZone =
+      steps.first == "aws:" && steps.count == 3 || steps.first == "gce:" && steps.count == 4
+    return hasZone ? String(steps[steps.count - 2]) : nil
+  }
+
   /// Reads a row of `kubectl get machines`, and infers the control-plane role from the name.
   static func machine(_ row: TextTable.Row) -> NodeRecord? {
     guard let name = row["NAME"] else { return nil }
     var record = NodeRecord(name: row["NODENAME"] ?? row["NODE NAME"] ?? name)
+    let suffix = name.value.trimmingPrefix(row["CLUSTER"]?.value ?? "")
     record.isControlPlane =
-      name.value.hasSubstring("control-plane") || name.value.hasSubstring("master")
+      ["control-plane", "master"].contains(where: name.value.hasSubstring)
+      || ["-cp-", "-controlplane-"].contains(where: String(suffix).hasSubstring)
+    if let id = row["PROVIDERID"], let zone = zone(inProviderID: id.value) {
+      record.domains = [FailureDomain(level: "zone", names: [zone], span: id.span)]
+    }
     let isRunning = row["PHASE"].map { $0.value == "Running" } ?? true
     let isUnready = ["READY", "AVAILABLE"].contains {
       ["False", "Unknown"].contains(row[$0]?.value)

@@ -67,6 +67,8 @@ package struct ComponentConfigReader {
 
   let facts: FactReader
 
+  package init(facts: FactReader) { self.facts = facts }
+
   /// The equivalent flag for each `leaderElection` field.
   static let flags = [
     "leaderElect": "leader-elect",
@@ -103,6 +105,11 @@ package struct ComponentConfigReader {
           "kube-scheduler has no field `\(entry.key.text)` in v1; remove it", entry.key.valueSpan)
       }
     }
+    return leaderElection(of: root)
+  }
+
+  /// Returns the `leaderElection` section of a scheduler config as flags.
+  package func leaderElection(of root: DataNode) -> FlagSet {
     // kube-scheduler rejects the capitalized key, but the intent is clear.
     let entry = ["leaderElection", "LeaderElection"].firstResult(root.entry)
     var flags: [Flag] = []

@@ -223,7 +223,8 @@ extension SystemModel {
   }
 
   private func unknownMachinesReason(of etcd: EtcdCluster) -> String? {
-    etcd.members.contains(where: \.hasUnknownMachine)
+    if let gap = cluster.missingFacts(on: .placement).first { return gap.message }
+    return etcd.members.contains(where: \.hasUnknownMachine)
       ? "no file says which machines run \(etcd.title)" : nil
   }
 

@@ -164,6 +164,7 @@ package struct Comparison {
       facts = Self.excusingNewCertificates(Self.facts(old.figures, new.figures), before, after)
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after) + Self.hiddenRemovals(before, after)
+      facts += removedHolder(before, after)
       facts += Self.lossesOnceStarted(before, after, besides: facts)
       if !before.isObserved, !after.isObserved {
         facts += Self.lossesOfEvidence(from: (before, old), to: (after, new))
@@ -313,6 +314,26 @@ package struct Comparison {
         .balancersFound, "load balancers in the files", from: old?.balancersInFiles,
         to: new?.balancersInFiles, declared: new?.balancers?.value.count),
     ].compactMap(\.self)
+  }
+
+  /// Returns a fact if the line that seemed to define the holder of the API's address is gone. It is a regression
+  /// only if the cluster is known to use that address.
+  private func removedHolder(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    var old = EndpointHolders(files: base.reading.files, clusters: base.reading.models)
+    var new = EndpointHolders(files: head.reading.files, clusters: head.reading.models)
+    guard let holder = old.holder(of: before), new.holder(of: after) == nil,
+      after.balancers.count <= before.balancers.count
+    else { return [] }
+
+    let used = (after.balancers.compactMap(\.vip) + [after.endpoint].compactMap(\.self)).map {
+      HostName.addressKey($0.value)
+    }
+    return [
+      .init(
+        .balancersFound, subject: "likely definition of VIP \(holder.address)",
+        before: .init(PathName.base(holder.place)), after: .init("none"),
+        direction: used.contains(holder.address) ? .worse : .changed)
+    ]
   }
 
   /// Returns a fact for each unread key that could change the verdict, and whose value has changed.

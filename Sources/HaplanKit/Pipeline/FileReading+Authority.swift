@@ -57,8 +57,19 @@ extension FileReading {
     guard PathClassifier.isPlainText(path) else { return false }
 
     let isHowTo = input.hasHeredoc || parts.contains { followsPrompt($0, in: input.file) }
-    return isHowTo || PathClassifier.isInGuide(path, below: root)
+    return isHowTo || hasUnderlinedHeading(input.file)
+      || PathClassifier.isInGuide(path, below: root)
       || PathClassifier.isAmongNotes(path, below: root)
+  }
+
+  /// Returns whether a line of words is underlined, as a heading in a report is. A table's heading is in capitals.
+  private static func hasUnderlinedHeading(_ file: SourceFile) -> Bool {
+    let lines = file.lines.prefix(200).map { file.bytes[$0] }
+    return zip(lines, lines.dropFirst()).contains { heading, line in
+      line.count >= 3 && abs(line.count - heading.count) <= 2
+        && line.allSatisfy { $0.isOne(of: "-=") }
+        && heading.contains(where: \.isLowercase)
+    }
   }
 
   /// Returns whether a file is an inventory without hosts, or its path marks it as an example.

@@ -207,6 +207,8 @@ package struct ClusterDraft {
     case .nodeZones: ["\(line)  # unknown: the number of nodes in each zone"]
     case .endpoint(_, let isSeen):
       ["\(line)  # \(isSeen ? "guess" : "unknown"): the address that clients connect to"]
+    case .holder(let holder):
+      ["\(line)  # guess: the control-plane nodes share the VIP in \(holder.place)"]
     case .foundBalancers, .balancers(_, _, _, _, _, isSeen: true):
       ["\(line)  # guess: the load balancers that were found are all"]
     case .balancers(let kind, _, _, _, _, _):

@@ -35,7 +35,9 @@ enum ClusterAPIInfrastructure {
       if isOff { return nil }
       return entry?.key.span ?? object.place
     case "OpenStackCluster":
-      guard let entry = spec.entry("apiServerLoadBalancer") else { return nil }
+      // The provider's v1beta2 moved the key.
+      let moved = spec["apiServer"]?.entry("managedLoadBalancer")
+      guard let entry = moved ?? spec.entry("apiServerLoadBalancer") else { return nil }
       let isEnabled = entry.value.bool() ?? entry.value["enabled"]?.bool() ?? false
       return isEnabled ? entry.key.span : nil
     default: return nil

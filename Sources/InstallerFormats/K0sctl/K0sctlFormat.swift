@@ -105,8 +105,19 @@ struct K0sctlReader {
     let place = list.entries.count == staying.count ? entry.key.span : nil
     list.addNodes(to: &part, facts: facts, statedAt: place)
     readStorage(at: place ?? entry.key.span)
+    readSharedAddress()
     readFlags()
     readAPIEndpoint()
+  }
+
+  /// k0sctl copies `api.address` to every controller, whose API server then advertises it.
+  private mutating func readSharedAddress() {
+    guard part.nodes.count > 1, config?["api"]?["externalAddress"] == nil,
+      let address = facts.known(config?["api"]?["address"], "api.address")
+    else { return }
+    part.addDerived(
+      .apiServer, [("advertise-address", address.value)], at: address.span,
+      absence: .isUnknown("k0s sets additional flags"))
   }
 
   private mutating func readVersion(_ spec: DataNode) {

@@ -278,7 +278,15 @@ package struct K3sReader {
 
   /// Reads whether the server uses an external datastore, embedded etcd or SQLite.
   private mutating func readDatastore(into part: inout ClusterFragment) {
-    if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
+    let hasEndpoint = layers.entry("datastore-endpoint") != nil
+    let usesEmbeddedEtcd = !hasEndpoint && (isRKE2 || mayJoinServer || bootstrapKey != nil)
+    if !usesEmbeddedEtcd, let servers = etcdServersArgument {
+      part.topology = Located(.external, servers)
+      part.etcdAnchor = servers
+      part.flagSets = K3sDefaults.elsewhere(at: servers, "k3s sets additional flags", isTold: false)
+      return
+    }
+    if hasEndpoint { return readEndpoint(into: &part) }
 
     part.stated.start = startMode(fallbackSpan: part.anchor)
     let settings = K3sCriticalValues(
@@ -286,7 +294,6 @@ package struct K3sReader {
     part.stated.mustMatchSettings.merge(settings.values) { existing, _ in existing }
 
     let span = layers.entry("cluster-init")?.key.span ?? part.anchor
-    let usesEmbeddedEtcd = isRKE2 || mayJoinServer || bootstrapKey != nil
     guard usesEmbeddedEtcd else { return addSQLite(to: &part, at: span) }
 
     part.topology = Located(.stacked, span)
@@ -294,6 +301,12 @@ package struct K3sReader {
     part.memberList = .onEachNode
     part.flagSets = K3sDefaults.embedded(at: span, startsNewCluster: !mayJoinServer)
     markDoubtfulSettings(of: settings, in: &part)
+  }
+
+  /// The location of `etcd-servers` in `kube-apiserver-arg`, which makes the API server bypass the datastore.
+  private var etcdServersArgument: Span? {
+    layers.entries("kube-apiserver-arg").flatMap(\.value.oneOrMore)
+      .first { $0.value.drop { $0 == "-" }.hasPrefix("etcd-servers=") }?.span
   }
 
   /// Marks the settings that may keep this server from working with the others, for a rule to report.

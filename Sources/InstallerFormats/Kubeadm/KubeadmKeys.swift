@@ -224,6 +224,9 @@ struct KubeadmKeys {
   /// Marks an unknown key, with the keys that may have been intended.
   private func markUnknown(_ key: DataNode, in mapping: DataNode, validKeys: [Key]) {
     let name = key.text
+    // Cluster API's v1beta2 has each duration as a number of seconds.
+    if !isReadByKubeadm, validKeys.contains(where: { $0.name + "Seconds" == name }) { return }
+
     let intendedKeys = suggestions(of: name, among: validKeys.map(\.name))
     // Some keys are reported only if there is a suggestion: Cluster API's, which may be valid there,
     // the harmless `metadata`, and those with template syntax or other unusual characters.

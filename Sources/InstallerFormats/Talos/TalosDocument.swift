@@ -20,6 +20,8 @@ struct TalosDocument {
   let facts: FactReader
   /// Whether the document is for Talos 1.14 or later.
   var isRecent = false
+  /// The links whose addresses the machine announces by BGP.
+  var announcedLinks: [String] = []
 
   private var kind: String { root["kind"]?.text ?? "" }
   private var isMainConfig: Bool { kind.isEmpty }
@@ -145,7 +147,15 @@ struct TalosDocument {
       }
     default:
       // Link documents of every kind have `addresses`.
-      readAddress(root["addresses"]?.item(0)?["address"], "addresses", into: &part)
+      let node = root["addresses"]?.item(0)?["address"]
+      guard let address = node?.located?.map({ String($0.prefix { $0 != "/" }) }),
+        announcedLinks.contains(root["name"]?.text ?? ""),
+        part.endpoint.map({ HostName.addressKey($0.value) }) == HostName.addressKey(address.value)
+      else { return readAddress(node, "addresses", into: &part) }
+
+      // Any number of nodes can announce the endpoint's address, so it is not this node's own.
+      addVIP(address, to: &part)
+      part.balancers[part.balancers.count - 1].usesBGP = true
     }
   }
 
@@ -175,6 +185,10 @@ struct TalosDocument {
     for (kind, key, component) in Self.components {
       let path = isMainConfig ? "cluster.\(key)" : kind
       let own = isMainConfig ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
+      // Talos writes `config` to the scheduler's config file (controllers/k8s/control_plane_final.go).
+      if component == .scheduler, let config = own?["config"], config["leaderElection"] != nil {
+        part.flagSets.append(ComponentConfigReader(facts: facts).leaderElection(of: config))
+      }
       guard let entry = own?.entry("extraArgs") else { continue }
       KubeadmArguments(
         facts: facts, name: "\(path).extraArgs", listsArguments: false, allowsListValues: true
@@ -242,10 +256,15 @@ enum TalosMachineReader {
     // A config that names no installer image is checked against the newest release.
     let image = documents.firstResult { $0["machine"]?["install"]?["image"] }
     let isRecent = image.map { TalosDeniedArguments.isRecent($0.text) } ?? true
-    // Read the hostname first, because the VIP entry is named after it.
-    let names = documents.filter { $0["kind"]?.text == "HostnameConfig" }
-    for root in names + documents.filter({ $0["kind"]?.text != "HostnameConfig" }) {
-      TalosDocument(root: root, facts: facts, isRecent: isRecent).read(into: &part)
+    let announced = documents.filter { $0["kind"]?.text == "BGPInstanceConfig" }
+      .flatMap { $0["advertise"]?.texts ?? [] }.map(\.value)
+    // The VIP entry is named after the hostname, and a link's address is compared with the endpoint.
+    let order = ["HostnameConfig": 0, "DummyLinkConfig": 2]
+    for root in documents.sorted(by: {
+      order[$0["kind"]?.text ?? ""] ?? 1 < order[$1["kind"]?.text ?? ""] ?? 1
+    }) {
+      TalosDocument(root: root, facts: facts, isRecent: isRecent, announcedLinks: announced).read(
+        into: &part)
     }
     if settings.hasKubePrism == true { part.stated.kubeletPath = Located(.everyServer, place) }
     guard !settings.domains.isEmpty || !settings.disabled.isEmpty else { return part }

@@ -40,7 +40,8 @@ package enum TalosFormat: Format {
       result.parts[first].missingFacts += NearbyTalosPatches(beside: input).missingFacts
     }
     // The setting may be in a patch, so its value is left unknown.
-    for index in result.parts.indices where input.contains("localAPIServerPort") {
+    for index in result.parts.indices where input.contains(oneOf: "localAPIServerPort", "apiPort:")
+    {
       for place in result.parts[index].balancers.indices {
         result.parts[index].balancers[place].directPort = nil
       }

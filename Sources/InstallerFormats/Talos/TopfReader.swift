@@ -103,10 +103,13 @@ struct TopfReader {
       + entries.directories.flatMap { files(below: "\(directory)/\($0)", depth: depth + 1) }
   }
 
-  /// `topf render` writes one machine config for each node to `output`.
+  /// `topf render` writes one machine config for each node. They have the cluster's CA keys, so they
+  /// must not land in the repository.
   private var rendering: MissingFact.Evaluation {
     let path = facts.file.path
     let option = path == Self.fileName ? "" : " --topfconfig \(ShellWord.quoted(path))"
-    return .command("topf render\(option) && haplan check --merge output/*.yaml")
+    return .command(
+      "out=$(mktemp -d) && topf render\(option) -o \"$out\" && haplan check --merge \"$out\"/*.yaml; rm -rf \"$out\""
+    )
   }
 }

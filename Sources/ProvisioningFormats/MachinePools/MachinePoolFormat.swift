@@ -236,6 +236,14 @@ struct CountedMachines {
     list.addNodes(to: &part, facts: facts, statedAt: isComplete ? count.span : nil)
     part.stated.workers = nil
     readVIP(of: root, kind: tool.kind, into: &part, facts)
+    // A Juju bundle can put several units on one machine.
+    if let place = [tool.masters, tool.etcd].firstResult({ node($0.dropLast())?.entry("to") }) {
+      part.missingFacts.append(
+        MissingFact(
+          unevaluated: MissingFact.Topic.placement.rawValue,
+          "the placement of the units under `to` is not read",
+          at: place.key.span, evaluation: .output("a spec that says which machine runs each unit")))
+    }
     // k3d nodes are containers on one host, and k3d uses etcd only with several servers.
     if tool.kind == "Simple" {
       part.stated.installer = .k3d

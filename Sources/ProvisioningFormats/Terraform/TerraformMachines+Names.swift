@@ -35,6 +35,32 @@ extension TerraformMachines {
     nameWithoutRole(name).map { Self.refersToMachines($0.filter(\.isLetter)) } == true
   }
 
+  /// Returns whether a file mentions HAProxy, or has a line about both a load balancer and the API. A machine
+  /// that is merely called `lb` may serve the ingress.
+  static func connectsBalancerToAPI(in file: SourceFile) -> Bool {
+    file.lines.contains { line in
+      let words = Set(file.text(line).inLowercase.split { !$0.isLetter && !$0.isNumber })
+      return words.contains("haproxy")
+        || !words.isDisjoint(with: ["lb", "lbs", "loadbalancer", "balancer"])
+          && !words.isDisjoint(with: ["6443", "api", "apiserver", "endpoint", "masters", "plane"])
+    }
+  }
+
+  /// Returns the location of a string in a variable that names the control-plane role, as `"k8s-master"` does.
+  func roleMention(in value: HCLValue) -> Span? {
+    switch value {
+    case .list(let items, _): items.firstResult(roleMention)
+    case .object(let fields, _): fields.firstResult { roleMention(in: $0.value) }
+    default: value.text.flatMap { namesControlPlaneMachines($0.value) ? $0.span : nil }
+    }
+  }
+
+  /// Returns whether a block is a resource that creates a machine for each item of a collection.
+  static func createsPool(_ block: HCLBody.Block) -> Bool {
+    block.type.value == "resource" && block.body["for_each"] != nil
+      && machines.contains { block.labels.first?.value.hasSuffix($0) == true }
+  }
+
   /// Returns whether a block is a resource that creates control-plane nodes.
   func createsControlPlane(_ block: HCLBody.Block) -> Bool {
     block.type.value == "resource" && block.labels.count == 2

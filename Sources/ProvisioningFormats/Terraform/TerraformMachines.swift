@@ -25,7 +25,7 @@ package struct TerraformMachines {
   ]
 
   let facts: FactReader
-  /// Whether the load balancers are VMs, detected by settings such as memory that managed ones lack.
+  /// Whether the API's load balancers are VMs, detected by settings such as memory that managed ones lack.
   private var hasBalancerMachines = false
 
   /// The context that the config's vocabulary gives, such as whether it mentions Kubernetes.
@@ -38,14 +38,16 @@ package struct TerraformMachines {
 
   /// Returns the effective value of each variable, under the name that best describes it.
   mutating func settings(
-    of variables: [HCLBody.Block], _ arguments: [HCLBody.Attribute], in scope: TerraformScope
+    of variables: [HCLBody.Block], _ arguments: [HCLBody.Attribute], in scope: TerraformScope,
+    files: [SourceFile]
   ) -> [Setting] {
     let names = (arguments.reversed().map(\.name) + variables.compactMap(\.labels.first))
       .uniqued(by: \.value)
-    hasBalancerMachines = names.contains { name in
-      let rest = nameWithoutRole(name.value, for: .balancer) ?? ""
-      return ["memory", "ram", "config"].contains(where: rest.hasSubstring)
-    }
+    hasBalancerMachines =
+      names.contains { name in
+        let rest = nameWithoutRole(name.value, for: .balancer) ?? ""
+        return ["memory", "ram", "config"].contains(where: rest.hasSubstring)
+      } && files.contains(where: Self.connectsBalancerToAPI)
     let descriptions = Dictionary(
       variables.map { ($0.labels.first?.value, $0.body["description"]?.text) }
     ) { first, _ in first }
@@ -73,7 +75,34 @@ package struct TerraformMachines {
 
   /// Returns the cluster that the machine resources of a configuration create.
   func created(in body: HCLBody) -> ClusterFragment? {
-    createdCluster(by: body.all("resource")) ?? marker(in: body)
+    rancherCluster(in: body) ?? createdCluster(by: body.all("resource")) ?? marker(in: body)
+  }
+
+  /// Returns the cluster of the `machine_pools` in Rancher's resource.
+  private func rancherCluster(in body: HCLBody) -> ClusterFragment? {
+    let clusters = body.all("resource").filter { $0.labels.first?.value == "rancher2_cluster_v2" }
+    guard clusters.count == 1 else { return nil }
+
+    var (nodes, members) = (HostList(field: "machine_pools"), HostList(field: "machine_pools"))
+    for pool in clusters[0].body.all("rke_config").flatMap({ $0.body.all("machine_pools") }) {
+      // A role that is not evaluated may be set.
+      func has(_ role: String) -> Bool? {
+        guard let value = pool.body[role] else { return false }
+        return if case .bool(let isOn) = value { isOn.value } else { nil }
+      }
+      let (isControlPlane, isEtcd) = (has("control_plane_role"), has("etcd_role"))
+      if isControlPlane == false, isEtcd == false { continue }
+
+      let size = pool.body["quantity"].map(\.int) ?? Located(1, pool.span)
+      let name = pool.body["name"]?.text?.value ?? "pool"
+      let isAdded =
+        isControlPlane == true
+        ? nodes.add(size, named: name) { _ in } : members.add(size, named: name) { _ in }
+      guard isAdded, isControlPlane != nil, isEtcd != nil else { return marker(at: pool.span) }
+    }
+    return nodes.entries.first.map {
+      part(of: nodes, members, nil, isComplete: true, at: $0.place, from: $0.place)
+    }
   }
 
   /// Returns the cluster of the resource instances in a state or plan, which lists them all.
@@ -354,6 +383,10 @@ package struct TerraformMachines {
     if case .bool(let flag) = field.value {
       guard flag.value, let rest = nameWithoutRole(field.key.value) else { return false }
       return rest.isEmpty || rest == "is"
+    }
+
+    if field.key.value == "tags", case .list(let tags, _) = field.value {
+      return tags.contains { $0.text.map { namesControlPlaneMachines($0.value) } == true }
     }
 
     let isRoleField = ServerColumn(heading: field.key.value) == .role

@@ -97,7 +97,8 @@ final class TerraformRoot {
     let body = HCLBody(blocks: blocks)
     let words = callers.isEmpty ? module.words : TerraformWords(callers + module.files)
     var machines = TerraformMachines(facts: facts, words: words)
-    let settings = machines.settings(of: module.body.all("variable"), arguments, in: scope)
+    let settings = machines.settings(
+      of: module.body.all("variable"), arguments, in: scope, files: module.files + callers)
     var found = machines.listed(in: body, variables: settings, label: label)
     // A module that receives a count from this one describes the same cluster, not another.
     let own = Set(module.files.map(\.id) + callers.map(\.id))
@@ -122,14 +123,17 @@ final class TerraformRoot {
         if origins.insert(origin).inserted { found.append(part) }
       }
     }
-    let counted = found.filter { !$0.nodes.isEmpty }
+    var counted = found.filter { !$0.nodes.isEmpty }
     let counts = settings.filter(machines.countsControlPlane).map(\.key.value)
     let named = blocks.map { Self.naming($0, byCountIn: module, variables: counts) }
     let created = machines.created(in: HCLBody(blocks: named + resources))
-    // The count of a resource outranks a variable that is merely named like a count.
-    let isOutranked =
-      counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
-      && created.map { !$0.nodes.isEmpty && $0.nodes.count != counted.first?.nodes.count } == true
+    // The resources outrank a variable that is merely named like a count or a list of their machines.
+    var isOutranked = false
+    if counted.count == 1, counted.compactMap(\.countOrigin).allSatisfy(listed.contains),
+      let created, !created.nodes.isEmpty
+    {
+      isOutranked = !counted[0].adoptPlacement(of: created)
+    }
     let gaps = TerraformGaps(
       module: module, root: self.module.directory, loader: loader)
     let creators = named.filter(machines.createsControlPlane)
@@ -142,7 +146,10 @@ final class TerraformRoot {
     let call = body.all("module").compactMap(\.labels.last).first {
       machines.namesControlPlaneMachines($0.value)
     }
-    var made = created ?? found.first ?? call.map { machines.marker(at: $0.span) }
+    // A pool of machines may get its roles in a way that haplan does not read.
+    let hasPool = words.isAboutKubernetes && blocks.contains(where: TerraformMachines.createsPool)
+    let role = hasPool ? settings.firstResult { machines.roleMention(in: $0.value) } : nil
+    var made = created ?? found.first ?? (call?.span ?? role).map { machines.marker(at: $0) }
     if made?.name == nil { made?.name = counted.first?.name ?? label }
     return machines.addingTalosEndpoint(
       of: blocks, to: gaps.marking([made].compactMap(\.self), machines: creators))
@@ -215,6 +222,18 @@ extension ClusterFragment {
 
   /// The locations of the values that define the nodes and etcd members.
   fileprivate var machineSpans: [Span?] { nodes.map(\.span) + members.map(\.span) }
+
+  /// Gives the nodes the failure domains of the resources that create them. Returns `false` if their numbers
+  /// differ, or if it is unknown which resource is which node.
+  fileprivate mutating func adoptPlacement(of created: ClusterFragment) -> Bool {
+    guard created.nodes.count == nodes.count else { return false }
+    guard nodes.allSatisfy(\.domains.isEmpty) else { return true }
+
+    let places = created.nodes.map { $0.domains.map { [$0.level] + $0.names } }
+    guard Set(places).count == 1 else { return false }
+    for index in nodes.indices { nodes[index].domains = created.nodes[0].domains }
+    return true
+  }
 
   /// Returns the part, anchored in `file` if a machine is defined there. The anchor decides which
   /// file a cluster is attributed to and named after.

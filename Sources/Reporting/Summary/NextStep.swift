@@ -22,6 +22,8 @@ package enum NextStep: Hashable, Sendable {
     /// `count` is the number that was found. `domains` has the failure domain of each, if that matters.
     case balancers(
       LoadBalancer.Kind?, count: Int, level: String, domains: [String]?, vip: String?, isSeen: Bool)
+    /// The control-plane nodes share the address on a line that haplan does not evaluate.
+    case holder(ClusterSite.Holder)
     /// The endpoint's DNS name may resolve to every node. This is an alternative to `balancers`.
     case roundRobin(name: String)
     case allEtcdEndpoints

@@ -5,6 +5,13 @@ internal import Syntax
 extension NextStep {
   /// The step in one line.
   package var text: String {
+    guard let holder = settings.firstResult(\.holder) else { return instruction }
+    return
+      "\(holder.place) may define the API's VIP, \(holder.address); if the control-plane nodes share it, "
+      + instruction
+  }
+
+  private var instruction: String {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
     }
@@ -23,7 +30,8 @@ extension NextStep {
         + "as in `zones: {\(counts.isEmpty ? "ZONE: N" : counts)}`"
     case .change(let text): return text
     case .editStarterSpec: return "edit the spec to match your control plane"
-    case .declare(let settings, let entry) where entry.isDraftable:
+    case .declare(let settings, let entry)
+    where entry.isDraftable && !settings.contains { $0.holder != nil }:
       let directory = PathName.directory(of: entry.config).map { " in \($0)" } ?? ""
       let keys = settings.compactMap(\.entryKey).map { "`\($0.name)`" }.uniqued
       let file = PathName.base(entry.config)
@@ -108,7 +116,7 @@ extension NextStep.Setting {
     case .nodeCount, .foundNodes, .inventoryGroups: "the number of nodes"
     case .nodeZones: "the zones"
     case .endpoint: "the endpoint"
-    case .balancers(_, 0, _, _, _, _), .roundRobin: "the load balancer"
+    case .balancers(_, 0, _, _, _, _), .roundRobin, .holder: "the load balancer"
     case .balancers, .foundBalancers: "the number of load balancers"
     case .allEtcdEndpoints: "the etcd members that each API server uses"
     }
@@ -135,7 +143,7 @@ extension NextStep.Setting {
     case .endpoint: return controlPlaneKey
     case .foundBalancers(let vip):
       return FlowKey("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
-    case .balancers: return balancerValue.map { FlowKey("load-balancers", $0) }
+    case .balancers, .holder: return balancerValue.map { FlowKey("load-balancers", $0) }
     case .allEtcdEndpoints, .roundRobin: return nil
     }
   }
@@ -150,7 +158,13 @@ extension NextStep.Setting {
     }
   }
 
+  fileprivate var holder: ClusterSite.Holder? {
+    if case .holder(let holder) = self { holder } else { nil }
+  }
+
   fileprivate var balancerValue: String? {
+    // One kube-vip entry is the way to state a VIP that any control-plane node can hold.
+    if let holder { return "[{name: api, kind: kube-vip, vip: \(holder.address)}]" }
     guard case .balancers(let kind, let count, let level, let domains, let vip, let isSeen) = self
     else { return nil }
     let isCounted = kind.map { $0.isSelfHosted && $0 != .kubeVIP } ?? true

@@ -41,6 +41,8 @@ struct NextSteps {
       askClientAccess()
       askPlacement()
       askEtcdEndpoints()
+    } else if cluster.stated.site?.holder != nil {
+      askClientAccess()
     }
     settings.sort { $0.rank < $1.rank }
     // The `Source` line labels a guess, and a complete verdict needs no step to confirm it.
@@ -184,6 +186,8 @@ struct NextSteps {
       evidence.unknown.contains(where: \.isAboutClientAccess) || isAhead
         || sharesNoVIP && entry != nil
     else { return }
+    if let holder = cluster.stated.site?.holder { return ask(.holder(holder)) }
+
     let listener = apiListener
     let seen = likelyVIP(listener: listener?.host)
     let address = seen ?? SharedEndpoint.exampleHost
@@ -331,7 +335,7 @@ extension NextStep.Setting {
     case .nodeCount, .foundNodes, .nodeZones: 1
     case .endpoint: 2
     case .allEtcdEndpoints: 3
-    case .balancers, .foundBalancers, .roundRobin: 4
+    case .balancers, .foundBalancers, .roundRobin, .holder: 4
     }
   }
 }

@@ -159,7 +159,7 @@ import Testing
     case .nodeZones:
       return cluster.controlPlaneNodes.allSatisfy { $0.domains.contains { $0.level == "zone" } }
     case .endpoint: return cluster.endpoint != nil
-    case .roundRobin: return !cluster.balancers.isEmpty
+    case .roundRobin, .holder: return !cluster.balancers.isEmpty
     case .allEtcdEndpoints: return !summary.assumed.contains(.allEtcdEndpoints)
     case .balancers(_, let count, _, _, _, _):
       let shared = [before.cluster, cluster].map { cluster in

@@ -46,6 +46,7 @@ struct ClusterSites {
       list: list, configurations: read.configurations, files: files, isMerged: options.merges)
     sites.index(models, outcomes)
     let all = models.all
+    var holders = EndpointHolders(files: files, clusters: all)
     return models.replacing(
       with: all.map { cluster in
         var stated = cluster.stated
@@ -59,6 +60,11 @@ struct ClusterSites {
         }
         stated.site?.input = input
         if all.count == 1 { stated.site?.queryError = list.queryError }
+        if stated.site?.isScanned == true,
+          stated.balancersStatedAt == nil || cluster.balancers.allSatisfy({ $0.kind == .nodeLocal })
+        {
+          stated.site?.holder = holders.holder(of: cluster)
+        }
         return cluster.with(stated: stated)
       })
   }

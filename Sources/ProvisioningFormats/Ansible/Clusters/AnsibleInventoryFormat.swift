@@ -55,7 +55,7 @@ package enum AnsibleInventoryFormat: Format {
   }
 
   /// Returns the command that checks the hosts of an inventory file or directory, as Ansible lists them.
-  static func listingCommand(for path: String) -> String {
+  package static func listingCommand(for path: String) -> String {
     "ansible-inventory -i \(ShellWord.quoted(path)) --list | haplan check -"
   }
 
@@ -72,7 +72,7 @@ package enum AnsibleInventoryFormat: Format {
   }
 
   /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).
-  private static func isDynamicInventory(_ input: FormatInput) -> Bool {
+  package static func isDynamicInventory(_ input: FormatInput) -> Bool {
     guard input.outline.has(key: "plugin"), let root = input.documents.documents.first?.root,
       let plugin = root["plugin"]?.text.split(separator: ".").last
     else { return false }

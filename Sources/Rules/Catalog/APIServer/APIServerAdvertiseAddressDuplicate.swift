@@ -76,7 +76,14 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       let label = "advertised by \(advertiser.server.name)"
       violation.related.append(.init(label, at: advertiser.span))
     }
-    violation.help = "set --advertise-address to each node's own address"
+    let set = view.cluster.flagSets[first.flagSet]
+    violation.help =
+      set.format == .k0sctl && set.style == .derived
+      ? "remove `api.address`, so that each controller advertises its own address"
+      : "set --advertise-address to each node's own address"
+    if view.cluster.balancers.contains(where: { $0.kind == .nodeLocal }), set.format == .k0sctl {
+      violation.notes = ["node-local load balancing then has only one upstream"]
+    }
     violation.subject = HostName.addressKey(first.address)
     if let owner = view.addressRoles[first.address].balancerOwner(in: view.cluster) {
       violation.related.append(owner.related)

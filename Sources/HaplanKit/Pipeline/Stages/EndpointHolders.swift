@@ -1,0 +1,116 @@
+internal import ClusterAssembly
+internal import ClusterModel
+internal import Settings
+internal import Syntax
+
+/// Finds the line that most likely defines the holder of a cluster's API address, in files that haplan does not
+/// evaluate: templates, variables and Services. It compares words, so the result is a pointer and proves nothing.
+struct EndpointHolders {
+  /// A line that has an IPv4 address, and reads like the definition of a VIP.
+  private struct Candidate {
+    let holder: ClusterSite.Holder
+    let file: SourceFile
+    /// Whether it is in a Service that selects the API servers.
+    let selectsAPIServers: Bool
+  }
+
+  private static let vipWords = ["vip", "virtual_ip", "virtualip", "floating_ip"]
+  private static let serviceWords = ["lbipam", "loadbalancerip", "load-balancer-ip"]
+  /// The words that show a VIP to be for applications.
+  private static let otherUses = [
+    "ingress", "metallb", "range", "pool", "svc", "service", "traefik",
+  ]
+  /// The number of lines before an address in which a key or a `kind` may say what it is.
+  private static let contextLines = 2
+  private static let maxLineBytes = 500
+
+  private let files: [SourceFile]
+  private let clusters: [Cluster]
+  /// The files are searched only once a cluster needs it.
+  private lazy var candidates = files.flatMap(Self.candidates)
+
+  init(files: [SourceFile], clusters: [Cluster]) {
+    (self.files, self.clusters) = (files, clusters)
+  }
+
+  /// Returns the holder for a cluster whose own files have no load balancer.
+  mutating func holder(of cluster: Cluster) -> ClusterSite.Holder? {
+    let declared = cluster.stated.declaration?.balancers?.value ?? []
+    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
+    guard cluster.formats != [.haplan], cluster.controlPlaneNodes.count > 1,
+      cluster.endpointNode == nil,
+      shared.allSatisfy({ balancer in declared.contains { $0.span == balancer.span } })
+    else { return nil }
+
+    let address =
+      (declared.compactMap(\.vip)
+      + [cluster.stated.endpointAddress, cluster.endpoint].compactMap(\.self))
+      .map { HostName.addressKey($0.value) }.first { IPAddress.parse($0) != nil }
+    // Without an address, a VIP could belong to any of several clusters.
+    guard address != nil || clusters.count(where: { $0.controlPlaneNodes.count > 1 }) == 1 else {
+      return nil
+    }
+
+    let nodeAddresses = Set(cluster.nodes.flatMap(\.addresses).map(\.value))
+    let fitting = candidates.filter { candidate in
+      let own = candidate.holder.address
+      return address.map { $0 == own } ?? !nodeAddresses.contains(own)
+    }
+    let anchor = files[cluster.anchor.file]?.path ?? ""
+    func rank(_ candidate: Candidate) -> (Int, Int) {
+      (candidate.selectsAPIServers ? 1 : 0, PathName.common([anchor, candidate.file.path]).count)
+    }
+    return fitting.max { rank($0) < rank($1) }?.holder
+  }
+
+  private static func candidates(in file: SourceFile) -> [Candidate] {
+    let markers: [StaticString] = ["vip", "VIP", "irtual", "floating_ip", "LoadBalancer"]
+    guard file.origin == nil, markers.contains(where: { ByteSearch.contains($0, in: file.bytes) }),
+      !PathName.isPage(file.path), !ConfigurationFinder.isName(file.name),
+      !PathClassifier.isSample(file.path, below: ".")
+    else { return [] }
+
+    let code = file.withoutComments
+    let lines = code.bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+      .map { String(decoding: $0.prefix(maxLineBytes), as: UTF8.self).inLowercase }
+    var found: [Candidate] = []
+    for document in lines.indices.split(whereSeparator: { lines[$0].hasPrefix("---") }) {
+      let isService = document.contains { lines[$0].hasSubstring("type: loadbalancer") }
+      let selectsAPIServers =
+        isService && document.contains { lines[$0].hasSubstring(": kube-apiserver") }
+      if isService, !selectsAPIServers { continue }
+
+      for index in document {
+        guard let address = address(in: lines[index]),
+          isService
+            ? serviceWords.contains(where: lines[index].hasSubstring)
+            : definesVIP(lines[max(document.startIndex, index - contextLines)...index])
+        else { continue }
+        let holder = ClusterSite.Holder(address: address, place: "\(file.path):\(index + 1)")
+        found.append(Candidate(holder: holder, file: file, selectsAPIServers: selectsAPIServers))
+      }
+    }
+    return found
+  }
+
+  /// Returns whether the last of some lines is the value of a VIP: its own key says so, or that key is generic
+  /// and one of the others does.
+  private static func definesVIP(_ lines: ArraySlice<String>) -> Bool {
+    guard let line = lines.last else { return false }
+
+    let key = line.split { !$0.isLetter && $0 != "_" }.first ?? ""
+    let context =
+      ["", "ip", "name", "address", "value"].contains(key)
+      ? lines.joined(separator: " ") : String(key)
+    return vipWords.contains(where: context.hasSubstring)
+      && !otherUses.contains(where: context.hasSubstring)
+  }
+
+  /// Returns the only IPv4 address on a line.
+  private static func address(in line: String) -> String? {
+    let addresses = line.split { !$0.isNumber && $0 != "." }.map(String.init).filter { word in
+      IPAddress.parse(word).map { !$0.isLoopback && !$0.isUnspecified } == true
+    }
+    return addresses.count == 1 ? addresses[0] : nil
+  }
+}
