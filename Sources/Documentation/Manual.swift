@@ -193,11 +193,11 @@ package enum Manual {
       "1 depends on the command:",
       "", "| command | exits 1 if |", "|---|---|",
       "| `check` | A finding is at or above `--fail-on`. |",
-      "| `check --diff`, `improve --diff` | The patch is not empty, or `improve` leaves an edit to you. |",
+      "| `check --diff`, `improve --diff` | The patch is not empty, or `improve` cancels an edit. |",
       "| `diff` | There is a [regression](ci.md#catch-regressions). |",
       "| `table --check` | The table is out of date. |",
       "| `plan`, `improve`, `migrate` | The requirements cannot be met. |",
-      "| `improve --write` | The edited files do not meet the requirements, or an edit is left to you. |",
+      "| `improve --write` | The edited files do not meet the requirements, or an edit is canceled. A warning that has no fix does not count. |",
       "| `status` | A service is down, something is down and no other failure is tolerated, a "
         + "certificate has expired, or etcd has used 95% of its quota. |",
       "| `can-drain` | The answer is no. If haplan cannot tell, it exits 2. |", "",
@@ -259,7 +259,7 @@ package enum Manual {
       "|---|---|---|---|",
     ]
     lines += about.grades.map { grade in
-      let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "–" }
+      let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "off" }
       return
         "| \(grade.when.isEmpty ? "always" : grade.when) | \(levels.joined(separator: " | ")) |"
     }

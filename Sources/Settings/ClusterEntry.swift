@@ -70,7 +70,10 @@ package struct ClusterEntry: Sendable {
       let message = "endpoint must be a host or host:port, such as 10.72.0.1:6443"
       problems.append(InputProblem(message, endpoint.span))
     }
-    if let node = entry["load-balancers"], node.kind == .mapping, node.count > 0,
+    // Only load balancers with machines of their own need a count.
+    let kind = entry["load-balancers"]?["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) }
+    let needsCount = kind.map { $0.isSelfHosted && $0 != .kubeVIP } ?? true
+    if let node = entry["load-balancers"], node.kind == .mapping, node.count > 0, needsCount,
       node["count"] == nil, node["zones"] == nil
     {
       confirmedBalancers = Located(node["vip"]?.text, (node["vip"] ?? node).span)

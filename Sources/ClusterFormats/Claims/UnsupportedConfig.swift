@@ -27,7 +27,9 @@ package enum UnsupportedConfig {
       return nil
     }
 
-    let tools: [StaticString] = ["talos", "Talos", "k3s", "rke2", "kubeadm", "k0s"]
+    let tools: [StaticString] = [
+      "talos", "Talos", "k3s", "rke2", "kubeadm", "k0s", "control-plane", "6443",
+    ]
     let endings = [".ts", ".js", ".py", ".go", ".cs"]
     let directory = PathName.directory(of: input.file.path) ?? "."
     return input.companionNames(inDirectory: directory).files.sorted(by: ByteSearch.isOrdered).first

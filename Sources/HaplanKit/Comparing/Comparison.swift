@@ -167,7 +167,14 @@ package struct Comparison {
       facts += removedHolder(before, after)
       facts += Self.lossesOnceStarted(before, after, besides: facts)
       if !before.isObserved, !after.isObserved {
-        facts += Self.lossesOfEvidence(from: (before, old), to: (after, new))
+        let losses = Self.lossesOfEvidence(from: (before, old), to: (after, new))
+        // A figure that only rises because it no longer covers the path to the API is no improvement.
+        if losses.contains(where: { $0.metric == .balancersFound }) {
+          facts.removeAll {
+            $0.direction == .better && [.apiWrite, .controlPlane].contains($0.service)
+          }
+        }
+        facts += losses
       }
       if !facts.contains(where: { $0.direction == .worse }) {
         hidden = HiddenFindings(

@@ -215,7 +215,8 @@ struct FileReading: Sendable {
     } else {
       unsupportedReason = UnsupportedConfig.reason(for: examined.input)
     }
-    notes = result.notes
+    // The reason already says what a format's note about the skipped file would.
+    notes = unsupportedReason == nil ? result.notes : []
     outcomes = result.outcomes
     isOwnFormat = result.isOwnFormat
     readWith = examined.input.readWith

@@ -214,6 +214,7 @@ package struct ClusterDraft {
     case .balancers(let kind, _, _, _, _, _):
       [
         "\(kind == .cloud ? "load-balancers: {count: N, vip: IP}" : line)  # if you run the load balancers",
+        "load-balancers: [{name: api, kind: kube-vip, vip: IP}]  # if the control-plane nodes share a VIP",
         "load-balancers: [{name: api, kind: cloud}]  # if a provider runs them",
         "load-balancers: [{name: api, kind: dns}]  # if a DNS name resolves to every node",
         "load-balancers: []  # if there is no load balancer or VIP",

@@ -145,7 +145,7 @@ package struct TerraformMachines {
       let (label, body) = (resource.labels[1], resource.body)
       guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
         !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring),
-        let rest = nameWithoutRole(label.value, for: role)?.filter(\.isLetter)
+        let rest = nameWithoutRole(Self.roleName(of: resource), for: role)?.filter(\.isLetter)
       else { continue }
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
       guard
@@ -172,6 +172,16 @@ package struct TerraformMachines {
       }
     }
     return (list, isCountUnknown)
+  }
+
+  /// Returns the name that gives a resource its role: its label, unless its machines are named as k3s or RKE2 servers.
+  private static func roleName(of resource: HCLBody.Block) -> String {
+    let names =
+      keys(of: resource.body["for_each"]) + [resource.body["name"]?.text].compactMap(\.self)
+    let areServers = names.allSatisfy {
+      ["k3s-server", "rke2-server"].contains(where: $0.value.hasPrefix)
+    }
+    return areServers && !names.isEmpty ? "control_plane" : resource.labels[1].value
   }
 
   /// Returns a marker for a control plane of unknown size.

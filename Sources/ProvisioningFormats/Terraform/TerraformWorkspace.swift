@@ -200,7 +200,7 @@ struct TerraformWords {
 
   /// k3s and RKE2 call a control-plane node a server.
   private static let roles: Signature = .any(
-    RoleWords.signature(from: .ambiguous), "k3s_type", "server_")
+    RoleWords.signature(from: .ambiguous), "k3s_type", "server_", "k3s-server", "rke2-server")
 
   /// The parts of the types of managed databases, whose `master` is not a machine of the control plane.
   static let databaseTypes: [StaticString] = ["_db_", "_rds_", "_sql_"]

@@ -69,7 +69,8 @@ struct NextSteps {
   /// The step for a kubeadm node that no other can join, unless the config has changed since.
   private var growth: [NextStep] {
     guard cluster.formats == [.kubeadm], cluster.endpoint == nil, !cluster.isControlPlaneComplete,
-      cluster.controlPlaneNodes.count <= 1, assessment.standing != .fatal
+      cluster.controlPlaneNodes.count <= 1, assessment.standing != .fatal,
+      cluster.missingFacts(on: .endpoint).isEmpty
     else { return [] }
     return [.growSingleNode(cluster.commandInput)]
   }

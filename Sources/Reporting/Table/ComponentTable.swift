@@ -89,17 +89,20 @@ struct ComponentTable {
   private static func noteOnMissingTimes(of rows: [Row], in cluster: Cluster) -> String? {
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
     let isManaged = !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
+    let hasConfig = !shared.isEmpty && shared.allSatisfy { $0.check != nil }
     let inputs = rows.map { row -> String? in
       guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
         return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
       }
-      return isManaged ? nil : "the load balancers' config"
+      return isManaged || hasConfig ? nil : "the load balancers' config"
     }
     guard !inputs.isEmpty else { return nil }
 
     let needed = Words.listed(inputs.compactMap(\.self).uniqued)
     if needed.isEmpty {
-      return "The API servers' failover time depends on the managed load balancer."
+      return isManaged
+        ? "The API servers' failover time depends on the managed load balancer."
+        : "The load balancers' config does not determine the other failover times."
     }
     let step =
       cluster.formats == [.haplan] ? "list \(needed) under `sources`" : "also pass \(needed)"

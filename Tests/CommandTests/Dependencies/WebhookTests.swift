@@ -106,7 +106,9 @@ import Testing
 
   @Test func `an opt-in label matches nothing of the control plane`() throws {
     let objects = Self.configuration("policy", "objectSelector: {matchLabels: {inject: a}}")
-    #expect(try run(objects, "table").stdout == run("a: b\n", "table").stdout)
+    let table = try run(objects, "table").stdout
+    #expect(table.contains("the loss of any 1 machine") && !table.contains("webhook policy"))
+    #expect(try table == run("a: b\n", "table").stdout)
   }
 
   @Test func `node updates and slow heartbeats are findings`() throws {
@@ -206,6 +208,7 @@ import Testing
     let before = try cluster.run("status")
     cluster.refused = ["validatingwebhookconfigurations"]
     let after = try cluster.run("status")
+    #expect(before.stdout.contains("MACHINE"))
     #expect(after.stdout == before.stdout && after.status == 0)
     #expect(after.stderr.split(separator: "\n").count == 1)
     #expect(after.stderr.contains("could not read the admission webhooks"))

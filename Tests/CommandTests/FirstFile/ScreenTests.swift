@@ -72,6 +72,75 @@ import Testing
     #expect(try run(["improve"], on: spec).ranges(of: "with your VIP").count == 1)
   }
 
+  @Test func `a process that is the only single point of failure is named and marked`() throws {
+    let directory = try TemporaryDirectory()
+    for (name, priority) in [("lb1", 150), ("lb2", 100)] {
+      try directory.write(
+        "\(name)/keepalived.conf",
+        """
+        vrrp_script alive {
+          script "/usr/bin/killall -0 haproxy"
+          weight 2
+        }
+        vrrp_instance api {
+          interface eth0
+          virtual_router_id 5
+          priority \(priority)
+          virtual_ipaddress {
+            10.0.0.4
+          }
+          track_script {
+            alive
+          }
+        }
+
+        """)
+      let servers = (1...3).map { "  server m\($0) 10.0.0.\($0):6443 check\n" }.joined()
+      try directory.write("\(name)/haproxy.cfg", "listen api\n  bind *:6443\n" + servers)
+    }
+    let nodes = (1...3).map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
+    try directory.write(
+      "c.yaml",
+      "controlPlane: {nodes: [\(nodes)]}\netcd: stacked\nloadBalancers: {count: 2, vip: 10.0.0.4}\nsources: [lb1, lb2]\n"
+    )
+    func output(_ command: String) throws -> String {
+      try Haplan.run([command, "c.yaml"], cwd: directory.url).stdout
+    }
+
+    #expect(
+      try output("check").contains(
+        "x c: survives the loss of any 1 machine, but not a crash of the load balancer on lb-1"))
+    #expect(try output("diagram").contains(/class balancer\d fatal/))
+    #expect(try !output("table").contains("also pass"))
+  }
+
+  @Test func `the help for k3s names its own setting`() throws {
+    let members = (1...3).map {
+      "\($0)a2b3c4d5e6f7a81, started, e\($0), https://10.0.0.2\($0):2380, https://10.0.0.2\($0):2379, false\n"
+    }
+    let directory = try TemporaryDirectory()
+    try directory.write("members.txt", members.joined())
+    try directory.write("s1/config.yaml", "datastore-endpoint: https://10.0.0.21:2379\ntoken: x\n")
+    let text = try Haplan.run(["check", "."], cwd: directory.url).stdout
+    #expect(text.contains("help: add e2 and e3 to `datastore-endpoint`"))
+  }
+
+  @Test func `a management address is the machine's address`() throws {
+    let rows = (1...3).map { "n\($0),control plane + etcd,10.1.0.\($0)\n" }.joined()
+    let spec = try run(["convert"], on: "Name,Role,Mgmt IP\n" + rows, path: "servers.csv")
+    #expect(spec.contains("address: 10.1.0.3"))
+  }
+
+  @Test func `what-if only names the clusters that a failure does not affect`() throws {
+    let directory = try TemporaryDirectory()
+    for (name, zone) in [("oak", "x"), ("elm", "p")] {
+      let spec = "name: \(name)\ncontrolPlane: {zones: {\(zone): 1, q: 1, r: 1}}\netcd: stacked\n"
+      try directory.write("\(name).yaml", spec)
+    }
+    let text = try Haplan.run(["what-if", "--fail", "x", "."], cwd: directory.url).stdout
+    #expect(text.hasPrefix("oak without zone x") && text.hasSuffix("Not affected: elm.\n"))
+  }
+
   @Test func `improve shortens the lease to meet a takeover requirement`() throws {
     let spec = """
       controlPlane: {count: 3, scheduler: {flags: {leader-elect-lease-duration: 137s}}}

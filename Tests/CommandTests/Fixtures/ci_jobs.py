@@ -148,6 +148,10 @@ if system == "action":
         (source / "Sources/main.swift").write_text(version)
         result = run(job, release="")
         assert result[0] == 0 and ("BUILDING" in result[1]) == builds, result
+    first = next(step for step in job["runs"]["steps"] if "command -v swift" in step.get("run", ""))
+    bare = subprocess.run(["/bin/bash", "-c", first["run"]], env={"PATH": str(source / "Sources")},
+                          capture_output=True, text=True)
+    assert bare.returncode == 1 and "::error::This runner has no Swift" in bare.stdout, bare
 else:
     job, remark = generate()
     assert "HAPLAN_RELEASE" in remark and "--from" in remark, remark

@@ -228,7 +228,7 @@ import Testing
   {
     let zones = ["plan", "--zones", "a,b,c", "-o", "json", "--survive"]
     let first = try Haplan.run(zones + [spoken])
-    #expect(first.status == 0)
+    #expect(try first.status == 0 && first.json()["placement"] != nil)
     #expect(first.stdout == (try Haplan.run(zones + [written])).stdout)
   }
 
@@ -243,7 +243,9 @@ import Testing
 
   @Test func `zones can be given as a count`() throws {
     let plan = ["plan", "--survive", "1 zone", "--zones"]
-    #expect(try Haplan.run(plan + ["3"]).stdout == Haplan.run(plan + ["a,b,c"]).stdout)
+    let counted = try Haplan.run(plan + ["3"]).stdout
+    #expect(["a", "b", "c"].allSatisfy { counted.contains("zone: \($0)") })
+    #expect(try counted == Haplan.run(plan + ["a,b,c"]).stdout)
   }
 
   @Test func `zones are used if they add no cost`() throws {

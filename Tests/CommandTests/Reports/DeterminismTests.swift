@@ -13,6 +13,7 @@ import Testing
   func `the order of the paths does not matter`(_ words: [String]) throws {
     let paths = Example.all.map(\.path)
     let first = try Haplan.run(words + paths)
+    #expect(first.stdout.contains("two-zones"))
     let half = paths.count / 2
     for order in [paths.reversed(), Array(paths[half...] + paths[..<half])] {
       let again = try Haplan.run(words + order)
@@ -26,6 +27,7 @@ import Testing
   func `the number of jobs does not matter`(_ jobs: String) throws {
     let first = try Haplan.run(["check", "-o", "json", "examples"])
     let again = try Haplan.run(["check", "-o", "json", "-j", jobs, "examples"])
+    #expect(try first.findings().count > 30)
     #expect(again.stdout == first.stdout)
   }
 
@@ -64,6 +66,7 @@ import Testing
   func `the fast path and the argument parser give the same output`(_ example: Example) throws {
     let plain = try Haplan.run(["check", "-o", "json", example.path])
     let parsed = try Haplan.run(["check", "--color", "auto", "--output=json", example.path])
+    #expect(try plain.json()["formatVersion"] as? String == "1")
     #expect(plain.stdout == parsed.stdout)
     #expect(plain.status == parsed.status)
   }
@@ -72,6 +75,7 @@ import Testing
     let path = "examples/bad/two-masters/cluster.yaml"
     let once = try Haplan.run(["check", "-o", "json", path])
     let twice = try Haplan.run(["check", "-o", "json", path, path])
+    #expect(once.stdout.contains("etcd-two-members"))
     #expect(once.stdout == twice.stdout)
   }
 }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct TableLayoutTests {
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
   static let releases = [
-    "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea",
+    "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea", "427ae782",
   ]
   static let formats = ["md", "html", "json"]
 

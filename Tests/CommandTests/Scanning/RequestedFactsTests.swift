@@ -59,7 +59,8 @@ import Testing
       "p/worker/gpu.yaml": "machine: {nodeLabels: {gpu: a}}\n",
     ])
     for expected in [
-      "3 control-plane nodes", "control-plane/vip.yaml.tpl", "k2/zone.yaml", "`topf render &&",
+      "3 control-plane nodes", "control-plane/vip.yaml.tpl", "k2/zone.yaml",
+      #"topf render -o "$out" && haplan check --merge "$out"/*.yaml; rm -rf "$out""#,
     ] {
       #expect(text.contains(expected))
     }

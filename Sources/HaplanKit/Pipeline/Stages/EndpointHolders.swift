@@ -23,11 +23,13 @@ struct EndpointHolders {
   /// The number of lines before an address in which a key or a `kind` may say what it is.
   private static let contextLines = 2
   private static let maxLineBytes = 500
+  /// Each variable takes a search of all files, and few repositories have more than one API Service.
+  private static let maxVariables = 8
 
   private let files: [SourceFile]
   private let clusters: [Cluster]
   /// The files are searched only once a cluster needs it.
-  private lazy var candidates = files.flatMap(Self.candidates)
+  private lazy var candidates = Self.candidates(in: files)
 
   init(files: [SourceFile], clusters: [Cluster]) {
     (self.files, self.clusters) = (files, clusters)
@@ -63,16 +65,29 @@ struct EndpointHolders {
     return fitting.max { rank($0) < rank($1) }?.holder
   }
 
-  private static func candidates(in file: SourceFile) -> [Candidate] {
+  private static func candidates(in files: [SourceFile]) -> [Candidate] {
+    var variables: [Substring: Set<String>] = [:]
+    return files.flatMap { file in
+      candidates(in: file) { name in
+        if variables[name] == nil, variables.count < maxVariables {
+          variables[name] = addresses(ofVariable: name, in: files)
+        }
+        return variables[name].flatMap { $0.count == 1 ? $0.first : nil }
+      }
+    }
+  }
+
+  /// Returns the candidates in a file. `resolve` gives the address of a variable that a Service uses.
+  private static func candidates(in file: SourceFile, resolve: (Substring) -> String?)
+    -> [Candidate]
+  {
     let markers: [StaticString] = ["vip", "VIP", "irtual", "floating_ip", "LoadBalancer"]
     guard file.origin == nil, markers.contains(where: { ByteSearch.contains($0, in: file.bytes) }),
       !PathName.isPage(file.path), !ConfigurationFinder.isName(file.name),
       !PathClassifier.isSample(file.path, below: ".")
     else { return [] }
 
-    let code = file.withoutComments
-    let lines = code.bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-      .map { String(decoding: $0.prefix(maxLineBytes), as: UTF8.self).inLowercase }
+    let lines = Self.lines(of: file)
     var found: [Candidate] = []
     for document in lines.indices.split(whereSeparator: { lines[$0].hasPrefix("---") }) {
       let isService = document.contains { lines[$0].hasSubstring("type: loadbalancer") }
@@ -81,11 +96,17 @@ struct EndpointHolders {
       if isService, !selectsAPIServers { continue }
 
       for index in document {
-        guard let address = address(in: lines[index]),
-          isService
-            ? serviceWords.contains(where: lines[index].hasSubstring)
-            : definesVIP(lines[max(document.startIndex, index - contextLines)...index])
+        let line = lines[index]
+        let variable = line.drop { $0 != "$" }
+        let isUsedByService = isService && serviceWords.contains(where: line.hasSubstring)
+        let value =
+          isUsedByService && variable.hasPrefix("${")
+          ? resolve(key(of: String(variable))) : address(in: line)
+        let before = lines[max(document.startIndex, index - contextLines)..<index]
+        guard let address = value,
+          isService ? isUsedByService : definesVIP(line, after: before, in: file)
         else { continue }
+
         let holder = ClusterSite.Holder(address: address, place: "\(file.path):\(index + 1)")
         found.append(Candidate(holder: holder, file: file, selectsAPIServers: selectsAPIServers))
       }
@@ -93,15 +114,38 @@ struct EndpointHolders {
     return found
   }
 
-  /// Returns whether the last of some lines is the value of a VIP: its own key says so, or that key is generic
-  /// and one of the others does.
-  private static func definesVIP(_ lines: ArraySlice<String>) -> Bool {
-    guard let line = lines.last else { return false }
+  private static func lines(of file: SourceFile) -> [String] {
+    file.withoutComments.bytes.split(
+      separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false
+    )
+    .map { String(decoding: $0.prefix(maxLineBytes), as: UTF8.self).inLowercase }
+  }
 
-    let key = line.split { !$0.isLetter && $0 != "_" }.first ?? ""
+  /// Returns the addresses that the files assign to a variable.
+  private static func addresses(ofVariable name: Substring, in files: [SourceFile]) -> Set<String> {
+    let spellings = [name.uppercased(), String(name)]
+    let mentioning = files.filter { file in
+      spellings.contains { ByteSearch.firstIndex(of: $0, in: file.bytes, from: 0) != nil }
+    }
+    return Set(mentioning.flatMap(lines).filter { key(of: $0) == name }.compactMap(address(in:)))
+  }
+
+  /// Returns the first word of a line.
+  private static func key(of line: String) -> Substring {
+    line.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.first {
+      $0.contains(where: \.isLetter)
+    } ?? ""
+  }
+
+  /// Returns whether a line has the value of a VIP: its own key says so, or that key is generic and the lines
+  /// before it or the file's name do.
+  private static func definesVIP(
+    _ line: String, after before: ArraySlice<String>, in file: SourceFile
+  ) -> Bool {
+    let key = Self.key(of: line)
     let context =
       ["", "ip", "name", "address", "value"].contains(key)
-      ? lines.joined(separator: " ") : String(key)
+      ? ([file.name.inLowercase] + before + [line]).joined(separator: " ") : String(key)
     return vipWords.contains(where: context.hasSubstring)
       && !otherUses.contains(where: context.hasSubstring)
   }

@@ -209,7 +209,8 @@ package struct INIInventoryReader {
 
   private func isHalfExpression(_ word: MappedText) -> Bool {
     let text = word.string
-    return text.hasSubstring("{{") != text.hasSubstring("}}") || text.hasPrefix("{%")
+    return text.hasSubstring("{{") != text.hasSubstring("}}")
+      || ["{%", "%{"].contains(where: text.hasPrefix)
   }
 
   /// Reads a host's `name=value`. Returns false if the word is not an assignment.

@@ -145,7 +145,7 @@ struct VersionSkew: Rule {
   /// (etcd.io, "Upgrade etcd from v3.5 to v3.6" and "from v3.6 to v3.7").
   private static let upgradeMinimums: [(minor: Int, patch: Int, risk: String)] = [
     (5, 32, "with older versions, removed members can reappear as voting members"),
-    (6, 11, "etcd's upgrade guide requires that version on every member for a rolling upgrade"),
+    (6, 11, "etcd supports a rolling upgrade to 3.7 only from 3.6.11 or later"),
   ]
 
   /// Reports a member of the next minor release alongside one that is too old for that upgrade.
