@@ -11,7 +11,7 @@ enum Help {
   /// The options that `--help` shows, by command. A command that is missing shows its own options.
   private static let commonOptions = [
     "check":
-      "output fail-on survive fix unsafe-fixes diff select ignore add-ignore reason baseline config",
+      "output fail-on survive fix unsafe-fixes diff select ignore add-ignore reason",
     "improve": "output survive diff write control-planes",
     "diff": "output rev strict",
     "table": "output compare summary survive assume check update",

@@ -55,7 +55,8 @@ import Testing
       open.unknown == [.endpoint] && open.next.map(\.yaml) == ["endpoint: HOST:PORT"])
     let (_, named) = try declare(
       "control-planes: 3, load-balancers: [], endpoint: api.mill.test", Self.addressed)
-    #expect(named.standing == .open && named.next.isEmpty)
+    // The name may resolve to every node, which the user can declare.
+    #expect(named.standing == .open && named.next.map { $0.text.contains("kind: dns") } == [true])
   }
 
   @Test(arguments: ["control-planes: 5", "load-balancers: {count: 3}"])

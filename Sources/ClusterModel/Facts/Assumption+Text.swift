@@ -57,7 +57,7 @@ extension Assumption {
     case .etcdNetwork(let member, let node):
       "etcd has a network of its own, since no member has its node's address (\(member) is on \(node))"
     case .otherEtcdServers(let names):
-      "the other API servers do not have the incomplete etcd endpoints of \(Words.few(names))"
+      "the other API servers do not have the incomplete --etcd-servers of \(Words.few(names))"
     case .repeatedEntries(let node): "the repeated entries for \(node) are one node"
     case .keyIsEtcdServers(let key): "`\(key)` is the API servers' --etcd-servers"
     case .keyIsControlPlane(let key): "`\(key)` refers to the control-plane nodes"

@@ -25,6 +25,8 @@ public struct TextMark: Sendable, Hashable {
     /// A unit line that systemd ignores, with the reason. `losesFlags` is set if the line defines
     /// variables for the component.
     case ignoredSetting(String, losesFlags: Bool)
+    /// A line that the widely packaged releases of a program accept, and that newer ones reject.
+    case upgradeBlocker(String)
     /// A flag that is ignored because a config file overrides all flags.
     case overruledFlag
     /// A key that does not exist in this version of the config API.

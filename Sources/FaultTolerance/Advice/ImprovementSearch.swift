@@ -387,15 +387,4 @@ extension Cluster {
         return program + (isNamed ? " on \(Words.listed(machines))" : "")
       })
   }
-
-  /// Returns the number of voting members in each failure domain of a level, in descending order.
-  func voterSpread(at level: String?) -> [Int] {
-    var voters: [[String]: Int] = [:]
-    for member in etcd.voters {
-      if let place = places(member.domains, on: member.node).first(where: { $0.level == level }) {
-        voters[place.names, default: 0] += 1
-      }
-    }
-    return voters.values.sorted(by: >)
-  }
 }

@@ -136,7 +136,11 @@ extension Cluster {
 
   /// Whether a spec or description has a separate entry for the load balancer of each node.
   package var listsBalancerOfEachNode: Bool {
-    formats == [.haplan] && Set(hostedBalancers.map(\.span)).count > 1
+    // One kube-vip entry stands for all nodes, however many there are.
+    let isOnlyEntry =
+      controlPlaneNodes.count == 1
+      && hostedBalancers.contains { $0.kind != .kubeVIP && !$0.isUnnamed }
+    return formats == [.haplan] && (isOnlyEntry || Set(hostedBalancers.map(\.span)).count > 1)
   }
 
   /// The setting in which the user lists the etcd endpoints. k3s and RKE2 derive the flag from their own.

@@ -75,7 +75,10 @@ extension Cluster {
     func add(_ role: String, _ name: String, on node: Int?, in domains: [FailureDomain] = []) {
       let facts =
         [names.contains(name) ? "\(role) \(name)" : role]
-        + places(domains, on: node).map { "\($0.level) \($0.names)" }
+        // In a format without comments, a made-up name has a prefix.
+        + places(domains, on: node).map {
+          "\($0.level) \($0.names.map { $0.trimmingPrefix(MadeUpValue.prefix) })"
+        }
       if let node { hosted[node, default: []] += facts } else { apart.append(facts) }
     }
 

@@ -123,10 +123,15 @@ package enum HAProxyFormat: Format {
       let place = input.file.located(bytes.count - 1..<bytes.count)
       places.append(("2.3 and later reject a file that does not end with a newline", place))
     }
-    return places.map { what, place in
-      TextMark(
-        kind: .ignoredSetting("HAProxy \(what)", losesFlags: false), span: place.span,
-        text: place.value, isInUnitOrManifest: true)
+    var marks: [(kind: TextMark.Kind, place: Located<String>)] = places.map {
+      (.ignoredSetting("HAProxy \($0.what)", losesFlags: false), $0.place)
+    }
+    if let name = HAProxyKeywords.sharedName(in: config.sections) {
+      let why = "HAProxy 3.3 and later reject a backend that has the same name as a frontend"
+      marks.append((.upgradeBlocker(why), name))
+    }
+    return marks.map { kind, place in
+      TextMark(kind: kind, span: place.span, text: place.value, isInUnitOrManifest: true)
     }
   }
 

@@ -128,26 +128,26 @@ enum HAProxyKeywords {
     what: String, place: Located<String>
   )] {
     let checks = sections.flatMap(\.lines).filter { $0.begins("option", "httpchk") }.map(\.words)
-    let frontends = Set(sections.filter { $0.keyword == "frontend" }.map(\.name))
-    let namesake = sections.first { $0.keyword == "backend" && frontends.contains($0.name) }
-    let others: [(String, ConfigWord?)] = [
+    // These point at the keyword, because a header may be secret.
+    let others: [(String, [ConfigWord]?)] = [
       (
         "2.7 and later reject a header in the version string; move it to `http-check send hdr`",
-        checks.compactMap { $0.dropFirst(4).first }.first {
-          $0.text.utf8.contains(UInt8(ascii: "\n"))
-        }
+        checks.first { $0.count > 4 && $0[4].text.utf8.contains(UInt8(ascii: "\n")) }
       ),
       (
         "3.0 and earlier reject a host in `option httpchk`; `http-check send hdr Host` works in all releases since 2.2",
-        checks.firstResult { $0.dropFirst(5).first }
-      ),
-      (
-        "3.3 and later reject a backend that has the same name as a frontend; rename one of them",
-        namesake?.header.arguments.first
+        checks.first { $0.count > 5 }
       ),
     ]
     return removedKeywordRejections(in: sections)
-      + others.compactMap { what, word in word.map { (what, $0.located) } }
+      + others.compactMap { what, words in words.map { (what, $0[1].located) } }
+  }
+
+  /// Returns the name of the first backend that a frontend has too, which HAProxy 3.3 rejects (src/cfgparse-listen.c).
+  static func sharedName(in sections: [HAProxyConfig.Section]) -> Located<String>? {
+    let frontends = Set(sections.filter { $0.keyword == "frontend" }.map(\.name))
+    let backend = sections.first { $0.keyword == "backend" && frontends.contains($0.name) }
+    return backend?.header.arguments.first?.located
   }
 
   private static func removedKeywordRejections(in sections: [HAProxyConfig.Section]) -> [(

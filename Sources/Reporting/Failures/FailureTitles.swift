@@ -76,7 +76,11 @@ extension FailureList {
     let hosts = elements.compactMap { machines.hosts[$0] }.uniqued
     if !hosts.isEmpty {
       let processes = Words.listed(elements.map(process).uniqued, "or")
-      return "a crash of \(processes) on \(phrase(forOneOf: hosts))"
+      // A mix of generated and real names says less than the role.
+      let noun =
+        hosts.count > 2 && hosts.contains(where: machines.unnamed.contains)
+        ? role(ofExactly: hosts) : nil
+      return "a crash of \(processes) on \(noun.map { "any \($0)" } ?? phrase(forOneOf: hosts))"
     }
     if elements.count == 1, let title = cluster.title(of: elements[0]) { return title }
     guard elements[0].failureClass == .machine else {

@@ -77,8 +77,10 @@ struct ComponentTable {
     return components.compactMap { title, failureClass in
       let state = assessment.state(of: failureClass, in: working)
       guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
+      let mayHaveMore = failureClass == .loadBalancer && assessment.entryPoint.isUncounted
       let canFailOver =
-        state.canFailOver && state.up > 1 && !assessment.entryPoint.bypasses(failureClass)
+        mayHaveMore
+        || state.canFailOver && state.up > 1 && !assessment.entryPoint.bypasses(failureClass)
       return Row(
         failureClass: failureClass, state: state, title: title, canFailOver: canFailOver,
         failover: canFailOver ? times.time(of: failureClass) : nil)
@@ -89,12 +91,14 @@ struct ComponentTable {
   private static func noteOnMissingTimes(of rows: [Row], in cluster: Cluster) -> String? {
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
     let isManaged = !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
-    let hasConfig = !shared.isEmpty && shared.allSatisfy { $0.check != nil }
     let inputs = rows.map { row -> String? in
       guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
         return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
       }
-      return isManaged || hasConfig ? nil : "the load balancers' config"
+      let formats: [FormatName] =
+        row.failureClass == .apiServer ? [.haproxy, .nginx] : [.keepalived]
+      return isManaged || formats.contains(where: cluster.formats.contains)
+        ? nil : "the load balancers' config"
     }
     guard !inputs.isEmpty else { return nil }
 

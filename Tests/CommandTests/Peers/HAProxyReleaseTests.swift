@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// If only some HAProxy releases reject a config, haplan warns and names them.
+/// If only some HAProxy releases reject a config, haplan names them.
 @Suite struct HAProxyReleaseTests {
   /// The program to compare with. Set `HAPLANTEST_HAPROXY` to test another release than Debian's.
   static let program =
@@ -39,7 +39,7 @@ import Testing
   @Test(
     .slow, .requires("haproxy", FileManager.default.isExecutableFile(atPath: program)),
     arguments: configs)
-  func `the warning names the releases that reject the config`(backend: String, check: String)
+  func `the finding names the releases that reject the config`(backend: String, check: String)
     throws
   {
     let directory = try directory(backend: backend, check: check)

@@ -25,8 +25,8 @@ import Testing
 
   @Test(arguments: ["1", "2", "7"])
   func `the number of jobs does not matter`(_ jobs: String) throws {
-    let first = try Haplan.run(["check", "-o", "json", "examples"])
-    let again = try Haplan.run(["check", "-o", "json", "-j", jobs, "examples"])
+    let first = try Haplan.run(["check", "-o", "json"] + Example.all.map(\.path))
+    let again = try Haplan.run(["check", "-o", "json", "-j", jobs] + Example.all.map(\.path))
     #expect(try first.findings().count > 30)
     #expect(again.stdout == first.stdout)
   }

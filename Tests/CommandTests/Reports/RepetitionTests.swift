@@ -38,10 +38,11 @@ import Testing
       "c.yaml", "masters:\n\(nodes)etcd: stacked\nsurvive: [1 zone]\n")
     let text = try run("check c.yaml", columns: 400).stdout
     #expect(
-      text.ranges(of: "fix: remove n3\n").count == 3
+      text.ranges(of: "fix: remove n3\n").count == 1
+        && text.contains("To fix all 3 findings")
         && text.ranges(of: "haplan improve").count == 1,
       "\(text)")
-    #expect(try run("check -q --fail-on warning c.yaml").stdout.ranges(of: "remove n3").count == 3)
+    #expect(try run("check -q --fail-on warning c.yaml").stdout.ranges(of: "remove n3").count == 1)
     #expect(try run("check -o json c.yaml").stdout.ranges(of: "\"help\": \"remove n3").count == 3)
   }
 

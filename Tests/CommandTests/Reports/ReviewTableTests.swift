@@ -22,7 +22,7 @@ import Testing
     (
       kubeVIP, "table",
       [
-        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | unknown |",
+        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 |  |",
         "| controller manager, scheduler | 3 | 1 | 2 | 13–24 s |",
         "| Any 2 control-plane nodes | down: no quorum |",
       ], ["lb-1", "After the fix", "API writes", "provide"]

@@ -97,10 +97,10 @@ import Testing
     #expect(try table("--check", directory.file("ha.md").path, of: Self.other).status == 1)
   }
 
-  @Test func `a document without a table is not modified`() throws {
+  @Test func `a document without a table fails --check, and is not modified`() throws {
     let directory = try TemporaryDirectory()
     let file = try directory.write("ha.md", "# Design\n").path
-    let result = try table("--update", file)
+    let result = try table("--check", file)
     #expect(result.status == 1 && result.stderr.contains("no haplan table"))
     #expect(try directory.read("ha.md") == "# Design\n")
   }
@@ -152,7 +152,7 @@ import Testing
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\sMove .*/) != nil && text.contains("AFTER THE FIX"))
     #expect(text.firstMatch(of: /Your assumptions +each node down/) != nil)
-    #expect(text.contains(/load balancers +2 +1 +1 +unknown/))
+    #expect(text.contains(/load balancers +2 +1 +1\n\n +For the other failover times/))
   }
 
   @Test func `a requirement on an undefined failure domain is not verified`() throws {

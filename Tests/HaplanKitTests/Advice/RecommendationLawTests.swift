@@ -39,7 +39,10 @@ import Testing
       let after = runner.check
       #expect(before.fixCommand?.fixedCount == before.findingsGone(in: after), comment(files))
       let advised = before.findings.filter { !$0.helpSteps.isEmpty }
-      let promised = advised.isEmpty ? before.findings.filter(\.concernsTopology) : advised
+      let structural = before.findings.filter {
+        $0.concernsTopology || $0.rule == "control-plane-endpoint-is-a-node"
+      }
+      let promised = advised.isEmpty ? structural : advised
       let left = promised.filter { old in after.findings.contains { $0.message == old.message } }
       #expect(
         advised.isEmpty ? left.count < promised.count : left.isEmpty,

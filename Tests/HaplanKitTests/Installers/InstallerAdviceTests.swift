@@ -101,7 +101,7 @@ import Testing
     ),
     (
       ["kube_vip_bgp_enabled: true", "loadbalancer_apiserver: {address: 10.31.0.100}"],
-      "survives the loss of any 1 machine"
+      "survives the loss of any 1 machine, but not a crash of the API server on ida, jon or kai"
     ),
     (["kube_vip_arp_enabled: true"], "not highly available: ida is a single point of failure"),
     ([], "not highly available: ida is a single point of failure"),

@@ -80,7 +80,7 @@ import Testing
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
-    case "failover": return cells(type)[4] == value
+    case "failover": return cells(type)[4] == (value == "unknown" ? "" : value)
     case "smallestOutage":
       let kind = value.drop { $0 != " " }.dropFirst().replacing(/s$/, with: "")
       let types = ["machine"] + assessment.cluster.levels

@@ -45,7 +45,7 @@ import Testing
       ["*Multiple failures not survived*"],
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
       ["etcd (stacked)", "3", "2", "1", "up to 2 s"],
-      ["API servers", "3", "1", "2", "unknown"],
+      ["API servers", "3", "1", "2"],
       ["Zone a", "**down**: no quorum, and both load balancers are there"],
       ["Zone b", "up"], ["Any 1 machine", "up"],
       ["Both load balancers", "API unreachable"],
@@ -77,7 +77,7 @@ import Testing
       ] + works,
       ["any 2 zones"] + stops,
       ["etcd (external)", "5", "3", "2", "up to 40 s"],
-      ["API servers", "3", "1", "2", "unknown"],
+      ["API servers", "3", "1", "2"],
       ["Any 2 machines", "up"], ["Any 1 zone", "up"],
       ["Any 3 etcd hosts", "down: no quorum"],
     ]

@@ -1,0 +1,117 @@
+internal import ClusterModel
+internal import FormatSupport
+internal import InstallerFormats
+internal import Syntax
+
+extension TerraformMachines {
+  /// Returns the cluster that the machine resources of a configuration create.
+  func created(in body: HCLBody) -> ClusterFragment? {
+    rancherCluster(in: body) ?? createdCluster(by: body.all("resource")) ?? marker(in: body)
+  }
+
+  /// Returns the cluster of the `machine_pools` in Rancher's resource.
+  private func rancherCluster(in body: HCLBody) -> ClusterFragment? {
+    let clusters = body.all("resource").filter { $0.labels.first?.value == "rancher2_cluster_v2" }
+    guard clusters.count == 1 else { return nil }
+
+    var (nodes, members) = (HostList(field: "machine_pools"), HostList(field: "machine_pools"))
+    for pool in clusters[0].body.all("rke_config").flatMap({ $0.body.all("machine_pools") }) {
+      // A role that is not evaluated may be set.
+      func has(_ role: String) -> Bool? {
+        guard let value = pool.body[role] else { return false }
+        return if case .bool(let isOn) = value { isOn.value } else { nil }
+      }
+      let (isControlPlane, isEtcd) = (has("control_plane_role"), has("etcd_role"))
+      if isControlPlane == false, isEtcd == false { continue }
+
+      let size = pool.body["quantity"].map(\.int) ?? Located(1, pool.span)
+      let name = pool.body["name"]?.text?.value ?? "pool"
+      let isAdded =
+        isControlPlane == true
+        ? nodes.add(size, named: name) { _ in } : members.add(size, named: name) { _ in }
+      guard isAdded, isControlPlane != nil, isEtcd != nil else { return marker(at: pool.span) }
+    }
+    return nodes.entries.first.map {
+      part(of: nodes, members, nil, isComplete: true, at: $0.place, from: $0.place)
+    }
+  }
+
+  /// Returns the cluster of the resource instances in a state or plan, which lists them all.
+  func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
+    func list(_ role: Role) -> HostList {
+      createdCluster(by: instances, for: role, isState: true).list
+    }
+    let nodes = list(.controlPlane)
+    return nodes.entries.first.map {
+      part(of: nodes, list(.etcd), list(.balancer), isComplete: true, at: $0.place, from: $0.place)
+    }
+  }
+
+  /// Returns the cluster created by resources that are named after the control plane. Its size is
+  /// unknown if the count is computed or if the resource looks like one node of several.
+  private func createdCluster(by resources: [HCLBody.Block]) -> ClusterFragment? {
+    let (controlPlaneNodes, isCountUnknown) = createdCluster(by: resources, for: .controlPlane)
+    let etcd = createdCluster(by: resources, for: .etcd)
+    guard let first = controlPlaneNodes.entries.first else { return nil }
+    // A resource with `count` numbers its own instances.
+    let label = resources.first { $0.labels.last?.span == first.place }?.labels.last?.value ?? ""
+    let isOne =
+      controlPlaneNodes.entries.count == 1
+      && (nameWithoutRole(label)?.contains(where: \.isNumber) == true
+        || Self.bootstrapOrderWords.contains(where: label.hasSubstring))
+    return isCountUnknown || isOne || etcd.isCountUnknown
+      ? marker(at: first.place)
+      : part(
+        of: controlPlaneNodes, etcd.list, createdCluster(by: resources, for: .balancer).list,
+        isComplete: true,
+        at: first.place, from: first.place)
+  }
+
+  private func createdCluster(
+    by resources: [HCLBody.Block], for role: Role, isState: Bool = false
+  ) -> (list: HostList, isCountUnknown: Bool) {
+    var list = HostList(field: "resource")
+    var isCountUnknown = false
+    for resource in resources where resource.labels.count == 2 {
+      let (label, body) = (resource.labels[1], resource.body)
+      guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
+        !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring),
+        let rest = nameWithoutRole(Self.roleName(of: resource), for: role)?.filter(\.isLetter)
+      else { continue }
+      // `master_bootstrap` may be one more node, but `jenkins_master` is not.
+      guard
+        Self.refersToMachines(rest) || Self.bootstrapOrderWords.contains(where: rest.hasSubstring)
+      else {
+        isCountUnknown = true
+        continue
+      }
+      isCountUnknown = isCountUnknown || body.instanceCount == nil
+      let isSingle = body["count"] == nil && body["for_each"] == nil
+      let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
+      let keys = Self.keys(of: body["for_each"])
+      let values = Self.values(of: body["for_each"])
+      var index = 0
+      _ = list.add(Located(body.instanceCount ?? 1, label.span), named: label.value) { entry in
+        if isSingle { entry.label = name ?? label }
+        if keys.indices.contains(index) { entry.label = keys[index] }
+        let each = values.indices.contains(index) ? values[index] : nil
+        index += 1
+        let fields = body.attributes.map { ($0.name, $0.value.resolving(each: each)) }
+        entry.domains = row(fields, at: label.span).domains
+        let address = TerraformMachine.address(in: body)
+        if isState, let address { entry.addresses = [address] }
+      }
+    }
+    return (list, isCountUnknown)
+  }
+
+  /// Returns the name that gives a resource its role: its label, unless its machines are named as k3s or RKE2 servers.
+  private static func roleName(of resource: HCLBody.Block) -> String {
+    let names =
+      keys(of: resource.body["for_each"]) + [resource.body["name"]?.text].compactMap(\.self)
+    let areServers = names.allSatisfy {
+      ["k3s-server", "rke2-server"].contains(where: $0.value.hasPrefix)
+    }
+    return areServers && !names.isEmpty ? "control_plane" : resource.labels[1].value
+  }
+}
