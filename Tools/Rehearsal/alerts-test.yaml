@@ -1,5 +1,5 @@
 # `promtool test rules`: each alert fires on its fault, and none fires before it.
-rule_files: [../examples/recipes/alerts.yaml]
+rule_files: [../../examples/recipes/alerts.yaml]
 tests:
 - interval: 1m
   input_series:
