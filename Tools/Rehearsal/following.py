@@ -133,7 +133,10 @@ class Operator:
         """Generates the config with the command that the step names, and installs it as the README says."""
         install_prerequisites(script, machine)
         workstation("rm -rf lb; " + re.findall(r"`(haplan plan .*)`", script)[0])
-        workstation(f"sed -i 's/  # replace: interface.*//' lb/*/*.conf; scp -qr lb/{machine.name} {machine.address}:")
+        workstation("sed -i 's/  # replace: interface.*//' lb/*/*.conf")
+        if placeholders := workstation("grep '# replace:' lb/*/*.conf || true"):
+            raise WrongAnswer(f"the load balancer's config still has placeholders:\n{placeholders}")
+        workstation(f"scp -qr lb/{machine.name} {machine.address}:")
         installs = re.findall(r"^install .*", (WORK / "lb/README.md").read_text(), re.MULTILINE)
         machine.output("\n".join([f"cd {machine.name}", *installs]))
 

@@ -23,7 +23,7 @@ def join(node: Machine, machine: Machine, is_control_plane: bool = False) -> Non
 def fill_in(spec: str, new_nodes: list[Machine]) -> str:
     """Makes the edits that `improve` asks for: the addresses, and keepalived in place of kube-vip."""
     for node in new_nodes:
-        spec = re.sub(rf"( +)- name: {node.name}\n", rf"\g<0>\1  address: {node.address}\n", spec, count=1)
+        spec = re.sub(rf"( +)- name: {node.name}\b.*\n", rf"\g<0>\1  address: {node.address}\n", spec, count=1)
     return spec.replace("192.0.2.10", VIP).replace("kube-vip", "keepalived")
 
 
