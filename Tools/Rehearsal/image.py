@@ -42,14 +42,23 @@ class Pod:
             expect("kubectl", "create", "token", "haplan", "-n", "kube-system").strip())
         (self.volume / "ca.crt").write_text(self.server.output("cat /etc/kubernetes/pki/ca.crt"))
 
-    def expect(self, arguments: list[str], status: int, text: str) -> None:
+    def run(self, arguments: list[str]) -> tuple[int, str]:
+        """Returns the exit status and the output."""
         result = self.container.run(
             *arguments, mounts={"/var/run/secrets/kubernetes.io/serviceaccount": self.volume}, has_network=True,
             environment={"KUBERNETES_SERVICE_HOST": self.server.address, "KUBERNETES_SERVICE_PORT": "6443"})
         output = result.stdout + result.stderr
         first_line = output.strip().partition("\n")[0]
         report(f"{' '.join(arguments)}: status {result.returncode}, {first_line[:110]}")
-        if result.returncode != status or text not in output:
+        return result.returncode, output
+
+    def expect(self, arguments: list[str], status: int, text: str, attempts: int = 1) -> None:
+        """Runs the command again only if haplan could not read the cluster, and so gave no answer."""
+        for _ in range(attempts):
+            actual, output = self.run(arguments)
+            if actual != 2 or "could not read" not in output:
+                break
+        if actual != status or text not in output:
             raise WrongAnswer(f"expected status {status} and {text!r}:\n{output}")
 
 
@@ -68,7 +77,8 @@ def scenario(edit: Callable[[Machine], None] = lambda machine: None) -> Callable
         pod.expect(["can-drain", "m1"], 0, "yes:")
         pod.expect(plan.replace("$(SYSTEM_UPGRADE_NODE_NAME)", "m1").split(", "), 0, "yes:")
         stop(cluster, cluster.nodes[0])
-        pod.expect(["can-drain", "m3"], 1, "no:")
+        # An API server that lists every member fails some requests until its connections to the dead one time out.
+        pod.expect(["can-drain", "m3"], 1, "no:", attempts=5)
         # `status` does not watch the leases, and the kubernetes Service keeps a dead API server for up to 25 s.
         time.sleep(25)
         pod.expect(job, 1, "m1")
