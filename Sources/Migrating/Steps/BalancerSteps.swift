@@ -24,6 +24,30 @@ extension MigrationContext {
     return steps
   }
 
+  /// Returns `steps` with a check that each new keepalived can take the VIP, because its unit stays active
+  /// in the FAULT state. On a new node, its health check may fail until the node has joined.
+  func addingKeepalivedChecks(to steps: [Step]) -> [Step] {
+    let showsHealthyState =
+      "sudo journalctl -b -u keepalived | grep -i 'entering [a-z]* state' | tail -n 1 | grep -E 'MASTER|BACKUP'"
+    var steps = steps
+    for site in balancers.added {
+      guard let node = site.node?.name, let (host, units) = units(of: site),
+        units.hasSuffix("keepalived")
+      else { continue }
+
+      let lastSetupStep = steps.lastIndex {
+        $0.joins(node) || ($0.action == .addLoadBalancer && $0.machine == node)
+      }
+      guard let lastSetupStep else { continue }
+
+      steps[lastSetupStep].verify.append(
+        Check(
+          on(host, showsHealthyState),
+          expect: "keepalived is MASTER or BACKUP; in the FAULT state, it cannot take the VIP"))
+    }
+    return steps
+  }
+
   /// kube-vip runs as a pod, and Cluster API and kOps create a machine only when it joins.
   private func needsJoinedNode(_ site: BalancerSite) -> Bool {
     // A new endpoint needs its first holder before any node can join.

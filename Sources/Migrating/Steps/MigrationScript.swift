@@ -8,6 +8,7 @@ extension MigrationContext {
       provisioning + openingSteps + balancerSteps + configSteps
       + storedConfigSteps(storedSettings, migration.start)
       + addingDependencySteps(to: addingLateBalancerSteps(to: moves)) + closing(end)
+    steps = addingKeepalivedChecks(to: steps)
     markHighestRisk(&steps)
     return steps
   }

@@ -4,6 +4,8 @@ import Testing
 
 /// Whatever shares a node with the control plane moves before that node is retired.
 @Suite struct HostedBalancerTests {
+  private typealias Step = (title: String, run: String, verify: [String])
+
   private static func spec(_ nodes: [Int], _ lines: String...) -> String {
     let list = nodes.map { "{name: n\($0), address: 10.5.0.\($0), domains: {rack: r\($0)}}" }
     return Specs.spec(
@@ -19,7 +21,7 @@ import Testing
   }
 
   private func steps(_ from: String, _ to: String, _ words: [String] = ["--tool", "kubeadm"]) throws
-    -> [(title: String, run: String)]
+    -> [Step]
   {
     let directory = try TemporaryDirectory()
     try directory.write("from.yaml", from)
@@ -29,12 +31,13 @@ import Testing
     return try #require(try result.json()["steps"] as? [[String: Any]]).map { step in
       (
         ["action", "target", "machine"].compactMap { step[$0] as? String }.joined(separator: " "),
-        (step["run"] as? [String] ?? []).joined()
+        (step["run"] as? [String] ?? []).joined(),
+        (step["verify"] as? [[String: Any]] ?? []).compactMap { $0["run"] as? String }
       )
     }
   }
 
-  private func expectOrder(_ steps: [(title: String, run: String)], _ titles: String...) {
+  private func expectOrder(_ steps: [Step], _ titles: String...) {
     #expect(steps.map(\.title).filter(titles.contains) == titles, "\(steps.map(\.title))")
   }
 
@@ -59,6 +62,18 @@ import Testing
     expectOrder(
       try steps(Self.spec([1, 2, 3], line), Self.spec([1, 2, 4], line)), "add-api-server n4",
       "add-load-balancer vip-n4 n4", "remove-load-balancer vip-n3 n3", "remove-api-server n3")
+  }
+
+  @Test(arguments: [(2, "add-load-balancer west n2"), (4, "add-api-server n4")])
+  func `a new keepalived is checked for FAULT once its node can serve`(_ node: Int, _ title: String)
+    throws
+  {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([1, 2, 4], Self.proxies("haproxy", on: [1, node])))
+    let check = "ssh 10.5.0.\(node) -- sudo journalctl -b -u keepalived"
+    let checked = steps.filter { $0.verify.contains { $0.hasPrefix(check) } }
+    #expect(checked.map(\.title) == [title])
   }
 
   @Test func `no command goes to a dead node`() throws {
