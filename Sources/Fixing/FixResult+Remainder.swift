@@ -46,23 +46,26 @@ extension FixResult {
       return finding.severity > .note
         && !(followsTopology && waiting.contains(finding.cluster ?? ""))
     }
-    return findings.flatMap { tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil) }
-      .uniqued { [$0.place, $0.text] }
+    let index = PlaceholderIndex(marks: reading.models.flatMap(\.stated.marks))
+    return findings.flatMap {
+      tasks(for: $0, obstacles[$0.identity(in: report.files)] ?? nil, placeholders: index)
+    }
+    .uniqued { [$0.place, $0.text] }
   }
 
-  private func tasks(for finding: Finding, _ obstacle: Obstacle?) -> [FixText.Task] {
+  private func tasks(
+    for finding: Finding, _ obstacle: Obstacle?, placeholders index: PlaceholderIndex
+  ) -> [FixText.Task] {
     func task(_ text: String, at span: Span) -> FixText.Task {
       FixText.Task(place: report.files.placeOfLine(span), text: text)
     }
     let spans = [finding.span] + finding.related.map(\.span)
-    let placeholders = reading.models.flatMap(\.stated.marks).compactMap { mark in
-      mark.madeUpValue.flatMap { spans.contains(mark.span) ? (mark.span, $0) : nil }
-    }
+    let placeholders = index.placeholders(at: spans)
     // A requirement that depends on placeholders needs no step besides replacing them.
     let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
     if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
-      return placeholders.uniqued(by: \.1).map { span, value in
-        let count = reading.models.flatMap(\.stated.marks).count { $0.madeUpValue == value }
+      return placeholders.uniqued(by: \.value).map { span, value in
+        let count = index.count(of: value)
         return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
       }
     }
