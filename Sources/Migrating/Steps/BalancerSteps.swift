@@ -10,7 +10,7 @@ extension MigrationContext {
       + endpointSteps + (removesLate ? [] : balancers.removed.map { removeBalancer($0, figures) })
   }
 
-  /// Returns `moves` with the steps for the load balancers that can start only on a joined node.
+  /// Returns `moves` with the load balancer steps that have to wait for a node to join.
   func addingLateBalancerSteps(to moves: [Step]) -> [Step] {
     var steps = moves
     for site in balancers.added where needsJoinedNode(site) {
@@ -18,34 +18,61 @@ extension MigrationContext {
       steps.insert(addBalancer(site, figures(before: index, of: steps)), at: index)
     }
     for site in balancers.removed where removesLate {
-      let index = steps.firstIndex { $0.retires(site.node?.name) } ?? steps.count
+      let index = removalIndex(of: site, in: steps)
       steps.insert(removeBalancer(site, figures(before: index, of: steps)), at: index)
     }
     return steps
   }
 
+  /// Returns where an old load balancer is removed: once every new keepalived has been checked, but no
+  /// later than its node. One on its own machine cannot outlast a backend, because its config is not updated.
+  private func removalIndex(of site: BalancerSite, in steps: [Step]) -> Int {
+    let nodeRetires = steps.firstIndex { $0.retires(site.node?.name) } ?? steps.count
+    if balancers.added.contains(where: needsJoinedNode) { return nodeRetires }
+
+    let lastCheck = steps.lastIndex { step in joiningKeepalivedNodes.contains(where: step.joins) }
+    let backendRetires = steps.firstIndex { sides.retiredMachines.contains(where: $0.retires) }
+    let deadline = site.node == nil ? backendRetires ?? steps.count : nodeRetires
+    return min(lastCheck.map { $0 + 1 } ?? 0, deadline)
+  }
+
   /// Returns `steps` with a check that each new keepalived can take the VIP, because its unit stays active
   /// in the FAULT state. On a new node, its health check may fail until the node has joined.
   func addingKeepalivedChecks(to steps: [Step]) -> [Step] {
+    // If the health check has failed since the last start, keepalived logs no state at all.
     let showsHealthyState =
-      "sudo journalctl -b -u keepalived | grep -i 'entering [a-z]* state' | tail -n 1 | grep -E 'MASTER|BACKUP'"
-    var steps = steps
-    for site in balancers.added {
-      guard let node = site.node?.name, let (host, units) = units(of: site),
-        units.hasSuffix("keepalived")
-      else { continue }
+      "sudo journalctl -b -u keepalived | grep -iE 'starting keepalived|entering [a-z]+ state'"
+      + " | tail -n 1 | grep -E 'MASTER|BACKUP'"
+    let expectation =
+      "keepalived is MASTER or BACKUP; otherwise it cannot take the VIP, so fix its config or its "
+      + "health check before you continue"
 
+    var steps = steps
+    for (node, host) in newKeepalivedHosts {
       let lastSetupStep = steps.lastIndex {
         $0.joins(node) || ($0.action == .addLoadBalancer && $0.machine == node)
       }
       guard let lastSetupStep else { continue }
 
-      steps[lastSetupStep].verify.append(
-        Check(
-          on(host, showsHealthyState),
-          expect: "keepalived is MASTER or BACKUP; in the FAULT state, it cannot take the VIP"))
+      steps[lastSetupStep].verify.append(Check(on(host, showsHealthyState), expect: expectation))
     }
     return steps
+  }
+
+  /// The nodes on which the runbook starts keepalived, with their ssh hosts.
+  private var newKeepalivedHosts: [(node: String, host: String)] {
+    balancers.added.compactMap { site in
+      guard let node = site.node, let (host, units) = units(of: site), units.hasSuffix("keepalived")
+      else { return nil }
+      return (node.name, host)
+    }
+  }
+
+  /// The new nodes whose keepalived replaces one that holds the same VIP.
+  private var joiningKeepalivedNodes: [String] {
+    guard endpoint == nil else { return [] }
+    return newKeepalivedHosts.map(\.node).filter { name in !from.nodes.contains { $0.name == name }
+    }
   }
 
   /// kube-vip runs as a pod, and Cluster API and kOps create a machine only when it joins.
@@ -57,7 +84,9 @@ extension MigrationContext {
   }
 
   /// Whether the old load balancers have to wait for a replacement on a node that joins later.
-  private var removesLate: Bool { balancers.added.contains(where: needsJoinedNode) }
+  private var removesLate: Bool {
+    balancers.added.contains(where: needsJoinedNode) || !joiningKeepalivedNodes.isEmpty
+  }
 
   // MARK: Adding and removing
 

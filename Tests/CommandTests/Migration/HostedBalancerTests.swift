@@ -76,6 +76,62 @@ import Testing
     #expect(checked.map(\.title) == [title])
   }
 
+  @Test(arguments: ["kubeadm", "kubespray", "none"])
+  func `the old keepalived stays until the new one has been checked`(_ tool: String) throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([1, 2, 4], Self.proxies("haproxy", on: [1, 4])), ["--tool", tool])
+
+    let check = try #require(steps.firstIndex { $0.verify.contains { $0.contains("journalctl") } })
+    #expect(steps[check + 1].title == "remove-load-balancer west n3")
+  }
+
+  @Test func `each old keepalived is removed before its node`() throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([4, 5, 6], Self.proxies("haproxy", on: [4, 6])))
+
+    expectOrder(steps, "add-api-server n4", "remove-load-balancer east n1", "remove-backend n1")
+    expectOrder(steps, "add-api-server n6", "remove-load-balancer west n3", "remove-backend n3")
+  }
+
+  @Test func `a load balancer on its own machine is removed before any of its backends`() throws {
+    let dedicated = "loadBalancers: [{name: old, kind: haproxy, address: 10.5.0.9, vip: 10.5.0.99}]"
+    let steps = try steps(
+      Self.spec([1, 2, 3], dedicated), Self.spec([4, 5, 6], Self.proxies("haproxy", on: [4, 6])))
+
+    let removal = try #require(steps.firstIndex { $0.title == "remove-load-balancer old" })
+    let earlier = steps[..<removal].map(\.title)
+    #expect(earlier.contains("add-api-server n4"))
+    #expect(!earlier.contains { $0.hasPrefix("remove-") }, "\(earlier)")
+  }
+
+  private static let start = "Starting Keepalived v2.2.7 (01/16,2022)"
+  private static let backup = "(kubernetes) Entering BACKUP STATE"
+
+  /// The journals use the messages of keepalived 2.2.7.
+  @Test(arguments: [
+    ([start, backup], true),
+    ([start, backup, "(kubernetes) Entering MASTER STATE"], true),
+    ([start, "(kubernetes) Entering FAULT STATE", backup], true),
+    ([start, backup, "(kubernetes) Entering FAULT STATE"], false),
+    ([start, "(kubernetes): entering FAULT state (src address not configured)"], false),
+    ([start, backup, "Stopped", start, "VRRP_Script(api) failed (exited with status 1)"], false),
+    ([], false),
+  ])
+  func `the keepalived check passes only if the running process can take the VIP`(
+    _ journal: [String], _ passes: Bool
+  ) throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 2])))
+    let check = try #require(steps.flatMap(\.verify).first { $0.contains("journalctl") })
+
+    let result = try Haplan.shell(
+      "ssh() { cat; }; \(check)", [], stdin: Data(journal.map { "\($0)\n" }.joined().utf8))
+    #expect(result.status == (passes ? 0 : 1), "\(result.stdout)\(result.stderr)")
+  }
+
   @Test func `no command goes to a dead node`() throws {
     let steps = try steps(
       Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
