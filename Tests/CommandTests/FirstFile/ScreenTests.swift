@@ -237,6 +237,22 @@ import Testing
       "\(output)")
   }
 
+  @Test func `each cluster in a file lists its own placeholder, with the number of uses`() throws {
+    let text = [("one", "a: 2, b: 1"), ("two", "a: 2, b: 1"), ("three", "p: 2, q: 1")]
+      .map { "name: \($0)\ncontrolPlane:\n  zones: {\($1)}\netcd: stacked\n" }
+      .joined(separator: "---\n")
+    let output = try run(["improve", "--write"], on: text)
+    #expect(
+      output.hasSuffix(
+        """
+        Left for you:
+          cluster.yaml:3  replace c with a real zone (2 places)
+          cluster.yaml:8  replace c with a real zone (2 places)
+          cluster.yaml:13  replace r with a real zone
+
+        """), "\(output)")
+  }
+
   @Test func `the command keeps the options of check, and is never wrapped`() throws {
     let path = "clusters/production/europe-west/payments/cluster.yaml"
     let text = "masters: 3\netcd: stacked\nscheduler: {leader-elect: false}\n"
