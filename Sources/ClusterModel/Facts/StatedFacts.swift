@@ -14,9 +14,9 @@ public struct StatedFacts: Sendable {
   /// The number of control-plane machines that Terraform creates, if other files describe the cluster.
   public var provisionedNodes: Int?
   /// The provider of a managed control plane, such as `EKS`.
-  public var managedProvider: Located<String>?
+  @Boxed public var managedProvider: Located<String>?
   /// The datastore that replaces etcd, such as `postgres`.
-  public var otherDatastore: Located<String>?
+  @Boxed public var otherDatastore: Located<String>?
   /// The distribution that a node, a process or an inventory shows: k3s, RKE2, k0s or Talos. All of
   /// them disable anonymous auth by default, and connect each API server to its local etcd member.
   public var distribution: Located<ManagingTool>?
@@ -47,7 +47,7 @@ public struct StatedFacts: Sendable {
   /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.
   public var assumesStackedEtcd = false
   /// The assumption to state if no other file says where etcd runs either. Only fragments set this.
-  public var omittedEtcd: Located<Assumption>?
+  @Boxed public var omittedEtcd: Located<Assumption>?
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
   /// The failures that the cluster is required to survive.
@@ -55,9 +55,9 @@ public struct StatedFacts: Sendable {
   /// The assumed failure rates and repair times.
   @Boxed public var assumptions: Assumptions?
   /// The route from kubelets to the API, if they bypass the endpoint.
-  public var kubeletPath: Located<KubeletPath>?
+  @Boxed public var kubeletPath: Located<KubeletPath>?
   /// The API server to which the machine's kubelet connects. Only fragments set this.
-  public var kubeletServer: Located<String>?
+  @Boxed public var kubeletServer: Located<String>?
   /// The clients that have their own address for the API.
   public var clients: [APIClient] = []
   /// The addresses of machines and VIPs that are written with a prefix length.
@@ -71,10 +71,10 @@ public struct StatedFacts: Sendable {
   /// The guesses that the verdict rests on.
   public var guesses: [Located<Assumption>] = []
   /// The existing server that the machine joined. Only fragments set this.
-  public var joined: Located<String>?
+  @Boxed public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server
   /// can join.
-  public var start: Located<ServerStart>?
+  @Boxed public var start: Located<ServerStart>?
   /// The settings that must match those of the bootstrap server. Only fragments set this.
   public var mustMatchSettings: [String: Located<String>] = [:]
   /// The servers that are not in the same cluster as the others.
@@ -82,7 +82,7 @@ public struct StatedFacts: Sendable {
   /// The way in which each server enters the cluster. Only clusters set this.
   public var starts: [SeparateServer] = []
   /// The tool that manages the cluster. In a fragment, this is only one sign of it.
-  public var management: Management?
+  @Boxed public var management: Management?
   /// The settings that a repair has to keep, by machine name or address.
   public var setups: [String: MachineSetup] = [:]
   /// Whether kubespray leaves etcd to kubeadm, which runs it as a static pod.
@@ -109,7 +109,7 @@ public struct StatedFacts: Sendable {
   /// The answers of etcd members, which show their commit indexes and whether they have a leader.
   public var memberStatuses: [EtcdEndpointStatus] = []
   /// The current etcd leader. Until it is matched to a member, this is the leader's endpoint.
-  public var leader: Located<String>?
+  @Boxed public var leader: Located<String>?
   /// The keys that the API servers must have in common.
   public var keyRings: [KeyRing] = []
   /// The hosts in the certificate of each k3s or RKE2 server.
@@ -129,7 +129,7 @@ public struct StatedFacts: Sendable {
   /// The pieces of source text that rules check.
   public var marks: [TextMark] = []
   /// The locations at which a kubeadm config sets both a local and an external etcd.
-  public var localAndExternal: (local: Span, external: Span)?
+  @Boxed public var localAndExternal: (local: Span, external: Span)?
   /// The templates that contribute facts, and that the rules could not check in full.
   public var uncheckedTemplates: [UncheckedTemplate] = []
   /// The kubeadm template of an Ansible repository in which nothing sets `controlPlaneEndpoint`.

@@ -28,13 +28,13 @@ public struct LoadBalancerFact: Sendable {
   @Boxed public var check: HealthCheck?
   /// The setting that terminates TLS or parses HTTP, such as `mode http` or `ssl`; `nil` for TCP
   /// passthrough, or if the mode is unknown.
-  public var endsTLS: Located<String>?
+  @Boxed public var endsTLS: Located<String>?
   /// The reason why no client can connect through the load balancer.
   public var mismatch: Located<ConnectionFault>?
   /// The fault in the condition that routes to the API servers, if there is one.
   public var routeFault: Located<RouteFault>?
   /// The shorter of the client and server idle timeouts in milliseconds; `nil` if it is unknown.
-  public var idleTimeout: Fact<Int64>?
+  @Boxed public var idleTimeout: Fact<Int64>?
   /// The ranges of settings that also apply to services other than the API.
   public var sharedSettingRanges: [Span] = []
   /// The keepalived instances on the machine.
@@ -128,7 +128,7 @@ public struct BackendFact: Sendable {
   /// The address as `host:port` or `host`. An IPv6 address with a port is in brackets.
   public var text: Located<String>
   /// The name of the backend, as in HAProxy's `server NAME`.
-  public var label: Located<String>?
+  @Boxed public var label: Located<String>?
   /// Whether the backend is used only when no other backend is up.
   public var isBackup = false
   /// Whether the backend is listed but gets no traffic: `disabled`, `down` or weight 0.
@@ -136,9 +136,9 @@ public struct BackendFact: Sendable {
   /// The backend's own health check; `nil` if it uses that of the load balancer.
   @Boxed public var check: HealthCheck?
   /// The state that a running load balancer reports, such as `healthy` or `draining`.
-  public var state: Located<String>?
+  @Boxed public var state: Located<String>?
   /// The zone that the load balancer reports for the backend.
-  public var zone: Located<String>?
+  @Boxed public var zone: Located<String>?
   /// The anonymous access that the backend's name and other ports suggest.
   public var access: AnonymousAccess?
   /// The range of the whole line or directive.
