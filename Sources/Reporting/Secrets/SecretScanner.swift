@@ -45,12 +45,10 @@ struct SecretScanner {
     self.source = source
   }
 
-  /// Four bytes that suggest a secret nearby.
-  private enum Hint { case name, url, pem, encoded, authorization, shortFlag, dot }
-
   /// This loop is all that runs on a text without secrets. Setting bit 5 lowercases a letter.
-  private func nextHint() -> (offset: Int, hint: Hint)? {
-    bytes.withUnsafeBufferPointer { buffer in
+  private func nextHint() -> (offset: Int, hint: SecretHint)? {
+    let endings = SecretHint.endings
+    return bytes.withUnsafeBufferPointer { buffer in
       guard let base = buffer.baseAddress else { return nil }
       let count = buffer.count
       var window: UInt32 = 0
@@ -58,20 +56,8 @@ struct SecretScanner {
       while index < count {
         window = window &<< 8 | UInt32(base[index] | 0x20)
         index += 1
-        switch window {
-        // toke, pass, secr, cred
-        case 0x746F_6B65, 0x7061_7373, 0x7365_6372, 0x6372_6564: return (index - 4, .name)
-        // bear, basi, auth, user
-        case 0x6265_6172, 0x6261_7369, 0x6175_7468, 0x7573_6572: return (index - 4, .authorization)
-        case 0x2D62_6567: return (index - 4, .pem)  // -beg
-        case 0x202D_7420, 0x202D_7520, 0x202D_7020: return (index - 3, .shortFlag)  // -t, -u, -p
-        default: break
-        }
-        switch window & 0xFF_FFFF {
-        case 0x6B_6579, 0x70_7764: return (index - 3, .name)  // key, pwd
-        case 0x3A_2F2F: return (index - 3, .url)  // ://
-        case 0x6B_3130, 0x65_796A: return (index - 3, .encoded)  // k10, eyj
-        default: break
+        if endings[SecretHint.slot(of: window)], let match = SecretHint.match(endOf: window) {
+          return (index - match.length, match.hint)
         }
         if base[index - 1] == 0x2E, index + 16 <= count, base[index] > 0x2F,
           base[index + 15] > 0x2F,
@@ -84,7 +70,7 @@ struct SecretScanner {
     }
   }
 
-  private mutating func examine(_ hint: Hint, at offset: Int) {
+  private mutating func examine(_ hint: SecretHint, at offset: Int) {
     switch hint {
     case .url: scanURL(at: offset + 3)
     case .pem: scanPrivateKey(at: offset)
