@@ -18,6 +18,12 @@ struct BalancerSite {
     return node?.host ?? address ?? (isNamed ? name : nil)
   }
 
+  /// Whether keepalived holds its VIP, which is assumed for HAProxy and nginx.
+  var usesKeepalived: Bool {
+    balancer.kind == .keepalived
+      || balancer.vip != nil && [.haproxy, .nginx].contains(balancer.kind)
+  }
+
   /// A phrase such as `lb2 on cp2`.
   var title: String {
     guard let node else { return name }

@@ -36,47 +36,8 @@ extension MigrationContext {
     return min(lastCheck.map { $0 + 1 } ?? 0, deadline)
   }
 
-  /// Returns `steps` with a check that each new keepalived can take the VIP, because its unit stays active
-  /// in the FAULT state. On a new node, its health check may fail until the node has joined.
-  func addingKeepalivedChecks(to steps: [Step]) -> [Step] {
-    // If the health check has failed since the last start, keepalived logs no state at all.
-    let showsHealthyState =
-      "sudo journalctl -b -u keepalived | grep -iE 'starting keepalived|entering [a-z]+ state'"
-      + " | tail -n 1 | grep -E 'MASTER|BACKUP'"
-    let expectation =
-      "keepalived is MASTER or BACKUP; otherwise it cannot take the VIP, so fix its config or its "
-      + "health check before you continue"
-
-    var steps = steps
-    for (node, host) in newKeepalivedHosts {
-      let lastSetupStep = steps.lastIndex {
-        $0.joins(node) || ($0.action == .addLoadBalancer && $0.machine == node)
-      }
-      guard let lastSetupStep else { continue }
-
-      steps[lastSetupStep].verify.append(Check(on(host, showsHealthyState), expect: expectation))
-    }
-    return steps
-  }
-
-  /// The nodes on which the runbook starts keepalived, with their ssh hosts.
-  private var newKeepalivedHosts: [(node: String, host: String)] {
-    balancers.added.compactMap { site in
-      guard let node = site.node, let (host, units) = units(of: site), units.hasSuffix("keepalived")
-      else { return nil }
-      return (node.name, host)
-    }
-  }
-
-  /// The new nodes whose keepalived replaces one that holds the same VIP.
-  private var joiningKeepalivedNodes: [String] {
-    guard endpoint == nil else { return [] }
-    return newKeepalivedHosts.map(\.node).filter { name in !from.nodes.contains { $0.name == name }
-    }
-  }
-
   /// kube-vip runs as a pod, and Cluster API and kOps create a machine only when it joins.
-  private func needsJoinedNode(_ site: BalancerSite) -> Bool {
+  func needsJoinedNode(_ site: BalancerSite) -> Bool {
     // A new endpoint needs its first holder before any node can join.
     if endpoint != nil, from.nodes.contains(where: { $0.name == site.node?.name }) { return false }
     return site.node != nil
@@ -104,7 +65,7 @@ extension MigrationContext {
     step.run = Shell.manual(
       "on \(machine), set up \(kind) for the current API servers, and \(join)",
       until: "\(site.title) is set up")
-    step.run.insert(contentsOf: configSource(of: site), at: 1)
+    step.run.insert(contentsOf: configSource(of: site) + vrrpAdvice(for: site), at: 1)
     if let (host, units) = units(of: site) {
       let stage = MachineStage.balancer(
         [site.balancer.kind] + (site.balancer.vip == nil ? [] : [.keepalived]))
@@ -121,6 +82,7 @@ extension MigrationContext {
         Check(units(of: site).map { on($0, "systemctl is-active \($1)") }, expect: "it is active")
       ]
     }
+    step.verify += proxyChecks(of: site)
     step.ifItFails = "take the new load balancer out of service, and fix its config"
     return step
   }
@@ -131,11 +93,20 @@ extension MigrationContext {
     guard endpoint != nil, [.haproxy, .nginx, .keepalived, .kubeVIP].contains(kind) else {
       return []
     }
-    let needsKeepalived = site.balancer.vip != nil && [.haproxy, .nginx].contains(kind)
+    let needsKeepalived = site.usesKeepalived && kind != .keepalived
     let tools = kind.rawValue + (needsKeepalived ? ",keepalived" : "")
     let target = targetPath.map { ShellWord.quoted(Visible.text($0)) } ?? "SPEC"
     return [
       "# `haplan plan \(target) --as-written --emit \(tools) --output-dir lb` writes the config, and a README that says where it goes; install it only on this machine now"
+    ]
+  }
+
+  /// Returns the comment on how to join the machines that already hold the VIP.
+  private func vrrpAdvice(for site: BalancerSite) -> [String] {
+    guard endpoint == nil, site.usesKeepalived else { return [] }
+    return [
+      "# use the same virtual_router_id as the other holders of the VIP; with unicast VRRP, first add "
+        + "this machine to their unicast_peer lists and reload them, or it will also become MASTER"
     ]
   }
 
@@ -184,15 +155,17 @@ extension MigrationContext {
     guard let node = site.node, !needsJoinedNode(site), !isDown(node.name, in: migration.start),
       [.haproxy, .nginx, .keepalived].contains(kind)
     else { return nil }
-    let hasVIP = site.balancer.vip != nil && kind != .keepalived
-    return (node.host, kind.rawValue + (hasVIP ? " keepalived" : ""))
+    let isBehindKeepalived = site.usesKeepalived && kind != .keepalived
+    return (node.host, kind.rawValue + (isBehindKeepalived ? " keepalived" : ""))
   }
 
   /// The notes on what the load balancer steps assume.
   var balancerNotices: [String] {
-    let isGuessed = balancers.removed.contains { site in
-      site.balancer.kind != .keepalived && site.balancer.vrrp.isEmpty
-        && units(of: site)?.units.hasSuffix("keepalived") == true
+    let scripted =
+      balancers.removed.filter { units(of: $0) != nil }
+      + balancers.added.filter { endpoint == nil && reachableHost(of: $0) != nil }
+    let isGuessed = scripted.contains { site in
+      site.usesKeepalived && site.balancer.kind != .keepalived && site.balancer.vrrp.isEmpty
     }
     return balancers.notices
       + (isGuessed
@@ -256,7 +229,7 @@ extension MigrationContext {
   }
 
   /// Returns whether a machine's etcd member is dead and has not been replaced yet.
-  private func isDown(_ machine: String, in state: MigrationState) -> Bool {
+  func isDown(_ machine: String, in state: MigrationState) -> Bool {
     sides.members.indices.contains { index in
       member(index).node == machine && !isAlive(index)
         && !migration.liveVoters(state).contains(index)

@@ -106,6 +106,30 @@ import Testing
     #expect(!earlier.contains { $0.hasPrefix("remove-") }, "\(earlier)")
   }
 
+  @Test func `a new proxy is probed directly, on a node and on its own machine`() throws {
+    let dedicated = "loadBalancers: [{name: lb, kind: nginx, address: 10.5.0.9, vip: 10.5.0.99}]"
+    let specs = [Self.proxies("haproxy", on: [2]), dedicated].map {
+      Self.spec([1, 2, 3], $0).replacing("{nodes:", with: "{endpoint: '10.5.0.99:8443', nodes:")
+    }
+
+    for (from, to, host) in [(specs[0], specs[1], "10.5.0.9"), (specs[1], specs[0], "10.5.0.2")] {
+      let setup = try #require(
+        try steps(from, to).first { $0.title.hasPrefix("add-load-balancer") })
+      #expect(setup.verify.contains { $0.hasPrefix("kubectl --server https://\(host):8443 ") })
+      #expect(setup.verify.contains { $0.hasPrefix("ssh \(host) -- sudo journalctl") })
+      #expect(setup.run.contains("unicast_peer"))
+    }
+  }
+
+  @Test func `no probe guesses the port of a proxy`() throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 2])))
+
+    let setup = try #require(steps.first { $0.title == "add-load-balancer west n2" })
+    #expect(!setup.verify.contains { $0.contains("--server") })
+  }
+
   private static let start = "Starting Keepalived v2.2.7 (01/16,2022)"
   private static let backup = "(kubernetes) Entering BACKUP STATE"
 
