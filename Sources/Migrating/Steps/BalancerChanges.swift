@@ -18,11 +18,12 @@ struct BalancerSite {
     return node?.host ?? address ?? (isNamed ? name : nil)
   }
 
-  /// Whether keepalived holds its VIP, which is assumed for HAProxy and nginx.
-  var usesKeepalived: Bool {
-    balancer.kind == .keepalived
-      || balancer.vip != nil && [.haproxy, .nginx].contains(balancer.kind)
+  /// Whether it is an HAProxy or nginx with a VIP, which keepalived is assumed to hold.
+  var isBehindKeepalived: Bool {
+    balancer.vip != nil && [.haproxy, .nginx].contains(balancer.kind)
   }
+
+  var usesKeepalived: Bool { balancer.kind == .keepalived || isBehindKeepalived }
 
   /// A phrase such as `lb2 on cp2`.
   var title: String {

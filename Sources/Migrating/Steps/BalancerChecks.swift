@@ -4,7 +4,7 @@ internal import Syntax
 /// Checks that a new load balancer works. A request to the endpoint does not show that, because an old
 /// one may answer it.
 extension MigrationContext {
-  /// Returns the address of a new load balancer that starts before the nodes change; `nil` if it is unknown.
+  /// Returns a load balancer's address; `nil` if it is unknown, or its node is down or has to join first.
   func reachableHost(of site: BalancerSite) -> String? {
     guard let node = site.node else { return site.address }
     return needsJoinedNode(site) || isDown(node.name, in: migration.start) ? nil : node.host

@@ -93,8 +93,7 @@ extension MigrationContext {
     guard endpoint != nil, [.haproxy, .nginx, .keepalived, .kubeVIP].contains(kind) else {
       return []
     }
-    let needsKeepalived = site.usesKeepalived && kind != .keepalived
-    let tools = kind.rawValue + (needsKeepalived ? ",keepalived" : "")
+    let tools = kind.rawValue + (site.isBehindKeepalived ? ",keepalived" : "")
     let target = targetPath.map { ShellWord.quoted(Visible.text($0)) } ?? "SPEC"
     return [
       "# `haplan plan \(target) --as-written --emit \(tools) --output-dir lb` writes the config, and a README that says where it goes; install it only on this machine now"
@@ -152,11 +151,10 @@ extension MigrationContext {
   /// Returns the systemd units of a load balancer on a reachable node; `nil` if they are unknown.
   private func units(of site: BalancerSite) -> (host: String, units: String)? {
     let kind = site.balancer.kind
-    guard let node = site.node, !needsJoinedNode(site), !isDown(node.name, in: migration.start),
+    guard site.node != nil, let host = reachableHost(of: site),
       [.haproxy, .nginx, .keepalived].contains(kind)
     else { return nil }
-    let isBehindKeepalived = site.usesKeepalived && kind != .keepalived
-    return (node.host, kind.rawValue + (isBehindKeepalived ? " keepalived" : ""))
+    return (host, kind.rawValue + (site.isBehindKeepalived ? " keepalived" : ""))
   }
 
   /// The notes on what the load balancer steps assume.
@@ -164,9 +162,7 @@ extension MigrationContext {
     let scripted =
       balancers.removed.filter { units(of: $0) != nil }
       + balancers.added.filter { endpoint == nil && reachableHost(of: $0) != nil }
-    let isGuessed = scripted.contains { site in
-      site.usesKeepalived && site.balancer.kind != .keepalived && site.balancer.vrrp.isEmpty
-    }
+    let isGuessed = scripted.contains { $0.isBehindKeepalived && $0.balancer.vrrp.isEmpty }
     return balancers.notices
       + (isGuessed
         ? ["Assumed that keepalived manages the VIP. If not, adapt the load balancer steps."] : [])
