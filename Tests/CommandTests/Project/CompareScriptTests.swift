@@ -23,6 +23,10 @@ import Testing
 
         """)
     }
+    try directory.write(
+      "balanced/cluster.yaml",
+      directory.read("three/cluster.yaml").replacing(
+        "etcd:", with: "loadBalancers: {count: 2}, etcd:"))
     try directory.write("empty/notes.txt", "")
     try directory.write(
       "new", "#!/bin/sh\n[ \"$1\" = --version ] || { \(change); }\nexec \"$OLD\" \"$@\"\n")
@@ -50,6 +54,32 @@ import Testing
     ] {
       #expect(run.stdout.contains("\n  \(line)"), "\(run.stdout)")
     }
+  }
+
+  @Test func `a lost fix is listed with its patch, and no file changes`() throws {
+    // The wrapper would crash if the old binary's command had written the file.
+    let run = try compare(
+      change: "grep -q 'a, b]' cluster.yaml || kill -KILL $$; cd ../three", path: "two")
+    #expect(run.status == 1)
+    for line in [
+      "- command: haplan improve --write", "- patch of cluster.yaml: +spec: ",
+      "- after the fix: etcd and the API servers survive",
+    ] {
+      #expect(run.stdout.contains("\n  \(line)"), "\(run.stdout)")
+    }
+  }
+
+  @Test func `a result that only what-if changes is listed`() throws {
+    let run = try compare(change: #"[ "$1" != what-if ] || cd ../two"#)
+    #expect(run.status == 1)
+    #expect(
+      run.stdout.contains(/\n  what-if of shop: up -> down .*\[api-server:a \+ api-server:b\]/),
+      "\(run)")
+  }
+
+  @Test func `a changed Next step is listed`() throws {
+    let run = try compare(change: "cd ../balanced")
+    #expect(run.stdout.contains(/\n  - next step of shop: .*loadBalancers/), "\(run.stdout)")
   }
 
   @Test func `a changed failover time is listed`() throws {
