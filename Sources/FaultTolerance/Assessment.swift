@@ -30,6 +30,8 @@ package final class Assessment {
   /// The assessment after the startup failures are fixed; `nil` if the control plane is not down,
   /// or would still not be up.
   package private(set) lazy var onceStarted = findOnceStarted()
+  /// The assessment of `Cluster.corrected`; `nil` if there is nothing to correct.
+  package private(set) lazy var corrected = cluster.corrected.map { Assessment($0, rules: rules) }
   /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
   package private(set) lazy var supposed = cluster.supposed().map {
     Assessment($0, without: gone, rules: rules)
@@ -241,20 +243,9 @@ package final class Assessment {
   }
 
   private func findOnceStarted() -> Assessment? {
-    let hasStartupFailure =
-      !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused)
-    guard hasStartupFailure, status(of: .controlPlane) == .down else { return nil }
+    guard cluster.hasStartupFailure, status(of: .controlPlane) == .down else { return nil }
 
     let onceStarted = Assessment(cluster.withoutStartupFailures, rules: rules)
     return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
-  }
-}
-
-extension Cluster {
-  /// The cluster once the settings that keep components from starting are fixed.
-  package var withoutStartupFailures: Cluster {
-    with(
-      apiServers: apiServers.map(afterEtcdStarts),
-      balancers: balancers.map { $0.withoutStartupFaults() }, refused: [])
   }
 }

@@ -43,14 +43,10 @@ package struct FixAdvice {
     guard count > 0 else { return report }
 
     var report = report
-    report.findings =
-      FixAttribution(run.result, to: report, of: reading, leaving: run.after)
-      .findingsWithEveryChange
-    let unfinished = Set(run.result.unwritten.map(\.change.cluster))
+    report.findings = FixAttribution(run.result, to: report, leaving: run.after).findings
     report.recommend(
       .init(run.command, fixedCount: count),
-      changed: Set(run.result.topologyChanges.map(\.cluster)),
-      fixed: run.result.changedClusters.filter { !unfinished.contains($0.name) })
+      changed: Set(run.result.topologyChanges.map(\.cluster)), fixed: run.result.changedClusters)
     return report
   }
 
@@ -60,34 +56,31 @@ package struct FixAdvice {
   private func fixes(of report: CheckReport) -> Run? {
     let fixable = report.findings.filter(\.hasApplicableFix)
     if fixable.isEmpty { return nil }
-    let isUnsafe = allowsUnsafeFixes(report) || fixable.allSatisfy(\.needsUnsafeFix)
-    let result = Fixer.fix(
-      list, reading: reading, options: options, way: .fix(unsafe: isUnsafe),
-      refusal: FixedFiles.refusal(for: list, standardInput: nil))
-    return Run(
-      command: options.command(["check", "--fix"] + result.unsafeFlag), result: result,
-      after: result.report, clusters: result.reading.describedClusters)
-  }
 
-  /// Returns whether the run may apply unsafe fixes: always, unless only notes need them.
-  private func allowsUnsafeFixes(_ report: CheckReport) -> Bool {
-    let needingUnsafeFix = report.findings.filter(\.needsUnsafeFix)
-    // An edit may still cause such a finding. The command gets `--unsafe-fixes` only if that happens.
-    if needingUnsafeFix.isEmpty { return true }
-    return needingUnsafeFix.contains { $0.severity > .note }
+    let (isPatch, refusal) = access(to: fixable.map { path($0.span.file) }.uniqued, in: list)
+    let result =
+      fixable.allSatisfy(\.needsUnsafeFix)
+      ? Fixer.fix(
+        list, reading: reading, options: options, way: .fix(unsafe: true), refusal: refusal)
+      : Fixer.recommendedFix(list, reading: reading, options: options, goals: nil, refusal: refusal)
+    return Run(
+      command: options.command(
+        ["check", "--fix"] + (isPatch ? ["--diff"] : []) + result.unsafeFlag), result: result,
+      after: result.report, clusters: result.reading.describedClusters)
   }
 
   /// Runs `improve --write` in memory, if a cluster in an editable file needs another topology.
   private func improvement(of report: CheckReport) -> Run? {
     // An error without a fix of its own may be about a setting that `improve` changes, such as the endpoint.
-    let advised = Set(report.clusters.filter { $0.fixedCluster != nil }.map(\.name))
+    let advised = Set(report.clusters.filter { $0.advisedCluster != nil }.map(\.name))
     let topologyFindings = report.findings.filter { finding in
       guard !finding.callsForOtherTopology else { return finding.severity > .note }
       return finding.severity == .error && !finding.hasApplicableFix
         && finding.cluster.map(advised.contains) == true
     }
     let faulty = Set(topologyFindings.compactMap(\.cluster))
-    let candidates = editableClusters(of: report, among: faulty)
+    let unlisted = report.findings.filter(\.needsListOfImprove).compactMap(\.cluster)
+    let candidates = editableClusters(of: report, among: faulty.union(unlisted))
     if candidates.isEmpty { return nil }
 
     let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
@@ -147,7 +140,7 @@ package struct FixAdvice {
   }
 
   /// Runs `improve --write` on `paths` in memory. Returns `nil` unless the command sees these clusters
-  /// as `check` does, and changes only faulty ones.
+  /// as `check` does, and changes the machines of only faulty ones.
   private func improve(
     _ clusters: [ClusterReport], at paths: [String], changingOnly faulty: Set<String>,
     of report: CheckReport
@@ -164,25 +157,37 @@ package struct FixAdvice {
       return nil
     }
 
-    // For a file that haplan cannot write, the command prints a patch.
-    let refusal = FixedFiles.refusal(for: improveList, standardInput: nil)
-    let isReadOnly = paths.allSatisfy { System.kind(of: $0) == .file && refusal($0) != nil }
-    let result = Fixer.fix(
-      improveList, reading: improveReading, options: optionsWithBaseline,
-      way: .improve(surviving: options.survive, unsafe: allowsUnsafeFixes(report)),
-      refusal: isReadOnly ? FixedFiles.encodingRefusal : refusal)
-    let changed = result.topologyChanges.map(\.cluster)
-    guard !changed.isEmpty, faulty.isSuperset(of: changed), result.isConclusive else { return nil }
+    let (isPatch, refusal) = access(to: paths, in: improveList)
+    let result = Fixer.recommendedFix(
+      improveList, reading: improveReading, options: optionsWithBaseline, goals: options.survive,
+      refusal: refusal)
+    let reshaped = result.topologyEdits.filter { $0.option.changes != [.listMembers] }
+    let isNeeded =
+      !result.topologyEdits.isEmpty || report.findings.contains(where: \.needsListOfImprove)
+    guard isNeeded, faulty.isSuperset(of: reshaped.map(\.change.cluster)), result.isConclusive
+    else { return nil }
 
     // The fixer took `--survive` as its goal, so the printed command needs that flag too.
     var printedOptions = improveOptions
     printedOptions.survive = options.survive
     let command = printedOptions.command(
-      ["improve", isReadOnly ? "--diff" : "--write"] + result.unsafeFlag)
+      ["improve", isPatch ? "--diff" : "--write"] + result.unsafeFlag)
     guard matchesCheck else { return recheck(after: command, result: result) }
     return Run(
       command: command, result: result, after: result.report,
       clusters: result.reading.describedClusters)
+  }
+
+  /// Returns whether the command has to print a patch, because haplan may write none of these files, and
+  /// the reason why it would not edit a file.
+  private func access(to paths: [String], in list: InputList)
+    -> (isPatch: Bool, refusal: (String) -> String?)
+  {
+    let refusal = FixedFiles.refusal(for: list, standardInput: nil)
+    let isPatch = paths.allSatisfy {
+      isLocal($0) && System.kind(of: $0) == .file && refusal($0) != nil
+    }
+    return (isPatch, isPatch ? FixedFiles.encodingRefusal : refusal)
   }
 
   private func isValidForImprove(_ reading: Reading) -> Bool {
@@ -259,19 +264,11 @@ extension FixResult {
     !obstacles.contains(where: \.isRefusal)
       && !answers.contains { if case .unknown = $0.answer { true } else { false } }
   }
-
-  /// The flag that the run needs for the fixes that it applied.
-  fileprivate var unsafeFlag: [String] {
-    applied.contains(where: \.isUnsafe) ? ["--unsafe-fixes"] : []
-  }
 }
 
 extension Finding {
-  fileprivate var hasApplicableFix: Bool {
-    fixes.contains { $0.safety != .suggestion && !$0.edits.isEmpty }
-  }
-
-  fileprivate var needsUnsafeFix: Bool {
-    hasApplicableFix && !fixes.contains { $0.safety == .safe }
+  /// Whether the fix is a list of members that `check --fix` would write only as an unsafe fix.
+  fileprivate var needsListOfImprove: Bool {
+    severity > .note && listsMembersInSpec && needsUnsafeFix
   }
 }

@@ -1,6 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
-package import HaplanKit
+internal import HaplanKit
 package import Reporting
 package import Rules
 internal import Syntax
@@ -9,18 +9,12 @@ internal import Syntax
 /// result, so none of them can tell another story than `improve --write`.
 package struct FixAttribution {
   /// The findings, each with its part of the run as `plannedFix`.
-  private(set) var findings: [Finding]
-  /// The changes that no finding calls for, by cluster.
-  private(set) var otherChanges: [String?: [String]] = [:]
-  /// The imperatives that each planned fix joins, by the index of its finding.
-  private var steps: [Int: [String]] = [:]
+  package private(set) var findings: [Finding]
   private let identities: [Finding.Identity]
   private let indicesByCluster: [String?: [Int]]
 
   /// `after` has the findings that are left after the run.
-  package init(
-    _ result: FixResult, to report: CheckReport, of reading: Reading, leaving after: CheckReport
-  ) {
+  package init(_ result: FixResult, to report: CheckReport, leaving after: CheckReport) {
     findings = report.findings
     identities = report.findings.map { $0.identity(in: report.files) }
     indicesByCluster = Dictionary(grouping: report.findings.indices) { report.findings[$0].cluster }
@@ -33,24 +27,14 @@ package struct FixAttribution {
       let resolved = indicesByCluster[cluster.name, default: []].filter {
         findings[$0].plannedFix == nil && !remaining.contains(identities[$0])
       }
-      assignStartupFixes(to: resolved, in: cluster)
-      for edit in edits[cluster.name] ?? [] {
-        assign(edit, to: resolved, profile: cluster.profile, files: reading.files)
-      }
+      for edit in edits[cluster.name] ?? [] { assign(edit, to: resolved, profile: cluster.profile) }
+      assignPrerequisites(to: resolved, in: cluster.cluster)
     }
 
     for entry in uncovered { assign(uncovered: entry) }
-  }
-
-  /// The findings for a layout that has no other place for a change than a finding's fix.
-  package var findingsWithEveryChange: [Finding] {
-    var result = self
-    for (cluster, steps) in otherChanges {
-      guard let index = indicesByCluster[cluster]?.last(where: { findings[$0].plannedFix != nil })
-      else { continue }
-      result.plan(steps, for: index)
+    for index in findings.indices where findings[index].followsPlan {
+      findings[index].help = findings[index].plannedFix?.title
     }
-    return result.findings
   }
 
   /// Gives each finding the fix of its own rule. Returns the fixes for findings that appeared during the run.
@@ -63,45 +47,48 @@ package struct FixAttribution {
       let position = own.firstIndex { applied[$0].title == finding.fixes.first?.title } ?? 0
       let entry = applied[own[position]]
       unassigned[identities[index]]?.remove(at: position)
-      findings[index].plannedFix =
+      var fix =
         finding.fixes.first { $0.title == entry.title }
-        ?? .init(title: entry.title, safety: entry.isUnsafe ? .unsafe : .safe, edits: [])
+        ?? .init(title: entry.title, safety: .safe, edits: [])
+      fix.safety = entry.isUnsafe ? .unsafe : .safe
+      findings[index].plannedFix = fix
     }
     return unassigned.values.joined().sorted().map { applied[$0] }
   }
 
-  /// Gives the unmet requirements of a cluster that is down the fixes that let its components start.
-  private mutating func assignStartupFixes(to resolved: [Int], in cluster: ClusterReport) {
-    let unmet = resolved.filter { findings[$0].rule == Catalog.unmetRequirement.name }
-    guard !unmet.isEmpty, Assessment(cluster.cluster).onceStarted != nil else { return }
-
-    let errors = indicesByCluster[cluster.name, default: []].map { findings[$0] }.filter(
-      \.stopsComponent)
-    for index in unmet { plan(errors.compactMap(\.plannedFix?.title), for: index) }
-  }
-
-  private mutating func assign(
-    _ edit: TopologyEdit, to resolved: [Int], profile: Profile, files: [SourceFile]
-  ) {
+  private mutating func assign(_ edit: TopologyEdit, to resolved: [Int], profile: Profile) {
     let original = edit.improvement.original
     let view = ClusterView(
-      cluster: original, assessment: Assessment(original), profile: profile, files: files,
+      cluster: original, assessment: Assessment(original), profile: profile, files: edit.files,
       namedFiles: [], offersAdvice: false)
-    let attribution = ChangeAttribution(edit.improvement, edit.option, like: view)
-
-    var owners = resolved.filter { attribution.resolves(findings[$0]) }
-    // The first of several edits may resolve nothing by itself.
-    if owners.isEmpty { owners = resolved.filter { findings[$0].callsForOtherTopology } }
-    guard !owners.isEmpty else {
-      otherChanges[edit.change.cluster, default: []] += edit.change.steps
-      return
-    }
+    let shares = ChangeAttribution.shares(
+      of: edit.option, in: edit.improvement, for: resolved.map { findings[$0] }, like: view)
 
     let removed = edit.option.changes.filter { $0.action == "remove" }.compactMap(\.machine?.name)
-    for (index, changes) in zip(owners, attribution.changes(resolving: owners.map { findings[$0] }))
-    {
-      plan(attribution.steps(for: changes), for: index)
+    for (index, share) in zip(resolved, shares) where !share.steps.isEmpty {
+      plan(share.steps, for: index)
+      findings[index].guess = share.guess
       findings[index].mentionRemoval(of: removed)
+    }
+  }
+
+  /// Gives a requirement the fixes that let the components start. If it needs no change of topology, it
+  /// gets those of all errors.
+  private mutating func assignPrerequisites(to resolved: [Int], in cluster: Cluster) {
+    let unmet = resolved.filter { findings[$0].rule == Catalog.unmetRequirement.name }
+    if unmet.isEmpty { return }
+
+    let ofFiles = indicesByCluster[nil, default: []].filter {
+      cluster.files.contains(findings[$0].span.file)
+    }
+    let errors = (indicesByCluster[cluster.name, default: []] + ofFiles).map { findings[$0] }
+      .filter { $0.severity == .error && $0.rule != Catalog.unmetRequirement.name }
+    let startupErrors = errors.filter(\.stopsComponent)
+    for index in unmet {
+      let own = findings[index].plannedFix?.steps ?? []
+      let causes = own.isEmpty && startupErrors.isEmpty ? errors : startupErrors
+      findings[index].plannedFix = nil
+      plan(causes.flatMap { $0.plannedFix?.steps ?? [] } + own, for: index)
     }
   }
 
@@ -112,40 +99,29 @@ package struct FixAttribution {
       .filter { findings[$0].plannedFix != nil }.sorted {
         findings[$0].severity > findings[$1].severity
       }
-    // A new machine may copy a fault that already has this fix.
-    if planned.contains(where: {
-      identities[$0].rule == own.rule && findings[$0].plannedFix?.title == entry.title
-    }) {
+    // A later fix may only have changed the value of an earlier one.
+    if planned.contains(where: { findings[$0].plannedFix?.steps.contains(entry.title) == true }) {
       return
     }
 
+    let ofFile = planned.filter { identities[$0].path == own.path }
     let cause =
       planned.first { own.component != nil && identities[$0].component == own.component }
-      ?? planned.first { identities[$0].path == own.path }
-    guard let cause else {
-      return otherChanges[entry.finding.cluster, default: []].append(entry.title)
-    }
-    plan([entry.title], for: cause, isUnsafe: entry.isUnsafe)
+      ?? ofFile.first { !findings[$0].fixes.isEmpty } ?? ofFile.first ?? planned.first
+    if let cause { plan([entry.title], for: cause, isUnsafe: entry.isUnsafe) }
   }
 
   /// Adds steps to the planned fix of a finding.
   private mutating func plan(_ added: [String], for index: Int, isUnsafe: Bool = false) {
-    let fix = findings[index].plannedFix
-    let earlier = steps[index] ?? fix.map { [$0.title] } ?? []
-    let all = (earlier + added).uniqued
-    guard all != earlier else { return }
-
-    steps[index] = all
+    let earlier = findings[index].plannedFix
+    let steps = ((earlier?.steps ?? []) + added).uniqued
+    guard !steps.isEmpty, steps != earlier?.steps else { return }
     findings[index].plannedFix = .init(
-      title: ImprovementWording.joined(all), safety: isUnsafe ? .unsafe : fix?.safety ?? .safe,
-      edits: [])
+      steps: steps, safety: isUnsafe ? .unsafe : earlier?.safety ?? .safe)
   }
 }
 
 extension Finding {
-  /// Whether the remedy is a change of topology.
-  package var callsForOtherTopology: Bool { concernsTopology || !helpSteps.isEmpty }
-
   /// Explains why the fix for a short list omits a machine that the label calls missing.
   fileprivate mutating func mentionRemoval(of machines: [String]) {
     let named = risk.names.filter(machines.contains)

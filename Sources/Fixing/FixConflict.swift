@@ -32,8 +32,21 @@ struct FixConflict {
   let reason: String
   /// The proposal that causes the effect, if that is clear without trying them one at a time.
   var culprit: Proposal.Identity?
-  /// The new error, if it is about a value that was already there, as when a misspelled flag gets its name.
-  var uncoveredError: Finding?
+  /// The error that the batch causes, if that is the effect. A later fix may still resolve it.
+  var newError: NewError?
+
+  /// The parts of an error that stay the same while its file is edited.
+  struct NewError: Hashable {
+    let rule: String
+    let path: String
+    let cluster: String?
+
+    static func all(in report: CheckReport) -> [NewError] {
+      report.findings.filter { $0.severity == .error }.map {
+        NewError(rule: $0.rule, path: place($0, report).0.path, cluster: $0.cluster)
+      }
+    }
+  }
 
   /// The message and byte range by which a finding is recognized after an edit.
   private struct Place {
@@ -141,16 +154,11 @@ struct FixConflict {
         && oldErrors.contains([finding.cluster, Catalog.unmetRequirement.name])
       if isOld == true || awaitsPlaceholders && culprit != nil { continue }
 
-      let isAboutWrittenText = ([finding.span] + finding.related.map(\.span)).contains { span in
-        let path = after.files.file(span.file)?.path ?? ""
-        return edits.byPath[path, default: []].contains {
-          positions[path]?.range(after: $0.span.range).overlaps(span.range) == true
-        }
-      }
       conflicts.append(
         .init(
           path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)",
-          culprit: culprit, uncoveredError: isAboutWrittenText || culprit != nil ? nil : finding))
+          culprit: culprit,
+          newError: NewError(rule: key.rule, path: key.path, cluster: finding.cluster)))
     }
     return conflicts
   }

@@ -25,15 +25,25 @@ extension FixResult {
           "\(Words.listed(item.change.steps)) by hand, because \(item.obstacle.text)\(alternative)",
         lines: item.lines ?? [])
     }
-    return changes + remainingFindings
+    return changes + followUps
   }
 
   /// Returns the result as plain `improve` shows it. `command` would make the edits.
-  package func preview(command: SuggestedCommand?) -> ImproveText.Preview {
-    ImproveText.Preview(
-      edits: edits, after: ImproveReport(clusters: answers, files: reading.files),
-      tasks: remainingFindings,
+  package func preview(command: SuggestedCommand?) -> ImproveReport.Preview {
+    ImproveReport.Preview(
+      edits: edits, after: answers, files: report.files, tasks: followUps,
       command: edits.isEmpty ? nil : command)
+  }
+
+  /// The tasks besides the changes that could not be written.
+  private var followUps: [FixText.Task] {
+    let addresses = topologyChanges.filter { !$0.strandedMachines.isEmpty }.map { change in
+      let machines = Words.listed(change.strandedMachines)
+      return FixText.Task(
+        place: change.path,
+        text: "update the address of \(machines), if the new location has another subnet")
+    }
+    return remainingFindings + addresses
   }
 
   /// The errors and warnings that remain, except those that an unwritten change would resolve.
@@ -64,7 +74,14 @@ extension FixResult {
     // A requirement that depends on placeholders needs no step besides replacing them.
     let placeholderRules = [Catalog.placeholder.name, Catalog.unprovenRequirement.name]
     if placeholderRules.contains(finding.rule), !placeholders.isEmpty {
-      return placeholders.uniqued(by: \.value).map { span, value in
+      let values = placeholders.uniqued(by: \.value)
+      if values.count > 1, values.allSatisfy({ $0.value == MadeUpValue(address: $0.value.text) }),
+        Set(values.map { report.files.placeOfLine($0.span) }).count == 1
+      {
+        let addresses = Words.listed(values.map(\.value.text))
+        return [task("replace \(addresses) with real addresses", at: values[0].span)]
+      }
+      return values.map { span, value in
         let count = index.count(of: value)
         return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
       }

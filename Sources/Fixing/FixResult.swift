@@ -37,9 +37,10 @@ package struct FixResult {
     /// The location as `path:line:column`, before the round that considered the fix.
     package let place: String
     package let rule: String
-    package let title: String
+    /// The fix as an imperative, with the values that the file has in the end.
+    package internal(set) var title: String
     /// Whether the fix needs `--unsafe-fixes`.
-    package let isUnsafe: Bool
+    package internal(set) var isUnsafe: Bool
     /// The reason why the fix was skipped, or `nil` if it was applied.
     package internal(set) var obstacle: Obstacle?
     /// The paths of the files that the fix changes.
@@ -58,6 +59,8 @@ package struct FixResult {
     package internal(set) var newNames: [String] = []
     /// The placeholders that the user must replace.
     package internal(set) var madeUp: [MadeUpValue] = []
+    /// The moved machines whose address is in a subnet that only their former failure domain has.
+    var strandedMachines: [String] = []
   }
 
   /// The topology changes that are left to the user.
@@ -103,6 +106,9 @@ package struct FixResult {
 
   /// The reasons why the fixes and changes that remain were not made.
   package var obstacles: [Obstacle] { skipped.compactMap(\.obstacle) + unwritten.map(\.obstacle) }
+
+  /// The flag that the run needs for the fixes that it applied.
+  package var unsafeFlag: [String] { applied.contains(where: \.isUnsafe) ? ["--unsafe-fixes"] : [] }
 
   /// Returns the result after some files could not be written. Their edits count as skipped.
   package func withoutFiles(_ failures: [(path: String, reason: String)]) -> FixResult {

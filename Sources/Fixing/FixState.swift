@@ -13,7 +13,7 @@ struct FixState {
   /// The files that an edit can apply to, by path.
   let files: [String: SourceFile]
   let reasonsNotToEdit: [FileID: String]
-  private let list: InputList
+  let list: InputList
   private let options: Options
 
   /// Reads the inputs, unless the caller has their `reading` already.

@@ -5,25 +5,26 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// Applies edits in memory until none is left. Each round applies edits that do not overlap, reads
-/// the result again, compares it with the previous one, and cancels the edits that did harm.
+/// Computes the fixed files in memory: it corrects the settings, plans each cluster's machines once, writes
+/// that plan, and then derives the settings that depend on the machines.
+///
+/// Each batch of edits is read back, and must change only what it says. Errors are judged in the end
+/// state, because one fix may uncover a fault that the next one resolves.
 package struct Fixer {
   /// The edits that a run makes.
   package enum Action: Sendable {
     /// Applies each finding's first safe fix, or its first safe or unsafe fix if `unsafe` is set.
     case fix(unsafe: Bool)
-    /// Changes the topology as `improve` recommends, and then applies the same fixes.
+    /// Applies the same fixes, and changes the topology as `improve` recommends.
     case improve(surviving: [Requirements.Survive], unsafe: Bool)
     /// Adds a suppression comment above each finding's line.
     case accept(reason: String)
   }
 
-  /// The most rounds of fixes, or of topology changes, in a row. Any others are reported instead.
+  /// The most rounds of fixes in a row. Any others are reported instead.
   package static let maxRounds = 10
   /// The most batches to try in a row, including those from which nothing is kept.
   private static let maxBatches = 5 * maxRounds
-  /// How often the topology is evaluated again because fixes have changed the cluster.
-  private static let maxPasses = 3
   /// The maximum number of fixes to try one by one after a batch did harm.
   private static let maxTrials = 64
 
@@ -33,12 +34,14 @@ package struct Fixer {
   private let original: FixState
   private var state: FixState
   private let fixes: RuleFixes
-  /// The topology changes that the current state needs.
-  private var plans: [TopologyPlan] = []
-  private var applied: [FixResult.Entry] = []
+  /// The errors that an earlier attempt left in its end state. An edit that causes one is canceled.
+  private let lastingErrors: Set<FixConflict.NewError>
+  /// The errors that the edits so far have caused, whether or not a later edit resolved them.
+  private var newErrors: Set<FixConflict.NewError> = []
+  /// The answers of `improve` for the current state; `nil` until they are needed.
+  private var plans: [TopologyPlan]?
   private var topologyEdits: [TopologyEdit] = []
   private var log = EditLog()
-  private var isLastRound = false
   private var rejected: [Proposal.Identity: String] = [:]
 
   /// Edits the inputs in memory, without writing any file. Pass their `reading` if there is one.
@@ -46,72 +49,108 @@ package struct Fixer {
     _ list: InputList, reading: Reading? = nil, options: Options, way: Action,
     refusal: @escaping (String) -> String?
   ) -> FixResult {
-    let scope = WriteScope(list)
-    var fixer = Fixer(FixState(list, options: options, reading: reading), way) {
-      refusal($0) ?? scope.refusal(of: $0)
-    }
-    fixer.run()
-    return fixer.result
+    fix(FixState(list, options: options, reading: reading), way: way, refusal: refusal)
   }
 
-  private init(_ state: FixState, _ way: Action, refusal: @escaping (String) -> String?) {
+  /// Returns the result of the command that haplan recommends: `improve` with these goals, or `check --fix`
+  /// if they are `nil`. It applies unsafe fixes only if an error or a warning needs one.
+  package static func recommendedFix(
+    _ list: InputList, reading: Reading, options: Options, goals: [Requirements.Survive]?,
+    refusal: @escaping (String) -> String?
+  ) -> FixResult {
+    let state = FixState(list, options: options, reading: reading)
+    func way(unsafe: Bool) -> Action {
+      goals.map { .improve(surviving: $0, unsafe: unsafe) } ?? .fix(unsafe: unsafe)
+    }
+
+    let safeFixes = RuleFixes(way(unsafe: false), original: state)
+    if !safeFixes.leavesFaultForUnsafeFix(in: state.report) {
+      let result = fix(state, way: way(unsafe: false), refusal: refusal)
+      // A safe fix may uncover such a fault.
+      if !safeFixes.leavesFaultForUnsafeFix(in: result.report) { return result }
+    }
+    return fix(state, way: way(unsafe: true), refusal: refusal)
+  }
+
+  private static func fix(_ original: FixState, way: Action, refusal: @escaping (String) -> String?)
+    -> FixResult
+  {
+    let scope = WriteScope(original.list)
+    var lastingErrors: Set<FixConflict.NewError> = []
+    // Each attempt rules out at least one more error, so the loop ends.
+    while true {
+      var fixer = Fixer(original, way, avoiding: lastingErrors) {
+        refusal($0) ?? scope.refusal(of: $0)
+      }
+      fixer.run()
+
+      let left = fixer.newErrors.intersection(FixConflict.NewError.all(in: fixer.state.report))
+      if left.isSubset(of: lastingErrors) { return fixer.result() }
+      lastingErrors.formUnion(left)
+    }
+  }
+
+  private init(
+    _ state: FixState, _ way: Action, avoiding errors: Set<FixConflict.NewError>,
+    refusal: @escaping (String) -> String?
+  ) {
     self.way = way
     self.refusal = refusal
     self.state = state
     original = state
+    lastingErrors = errors
     fixes = RuleFixes(way, original: state)
   }
 
   private mutating func run() {
-    for pass in 1...Self.maxPasses {
-      plans = topologyPlans(in: state)
-      runRounds(changingTopology: true)
-      let count = applied.count
-      runRounds(changingTopology: false)
-      guard case .improve = way, applied.count > count else { return }
-      if pass == Self.maxPasses { plans = topologyPlans(in: state) }
+    if case .improve = way {
+      applyFixes { !$0.listsMembersInSpec }
+      writeTopology()
     }
+    applyFixes { _ in true }
   }
 
-  private mutating func runRounds(changingTopology: Bool) {
+  /// Applies the fixes of some findings, and of those that they uncover, until none is left.
+  private mutating func applyFixes(of isIncluded: (Finding) -> Bool) {
     var rounds = 0
     for _ in 0..<Self.maxBatches where rounds < Self.maxRounds {
-      let batch = chooseBatch(
-        from: changingTopology ? proposals(of: plans) : fixes.proposals(in: state))
+      let proposals = fixes.proposals(in: state).filter { $0.findings.allSatisfy(isIncluded) }
+      let batch = chooseBatch(from: proposals)
       if batch.isEmpty { return }
-      isLastRound = rounds == Self.maxRounds - 1
-      guard apply(batch) else { continue }
+
+      guard let trial = harmlessTrial(of: batch) else { continue }
+      keep(trial)
       rounds += 1
-      if changingTopology { plans = topologyPlans(in: state) }
     }
   }
 
-  /// Applies the harmless proposals of a batch. Returns whether there were any.
-  private mutating func apply(_ batch: [Proposal]) -> Bool {
-    var trial = attempt(batch)
-    var kept = batch
-    let blamed = trial.conflicts.filter { $0.culprit != nil }
-    guard blamed.isEmpty else {
-      for conflict in blamed.reversed() { conflict.culprit.map { rejected[$0] = conflict.reason } }
-      return false
+  /// Writes the plans of all clusters in one batch. If a cluster's edits fail, its next way is tried.
+  private mutating func writeTopology() {
+    let plans = topologyPlans(in: state)
+    self.plans = plans
+
+    var best: Trial?
+    for _ in 0..<Self.maxBatches {
+      let proposals = plans.compactMap { $0.firstProposal { rejected[$0.identity] == nil } }
+      let batch = chooseBatch(from: proposals)
+      if batch.count <= best?.batch.count ?? 0 { break }
+
+      best = harmlessTrial(of: batch) ?? best
+      if best?.batch.count == batch.count { break }
     }
-    if !trial.conflicts.isEmpty {
-      kept = harmlessProposals(batch, trial.conflicts)
-      guard !kept.isEmpty else { return false }
-      trial = attempt(kept)
-      guard trial.conflicts.isEmpty else {
-        for proposal in kept { rejected[proposal.identity] = "conflicts with other fixes" }
-        return false
-      }
-    }
-    applied += fixes.entries(applying: kept, in: state)
-    topologyEdits += kept.compactMap(\.topology)
-    log.record(kept, in: state)
+    if let best { keep(best) }
+  }
+
+  private mutating func keep(_ trial: Trial) {
+    topologyEdits += trial.batch.compactMap(\.topology)
+    log.record(trial.batch, in: state) { fixes.entry(for: $0, $1, in: state) }
+    newErrors.formUnion(trial.newErrors)
+
     // A proposal that conflicted with this batch may succeed on the changed file.
-    let changed = Set(kept.map(\.identity.path))
-    rejected = rejected.filter { !changed.contains($0.key.path) }
+    let changed = Set(trial.batch.map(\.identity.path))
+    rejected = rejected.filter { $0.key.isTopology || !changed.contains($0.key.path) }
     state = trial.state
-    return true
+    plans = nil
   }
 
   // MARK: Choosing
@@ -119,10 +158,6 @@ package struct Fixer {
   private func topologyPlans(in state: FixState) -> [TopologyPlan] {
     guard case .improve(let goals, _) = way else { return [] }
     return TopologyPlan.all(in: state, surviving: goals)
-  }
-
-  private func proposals(of plans: [TopologyPlan]) -> [Proposal] {
-    plans.compactMap { $0.firstProposal { rejected[$0.identity] == nil } }
   }
 
   /// Returns the proposals that may be applied and do not overlap. An earlier one wins an overlap or a
@@ -143,8 +178,37 @@ package struct Fixer {
 
   // MARK: Trying
 
+  /// A batch, and the state that it leads to.
+  private struct Trial {
+    let batch: [Proposal]
+    let state: FixState
+    let conflicts: [FixConflict]
+    let newErrors: [FixConflict.NewError]
+  }
+
+  /// Returns the trial of a batch without its harmful proposals, which are rejected. The result is `nil`
+  /// if nothing is left, or if the batch has to be chosen again.
+  private mutating func harmlessTrial(of batch: [Proposal]) -> Trial? {
+    let trial = attempt(batch)
+    if trial.conflicts.isEmpty { return trial }
+
+    let blamed = trial.conflicts.filter { $0.culprit != nil }
+    guard blamed.isEmpty else {
+      for conflict in blamed.reversed() { conflict.culprit.map { rejected[$0] = conflict.reason } }
+      return nil
+    }
+
+    let kept = harmlessProposals(batch, trial.conflicts)
+    guard !kept.isEmpty else { return nil }
+
+    let second = attempt(kept)
+    if second.conflicts.isEmpty { return second }
+    for proposal in kept { rejected[proposal.identity] = "conflicts with other fixes" }
+    return nil
+  }
+
   /// Applies a batch to the current contents, and compares the result with them.
-  private func attempt(_ batch: [Proposal]) -> (state: FixState, conflicts: [FixConflict]) {
+  private func attempt(_ batch: [Proposal]) -> Trial {
     var edits = EditSet()
     for proposal in batch { _ = edits.add(proposal.edits, path: state.path) }
     let after = state.applying(edits)
@@ -158,30 +222,10 @@ package struct Fixer {
       conflicts += FixConflict.changedClusters(before: state, after: after)
     }
 
-    let uncovered = conflicts.compactMap(\.uncoveredError)
-    if !uncovered.isEmpty, canFix(uncovered, in: after) {
-      conflicts.removeAll { $0.uncoveredError != nil }
-    }
-    return (after, conflicts)
-  }
-
-  /// Returns whether the next round can fix these errors without harm.
-  private func canFix(_ errors: [Finding], in state: FixState) -> Bool {
-    let batch = fixes.proposals(for: errors, in: state)
-    guard !isLastRound, batch.count == errors.count else { return false }
-
-    var edits = EditSet()
-    for proposal in batch {
-      guard reasonToRefuse(proposal.edits) == nil, edits.add(proposal.edits, path: state.path)
-      else { return false }
-    }
-
-    let after = state.applying(edits)
-    let sideEffects = SideEffects(before: state, after: after, edits: edits).conflicts(in: batch) {
-      _ in []
-    }
-    return sideEffects.isEmpty
-      && FixConflict.all(before: state, after: after, edits: edits, batch: batch).isEmpty
+    return Trial(
+      batch: batch, state: after,
+      conflicts: conflicts.filter { $0.newError.map(lastingErrors.contains) ?? true },
+      newErrors: conflicts.compactMap(\.newError))
   }
 
   /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups
@@ -224,9 +268,12 @@ package struct Fixer {
 
   // MARK: Reporting
 
-  private var result: FixResult {
+  private func result() -> FixResult {
+    // A cluster has a plan at this point only if some of its changes could not be written.
+    let plans = plans ?? topologyPlans(in: state)
+
     var result = FixResult(reading: state.reading, report: state.report)
-    result.applied = applied
+    result.applied = log.applied
     result.skipped = fixes.skipped(in: state, refusal: refusal, obstacle: obstacle)
     result.topologyChanges = topologyEdits.map(\.change)
     result.topologyEdits = topologyEdits
@@ -242,7 +289,10 @@ package struct Fixer {
 
   /// Returns the reason why a proposal that remains was not applied.
   private func obstacle(to proposal: Proposal) -> FixResult.Obstacle {
-    reasonToRefuse(proposal.edits).map { .refused($0) }
-      ?? .canceled(rejected[proposal.identity] ?? "stopped after \(Self.maxRounds) rounds of fixes")
+    if let reason = reasonToRefuse(proposal.edits) { return .refused(reason) }
+    if let reason = rejected[proposal.identity] { return .canceled(reason) }
+    return .canceled(
+      proposal.topology == nil
+        ? "stopped after \(Self.maxRounds) rounds of fixes" : TopologyPlan.unsupportedNotation)
   }
 }

@@ -13,6 +13,7 @@ struct Proposal {
   struct Identity: Hashable {
     let path: String
     let words: [String]
+    var isTopology = false
   }
 
   let purpose: Purpose
@@ -29,7 +30,8 @@ struct Proposal {
     purpose = .topology(edit)
     identity = Identity(
       path: path,
-      words: [edit.change.cluster, "\(edit.test.rawValue) \(edit.isRewritten)"] + edit.change.steps)
+      words: [edit.change.cluster, "\(edit.test.rawValue) \(edit.isRewritten)"] + edit.change.steps,
+      isTopology: true)
   }
 
   var edits: [TextEdit] {

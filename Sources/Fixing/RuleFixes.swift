@@ -26,12 +26,8 @@ struct RuleFixes {
     if case .accept(let reason) = way {
       return IgnoreComments.proposals(for: state.report, of: state.reading, reason: reason)
     }
-    return proposals(for: state.report.findings, in: state)
-  }
 
-  /// Returns the fixes for some of the findings, in the same order.
-  func proposals(for findings: [Finding], in state: FixState) -> [Proposal] {
-    let found = findings.compactMap { finding in
+    let found = state.report.findings.compactMap { finding in
       fix(of: finding, state).map { (finding: finding, fix: $0) }
     }
     return Severity.allCases.reversed().flatMap { severity in
@@ -40,12 +36,9 @@ struct RuleFixes {
     }.map { Proposal(resolving: [$0], by: $1, in: state.path($0.span.file)) }
   }
 
-  /// Returns an entry for each finding that these proposals resolve, in file order.
-  func entries(applying proposals: [Proposal], in state: FixState) -> [FixResult.Entry] {
-    proposals.flatMap { proposal -> [(Finding, Finding.FixEdits)] in
-      guard case .findings(let findings, let fix) = proposal.purpose else { return [] }
-      return findings.map { ($0, fix) }
-    }.sorted { $0.0.span < $1.0.span }.map { entry($0, $1, obstacle: nil, state) }
+  /// Returns whether an error or a warning has no fix but an unsafe one.
+  func leavesFaultForUnsafeFix(in report: CheckReport) -> Bool {
+    report.findings.contains { $0.severity > .note && $0.needsUnsafeFix && !isDesignChange($0) }
   }
 
   /// Returns an entry for each remaining finding that has a fix.
@@ -60,19 +53,19 @@ struct RuleFixes {
         let isFiltered = state.reading.file(finding.span.file)?.sourceMap != nil
         let reason = refusal(path) ?? (isFiltered ? "the file is too large to edit" : nil)
         return entry(
-          finding, IgnoreComments.fix([]),
+          for: finding, IgnoreComments.fix([]),
           obstacle: reason.map { .refused($0) }
             ?? .canceled("a comment cannot be added here; use --write-baseline instead"),
-          state)
+          in: state)
       }
       if let fix = fix(of: finding, state) {
         let proposal = Proposal(resolving: [finding], by: fix, in: path)
-        return entry(finding, fix, obstacle: obstacle(proposal), state)
+        return entry(for: finding, fix, obstacle: obstacle(proposal), in: state)
       }
       return finding.fixes.first.map { fix in
         let isUnsafe = isUnsafe(finding, fix, state)
         return entry(
-          finding, fix, obstacle: isUnsafe ? .unsafe(finding.fixRisk) : .suggestion, state)
+          for: finding, fix, obstacle: isUnsafe ? .unsafe(finding.fixRisk) : .suggestion, in: state)
       }
     }
   }
@@ -82,10 +75,7 @@ struct RuleFixes {
     let allowsUnsafe: Bool
     switch way {
     case .accept: return nil
-    case .fix(let unsafe): allowsUnsafe = unsafe
-    // Changing the cluster so that it meets its requirements is what `improve` is for.
-    case .improve(_, let unsafe):
-      allowsUnsafe = unsafe || finding.rule == Catalog.unmetRequirement.name
+    case .fix(let unsafe), .improve(_, let unsafe): allowsUnsafe = unsafe
     }
     return finding.fixes.first {
       !$0.edits.isEmpty && $0.safety != .suggestion
@@ -94,7 +84,14 @@ struct RuleFixes {
   }
 
   private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState) -> Bool {
-    fix.safety == .unsafe || labeledUnsafe.contains(Self.label(finding, fix, state))
+    !isDesignChange(finding)
+      && (fix.safety == .unsafe || labeledUnsafe.contains(Self.label(finding, fix, state)))
+  }
+
+  /// Returns whether a finding's fix is the kind of change that the user runs `improve` for.
+  private func isDesignChange(_ finding: Finding) -> Bool {
+    guard case .improve = way else { return false }
+    return finding.listsMembersInSpec || finding.rule == Catalog.unmetRequirement.name
   }
 
   private static func label(_ finding: Finding, _ fix: Finding.FixEdits, _ state: FixState)
@@ -103,8 +100,9 @@ struct RuleFixes {
     [finding.rule, state.path(finding.span.file), fix.title]
   }
 
-  private func entry(
-    _ finding: Finding, _ fix: Finding.FixEdits, obstacle: FixResult.Obstacle?, _ state: FixState
+  func entry(
+    for finding: Finding, _ fix: Finding.FixEdits, obstacle: FixResult.Obstacle? = nil,
+    in state: FixState
   ) -> FixResult.Entry {
     FixResult.Entry(
       place: state.report.files.place(finding.span), rule: finding.rule, title: fix.title,
@@ -112,4 +110,10 @@ struct RuleFixes {
       changed: Set(fix.edits.map { state.path($0.span.file) }),
       finding: finding.identity(in: state.report.files))
   }
+}
+
+extension Finding {
+  var hasApplicableFix: Bool { fixes.contains { $0.safety != .suggestion && !$0.edits.isEmpty } }
+
+  var needsUnsafeFix: Bool { hasApplicableFix && !fixes.contains { $0.safety == .safe } }
 }

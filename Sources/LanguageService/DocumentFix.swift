@@ -25,20 +25,13 @@ struct DocumentFix {
     guard needsOtherTopology, report.clusters.count(where: \.needsFix) <= CheckReport.maxFixes
     else { return nil }
 
-    let result = Fixer.fix(
-      list, reading: reading, options: reading.options, way: .improve(surviving: [], unsafe: false),
+    let result = Fixer.recommendedFix(
+      list, reading: reading, options: reading.options, goals: [],
       refusal: { $0 == file.path ? nil : "another file" })
     guard !result.topologyChanges.isEmpty, let bytes = result.texts[file.path] else { return nil }
 
-    findings =
-      FixAttribution(result, to: report, of: reading, leaving: result.report)
-      .findingsWithEveryChange
+    findings = FixAttribution(result, to: report, leaving: result.report).findings
     title = ImprovementWording.joined(result.edits.map(\.imperative).uniqued)
     self.bytes = bytes
   }
-}
-
-extension Finding {
-  /// Whether the finding's remedy is a part of the `DocumentFix`, instead of its own fix.
-  var followsDocumentFix: Bool { plannedFix != nil && plannedFix != fixes.first }
 }

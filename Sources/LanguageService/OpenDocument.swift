@@ -145,7 +145,7 @@ struct OpenDocument {
       ]
     }
     let help =
-      finding.followsDocumentFix
+      finding.followsPlan
       ? finding.plannedFix.map { redactor.message($0.title) } : finding.help
     return [
       "range": value(of: finding.span.range, in: file),
@@ -181,10 +181,10 @@ struct OpenDocument {
   }
 
   private func quickFixes(for findings: [Finding]) -> [JSONValue] {
-    let own = findings.filter { !$0.followsDocumentFix }.flatMap { finding in
+    let own = findings.filter { !$0.followsPlan }.flatMap { finding in
       finding.fixes.filter { !$0.edits.isEmpty }.map { action($0, for: finding) }
     }
-    let following = findings.filter(\.followsDocumentFix)
+    let following = findings.filter(\.followsPlan)
     guard let fix, !following.isEmpty else { return own }
 
     let whole: JSONValue = [

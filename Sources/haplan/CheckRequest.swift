@@ -110,10 +110,8 @@ struct CheckRequest {
       report.findings = []
     }
 
-    // Recommend a command that fixes the findings. Trying one in memory takes time, so
-    // machine-readable output gets a command only for topology changes.
     let advice = FixAdvice(list, reading: reading, options: input.options)
-    report = advice.added(to: report, isTopologyOnly: !hasHumanReadableOutput)
+    report = advice.added(to: report, isTopologyOnly: !showsEveryFixCommand(for: report))
 
     applyFailOn(to: &report.findings, of: reading)
     if input.isQuiet { report.findings.removeAll { !$0.failsRun } }
@@ -121,9 +119,15 @@ struct CheckRequest {
     return report
   }
 
-  private var hasHumanReadableOutput: Bool {
+  /// Returns whether an output shows the recommended command. Trying one in memory takes time, so other
+  /// formats get a command only for changes of topology, as does JSON for a fleet or for mere notes.
+  private func showsEveryFixCommand(for report: CheckReport) -> Bool {
+    if showsStatistics { return false }
+
     let formats = Set([output] + reports.map(\.format))
-    return !formats.isDisjoint(with: [.text, .markdown, .html]) && !showsStatistics
+    if !formats.isDisjoint(with: [.text, .markdown, .html]) { return true }
+    return formats.contains(.json) && report.clusters.count <= CheckReport.maxFixes
+      && report.findings.contains { $0.severity > .note }
   }
 
   /// Writes the additional reports, and then the main one.

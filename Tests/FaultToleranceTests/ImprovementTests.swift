@@ -161,7 +161,7 @@ import Testing
       (
         "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: all}\n"
           + "etcd: {topology: external, zones: {a: 2, b: 1}}",
-        "move etcd-2 to zone c"
+        "move an etcd member from zone a to zone c"
       ),
       (
         "controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
@@ -186,7 +186,7 @@ import Testing
       ),
       (
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancers: {zones: {a: 2}}",
-        "move a control-plane node from zone a to a third zone and lb-2 to zone b"
+        "move a control-plane node from zone a to a third zone and a load balancer from zone a to zone b"
       ),
       (
         "controlPlane: {zones: {a: 3}}\netcd: stacked",

@@ -12,7 +12,12 @@ extension EndpointMatcher {
         endpoints: [])
     }
 
-    let endpoints = endpoints(urls, from: node)
+    var endpoints = endpoints(urls, from: node)
+    let spaced = flag.itemsAfterSpace
+    for index in endpoints.indices.dropFirst() where spaced.contains(urls[index].value) {
+      endpoints[index].followsSpace = true
+    }
+
     if endpoints.isEmpty {
       return EtcdServers(source: .missing, span: flag.valueSpan, endpoints: [])
     }

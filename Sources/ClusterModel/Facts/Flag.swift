@@ -52,6 +52,14 @@ public struct Flag: Sendable, Hashable {
     if case .text(let text) = value { text } else { nil }
   }
 
+  /// The items of a list that follow a comma and a space. A component reads that space as part of the item.
+  public var itemsAfterSpace: [String] {
+    guard let text, text.hasSubstring(", ") else { return [] }
+    return text.fields(at: ",").dropFirst().filter { $0.hasPrefix(" ") }.map {
+      String($0.filter { $0 != " " })
+    }
+  }
+
   /// Returns the trimmed, nonempty items of a comma-separated value, or `nil` if it is unknown.
   /// Each item has its own range if the value appears verbatim in `file`.
   public func list(in file: SourceFile?) -> [Located<String>]? {

@@ -67,7 +67,7 @@ public struct EtcdServers: Sendable {
 
   /// The sorted, unique indices of the members that the list reaches.
   public var members: [Int] {
-    let all = endpoints.compactMap(\.member)
+    let all = endpoints.compactMap { $0.followsSpace ? nil : $0.member }
     return zip(all, all.dropFirst()).allSatisfy { $0 < $1 } ? all : all.uniqued.sorted()
   }
 }
@@ -84,9 +84,11 @@ public struct EtcdEndpoint: Sendable {
   }
 
   public let text: Located<String>
-  /// The index of the member that the endpoint reaches; `nil` if none matches.
-  public let member: Int?
+  /// The index of the member that the endpoint names; `nil` if none matches.
+  public var member: Int?
   public let doubt: Doubt?
+  /// Whether a space precedes the endpoint, so that the API server cannot connect to it.
+  public var followsSpace = false
 
   public init(text: Located<String>, member: Int?) {
     (self.text, self.member, doubt) = (text, member, nil)

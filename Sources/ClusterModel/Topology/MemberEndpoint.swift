@@ -7,11 +7,10 @@ public struct MemberEndpoint: Sendable {
   /// member's address or host name, and every listed endpoint has one scheme and etcd's standard port.
   public let isInferred: Bool
 
-  /// Returns `nil` unless the URL follows from the input. A member that is known only by name
-  /// qualifies if the other endpoints use names too, or if `allowsPlaceholder` is set.
+  /// Returns `nil` unless the URL follows from the input, or there is a `placeholder` for its host. A
+  /// member that is known only by name qualifies if the other endpoints use names too.
   public init?(
-    of member: Member, in cluster: Cluster, like servers: EtcdServers,
-    allowsPlaceholder: Bool = false
+    of member: Member, in cluster: Cluster, like servers: EtcdServers, placeholder: String? = nil
   ) {
     func remote(_ urls: [Located<String>]) -> (text: String, url: EndpointURL)? {
       urls.compactMap { text in EndpointURL.parse(text.value).map { (text.value, $0) } }
@@ -22,14 +21,16 @@ public struct MemberEndpoint: Sendable {
       (url, isInferred) = (client.text, false)
       return
     }
-    let listed = servers.endpoints.filter { $0.member != nil }.map(\.text)
+    // A wholly stale list still shows the scheme and the port.
+    let matched = servers.endpoints.filter { $0.member != nil }
+    let listed = (matched.isEmpty ? servers.endpoints : matched).map(\.text)
     guard let model = remote(listed)?.url ?? listed.first.flatMap({ EndpointURL.parse($0.value) })
     else { return nil }
     let node = member.node.map { cluster.nodes[$0] }
     let name = Self.dnsName(of: member, in: cluster, like: servers)
     guard
       let host = name ?? client?.url.host ?? node?.address?.value
-        ?? remote(member.peerURLs)?.url.host ?? (allowsPlaceholder ? node?.name : nil),
+        ?? remote(member.peerURLs)?.url.host ?? placeholder,
       !Placeholder.isUnknown(host), EndpointURL.isBareHost(host)
     else { return nil }
     let port = client.flatMap { EndpointURL.isBareHost($0.text) ? nil : $0.url.port } ?? model.port
@@ -39,7 +40,7 @@ public struct MemberEndpoint: Sendable {
     let areUniform = listed.map { EndpointURL.parse($0.value) }.allSatisfy {
       $0?.scheme == model.scheme && $0?.port == StandardPort.etcd && $0?.isLoopback == false
     }
-    isInferred = !isAddressStated || !areUniform || model.scheme == nil
+    isInferred = !isAddressStated || !areUniform || model.scheme == nil || matched.isEmpty
   }
 
   /// Returns the member's name with the DNS domain of the other endpoints, if each of them is named

@@ -119,7 +119,7 @@ package struct Improvement: Sendable {
   /// change that number in the other direction.
   package var next: Option? {
     guard let best, best.stages.isEmpty else { return nil }
-    if goals.oddMemberCounts != nil {
+    if goals.oddMemberCounts != nil, original.hasEvenMemberCount {
       let count = original.etcd.voters.count
       var other = goals
       other.oddMemberCounts = best.cluster.etcd.voters.count < count ? count...Int.max : 1...count
@@ -190,13 +190,17 @@ extension Assessment {
   /// Computes the value that `improvement` caches.
   func findImprovement() -> Improvement? {
     if cluster.isOnOneComputer { return nil }
-    guard status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
-      cluster.etcd.isComplete
-    else { return onceStarted?.improvement }
-    guard let goals = implicitGoals else { return nil }
+    if let onceStarted { return onceStarted.improvement }
+    guard (corrected ?? self).status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
+      cluster.etcd.isComplete, let goals = implicitGoals
+    else { return nil }
+
     let improvement = Improvement(self, goals)
-    guard improvement.best == nil, goals.oddMemberCounts != nil else { return improvement }
-    return toleranceGoals.map { Improvement(self, $0) }
+    // A default goal that is out of reach must not cost the fix for a requirement or a single machine.
+    guard improvement.best == nil, let first = toleranceGoals,
+      first.unmet != goals.unmet || cluster.hasEvenMemberCount
+    else { return improvement }
+    return Improvement(self, first)
   }
 }
 

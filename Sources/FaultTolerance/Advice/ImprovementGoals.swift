@@ -59,46 +59,64 @@ extension Assessment {
     goals(asked, unavailability: nil, isRequirement: false)
   }
 
-  /// The requirements that are not met. If all are, the goal is to remove the single points of failure
-  /// that the summary reports. An even number of etcd members must also become odd.
+  /// Returns the search for surviving any one failure domain of a type, or `nil` if the cluster does.
+  package func improvement(survivingAnyOne level: String) -> Improvement? {
+    goals(asking: [Self.singleFailureGoal(.domain(level), 1)]).map { Improvement(self, $0) }
+  }
+
+  /// The goals without `--survive`: to meet the requirements, to remove every single point of failure
+  /// that the summary would report, and to have an odd number of etcd members.
   package var implicitGoals: ImprovementGoals? {
-    guard cluster.hasEvenMemberCount else { return toleranceGoals }
-    var goals =
-      toleranceGoals
-      ?? ImprovementGoals(
-        unmet: [], kept: currentTolerance, unavailability: nil, isRequirement: false,
-        preferred: possibleTolerance)
-    goals.oddMemberCounts = 1...Int.max
+    let required = requirementGoals
+    let levels = levelsWithSinglePointOfFailure.filter { level in
+      required == nil || !intendsSingleDomain(at: level)
+    }
+    let unmet = (required?.unmet ?? []) + singleFailureGoals(at: levels)
+    guard required != nil || !unmet.isEmpty || cluster.hasEvenMemberCount else { return nil }
+
+    let stated = cluster.stated.requirements?.allFailuresToSurvive ?? []
+    let met = stated.filter { survives($0.failures, service: $0.service) == .survives }
+    var goals = goals(
+      unmet: unmet.uniqued { "\($0.failures.described) \($0.service)" },
+      kept: required?.kept ?? met,
+      unavailability: required?.unavailability, isRequirement: required != nil)
+    if cluster.hasEvenMemberCount || cluster.etcd.voters.count == 2 {
+      goals.oddMemberCounts = 1...Int.max
+    }
     return goals
   }
 
-  /// The `implicitGoals` that concern failures.
+  /// The most urgent of the `implicitGoals`: the requirements, or else the failures in the headline.
   package var toleranceGoals: ImprovementGoals? {
-    if let requirements = cluster.stated.requirements {
-      let limit = requirements.unavailability?.value
-      let isDownTooLong = self.requirements.contains {
-        if case .availability = $0.kind { $0.status == .notMet } else { false }
-      }
-      let own = goals(
-        requirements.allFailuresToSurvive, unavailability: isDownTooLong ? limit : nil,
-        isRequirement: true)
-      if let own { return own }
-    }
-    var asked: [Requirements.Survive] = []
-    if tolerance(against: .machine).hasSinglePointOfFailure {
-      asked.append(Self.singleFailureGoal(.machine, 1))
-    }
-    if let level = levelWithSinglePointOfFailure {
-      asked.append(Self.singleFailureGoal(.domain(level), 1))
-    }
-    return asked.isEmpty ? nil : goals(asked, unavailability: nil, isRequirement: false)
+    requirementGoals
+      ?? goals(asking: singleFailureGoals(at: Array(levelsWithSinglePointOfFailure.prefix(1))))
   }
 
-  /// The first failure-domain type with a single point of failure, in the order of the summary.
-  package var levelWithSinglePointOfFailure: String? {
+  private var requirementGoals: ImprovementGoals? {
+    guard let stated = cluster.stated.requirements else { return nil }
+    let isDownTooLong = requirements.contains {
+      if case .availability = $0.kind { $0.status == .notMet } else { false }
+    }
+    return goals(
+      stated.allFailuresToSurvive,
+      unavailability: isDownTooLong ? stated.unavailability?.value : nil,
+      isRequirement: true)
+  }
+
+  /// Returns the goals to survive any one domain of each type, and any one machine if that is unmet.
+  private func singleFailureGoals(at levels: [String]) -> [Requirements.Survive] {
+    let isFragile =
+      status(of: .controlPlane) == .down || tolerance(against: .machine).hasSinglePointOfFailure
+    return ((isFragile ? [.machine] : []) + levels.map(FailureClass.domain)).map {
+      Self.singleFailureGoal($0, 1)
+    }
+  }
+
+  /// The failure-domain types with a single point of failure that no setting causes, the main one first.
+  package var levelsWithSinglePointOfFailure: [String] {
     let main = cluster.mainLevel
-    return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main }).first(
-      where: hasFatalDomain)
+    return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main })
+      .filter((corrected ?? self).hasFatalDomain)
   }
 
   /// Returns the goals of a cluster without requirements: to survive as many machine and `level`
@@ -151,9 +169,25 @@ extension Assessment {
       }
     }
     guard !unmet.isEmpty || unavailability != nil else { return nil }
+    return goals(
+      unmet: unmet, kept: asked.filter { !unmet.contains($0) }, unavailability: unavailability,
+      isRequirement: isRequirement)
+  }
+
+  /// Returns goals that also keep the present tolerance, and an odd number of members.
+  private func goals(
+    unmet: [Requirements.Survive], kept: [Requirements.Survive], unavailability: Double?,
+    isRequirement: Bool
+  ) -> ImprovementGoals {
+    let working = corrected ?? self
+    // The search counts machines, so it cannot keep the number odd if two members share one.
+    let hosts = cluster.etcd.voters.compactMap(\.node)
+    let staysOdd = !cluster.etcd.voters.count.isMultiple(of: 2) && Set(hosts).count == hosts.count
     return ImprovementGoals(
-      unmet: unmet, kept: asked.filter { !unmet.contains($0) } + currentTolerance,
-      unavailability: unavailability, isRequirement: isRequirement, preferred: possibleTolerance)
+      unmet: unmet, kept: kept + working.currentTolerance.filter { !kept.contains($0) },
+      unavailability: unavailability, isRequirement: isRequirement,
+      oddMemberCounts: staysOdd ? 1...Int.max : nil,
+      preferred: working.possibleTolerance)
   }
 
   /// The loss of one domain of the main type, if only machines without a domain leave it in doubt.

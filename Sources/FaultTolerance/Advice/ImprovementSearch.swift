@@ -25,7 +25,7 @@ struct ImprovementSearch: Sendable {
     self.layout = layout
     self.goals = goals
     test = SpreadTest(goals, layout)
-    settings = Self.settings(of: layout.cluster)
+    settings = Self.settings(of: layout)
   }
 
   /// Whether the failure domains that may be lost always contain at least half of the voting
@@ -37,10 +37,10 @@ struct ImprovementSearch: Sendable {
     return count > 0 && test.maxDomainsLost > 0 && count <= 2 * test.maxDomainsLost
   }
 
-  private static func settings(of cluster: Cluster) -> [TopologyChange] {
+  /// Returns the changes to settings that a candidate may have, besides its corrections.
+  private static func settings(of layout: MachineLayout) -> [TopologyChange] {
+    let cluster = layout.cluster
     var settings: [TopologyChange] = []
-    let refused = cluster.startupFailurePhrase
-    if !refused.isEmpty { settings.append(.start(refused)) }
     let unplacedMembers = cluster.etcd.members.filter(\.hasUnknownMachine).map(\.name)
     if !unplacedMembers.isEmpty { settings.append(.assumeDedicatedMachines(unplacedMembers)) }
     let servers = cluster.apiServers
@@ -70,9 +70,8 @@ struct ImprovementSearch: Sendable {
     ) {
       settings.append(.useLocalAPIServers)
     }
-    if servers.contains(where: { $0.servers.members.count < cluster.etcd.members.count }) {
-      settings.append(.listMembers)
-    }
+    let hasLocalList = servers.contains { $0.servers.members.count < cluster.etcd.members.count }
+    if hasLocalList, layout.faultyLists.isEmpty { settings.append(.listMembers) }
     if cluster.balancers.contains(where: { cluster.leaseLoop(of: $0) != nil }) {
       settings.append(.leaseLocally)
     }
@@ -103,7 +102,7 @@ struct ImprovementSearch: Sendable {
   /// more than `limit` changes.
   mutating func bestOption(atMost limit: Int?) -> Improvement.Option? {
     // Using the machines that already exist is the least work.
-    if let option = promotingLearners() ?? addingMembersToExistingNodes() { return option }
+    if let option = promotingLearners() ?? completingExistingNodes() { return option }
 
     let scope = Scope(
       maxAssessments: Self.maxAssessmentsForBest, endpointMachines: endpointMachines)
@@ -119,8 +118,9 @@ struct ImprovementSearch: Sendable {
       if hasTooFewDomains { return nil }
       scope.mayAddDomains = false
     } else {
-      scope.maxChanges = best.count + 1
-      scope.excludedKinds = Self.kinds(best.changes)
+      let chosen = best.changes.filter { !isCorrection($0) }
+      scope.maxChanges = chosen.count(where: \.requiresWork) + 1
+      scope.excludedKinds = Self.kinds(chosen)
     }
     return search(scope, atMost: nil)
   }
@@ -144,14 +144,19 @@ struct ImprovementSearch: Sendable {
     return learners.isEmpty ? nil : verifiedOption([.promote(learners)])
   }
 
-  /// Removes the etcd members that are gone, and adds as few as possible on nodes that have none.
-  private mutating func addingMembersToExistingNodes() -> Improvement.Option? {
-    let freeNodes = layout.nodesWithoutEtcdMember
-    let removals = missingMemberRemovals
+  /// Removes the etcd members that are gone. Then adds as few members as possible to control-plane nodes
+  /// that have none, or else the control plane to as few workers as possible that have one.
+  private mutating func completingExistingNodes() -> Improvement.Option? {
+    let nodes = layout.nodesWithoutEtcdMember
+    let workers = layout.workersWithEtcdMember
+    let candidates: [[TopologyChange]] =
+      nodes.indices.map { [.addStackedMembers(Array(nodes[...$0]))] }
+      + workers.indices.map { workers[...$0].map(TopologyChange.addControlPlane) }
 
-    for last in freeNodes.indices {
-      let addition = TopologyChange.addStackedMembers(Array(freeNodes[...last]))
-      if let option = verifiedOption(removals + [addition]) { return option }
+    for additions in candidates {
+      guard let option = verifiedOption(missingMemberRemovals + additions) else { continue }
+      // The corrections alone may be enough.
+      return verifiedOption([]) ?? option
     }
     return nil
   }
@@ -291,15 +296,38 @@ struct ImprovementSearch: Sendable {
 
   // MARK: Evaluation
 
-  /// Returns the changes as an option if the changed cluster meets the goals and they cause no errors.
-  /// Otherwise records the first rules that block a candidate, to explain an empty result.
-  private mutating func verifiedOption(_ changes: [TopologyChange]) -> Improvement.Option? {
+  /// Returns the changes and their corrections as an option, if the resulting cluster meets the goals and
+  /// has no new errors. Otherwise records the first rules that block a candidate, to explain an empty result.
+  private mutating func verifiedOption(_ chosen: [TopologyChange]) -> Improvement.Option? {
+    let changes = addingCorrections(to: chosen)
     guard let cluster = TopologyEditor.result(of: changes, layout) else { return nil }
     let result = verifier.evaluate(cluster) { $0.keeps(goals) }
     if case .causesErrors(let rules) = result, blockingRules.isEmpty { blockingRules = rules }
     guard result == .verified else { return nil }
     return Improvement.Option(
       changes: changes, cluster: cluster, voters: cluster.voterSpread(at: layout.level))
+  }
+
+  /// Returns the changes with the fixes to settings that their result needs. Those are never a choice.
+  private func addingCorrections(to chosen: [TopologyChange]) -> [TopologyChange] {
+    var changes = chosen.filter { !isCorrection($0) }
+    if leavesFaultyList(changes) { changes.append(.listMembers) }
+
+    let refused = layout.cluster.startupFailurePhrase
+    return refused.isEmpty ? changes : changes + [.start(refused)]
+  }
+
+  /// Returns whether a faulty list stays so. Removing the one unlisted member completes it, for example.
+  private func leavesFaultyList(_ changes: [TopologyChange]) -> Bool {
+    if layout.faultyLists.isEmpty { return false }
+    guard let result = TopologyEditor.result(of: changes, layout) else { return true }
+    return result.apiServers.contains {
+      $0.hasList(among: layout.faultyLists) && !$0.servers.isExact(for: result.etcd.members)
+    }
+  }
+
+  private func isCorrection(_ change: TopologyChange) -> Bool {
+    if case .start = change { true } else { change == .listMembers && !layout.faultyLists.isEmpty }
   }
 
   /// Returns the option with each removal applied to a machine that fewer API servers use, if that also
@@ -325,49 +353,12 @@ struct ImprovementSearch: Sendable {
 
   /// Returns whether every change in the option is necessary.
   private mutating func isMinimal(_ option: Improvement.Option) -> Bool {
-    option.changes.indices.filter { option.changes[$0].requiresWork }.allSatisfy { index in
-      var fewer = option.changes
+    let chosen = option.changes.filter { !isCorrection($0) }
+    return chosen.indices.filter { chosen[$0].requiresWork }.allSatisfy { index in
+      var fewer = chosen
       fewer.remove(at: index)
       return verifiedOption(fewer) == nil
     }
-  }
-
-  func needsWitnessAlone(_ option: Improvement.Option) -> Bool {
-    let new = Set(
-      option.changes.filter(\.requiresWork).compactMap(\.target).filter(\.isNew).map(\.name))
-    guard let level = layout.level, !new.isEmpty else { return false }
-    let cluster = option.cluster
-    let witnesses = Set(
-      cluster.nodes.indices.filter { index in
-        cluster.nodes[index].domains.contains {
-          $0.level == level && !new.isDisjoint(with: $0.names)
-        }
-      })
-    let servers = cluster.apiServers.indices.filter { index in
-      cluster.apiServers[index].node.map { witnesses.contains($0) } ?? false
-    }
-    let hosts = Set(cluster.dependencies.flatMap(\.replicas).compactMap(\.machine))
-    guard !servers.isEmpty, !witnesses.contains(where: { hosts.contains(cluster.nodes[$0].name) })
-    else { return false }
-    // A witness runs nothing else, so the new domains have no load balancer either.
-    let balancers = cluster.balancers.filter { balancer in
-      !cluster.places(balancer.domains, on: balancer.node).contains {
-        $0.level == level && !new.isDisjoint(with: $0.names)
-      }
-    }
-    let numbers = Renumbering(count: cluster.apiServers.count, without: Set(servers))
-    func left(_ electors: [ControllerInstance]) -> [ControllerInstance] {
-      electors.filter { $0.node.map { !witnesses.contains($0) } ?? true }
-    }
-    let nodes = Renumbering(count: cluster.nodes.count, without: [])
-    let changed = cluster.with(
-      apiServers: cluster.apiServers.indices.filter { !servers.contains($0) }
-        .map { cluster.apiServers[$0] },
-      controllerManagers: left(cluster.controllerManagers), schedulers: left(cluster.schedulers),
-      balancers: balancers.map { $0.renumbered(nodes: nodes, apiServers: numbers) })
-    // Without any load balancer, the model would stop covering client access.
-    return balancers.isEmpty == cluster.balancers.isEmpty
-      && verifier.evaluate(changed) { $0.keeps(goals) } == .verified
   }
 }
 

@@ -18,12 +18,25 @@ extension ImprovementWording {
     return steps.compactMap(\.self)
   }
 
+  /// Whether the option changes `--etcd-servers`.
+  package var changesLists: Bool {
+    extendsLists || shortensLists || option.changes.contains(.listMembers)
+  }
+
   /// The imperative for everything that the option changes in `--etcd-servers`.
   package var listingClause: String {
     let removal = "update \(setting)"
     guard extendsLists || option.changes.contains(.listMembers) else { return removal }
-    return shortensLists
-      ? "list exactly the remaining etcd members in \(setting)" : extensionClause
+
+    let before = improvement.original.apiServers.flatMap(\.servers.endpoints)
+    let dropsEndpoint =
+      option.changes.contains(.listMembers)
+      && before.contains { $0.member == nil || $0.followsSpace }
+    guard shortensLists || dropsEndpoint else { return extensionClause }
+
+    let voters = option.cluster.etcd.voters
+    let members = names(of: voters) ?? allMembers
+    return "set \(setting) to the \(Words.noun("URL", for: voters.count)) of \(members)"
   }
 
   /// Returns the imperative for the etcd members of new control-plane nodes. It goes without saying
@@ -53,9 +66,9 @@ extension ImprovementWording {
     return count == 0 ? nil : "add a load balancer on \(count == 1 ? "the" : "each") new node"
   }
 
-  /// Returns `listingClause`, if some changes need it and do not say so themselves.
+  /// Returns `listingClause`, if some changes need it and no change of the option says so itself.
   func endpointsClause(impliedBy changes: [TopologyChange]) -> String? {
-    if changes.contains(.listMembers) { return nil }
+    if option.changes.contains(.listMembers) { return nil }
 
     let isNeeded = changes.contains { change in
       switch change {
@@ -80,6 +93,11 @@ extension ImprovementWording {
   }
 
   private var setting: String { improvement.original.etcdEndpointsSetting }
+
+  private var allMembers: String {
+    let count = option.cluster.etcd.voters.count
+    return count == 1 ? "the member" : count == 2 ? "both members" : "all \(count) members"
+  }
 
   private var extendsLists: Bool {
     option.cluster.apiServers.contains { $0.listsNewMember && $0.servers.endpoints.count > 1 }
@@ -106,7 +124,7 @@ extension ImprovementWording {
       return added.filter { !listed.contains($0.name) }
     }.filter { !$0.isEmpty }
 
-    let generic = "list every etcd member in \(setting)"
+    let generic = "list \(allMembers) in \(setting)"
     guard let added = gains.first, Set(gains.map { $0.map(\.name) }).count == 1 else {
       return generic
     }
@@ -117,14 +135,29 @@ extension ImprovementWording {
       return "list the new \(Words.noun("member", for: added.count)) in \(setting)"
     }
 
-    let areKnown =
-      existing.count == added.count && added.allSatisfy(\.isNameStated)
-      && !before.etcd.members.contains(where: \.hasGuessedURL)
-    return areKnown ? "add \(Words.listed(added.map(\.name))) to \(setting)" : generic
+    guard existing.count == added.count, let names = names(of: added) else { return generic }
+    return "add \(names) to \(setting)"
+  }
+
+  /// Returns the names of members as a phrase, unless one has none or its endpoint is a guess.
+  private func names(of members: [Member]) -> String? {
+    let names = members.compactMap(option.cluster.statedName)
+    let isGuessed = improvement.original.etcd.members.contains(where: \.hasGuessedURL)
+    return names.count == members.count && !isGuessed ? Words.listed(names) : nil
   }
 }
 
 extension Cluster {
+  /// Returns the name of a member or of its node, or else its host; `nil` if the input has none.
+  package func statedName(of member: Member) -> String? {
+    if member.isNameStated { return member.name }
+    let node = member.node.map { nodes[$0] }
+    if let node, node.isControlPlane ? !node.isUnnamed : node.name != member.name {
+      return node.name
+    }
+    return (member.clientURLs + member.peerURLs).first.flatMap { EndpointURL.parse($0.value)?.host }
+  }
+
   fileprivate var hostedBalancers: [LoadBalancer] {
     balancers.filter { $0.node != nil && $0.kind != .nodeLocal }
   }

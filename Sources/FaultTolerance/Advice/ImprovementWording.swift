@@ -11,7 +11,8 @@ package struct ImprovementWording {
     self.option = option
   }
 
-  private var level: String { DomainType(improvement.level ?? "").noun }
+  /// The failure-domain type of the changes, as a noun.
+  package var level: String { DomainType(improvement.level ?? "").noun }
 
   /// The wording of each stage; empty if the option has only one.
   private var stages: [ImprovementWording] {
@@ -21,10 +22,25 @@ package struct ImprovementWording {
   // MARK: In a sentence
 
   /// The changes as one imperative: `move cp2 to a third zone and lb2 to zone b`.
-  package var advice: String { Self.joined(clauses) }
+  package var advice: String { Self.joined(clauses(of: option.changes)) }
 
   /// One imperative for each kind of change.
-  package var clauses: [String] { clauses(of: option.changes) }
+  package var clauses: [String] {
+    clauses(of: option.changes.filter { !guessedPlacements.contains($0) })
+      + [guessedMachines.map { "confirm the \(level) of \($0)" }].compactMap(\.self)
+  }
+
+  /// The placements of existing machines whose failure domain is unknown, beside real changes. They are a
+  /// question for the user, and no change to the cluster.
+  package var guessedPlacements: [TopologyChange] {
+    guard improvement.domains > 0, option.count > 0 else { return [] }
+    return option.changes.filter { $0.action == "place" }
+  }
+
+  /// The machines of `guessedPlacements`, such as `3 control-plane nodes and lb1`.
+  package var guessedMachines: String? {
+    guessedPlacements.isEmpty ? nil : subject(of: guessedPlacements)
+  }
 
   /// Returns the imperatives for some of the option's changes, with the updates that they imply.
   package func clauses(of changes: [TopologyChange]) -> [String] {
@@ -102,6 +118,11 @@ package struct ImprovementWording {
     case .add:
       return additions(machines.map(\.kind), isPlaced: target != nil)
         + (target.map { " in \($0)" } ?? "")
+    // The host of an inventory may have other roles, which stay.
+    case .remove
+    where improvement.original.formats == [.ansibleInventory]
+      && machines.allSatisfy { $0.kind == .etcdMember }:
+      return names + " from etcd"
     case .move: return names + (target.map { " to \($0)" } ?? "")
     default: return names + (target.map { " in \($0)" } ?? "")
     }
@@ -133,23 +154,24 @@ package struct ImprovementWording {
   /// Returns where a machine that is placed, moved or removed is now, if haplan made up its name.
   private func unnamedOrigin(_ change: TopologyChange) -> Origin? {
     let cluster = improvement.original
-    func isUnnamed(_ machine: TopologyChange.Machine) -> Bool {
-      machine.kind == .controlPlaneNode
-        && cluster.nodes.contains { $0.isUnnamed && $0.name == machine.name }
-    }
+    guard let machine = change.machine else { return nil }
+
+    let isUnnamed =
+      switch machine.kind {
+      case .controlPlaneNode: cluster.nodes.contains { $0.isUnnamed && $0.name == machine.name }
+      case .etcdMember:
+        cluster.formats == [.haplan]
+          && cluster.etcd.members.contains { !$0.isNameStated && $0.name == machine.name }
+      case .balancer:
+        cluster.balancers.count > 1
+          && cluster.balancers.contains { $0.isUnnamed && $0.name == machine.name }
+      }
+    guard isUnnamed else { return nil }
+
     switch change {
-    case .move(let machine, let from, _) where isUnnamed(machine):
-      return Origin(kind: machine.kind, domain: from)
-    case .place(let machine, _)
-    where isUnnamed(machine)
-      || cluster.balancers.count > 1
-        && cluster.balancers.contains { $0.isUnnamed && $0.name == machine.name }:
-      return Origin(kind: machine.kind, domain: nil)
-    case .remove(let machine, let from)
-    where isUnnamed(machine)
-      || cluster.etcd.members.contains { !$0.isNameStated && $0.name == machine.name }
-        && machine.kind == .etcdMember && cluster.formats == [.haplan]:
-      return Origin(kind: machine.kind, domain: from)
+    case .move(_, let from, _): return Origin(kind: machine.kind, domain: from)
+    case .remove(_, let from): return Origin(kind: machine.kind, domain: from)
+    case .place: return Origin(kind: machine.kind, domain: nil)
     default: return nil
     }
   }
@@ -261,6 +283,7 @@ package struct ImprovementWording {
       "run \(Words.listed(members)) on \(members.count == 1 ? "its own machine" : "separate machines")"
     case .addStackedMembers(let nodes):
       "add an etcd member on \(nodes.count == 1 ? "" : "each of ")\(Words.listed(nodes))"
+    case .addControlPlane(let node): "make \(node) a control-plane node"
     case .completeBackends: "list every API server as a backend of every load balancer"
     case .fixBalancers(let names, true):
       "fix the config errors that keep \(Words.listed(names)) from passing traffic"

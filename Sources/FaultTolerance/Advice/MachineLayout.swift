@@ -18,6 +18,10 @@ struct MachineLayout {
   }
 
   let cluster: Cluster
+  /// See `Cluster.faultyEtcdLists`.
+  let faultyLists: Set<Span>
+  /// The cluster whose wiring decides which machines are interchangeable. Its indices are the same.
+  private let corrected: Cluster
   /// The failure domain level; `nil` if failure domains do not matter.
   let level: String?
   /// The failure domains at the level. An entry with several names has redundant feeds, and fails
@@ -42,6 +46,8 @@ struct MachineLayout {
     self.usedNames = usedNames
     self.cluster = cluster
     self.level = level
+    faultyLists = cluster.faultyEtcdLists
+    corrected = cluster.corrected ?? cluster
     clientBalancers = Self.clientBalancers(of: cluster, at: level)
     backends = clientBalancers.map { cluster.apiServers(behind: cluster.balancers[$0]) }
     gone = cluster.etcd.members.indices.filter { !cluster.etcd.members[$0].canVote }
@@ -86,6 +92,14 @@ struct MachineLayout {
     return idle.sorted {
       $0.count == $1.count ? Element.precedes($0.name, $1.name) : $0.count < $1.count
     }.map(\.name)
+  }
+
+  /// The other hosts that run an etcd member, if control-plane nodes run one too. A spec lists no
+  /// workers, so its other members are on machines that are not meant to be nodes.
+  var workersWithEtcdMember: [String] {
+    let isStacked = machines.contains { $0.type.runsAPIServer && $0.type.runsVotingMember }
+    guard isStacked, cluster.formats != [.haplan] else { return [] }
+    return machines.filter { $0.type.kind == .etcdMember && $0.node != nil }.map(\.name)
   }
 
   /// Returns the number of machines by type and failure domain.
@@ -231,17 +245,16 @@ struct MachineLayout {
     cluster.machineGroups.first { $0.format == .kops && $0.name.value == node.name }?.name.span
   }
 
-  /// Returns whether an API server starts, is behind every load balancer, and lists either its
-  /// local member or all members.
+  /// Returns whether an API server is behind every load balancer, and lists either its local member or
+  /// all members.
   private func hasStandardWiring(server: Int) -> Bool {
     let members = cluster.etcd.members
-    let listed = cluster.apiServers[server].servers.members
+    let listed = corrected.apiServers[server].servers.members
     let own = members.indices.filter {
       members[$0].node != nil && members[$0].node == cluster.apiServers[server].node
     }
-    return cluster.starts(cluster.apiServers[server].invocation)
+    return (listed == own || listed.count == members.count)
       && backends.allSatisfy { $0.contains(server) }
-      && (listed == own || listed.count == members.count)
   }
 
   private func hasStandardWiring(balancer: Int) -> Bool {

@@ -53,6 +53,8 @@ package enum TopologyChange: Sendable, Hashable {
   case assumeDedicatedMachines([String])
   /// Adds an etcd member to each named control-plane node that lacks one.
   case addStackedMembers([String])
+  /// Runs the control plane on the named worker, which already has an etcd member.
+  case addControlPlane(to: String)
   /// Adds every API server to every load balancer that lists backends.
   case completeBackends
   /// Fixes load balancers that pass no traffic (`isShut`), or none to some of their backends.
@@ -86,6 +88,7 @@ package enum TopologyChange: Sendable, Hashable {
     case .start: "start-programs"
     case .assumeDedicatedMachines: "house-members"
     case .addStackedMembers: "add-members"
+    case .addControlPlane: "add-control-plane"
     case .completeBackends: "complete-backends"
     case .fixBalancers: "mend-balancers"
     case .announceByBGP: "announce-by-bgp"

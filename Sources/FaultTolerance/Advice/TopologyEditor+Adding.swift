@@ -57,7 +57,7 @@ extension TopologyEditor {
       let listed = server.servers.members
       let isNewcomer = listed.isEmpty && controlPlaneNode != nil && server.node == controlPlaneNode
       return isNewcomer || voters.isSubset(of: listed) && !isLocal
-        ? listing(server, also: new) : server
+        ? server.listing([new]) : server
     }
   }
 
@@ -67,7 +67,7 @@ extension TopologyEditor {
     members[learner] = members[learner].with(isLearner: false)
     apiServers = apiServers.map { server in
       server.servers.members == voters && !usesOnlyLocalMember(server)
-        ? listing(server, also: learner) : server
+        ? server.listing([learner]) : server
     }
   }
 
@@ -90,25 +90,46 @@ extension TopologyEditor {
     addMember(named: memberName(besides: name), like: model, on: index, nil)
   }
 
+  /// Makes a worker a control-plane node, like the first one. Returns `false` if there is none.
+  mutating func addControlPlane(toNode name: String) -> Bool {
+    guard let index = nodes.firstIndex(where: { $0.name == name }),
+      let model = layout.machines.first(where: \.type.runsAPIServer)
+    else { return false }
+
+    nodes[index].isControlPlane = true
+    return addComponents(on: index, like: model)
+  }
+
   private mutating func addControlPlaneNode(
     named name: String, like model: MachineLayout.Machine, _ target: TopologyChange.Target?
   ) -> Bool {
-    guard let old = model.node, let like = apiServers.first(where: { $0.node == old }) else {
-      return false
-    }
-    let total = members.count
-    let own = members.indices.filter { members[$0].node == old }
-    let isLocal = usesOnlyLocalMember(like)
+    guard let old = model.node else { return false }
+
     let span = nodes[old].span
     nodes.append(
       Node(
         name: name, address: nil,
         domains: places(target, like: nodes[old].domains, at: span),
         isControlPlane: true, span: span))
-    let index = nodes.count - 1
-    if !own.isEmpty { addMember(named: memberName(besides: name), like: model, on: index, nil) }
+    return addComponents(on: nodes.count - 1, like: model)
+  }
+
+  /// Gives a node whatever runs on `model`, except a second etcd member.
+  private mutating func addComponents(on index: Int, like model: MachineLayout.Machine) -> Bool {
+    guard let old = model.node, let like = apiServers.first(where: { $0.node == old }) else {
+      return false
+    }
+    let name = nodes[index].name
+    let isLocal = usesOnlyLocalMember(like)
+    if members.contains(where: { $0.node == old }), !members.contains(where: { $0.node == index }) {
+      addMember(named: memberName(besides: name), like: model, on: index, nil)
+    }
+
     var endpoints = apiServers.first { $0.node == old }?.servers.endpoints ?? []
-    if isLocal { endpoints = [EtcdEndpoint(text: Located("", span), member: total)] }
+    if isLocal {
+      let own = members.firstIndex { $0.node == index }
+      endpoints = [EtcdEndpoint(text: Located("", nodes[old].span), member: own)]
+    }
     apiServers.append(
       APIServer(
         name: name, node: index, invocation: like.invocation, servers: like.servers.with(endpoints))

@@ -64,6 +64,7 @@ struct TopologyEditor {
       apiServers = apiServers.map(cluster.afterEtcdStarts)
       balancers = balancers.map { $0.withoutStartupFaults() }
     case .assumeDedicatedMachines: assignDedicatedMachines()
+    case .addControlPlane(let name): return addControlPlane(toNode: name)
     case .addStackedMembers(let names): for name in names { addMember(onNode: name) }
     case .completeBackends: completeBackends()
     case .fixBalancers(let names, _):
@@ -184,21 +185,13 @@ struct TopologyEditor {
     }
   }
 
+  /// Corrects the faulty lists. If there are none, it extends those that have only the local member.
   private mutating func listMembers() {
-    for index in apiServers.indices {
-      let listed = Set(apiServers[index].servers.members)
-      let missing = members.indices.filter { !listed.contains($0) }
-      apiServers[index] = missing.reduce(apiServers[index]) { listing($0, also: $1) }
+    let faulty = layout.faultyLists
+    apiServers = apiServers.map { server in
+      if faulty.isEmpty { return server.listing(Array(members.indices)) }
+      return server.hasList(among: faulty) ? server.listingExactly(members) : server
     }
-  }
-
-  func listing(_ server: APIServer, also member: Int) -> APIServer {
-    let endpoint = EtcdEndpoint(text: Located("", cluster.etcd.anchor), member: member)
-    var endpoints = server.servers.endpoints
-    endpoints.insert(endpoint, inOrderOf: \.member)
-    return APIServer(
-      name: server.name, node: server.node, invocation: server.invocation,
-      servers: server.servers.with(endpoints))
   }
 
   // MARK: Removing
@@ -231,9 +224,11 @@ struct TopologyEditor {
     }
     let servers = apiServers.indices.filter { !goneServers.contains($0) }.map { index in
       let server = apiServers[index]
-      let endpoints = server.servers.endpoints.filter { endpoint in
-        endpoint.member.map { !removedMembers.contains($0) } ?? true
-      }.map { EtcdEndpoint(text: $0.text, member: memberNumbers[$0.member]) }
+      var endpoints = server.servers.endpoints
+      endpoints.removeAll { $0.member.map(removedMembers.contains) == true }
+      for index in endpoints.indices {
+        endpoints[index].member = memberNumbers[endpoints[index].member]
+      }
       return APIServer(
         name: server.name, node: nodeNumbers[server.node], invocation: server.invocation,
         servers: server.servers.with(endpoints))

@@ -53,17 +53,27 @@ extension Assessment {
     }
   }
 
-  /// Returns whether the cluster is in one failure domain of this type by design: it is a lab, or
-  /// it has requirements that do not name the type, and breaks none of them. The `prod` profile never
-  /// accepts that, or one zone would pass where two fail.
+  /// Returns whether the cluster is in one failure domain of this type by design, and is a lab or
+  /// breaks none of its requirements.
   package func acceptsSingleDomain(at level: String) -> Bool {
-    let profile = cluster.stated.selectedProfile ?? cluster.stated.profile?.value
-    let isLab = profile == .lab
-    guard profile != .prod, isLab || cluster.stated.requirements != nil,
+    intendsSingleDomain(at: level)
+      && (statedProfile == .lab || requirements.allSatisfy { $0.status != .notMet })
+  }
+
+  /// Returns whether the cluster is in one failure domain of this type by design: it is a lab, or it has
+  /// requirements that do not name the type. The `prod` profile never accepts that, or one zone would
+  /// pass where two fail.
+  package func intendsSingleDomain(at level: String) -> Bool {
+    let isLab = statedProfile == .lab
+    guard statedProfile != .prod, isLab || cluster.stated.requirements != nil,
       elements(of: .domain(level)).count == 1,
       !cluster.requiredLevels.contains(level)
     else { return false }
-    return isLab || !requirements.isEmpty && requirements.allSatisfy { $0.status != .notMet }
+    return isLab || !requirements.isEmpty
+  }
+
+  private var statedProfile: Profile? {
+    cluster.stated.selectedProfile ?? cluster.stated.profile?.value
   }
 
   /// The failure domains that hold the whole control plane, and that the verdict assumes to stay up.

@@ -21,9 +21,11 @@ struct TopologyEdit {
   let isRewritten: Bool
   let improvement: Improvement
   let option: Improvement.Option
+  /// The inputs that the edits and the improvement refer to.
+  let files: [SourceFile]
 
-  /// Returns whether the cluster that is read from the edited file passes the test. Its startup
-  /// failures are left to the fixes that follow.
+  /// Returns whether the cluster that is read from the edited file passes the test. A startup failure
+  /// without a fix does not count against it.
   func isAchieved(in cluster: Cluster) -> Bool {
     let names = improvement.original.statedMachineNames
     guard cluster.layout(naming: names) == option.cluster.layout(naming: names) else {

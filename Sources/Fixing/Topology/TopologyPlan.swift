@@ -9,6 +9,7 @@ internal import Syntax
 struct TopologyPlan {
   let entry: ImproveReport.Entry
   private let file: SourceFile
+  private let files: [SourceFile]
   private let editor: ClusterEditor
 
   static let unsupportedNotation = "haplan cannot write this change in the file's notation"
@@ -21,7 +22,7 @@ struct TopologyPlan {
       guard let file = reading.file(entry.assessment.cluster.anchor.file) else { return nil }
       let editor = editors[file.id] ?? ClusterEditor(file)
       editors[file.id] = editor
-      return TopologyPlan(entry: entry, file: file, editor: editor)
+      return TopologyPlan(entry: entry, file: file, files: reading.files, editor: editor)
     }
   }
 
@@ -33,23 +34,43 @@ struct TopologyPlan {
   }
 
   /// Returns the first way to write the changes that is available: all of them, the other way out of an
-  /// even member count, or else one part of them. If the goals are met one at a time, it covers the first
-  /// stage, and the next round of edits finds the others again.
+  /// even member count, or else as many parts as the file can express.
   func firstProposal(where isAvailable: (Proposal) -> Bool) -> Proposal? {
-    guard case .change(let whole, let option, _) = entry.answer, cluster.hasEditableFormat,
-      doubtfulKey == nil, let (improvement, best) = whole.stages(of: option).first
+    guard case .change(let improvement, let best, _) = entry.answer, cluster.hasEditableFormat,
+      doubtfulKey == nil, !best.parts.isEmpty
     else { return nil }
-    func first(_ option: Improvement.Option?, isWhole: Bool) -> Proposal? {
+
+    func first(_ option: Improvement.Option?, of improvement: Improvement, isWhole: Bool)
+      -> Proposal?
+    {
       option.flatMap {
         writer(improvement, $0).candidates(isWhole: isWhole).map { Proposal($0, in: file.path) }
           .first(where: isAvailable)
       }
     }
-    return first(best, isWhole: true)
-      ?? first(improvement.goals.oddMemberCounts == nil ? nil : improvement.next, isWhole: true)
-      ?? best.parts.firstResult {
-        first(improvement.option(limitedTo: $0), isWhole: false)
-      }
+    if let whole = first(best, of: improvement, isWhole: true) { return whole }
+    if cluster.hasEvenMemberCount,
+      let other = first(improvement.next, of: improvement, isWhole: true)
+    {
+      return other
+    }
+
+    // A later stage builds on the machines of the first.
+    guard let (stage, option) = improvement.stages(of: best).first else { return nil }
+    return Self.subsets(of: option.parts).firstResult { changes in
+      first(stage.option(limitedTo: changes), of: stage, isWhole: false)
+    }
+  }
+
+  /// Returns the changes of all parts, then of all but one, of all but two, and of each alone.
+  private static func subsets(of parts: [[TopologyChange]]) -> [[TopologyChange]] {
+    let omitted: [[Int]] =
+      [[]] + parts.indices.map { [$0] }
+      + parts.indices.flatMap { second in (0..<second).map { [$0, second] } }
+    let larger = omitted.map { omitted in
+      parts.indices.filter { !omitted.contains($0) }.flatMap { parts[$0] }
+    }
+    return (larger + parts).filter { !$0.isEmpty }.uniqued
   }
 
   /// Returns the changes that the cluster still needs, if there are any besides fixes to its flags.
@@ -65,12 +86,12 @@ struct TopologyPlan {
       change: writer.change,
       obstacle: firstProposal { _ in true }.map(obstacle)
         ?? .canceled(reason ?? Self.unsupportedNotation),
-      lines: cluster.hasEditableFormat
-        ? improvement.stages(of: best).flatMap { self.writer($0, $1).linesToPaste }.uniqued : nil)
+      lines: cluster.hasEditableFormat ? writer.linesToPaste.uniqued : nil)
   }
 
   private func writer(_ improvement: Improvement, _ option: Improvement.Option) -> TopologyWriter {
     TopologyWriter(
-      cluster: cluster, improvement: improvement, option: option, file: file, editor: editor)
+      cluster: cluster, improvement: improvement, option: option, file: file, files: files,
+      editor: editor)
   }
 }

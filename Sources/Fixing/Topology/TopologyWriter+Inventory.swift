@@ -8,7 +8,7 @@ extension TopologyWriter {
   /// The edits that add, remove or move machines in an Ansible inventory.
   var inventoryEdits: [TextEdit]? {
     guard let inventory = InventoryEditing(file) else { return nil }
-    return option.changes.map { change -> [TextEdit]? in
+    return netChanges.map { change -> [TextEdit]? in
       switch change {
       case .start: return []
       case .add(let machine, let to):
@@ -21,6 +21,9 @@ extension TopologyWriter {
       case .addStackedMembers(let names):
         guard let model = cluster.etcd.members.last else { return nil }
         return names.map { inventory.add($0, like: model.name, roles: [model.span]) }.allJoined
+      case .addControlPlane(let name):
+        guard let model = cluster.controlPlaneNodes.last else { return nil }
+        return inventory.add(name, like: model.name, roles: [model.span])
       case .remove(let machine, _):
         return inventory.remove(machine.name, roles: roles(of: machine.name))
       case .move(let machine, _, let to), .place(let machine, let to):

@@ -10,14 +10,16 @@ extension TopologyWriter {
     cluster.formats == [.haplan] ? file.bytes[cluster.anchor.range] : file.bytes[...]
   }
 
-  /// Returns the placeholder for a new machine's address. It is reserved for documentation, because the
-  /// next address in the user's subnet may belong to another host.
+  /// Returns the placeholder for the address of a new machine, or of a member that a list gains.
   func address(of name: String) -> String? {
-    guard let index = addedMachines.firstIndex(where: { $0.name == name }) else { return nil }
-    let bytes = ownBytes
-    return (11...254).lazy.map { "192.0.2.\($0)" }
-      .filter { MadeUpValue($0, replaceWith: "").ranges(in: bytes).isEmpty }
-      .dropFirst(index).first
+    guard let index = (membersWithoutAddress + addedMachines.map(\.name)).firstIndex(of: name)
+    else { return nil }
+    return MadeUpValue.addresses(index + 1, besides: ownBytes).dropFirst(index).first
+  }
+
+  /// The placeholders for the addresses of existing members.
+  var madeUpMemberAddresses: [MadeUpValue] {
+    membersWithoutAddress.compactMap(address).map(MadeUpValue.init(address:))
   }
 
   /// Returns the edits with their made-up values marked, and the change that names those values.
@@ -25,7 +27,9 @@ extension TopologyWriter {
     func isWritten(_ value: MadeUpValue) -> Bool { edits.contains(where: value.isWritten) }
     let marking = MadeUpMarking(file)
     var change = change
-    let hosts = addedMachines.flatMap { madeUpHosts(for: $0.name, in: edits) }
+    change.strandedMachines = strandedMachines
+    let hosts =
+      madeUpMemberAddresses + addedMachines.flatMap { madeUpHosts(for: $0.name, in: edits) }
     change.madeUp = (hosts + improvement.madeUpValues(of: option) + [.unknown]).filter(isWritten)
     change.newNames = addedMachines.map(\.name).filter {
       isWritten(MadeUpValue($0, replaceWith: ""))
@@ -39,7 +43,7 @@ extension TopologyWriter {
       change.newNames.removeAll(where: names.map(\.text).contains)
       return (marking.prefixing(edits, names: names), change)
     }
-    // A failure domain that an earlier change made up is still a placeholder.
+    // A failure domain that an earlier run made up is still a placeholder.
     let targets = option.changes.compactMap(\.target?.name)
     let earlier = cluster.stated.marks.compactMap(\.madeUpValue).filter {
       targets.contains($0.text) && !$0.text.hasPrefix(MadeUpValue.prefix)
@@ -52,7 +56,7 @@ extension TopologyWriter {
     let own = MadeUpValue(host: name)
     let isNamed = edits.contains(where: own.isWritten)
     let address = address(of: name).map {
-      MadeUpValue($0, replaceWith: isNamed ? "the address of \(name)" : "a real address")
+      isNamed ? MadeUpValue($0, replaceWith: "the address of \(name)") : MadeUpValue(address: $0)
     }
     let words = edits.flatMap { $0.replacement.utf8.split { !MadeUpValue.isWordPart($0) } }
     let qualified = words.map { String(decoding: $0, as: UTF8.self) }
@@ -64,6 +68,28 @@ extension TopologyWriter {
     else { return [own] }
     let isDefined = edits.contains { own.isWritten(by: $0) && host.isWritten(by: $0) }
     return isDefined ? [host] : [host, own]
+  }
+
+  /// See `FixResult.TopologyChange.strandedMachines`. A user's address is never marked as a placeholder.
+  private var strandedMachines: [String] {
+    let hosts =
+      cluster.nodes.map { ($0.name, $0.address) } + cluster.balancers.map { ($0.name, $0.address) }
+      + cluster.etcd.members.map { ($0.name, $0.clientURLs.first) }
+    let addresses = hosts.compactMap { name, address in
+      address.flatMap { EndpointURL.parse($0.value) }.flatMap { $0.isNamed ? nil : (name, $0.host) }
+    }
+
+    return netChanges.compactMap { change in
+      guard case .move(let machine, let from, _) = change,
+        let own = addresses.first(where: { $0.0 == machine.name })?.1
+      else { return nil }
+      let elsewhere = addresses.filter { name, _ in
+        let domains = domains(of: name, in: cluster)
+        return !domains.isEmpty && !domains.contains { $0.names == [from] }
+      }
+      let isShared = elsewhere.contains { HostName.areInSameSubnet($1, own) }
+      return elsewhere.isEmpty || isShared ? nil : machine.name
+    }
   }
 
   /// The offset of the first machine of each kind that gets its first failure domain.

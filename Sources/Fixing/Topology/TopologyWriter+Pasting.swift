@@ -8,7 +8,7 @@ extension TopologyWriter {
   /// The lines that the user can paste if the option cannot be written: each new or moved machine, the
   /// endpoint, and the etcd endpoints.
   var linesToPaste: [String] {
-    var lines = option.changes.compactMap { change -> String? in
+    var lines = netChanges.compactMap { change -> String? in
       if case .remove = change { return nil }
       return change.machine.map {
         line(for: $0.name, in: newDomains(of: $0, target: change.target))
@@ -28,7 +28,8 @@ extension TopologyWriter {
       }
     }
     let madeUp =
-      improvement.madeUpHosts(of: option) + addresses + improvement.madeUpValues(of: option)
+      improvement.madeUpHosts(of: option) + madeUpMemberAddresses + addresses
+      + improvement.madeUpValues(of: option)
     return lines.map { line in
       let own = madeUp.filter { !$0.ranges(in: ArraySlice(line.utf8)).isEmpty }
       return line + MadeUpValue.comment(on: own)

@@ -11,6 +11,7 @@ struct TopologyWriter {
   let improvement: Improvement
   let option: Improvement.Option
   let file: SourceFile
+  let files: [SourceFile]
   let editor: ClusterEditor
 
   var change: FixResult.TopologyChange {
@@ -46,7 +47,7 @@ struct TopologyWriter {
     let (edits, change) = marking(all)
     return TopologyEdit(
       change: change, edits: edits, test: test, isRewritten: isRewritten, improvement: improvement,
-      option: option)
+      option: option, files: files)
   }
 
   var addedMachines: [TopologyChange.Machine] {
@@ -57,16 +58,30 @@ struct TopologyWriter {
     }
   }
 
-  /// Returns the failure domains that a change gives a machine, starting with its target.
+  /// The changes, with only the first for each machine. That one gives it all of its final failure domains.
+  var netChanges: [TopologyChange] {
+    var changed: Set<String> = []
+    return option.changes.filter { change in
+      change.machine.map { changed.insert($0.name).inserted } ?? true
+    }
+  }
+
+  /// Returns the failure-domain type that a machine's first change is about.
+  private func level(of machine: TopologyChange.Machine) -> String? {
+    improvement.stages(of: option).first { $0.option.changes.contains { $0.machine == machine } }?
+      .improvement.level
+  }
+
+  /// Returns the failure domains that a machine has in the end and did not have, starting with its target.
   func newDomains(of machine: TopologyChange.Machine, target: TopologyChange.Target?)
     -> [MachineEdit.Domain]
   {
-    guard let target, let level = improvement.level else { return [] }
+    guard let target, let level = level(of: machine) else { return [] }
     let old = domains(of: machine.name, in: cluster).map { [$0.level] + $0.names }
-    let others = domains(of: machine.name, in: option.cluster).filter {
-      $0.level != level && $0.names.count == 1 && !old.contains([$0.level] + $0.names)
-    }
-    return [(level, target.name)] + others.uniqued(by: \.level).map { ($0.level, $0.names[0]) }
+    let new = domains(of: machine.name, in: option.cluster).filter { $0.names.count == 1 }
+    let others = new.filter { $0.level != level && !old.contains([$0.level] + $0.names) }
+    return [(level, new.first { $0.level == level }?.names[0] ?? target.name)]
+      + others.uniqued(by: \.level).map { ($0.level, $0.names[0]) }
   }
 
   func domains(of machine: String, in cluster: Cluster) -> [FailureDomain] {
@@ -89,11 +104,11 @@ struct TopologyWriter {
   private var listEdits: [TextEdit]? {
     var changes: [MachineEdit.List: [MachineEdit]] = [:]
     var settings: [[TextEdit]?] = [endpointEdits, backendEdits]
-    for change in option.changes {
+    for change in netChanges {
       switch change {
       case .completeBackends, .listMembers, .start: break
       case .fixBalancers, .announceByBGP, .holdVIPOnEveryNode, .useLocalAPIServers, .leaseLocally,
-        .promote, .assumeDedicatedMachines, .addStackedMembers:
+        .promote, .assumeDedicatedMachines, .addStackedMembers, .addControlPlane:
         return nil
       case .shareEndpoint:
         settings.append(
@@ -126,8 +141,8 @@ struct TopologyWriter {
         }
       }
     }
-    return ([editor.edits(changes, at: cluster.anchor, level: improvement.level)] + settings)
-      .allJoined
+    let level = netChanges.firstResult(\.machine).flatMap(level(of:))
+    return ([editor.edits(changes, at: cluster.anchor, level: level)] + settings).allJoined
   }
 
   /// Returns the load balancers on a control-plane node, if the file has an entry for each node's.
@@ -154,79 +169,6 @@ struct TopologyWriter {
       + listedBalancers(on: machine, in: option.cluster).map {
         (.balancers, MachineEdit(.add, $0.name, on: machine.name, address: address))
       }
-  }
-
-  /// Returns the URLs that an API server lists after the changes; `nil` for one that is unknown.
-  func urls(of server: APIServer) -> [String?] {
-    let after = option.cluster
-    let listed = server.servers.with(server.servers.endpoints.filter { !$0.text.value.isEmpty })
-    let usesAddresses = listed.endpoints.contains {
-      EndpointURL.parse($0.text.value)?.isNamed == false
-    }
-    return server.servers.endpoints.map { endpoint in
-      guard endpoint.text.value.isEmpty else { return endpoint.text.value }
-      return endpoint.member.map { after.etcd.members[$0] }.flatMap { member in
-        let isNew = !cluster.etcd.members.contains { $0.name == member.name }
-        let url = MemberEndpoint(of: member, in: after, like: listed, allowsPlaceholder: isNew)?.url
-        // Among IP addresses, a new member gets a placeholder address instead of its name.
-        guard usesAddresses, let url, let host = EndpointURL.parse(url)?.host,
-          let address = address(of: host)
-        else { return url }
-        return url.replacing("//" + host, with: "//" + address)
-      }
-    }
-  }
-
-  /// The edits that make each --etcd-servers flag follow the changed members, or `nil` if the
-  /// input does not show which endpoint to add or remove.
-  private var endpointEdits: [TextEdit]? {
-    let after = option.cluster
-    let isRemovalGuessed = cluster.etcd.members.contains { member in
-      member.hasGuessedURL && !after.etcd.members.contains { $0.name == member.name }
-        && (member.isNameStated
-          || member.node.map { cluster.nodes[$0].isControlPlane && !cluster.nodes[$0].isUnnamed }
-            == true)
-    }
-    if isRemovalGuessed { return nil }
-    var done: Set<Int> = []
-    return after.apiServers.map { server -> [TextEdit]? in
-      guard let old = cluster.apiServers.first(where: { $0.name == server.name }),
-        case .flag(let set) = server.servers.source, done.insert(set).inserted,
-        case let urls = urls(of: server), urls != old.servers.endpoints.map(\.text.value)
-      else { return [] }
-      guard !urls.contains(nil) else { return nil }
-      return FlagEditing.set(
-        "etcd-servers", to: urls.compactMap(\.self).joined(separator: ","),
-        in: cluster.flagSets[set],
-        file: file)
-    }.allJoined
-  }
-
-  /// The edits that make explicit backend lists follow the API servers.
-  private var backendEdits: [TextEdit] {
-    let isCompleted = option.changes.contains(.completeBackends)
-    let new = addedMachines.filter { $0.kind == .controlPlaneNode }.map(\.name)
-    return cluster.balancers.flatMap { balancer -> [TextEdit] in
-      guard case .stated(let backends, _) = balancer.backends else { return [] }
-      let listed = Set(backends.compactMap(\.apiServer))
-      let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
-        .map { index in
-          let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
-          return node?.address?.value ?? cluster.apiServers[index].name
-        }.filter { !cluster.isLoop($0, behind: balancer) }
-      let usesAddresses = backends.contains { EndpointURL.parse($0.text.value)?.isNamed == false }
-      let hosts = (missing + new).map {
-        BalancerChange.NewBackend(name: $0, host: usesAddresses ? address(of: $0) ?? $0 : $0)
-      }
-      let removed = backends.indices.filter { index in
-        backends[index].apiServer.map { server in
-          !option.cluster.apiServers.contains { $0.name == cluster.apiServers[server].name }
-        } == true
-      }
-      return
-        ((hosts.isEmpty ? [] : [.addBackends(hosts)]) + removed.map(BalancerChange.removeBackend))
-        .flatMap { BalancerEditing.edits($0, of: balancer, file: file) ?? [] }
-    }
   }
 }
 

@@ -161,7 +161,7 @@ package enum Improving {
       return .unknown("\(error.meaning). First \(next).")
     }
 
-    return switch assessment.status(of: .controlPlane) {
+    return switch (assessment.corrected ?? assessment).status(of: .controlPlane) {
     case .unknown(let reason): answer(unknownFor: reason, assessment, described: described)
     case .down: .impossible("the control plane is down with this config; fix that first.")
     case .works: nil
@@ -195,7 +195,7 @@ package enum Improving {
     let answer =
       bestChange(of: improvement, isDetailed: isDetailed)
       ?? explainFailure(of: improvement, goals: goals, in: assessment)
-    return (answer, goals)
+    return (answer, improvement?.goals ?? goals)
   }
 
   /// Returns the outcome for a cluster that already survives the failures. The only goal that can
@@ -261,14 +261,8 @@ package enum Improving {
   /// Returns the changes needed to survive any one failure domain, if it is unknown whether the
   /// cluster does.
   private static func domainImprovement(_ assessment: Assessment) -> Improvement? {
-    let isUndecided = assessment.standing == .open
-    guard isUndecided else { return nil }
-
-    let level = assessment.cluster.mainLevel ?? "zone"
-    let anyOneDomain = Requirements.Survive(
-      failures: [.init(className: level, count: 1)], service: .controlPlane,
-      span: assessment.cluster.anchor)
-    return assessment.goals(asking: [anyOneDomain]).map { Improvement(assessment, $0) }
+    guard assessment.standing == .open else { return nil }
+    return assessment.improvement(survivingAnyOne: assessment.cluster.mainLevel ?? "zone")
   }
 
   /// Returns an `unknown` answer for the first goal that cannot be evaluated.

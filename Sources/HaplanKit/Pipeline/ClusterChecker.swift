@@ -91,8 +91,8 @@ struct ClusterChecker: Sendable {
     var report = ClusterReport(cluster, assessment: assessment, profile: profile, paths: paths)
     if findsFix, report.needsFix {
       // The findings about topology and the summary get the same verified advice.
-      report.addFix(from: assessment)
       findings = view.addingAdvice(to: findings)
+      report.addFix(from: assessment, isPrinted: findings.contains { !$0.helpSteps.isEmpty })
     }
     return CheckedCluster(view, findings: findings, report: report)
   }

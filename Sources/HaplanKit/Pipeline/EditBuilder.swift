@@ -31,19 +31,23 @@ struct EditBuilder {
     }
     // Offsets in a filtered dump or a rendered template do not apply to the original file.
     if edits.contains(where: { files[$0.span.file]?.isVerbatim == false }) { return [] }
-    return marked(edits.withoutOverlap ?? [])
+    return marked(edits.withoutOverlap ?? [], madeUp: fix.madeUp)
   }
 
-  /// Returns the edits with a mark on each made-up address or DNS name that they copy.
-  private func marked(_ edits: [TextEdit]) -> [TextEdit] {
+  /// Returns the edits with a mark on each address or DNS name that they make up, or copy from a
+  /// placeholder.
+  private func marked(_ edits: [TextEdit], madeUp: [MadeUpValue]) -> [TextEdit] {
     let copied = cluster.stated.marks.compactMap(\.madeUpValue).uniqued.filter { value in
-      value.text.hasSubstring(".") && edits.contains(where: value.isWritten)
+      value.text.hasSubstring(".") && !value.text.hasPrefix(MadeUpValue.prefix)
+        && edits.contains(where: value.isWritten)
     }
-    guard !copied.isEmpty, Set(edits.map(\.span.file)) == [cluster.anchor.file],
-      let file = files[cluster.anchor.file]
+    guard !(copied + madeUp).isEmpty, let id = edits.first?.span.file,
+      edits.allSatisfy({ $0.span.file == id }), let file = files[id]
     else { return edits }
-    return MadeUpMarking(file).commenting(
-      edits, on: copied.filter { !$0.text.hasPrefix(MadeUpValue.prefix) })
+
+    let marking = MadeUpMarking(file)
+    return marking.canComment(edits, on: madeUp)
+      ? marking.commenting(edits, on: copied + madeUp) : marking.prefixing(edits, names: madeUp)
   }
 
   private func edits(of change: Change) -> [TextEdit]? {

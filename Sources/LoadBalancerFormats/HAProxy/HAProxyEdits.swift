@@ -145,7 +145,7 @@ package struct HAProxyEdits {
   private func checkTLSOptions(of server: HAProxyServer) -> String {
     let options = server.options
     let isVerified = options.values["verify"] != nil || options.values["ca-file"] != nil
-    return " check-ssl" + (isVerified ? "" : " verify none")
+    return (options.checkTLS == true ? "" : " check-ssl") + (isVerified ? "" : " verify none")
   }
 
   /// Makes a server's check use TLS.

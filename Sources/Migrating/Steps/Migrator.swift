@@ -76,7 +76,7 @@ package struct Migrator {
     let advised = (advice ?? []).filter { step in
       switch step.change {
       case .assumeDedicatedMachines, .addStackedMembers, .listMembers, .promote, .forget,
-        .shareEndpoint:
+        .shareEndpoint, .addControlPlane:
         false
       default: step.change.machine == nil
       }

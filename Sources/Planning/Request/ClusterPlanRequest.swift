@@ -27,7 +27,7 @@ package enum ClusterPlanRequest {
     let assessment = Assessment(cluster)
     let asked = request.survive.flatMap(\.failures).map(\.className)
     request.level =
-      asked.first(where: cluster.levels.contains) ?? assessment.levelWithSinglePointOfFailure
+      asked.first(where: cluster.levels.contains) ?? assessment.levelsWithSinglePointOfFailure.first
       ?? cluster.mainLevel
       ?? "zone"
     request.zones = zones(of: cluster, request.level).map { PlanRequest.Zone(name: $0) }

@@ -63,22 +63,23 @@ extension ProblemReport {
 }
 
 extension Finding {
-  /// The finding with only the remedy to show: what the recommended command does, or else its own.
-  /// Its help and its first fix become one line if one of them contains the other.
+  /// The finding with one remedy: what the recommended command does, or else its own first fix. Help that
+  /// continues the title of that fix takes the title's place.
   var withOneRemedy: Finding {
     var finding = self
-    if let plannedFix, plannedFix != fixes.first {
-      finding.help = nil
-      finding.fixes = [plannedFix]
-    }
-    guard let help = finding.help, let fix = finding.fixes.first,
-      help.hasPrefix(fix.title) || fix.title.hasSubstring(help)
-    else { return finding }
-    finding.help = nil
-    finding.fixes[0] = .init(
-      title: help.count > fix.title.count ? help : fix.title, safety: fix.safety, edits: fix.edits)
+    if let plannedFix, followsPlan { (finding.help, finding.fixes) = (nil, [plannedFix]) }
+    guard var fix = finding.fixes.first else { return finding }
+
+    let help = finding.help ?? ""
+    if help.hasPrefix(fix.title), help != fix.title { fix.steps = [help] }
+    // A suggestion is printed as help too.
+    if fix.safety != .suggestion || fix.title.hasSubstring(help) { finding.help = nil }
+    finding.fixes = [fix]
     return finding
   }
+
+  /// The imperatives of the verified remedy of a finding `withOneRemedy`.
+  var remedySteps: [String] { fixes.first?.steps ?? helpSteps }
 
   /// The primary range, followed by the related ones.
   var marks: [Snippet.Mark] {

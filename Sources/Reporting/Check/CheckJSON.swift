@@ -29,6 +29,9 @@ package enum CheckJSON {
           }), "Files skipped in a directory scan."
       ) { $0.allSkipped }
       $0.key("summary", summary) { $0 }
+      $0.optional("fixCommand", .text, "The command that fixes findings.") {
+        $0.fixCommand?.command.text
+      }
     }
   }
 
@@ -43,6 +46,7 @@ package enum CheckJSON {
       $0.key("verdict", .text, "The headline of the summary.") { $0.summary.headline }
       $0.key("summary", Summary.form) { $0.summary }
       $0.key("conditions", .conditions) { $0.conditions }
+      $0.optional("afterFix", .text, "The headline after the fix.") { $0.outlooks.afterFix }
     }
   }
 

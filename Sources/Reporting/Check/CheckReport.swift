@@ -56,38 +56,40 @@ package struct CheckReport {
     }
   }
 
-  /// Recommends a command. `changed` has the clusters whose topology it changes, and `fixed` the
-  /// result for each cluster that then needs no other change of topology.
+  /// Recommends a command. `changed` has the clusters whose topology it changes, and `fixed` those that
+  /// it leaves in the edited files.
   package mutating func recommend(_ fix: FixCommand, changed: Set<String>, fixed: [Cluster]) {
     fixCommand = fix
-    let planned = Set(findings.filter { $0.plannedFix != nil }.map(\.cluster))
-    let open = Set(findings.filter { $0.plannedFix == nil && $0.severity > .note }.map(\.cluster))
+    let planned = findings.filter { $0.plannedFix != nil }
+    let plannedClusters = Set(planned.map(\.cluster))
+    // A finding about a file has no cluster.
+    let plannedFiles = Set(planned.filter { $0.cluster == nil }.map(\.span.file))
+    let manual = Set(findings.filter { $0.plannedFix == nil && $0.severity > .note }.map(\.cluster))
     let byName = Dictionary(fixed.map { ($0.name, $0) }) { first, _ in first }
     for index in clusters.indices {
       let name = clusters[index].name
       if changed.contains(name) { clusters[index].summary.command = fix.command }
-      // The advice may cover more than the command does.
-      let isWhole = !open.contains(name) || clusters[index].fixedCluster == nil
-      if changed.contains(name) || planned.contains(name) && isWhole {
-        clusters[index].fixedCluster = byName[name] ?? clusters[index].fixedCluster
-        clusters[index].isFixedByCommand = byName[name] != nil
-      }
+      let isPlanned =
+        plannedClusters.contains(name)
+        || !plannedFiles.isDisjoint(with: clusters[index].cluster.files)
+      guard isPlanned, let result = byName[name] else { continue }
+
+      clusters[index].fixedCluster = result
+      if !manual.contains(name) { clusters[index].advisedCluster = nil }
     }
   }
 
   /// Returns each cluster's summary for a format that shows the findings with their fixes.
   func summariesBesideFindings(isWhole: Bool = false) -> [SummaryList.Entry] {
     let faulty = Set(findings.filter { $0.severity > .note }.map(\.cluster))
-    let advised = Set(findings.filter { !$0.helpSteps.isEmpty }.map(\.cluster))
     let accepted = Dictionary(grouping: suppressed, by: \.finding.cluster)
     return clusters.map { cluster in
       var summary = cluster.summary
-      if faulty.contains(cluster.name) {
-        let after = cluster.fixedCluster.flatMap {
-          $0.isControlPlaneComplete && !$0.hasSupposed ? Assessment($0).titleOnceStarted : nil
-        }
-        summary.afterFix = after == summary.title ? nil : after
-      } else if let fix = summary.fix, accepted[cluster.name] == nil {
+      if faulty.contains(cluster.name) || cluster.fixedCluster != nil {
+        summary.outlooks = cluster.outlooks.filter { $0.text != summary.title }
+      }
+      let isExplained = faulty.contains(cluster.name) || !summary.outlooks.isEmpty
+      if !isExplained, let fix = summary.fix, accepted[cluster.name] == nil {
         summary.next.insert(.change(fix), at: 0)
       }
       // A baseline may have many findings, so they appear only if they explain the verdict.
@@ -96,10 +98,7 @@ package struct CheckReport {
         accepted[cluster.name, default: []]
         .filter { $0.finding.severity > .note && ($0.isInSource || isFatal) }
         .map { "\($0.finding.rule), \($0.terms)" }.uniqued
-      // The outlook may rest on advice that no finding prints.
-      let isPrinted =
-        cluster.isFixedByCommand || advised.contains(cluster.name)
-      summary.fixSteps = summary.afterFix == nil || isPrinted ? [] : cluster.adviceOnMachines
+      summary.fixSteps = []
       summary.listsEveryKey = isWhole
       if isWhole { summary.next += summary.furtherSteps }
       return (cluster.name, summary)
@@ -205,12 +204,14 @@ package struct ClusterReport: Sendable {
   package let cluster: Cluster
   /// Whether `addFix` has searched for a change of topology, and found none.
   package private(set) var isSearchExhausted = false
-  /// The cluster once its findings are fixed, if that is known.
-  package fileprivate(set) var fixedCluster: Cluster?
-  /// Whether `fixedCluster` is the result of the recommended command, rather than of the advice.
-  fileprivate var isFixedByCommand = false
-  /// The steps of the advice, if it changes or places a machine.
-  fileprivate var adviceOnMachines: [String] = []
+  /// The cluster that the recommended command leaves, if it fixes one of the cluster's findings.
+  fileprivate(set) var fixedCluster: Cluster?
+  /// The cluster once the advice is followed, unless the recommended command does all of that.
+  package fileprivate(set) var advisedCluster: Cluster?
+  /// The results of the fix.
+  var outlooks: [Summary.Line] {
+    .outlooks(ofCommand: fixedCluster.map { Assessment($0) }, ofAdvice: advisedCluster)
+  }
   /// Whether the verdict calls for a fix.
   package var needsFix: Bool { summary.overallStanding == .fatal }
 
@@ -226,14 +227,13 @@ package struct ClusterReport: Sendable {
     if summary.standing == .open, assessment.isStandaloneServer { addFix(from: assessment) }
   }
 
-  /// Searches for the smallest fix, and adds it to the summary.
-  package mutating func addFix(from assessment: Assessment) {
+  /// Searches for the smallest fix, and adds it to the summary. `isPrinted` is whether a finding has it.
+  package mutating func addFix(from assessment: Assessment, isPrinted: Bool = false) {
     summary.fixSteps = assessment.smallestFix
-    if !summary.fixSteps.isEmpty {
-      let advice = assessment.fixAdvice
-      fixedCluster = advice?.cluster
-      let changesMachines = advice?.topology?.option.changes.contains { $0.machine != nil } == true
-      adviceOnMachines = changesMachines ? advice?.steps ?? [] : []
+    // A change to the machines counts only if a finding prints it.
+    if !summary.fixSteps.isEmpty, let advice = assessment.fixAdvice {
+      let changesMachines = advice.topology?.option.changes.contains { $0.machine != nil } == true
+      if isPrinted || !changesMachines { advisedCluster = advice.cluster }
     }
     isSearchExhausted =
       summary.fixSteps.isEmpty && cluster.nodes.count <= Assessment.maxMachinesForFix

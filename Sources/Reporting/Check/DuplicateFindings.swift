@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
@@ -171,10 +172,11 @@ private struct DuplicateGroup {
       let isApart = zip(edits, edits.dropFirst()).allSatisfy {
         $0.span.file != $1.span.file || $0.span.end <= $1.span.start && $0.span != $1.span
       }
-      guard fix.safety == further.safety, isApart else { return nil }
-      let title =
-        fix.title.hasSubstring(further.title) ? fix.title : "\(fix.title), \(further.title)"
-      merged.append(.init(title: title, safety: fix.safety, edits: edits))
+      guard fix.safety == further.safety, isApart || edits == fix.edits else { return nil }
+      var whole = fix
+      whole.edits = edits
+      if !fix.title.hasSubstring(further.title) { whole.steps += further.steps }
+      merged.append(whole)
     }
     return merged
   }
@@ -186,7 +188,7 @@ private struct DuplicateGroup {
     if !otherNames.isEmpty {
       mergedFinding.message += " (also \(Words.few(otherNames)))"
     }
-    mergedFinding.help = helpTexts.isEmpty ? nil : helpTexts.joined(separator: ", ")
+    mergedFinding.help = helpTexts.isEmpty ? nil : ImprovementWording.joined(helpTexts)
     mergedFinding.related += others.map(\.span).filter { $0 != first.span }.map {
       .init("also here", at: $0)
     }
@@ -199,8 +201,7 @@ private struct DuplicateGroup {
     let isOwnPlan = deciding.allSatisfy { $0.plannedFix == $0.fixes.first }
     let plans = deciding.compactMap(\.plannedFix)
     mergedFinding.plannedFix = plans.first.flatMap { plan in
-      let title = plans.map(\.title).uniqued.joined(separator: "; ")
-      return isOwnPlan ? fixes.first : .init(title: title, safety: plan.safety, edits: [])
+      isOwnPlan ? fixes.first : .init(steps: plans.flatMap(\.steps).uniqued, safety: plan.safety)
     }
     return mergedFinding
   }

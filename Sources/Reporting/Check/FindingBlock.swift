@@ -1,3 +1,4 @@
+internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
@@ -35,15 +36,15 @@ struct FindingBlock {
         blocks.append(FindingBlock(first: finding))
       }
     }
-    return joiningSharedFixes(blocks)
+    return referringToOtherFixes(joiningSharedFixes(blocks))
   }
 
-  /// Joins the blocks that one change of topology fixes. The gravest finding is shown in full.
+  /// Joins the blocks that one change fixes. The gravest finding is shown in full.
   private static func joiningSharedFixes(_ blocks: [FindingBlock]) -> [FindingBlock] {
     func fix(of block: FindingBlock) -> [String?] {
       [block.first.cluster, block.first.fixes.first?.title ?? block.first.help]
     }
-    let shared = Set(blocks.filter { $0.others.isEmpty && $0.first.isFixedByTopology }.map(fix))
+    let shared = Set(blocks.filter { $0.others.isEmpty && $0.first.hasSharedFix }.map(fix))
 
     var joined: [FindingBlock] = []
     var indices: [[String?]: Int] = [:]
@@ -57,9 +58,34 @@ struct FindingBlock {
 
       var finding = block.first
       if finding.severity > joined[index].first.severity { swap(&finding, &joined[index].first) }
+      joined[index].first.guess = joined[index].first.guess ?? finding.guess
       joined[index].alsoFixed.append(finding)
     }
     return joined
+  }
+
+  /// Prints each change once: under the finding that needs the fewest, and last under a requirement.
+  private static func referringToOtherFixes(_ blocks: [FindingBlock]) -> [FindingBlock] {
+    func rank(_ index: Int) -> [Int] {
+      let finding = blocks[index].first
+      let isRequirement = finding.rule == Catalog.unmetRequirement.name
+      return [finding.hasSharedFix ? 1 : 0, isRequirement ? 1 : 0, finding.remedySteps.count]
+    }
+
+    var result = blocks
+    var printed: [String?: Set<String>] = [:]
+    for index in blocks.indices.sorted(by: { rank($0).lexicographicallyPrecedes(rank($1)) }) {
+      let finding = blocks[index].first
+      // A finding about a file has no cluster.
+      let own = finding.remedySteps.filter { step in
+        ![finding.cluster, nil].contains { printed[$0]?.contains(step) == true }
+      }
+      printed[finding.cluster, default: []].formUnion(own)
+      if finding.hasSharedFix, blocks[index].others.isEmpty, own != finding.remedySteps {
+        result[index].first.limitRemedy(to: own)
+      }
+    }
+    return result
   }
 
   /// Returns everything that the findings of a block must have in common.
@@ -101,8 +127,20 @@ struct FindingBlock {
 }
 
 extension Finding {
-  /// Whether the remedy is a verified change of topology, as opposed to general advice.
-  fileprivate var isFixedByTopology: Bool {
-    !helpSteps.isEmpty || concernsTopology && plannedFix != nil
+  /// Leaves the other steps of the remedy to the findings that print them.
+  fileprivate mutating func limitRemedy(to steps: [String]) {
+    guard !steps.isEmpty else {
+      (fixes, help) = ([], "fix the other findings; this one needs no change of its own")
+      return
+    }
+
+    notes.append("this also needs the changes for the other findings")
+    if fixes.isEmpty { help = ImprovementWording.joined(steps) } else { fixes[0].steps = steps }
+  }
+
+  /// Whether the remedy is a verified change to the cluster, which other findings may need too.
+  fileprivate var hasSharedFix: Bool {
+    let isPlanned = plannedFix != nil && (concernsTopology || rule == Catalog.unmetRequirement.name)
+    return isPlanned || !helpSteps.isEmpty
   }
 }

@@ -13,8 +13,10 @@ package enum FixText {
     package let imperative: String
     /// The cluster that the change is for; `nil` if it is only about the file.
     package let cluster: String?
+    let isUnsafe: Bool
 
-    package init(path: String, line: Int, imperative: String, cluster: String?) {
+    package init(path: String, line: Int, imperative: String, cluster: String?, isUnsafe: Bool) {
+      self.isUnsafe = isUnsafe
       self.cluster = cluster
       self.path = path
       self.line = line
@@ -49,7 +51,8 @@ package enum FixText {
       let lines = own.flatMap { edit in
         let number = Terminal.padded("", width - String(edit.line).count) + String(edit.line)
         return terminal.fitted(
-          isPreview ? edit.imperative : pastTense(edit.imperative),
+          isPreview
+            ? edit.imperative + (edit.isUnsafe ? " (unsafe)" : "") : pastTense(edit.imperative),
           first: "  \(terminal.theme.paint(number, .place))  ",
           rest: Terminal.padded("", width + 4))
       }

@@ -1,12 +1,31 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The JSON report of `improve`.
 package enum ImproveJSON {
   /// Returns the encoder and schema (`schema improve-report`). `files` resolves source locations.
   package static func form(_ files: FileTexts) -> JSONForm<ImproveReport> {
     .report("The output of haplan improve -o json.") {
-      $0.key("clusters", .list(of: cluster(files)), "The clusters.") { $0.clusters }
+      $0.key("clusters", .list(of: cluster(files)), "The clusters.") {
+        zip($0.clusters, ImproveOutlook.all(in: $0).outlooks).map { entry, outlook in
+          var entry = entry
+          entry.afterFix = outlook.outlooks.afterFix
+          return entry
+        }
+      }
+      $0.key("edits", .list(of: edit), "The changes that fixCommand makes.") { $0.preview.edits }
+      $0.optional("fixCommand", .text, "The command that makes the changes.") {
+        $0.preview.command?.text
+      }
+    }
+  }
+
+  private static var edit: JSONForm<FixText.Edit> {
+    .object("A change to a file.") {
+      $0.key("path", .text, "The file path.") { Visible.text($0.path) }
+      $0.key("line", .count, "The line in the edited file.") { $0.line }
+      $0.key("message", .text, "The change as an instruction.") { $0.imperative }
     }
   }
 
@@ -52,6 +71,7 @@ package enum ImproveJSON {
         guard case .change(_, let best, _) = entry.answer else { return nil }
         return Assessment(best.cluster).verdict
       }
+      $0.optional("afterFix", .text, "The headline after the fix.") { $0.afterFix }
       $0.key("summaryAfter", Summary.form, "The summary after the changes.") { entry in
         guard case .change(_, let best, _) = entry.answer else { return nil }
         return Assessment(best.cluster).designSummary
@@ -107,7 +127,7 @@ extension TopologyChange {
     "start-programs", "house-members", "add-members", "complete-backends", "mend-balancers",
     "hold-on-each-master", "list-members", "ask-own-servers", "share-endpoint", "lease-locally",
     "announce-by-bgp",
-    "promote-members",
+    "promote-members", "add-control-plane",
     "forget-member", "place", "move", "add", "remove",
   ]
 

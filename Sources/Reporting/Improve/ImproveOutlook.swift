@@ -8,19 +8,41 @@ struct ImproveOutlook {
   private let before: ImproveReport.Entry
   /// The answer once the edits are made.
   let after: ImproveReport.Entry
+  let edits: [FixText.Edit]
   let summary: Summary
-  private let isChanged: Bool
   /// The cluster once the edits and the manual changes are made.
   private let result: Assessment
 
-  init(before: ImproveReport.Entry, after: ImproveReport.Entry, isEdited: Bool) {
+  private var isChanged: Bool { !edits.isEmpty || after.change != nil }
+
+  /// Returns the outlook for each cluster, and the edits that belong to none.
+  static func all(in report: ImproveReport) -> (outlooks: [ImproveOutlook], others: [FixText.Edit])
+  {
+    let answers = Dictionary(report.preview.after.map { ($0.name, $0) }) { first, _ in first }
+    let edits = Dictionary(grouping: report.preview.edits) { edit -> String? in
+      if report.clusters.count == 1 { return report.clusters[0].name }
+      return edit.cluster.flatMap { answers[$0]?.name }
+    }
+    let outlooks = report.clusters.map {
+      ImproveOutlook(before: $0, after: answers[$0.name] ?? $0, edits: edits[$0.name] ?? [])
+    }
+    return (outlooks, edits[nil] ?? [])
+  }
+
+  private init(before: ImproveReport.Entry, after: ImproveReport.Entry, edits: [FixText.Edit]) {
     self.before = before
     self.after = after
+    self.edits = edits
     summary = before.assessment.summaryWithoutFix
-    isChanged = isEdited || after.change != nil
     result =
       after.change.map { Assessment($0.option.cluster, rules: after.assessment.rules) }
       ?? after.assessment
+  }
+
+  /// The results of the edits and of the manual changes.
+  var outlooks: [Summary.Line] {
+    .outlooks(
+      ofCommand: edits.isEmpty ? nil : after.assessment, ofAdvice: after.change?.option.cluster)
   }
 
   /// The reason why haplan suggests no change, or no other one.
@@ -44,10 +66,8 @@ struct ImproveOutlook {
 
   /// The result, its price and the alternative, followed by the limits of the evidence.
   var lines: [Summary.Line] {
-    var lines: [Summary.Line] = []
-    if isChanged, result.cluster.isControlPlaneComplete, result.typicalTopology == nil {
-      lines += .init("After the fix", [result.verdict, unshownRequirements])
-    }
+    var lines = outlooks
+    if let label = lines.last?.label { lines += .init(label, [unshownRequirements]) }
     lines += .init("Not met", requirements(.notMet))
     lines += .init("Not proven", requirements(.notProven))
     lines += .init("Trade-off", tradeOffs)

@@ -30,6 +30,8 @@ package struct ImproveReport {
     package var findings: [Finding] = []
     /// Whether the cluster could be improved, but is one of several and has no finding that asks for it.
     package var isSkipped = false
+    /// The headline after the fix, which only the JSON report sets.
+    var afterFix: String?
 
     package init(assessment: Assessment, asked: [String], answer: Answer) {
       self.assessment = assessment
@@ -64,11 +66,34 @@ package struct ImproveReport {
     }
   }
 
+  /// The result of running `improve --write` in memory.
+  package struct Preview {
+    let edits: [FixText.Edit]
+    /// The answers for the edited files. Any change that they still have must be made by hand.
+    let after: [Entry]
+    let files: FileTexts
+    let tasks: [FixText.Task]
+    let command: SuggestedCommand?
+
+    package init(
+      edits: [FixText.Edit], after: [Entry], files: FileTexts, tasks: [FixText.Task],
+      command: SuggestedCommand?
+    ) {
+      self.edits = edits
+      self.after = after
+      self.files = files
+      self.tasks = tasks
+      self.command = command
+    }
+  }
+
   package let clusters: [Entry]
   package let files: FileTexts
+  package var preview: Preview
 
   package init(clusters: [Entry], files: [SourceFile]) {
     self.clusters = clusters
     self.files = FileTexts(files)
+    preview = Preview(edits: [], after: [], files: self.files, tasks: [], command: nil)
   }
 }

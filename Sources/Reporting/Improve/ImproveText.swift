@@ -5,43 +5,18 @@ internal import Syntax
 
 /// Renders plain `improve`, which previews `improve --write`.
 package enum ImproveText {
-  /// The result of running `improve --write` in memory.
-  package struct Preview {
-    let edits: [FixText.Edit]
-    /// The answers for the edited files. Any change that they still have must be made by hand.
-    let after: ImproveReport
-    let tasks: [FixText.Task]
-    let command: SuggestedCommand?
-
-    package init(
-      edits: [FixText.Edit], after: ImproveReport, tasks: [FixText.Task], command: SuggestedCommand?
-    ) {
-      self.edits = edits
-      self.after = after
-      self.tasks = tasks
-      self.command = command
-    }
-  }
-
   /// Returns the report as UTF-8. `goals` are the values of `--survive`, which a suggested command repeats.
-  package static func render(
-    _ report: ImproveReport, preview: Preview, goals: [String] = [], on terminal: Terminal
-  ) -> [UInt8] {
-    let answers = Dictionary(preview.after.clusters.map { ($0.name, $0) }) { first, _ in first }
-    let edits = Dictionary(grouping: preview.edits) { edit -> String? in
-      if report.clusters.count == 1 { return report.clusters[0].name }
-      return edit.cluster.flatMap { answers[$0]?.name }
-    }
+  package static func render(_ report: ImproveReport, goals: [String] = [], on terminal: Terminal)
+    -> [UInt8]
+  {
+    let preview = report.preview
+    let (outlooks, otherEdits) = ImproveOutlook.all(in: report)
 
     var screen = Screen(on: terminal)
-    for entry in report.clusters {
-      let own = edits[entry.name] ?? []
-      let outlook = ImproveOutlook(
-        before: entry, after: answers[entry.name] ?? entry, isEdited: !own.isEmpty)
-
+    for (entry, outlook) in zip(report.clusters, outlooks) {
       screen.add(outlook.summary.heading(name: entry.name, on: terminal))
-      screen.add(blocks: FixText.changes(own, isPreview: true, on: terminal))
-      screen.add(manualSteps(of: outlook.after, in: preview.after.files, on: terminal))
+      screen.add(blocks: FixText.changes(outlook.edits, isPreview: true, on: terminal))
+      screen.add(manualSteps(of: outlook.after, in: preview.files, on: terminal))
       if let sentence = outlook.sentence { screen.add(terminal.paragraph(sentence)) }
       screen.add(labeled: outlook.lines)
       if let commands = runbookCommands(for: entry, goals: goals) {
@@ -51,7 +26,7 @@ package enum ImproveText {
       }
     }
 
-    screen.add(blocks: FixText.changes(edits[nil] ?? [], isPreview: true, on: terminal))
+    screen.add(blocks: FixText.changes(otherEdits, isPreview: true, on: terminal))
     screen.add(blocks: FixText.remainder(preview.tasks, on: terminal))
     if let command = preview.command {
       screen.add(commands: [command.text], after: invitation(to: command, preview))
@@ -59,11 +34,13 @@ package enum ImproveText {
     return screen.bytes
   }
 
-  private static func invitation(to command: SuggestedCommand, _ preview: Preview) -> String {
+  private static func invitation(to command: SuggestedCommand, _ preview: ImproveReport.Preview)
+    -> String
+  {
     guard command.arguments.contains("--write") else {
       return "--write cannot edit these files. For a patch, run:"
     }
-    if preview.after.clusters.contains(where: { $0.change != nil }) {
+    if preview.after.contains(where: { $0.change != nil }) {
       return "To make all but the manual changes, run:"
     }
     return "To make \(preview.edits.count == 1 ? "this change" : "these changes"), run:"

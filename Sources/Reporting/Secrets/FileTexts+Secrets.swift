@@ -50,8 +50,11 @@ extension FileTexts {
     finding.related = finding.related.map {
       .init(redact($0.message), at: $0.span)
     }
-    finding.fixes = finding.fixes.map {
-      .init(title: redact($0.title), safety: $0.safety, edits: $0.edits)
+    finding.fixes = finding.fixes.map { fix in
+      var fix = fix
+      fix.steps = fix.steps.map(redact)
+      for index in fix.values.indices { fix.values[index].value = redact(fix.values[index].value) }
+      return fix
     }
     return finding
   }

@@ -121,7 +121,7 @@ enum Vocabulary {
       sudo env export curl sh bash cat tee echo eof ssh docker run exec systemctl usr local bin \
       etcd etcdctl kubectl kubeadm kubelet kube-apiserver kube-controller-manager kube-scheduler \
       k3s rke2 k0s k3sup sealos microk8s talosctl get.k3s.io get.rke2.io init join install agent \
-      controller control-plane controlplane worker node machine zone rack address vip replace \
+      controller control-plane controlplane worker node machine zone rack address vip replace real \
       stacked external unable \
       running pending succeeded completed failed error unknown terminating evicted oomkilled ago \
       crashloopbackoff imagepullbackoff errimagepull errimageneverpull invalidimagename starterror \

@@ -58,8 +58,8 @@ package struct Summary: Hashable, Sendable {
   var incidentalKeys: Set<String> = []
   /// Whether `Not read` lists every key.
   var listsEveryKey = false
-  /// The headline once the findings are fixed. Only `check` has it.
-  var afterFix: String?
+  /// The headlines once the findings are fixed. Only `check` has them.
+  var outlooks: [Line] = []
   /// The suppressed findings, with their terms. Only `check` has them.
   var accepted: [String] = []
   /// The command that applies `fixSteps`.
@@ -83,9 +83,9 @@ package struct Summary: Hashable, Sendable {
   }
 
   /// The outlook for a cluster that is down or has findings.
-  private var outlook: Line? {
-    afterFix.map { Line(label: "After the fix", text: $0) }
-      ?? onceFixed.map { Line(label: awaitsRepair ? "Once repaired" : "Once it starts", text: $0) }
+  private var outlook: [Line] {
+    outlooks.isEmpty
+      ? .init(awaitsRepair ? "Once repaired" : "Once it starts", [onceFixed]) : outlooks
   }
 
   /// The grade for an icon, which is never healthy for a cluster that fails `check`.
@@ -102,7 +102,7 @@ package struct Summary: Hashable, Sendable {
     lines += labelled("Not read", [unreadLine])
     lines +=
       labelled("Now", [now == headline ? nil : now])
-    lines += [outlook, hypothetical].compactMap(\.self)
+    lines += outlook + [hypothetical].compactMap(\.self)
     lines += labelled("Accepted", accepted)
     lines += labelled("Assumed", assumed.map(\.text)) + labelled("Unknown", unknown.map(\.text))
     lines += labelled("Not checked", notChecked.map(\.text))
@@ -195,9 +195,6 @@ extension Assessment {
       isSurvival: claim.isSurvival,
       incidentalKeys: Set(cluster.stated.marks.filter(\.isIncidental).map(\.text)))
   }
-
-  /// The headline with the unmet requirements, once every component starts.
-  var titleOnceStarted: String { Headline(onceStarted ?? self).title }
 
   /// The assumptions that only a design review has to question.
   package var reviewAssumptions: [Assumption] {

@@ -11,14 +11,25 @@ package struct ClusterReview {
   /// The changes to the topology, if the fix has some that no finding calls for.
   package var otherChanges: String?
   /// The cluster after the fix; `nil` if there is none.
-  package var fixed: Assessment?
+  package private(set) var fixed: Assessment?
+  /// The label that `check` has for this result.
+  private(set) var fixedLabel = Summary.Line.afterFix
 
   package init() {}
+
+  /// Sets the result of all the changes that the findings list.
+  package mutating func addResult(of cluster: ClusterReport) {
+    fixed = (cluster.advisedCluster ?? cluster.fixedCluster).map { Assessment($0) }
+    if cluster.advisedCluster != nil, cluster.fixedCluster != nil {
+      fixedLabel = Summary.Line.afterAllChanges
+    }
+  }
 
   /// Returns the table of findings and the rest of the fix, if there are any.
   func blocks(namingRules: Bool) -> [ReviewTable.Block] {
     let grid = grid(namingRules: namingRules)
     return (grid.rows.isEmpty ? [] : [.grid(grid)])
+      + findings.compactMap(\.guess).uniqued.map { .paragraph("\($0.capitalizedFirst).") }
       + (otherChanges.map { [.paragraph("Fix: \($0).")] } ?? [])
   }
 
@@ -55,13 +66,7 @@ extension Finding {
 
   /// Returns whether the fixes of other findings, alone or together, are the whole fix of this one.
   fileprivate func isFixed(with others: [Finding]) -> Bool {
-    guard let remedy else { return true }
-    let remedies = others.compactMap(\.remedy).uniqued
-    if remedies.contains(remedy) { return true }
-    if remedy == ImprovementWording.joined(remedies.filter { remedy.hasSubstring($0) }) {
-      return true
-    }
-    return fixes.isEmpty && !helpSteps.isEmpty
-      && Set(helpSteps).isSubset(of: others.flatMap(\.helpSteps))
+    guard remedy != nil else { return true }
+    return !remedySteps.isEmpty && Set(remedySteps).isSubset(of: others.flatMap(\.remedySteps))
   }
 }

@@ -6,6 +6,7 @@ internal import Syntax
 struct FailureTable {
   let now: FailureList
   let fixed: FailureList?
+  let fixedLabel: String
 
   /// The table. It has no column for the fix if that changes no result.
   var grid: ReviewGrid {
@@ -26,7 +27,7 @@ struct FailureTable {
       return plain
     }
     return ReviewGrid(
-      kind: .failures, headings: ["Failure", heading ?? "Now", "After the fix"], rows: rows)
+      kind: .failures, headings: ["Failure", heading ?? "Now", fixedLabel], rows: rows)
   }
 
   private func row(_ title: String, _ results: [ReviewGrid.Cell]) -> ReviewGrid.Row {

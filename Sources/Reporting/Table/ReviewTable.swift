@@ -51,7 +51,7 @@ struct ReviewTable {
 
     add(RequirementResult.grid(of: requirements, failures: failures))
     // A startup error comes first, because the failures matter only once it is fixed.
-    let results = Self.blocks(for: failures, fixed: review?.fixed)
+    let results = Self.blocks(for: failures, review: review)
     let findings = review?.blocks(namingRules: report.isDetailed && !report.hasExcerpts) ?? []
     blocks += failures.awaitsStart || failures.isDown ? findings + results : results + findings
 
@@ -68,9 +68,10 @@ struct ReviewTable {
       topology: components == nil ? [] : facts, hints: caveats.hints)
   }
 
-  private static func blocks(for failures: FailureList, fixed: Assessment?) -> [Block] {
-    let afterFix = fixed.map { FailureList($0.typicalTopology?.assessment ?? $0) }
-    let grid = FailureTable(now: failures, fixed: afterFix).grid
+  private static func blocks(for failures: FailureList, review: ClusterReview?) -> [Block] {
+    let afterFix = review?.fixed.map { FailureList($0.typicalTopology?.assessment ?? $0) }
+    let grid = FailureTable(now: failures, fixed: afterFix, fixedLabel: review?.fixedLabel ?? "")
+      .grid
     guard !grid.rows.isEmpty else { return [] }
     return [.grid(grid)]
       + (failures.isDown ? [] : [.paragraph("A machine in maintenance counts as lost.")])

@@ -28,6 +28,8 @@ package struct Fix: Hashable, Sendable {
   package let title: String
   package let safety: Safety
   package let changes: [Change]
+  /// The values in `changes` that no input gives. They are marked as placeholders in the file.
+  package internal(set) var madeUp: [MadeUpValue] = []
 
   package init(_ title: String, safety: Safety, _ changes: [Change]) {
     self.title = title

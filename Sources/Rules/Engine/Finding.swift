@@ -1,3 +1,4 @@
+internal import FaultTolerance
 package import Syntax
 
 /// A violation with its rule, severity and text edits resolved, ready to be reported.
@@ -26,11 +27,18 @@ package struct Finding: Sendable {
   package var risk = Risk()
   /// Whether the remedy is a change of topology, for which the cluster may have verified advice.
   package var concernsTopology = false
+  /// Whether the fix gives a spec's `--etcd-servers` the members. `improve` applies it to the final
+  /// members, and without `--unsafe-fixes`, because no API server runs from a spec.
+  package var listsMembersInSpec = false
   /// The changes that `help` joins, if it is that advice.
   package var helpSteps: [String] = []
   /// The fix that the recommended command applies to this finding. It may differ from `fixes`,
-  /// because the command changes the topology first.
+  /// because the command fixes all of the cluster's faults together.
   package var plannedFix: FixEdits?
+  /// The sentence about a guess that the remedy's result depends on.
+  package var guess: String?
+  /// Whether the remedy is a part of that command's changes, instead of the finding's own fix.
+  package var followsPlan: Bool { plannedFix != nil && plannedFix != fixes.first }
 
   /// The message for several findings of the rule together, if they differ only in their locations.
   package var groupMessage: String?
@@ -47,32 +55,51 @@ package struct Finding: Sendable {
     ([span] + (groupMessage == nil ? [] : related.map(\.span)) + mergedSpans).uniqued
   }
 
-  /// The notes, followed by the reason why a fix is unsafe, if one is.
+  /// The notes, followed by the caveats of the remedy.
   package var allNotes: [String] {
-    guard let fixRisk, fixes.contains(where: { $0.safety == .unsafe }) else { return notes }
-    return notes + ["the fix is unsafe because \(fixRisk)"]
+    let risk = fixes.contains { $0.safety == .unsafe } ? fixRisk : nil
+    return notes + [risk.map { "the fix is unsafe because \($0)" }, guess].compactMap(\.self)
   }
 
   /// Turns the fixes that edit one of these files into suggestions, which `--fix` does not apply.
   package mutating func suggestFixes(thatEdit files: Set<FileID>) {
-    fixes = fixes.map { fix in
-      fix.edits.contains { files.contains($0.span.file) }
-        ? FixEdits(title: fix.title, safety: .suggestion, edits: fix.edits) : fix
+    for index in fixes.indices {
+      let editsOne = fixes[index].edits.contains { files.contains($0.span.file) }
+      if editsOne { fixes[index].safety = .suggestion }
     }
   }
 
   /// A fix expressed as text edits.
   package struct FixEdits: Sendable, Hashable {
-    package let title: String
-    package let safety: Fix.Safety
+    /// The imperatives that the fix consists of. Findings that need the same change have the same step.
+    package var steps: [String]
+    package var safety: Fix.Safety
     /// Sorted, non-overlapping edits. Empty for a suggestion that cannot be expressed as an edit.
-    package let edits: [TextEdit]
+    package var edits: [TextEdit]
+    /// The flags that the edits set, other than lists.
+    package var values: [FlagValue] = []
+
+    /// The steps as one imperative.
+    package var title: String { ImprovementWording.joined(steps) }
 
     package init(title: String, safety: Fix.Safety, edits: [TextEdit]) {
-      self.title = title
+      self.steps = [title]
       self.safety = safety
       self.edits = edits
     }
+
+    /// Creates a part of a plan, whose edits apply only together with the rest.
+    package init(steps: [String], safety: Fix.Safety) {
+      (self.steps, self.safety, edits) = (steps, safety, [])
+    }
+  }
+
+  /// The new value of a flag.
+  package struct FlagValue: Sendable, Hashable {
+    /// The cluster, the component and the machines that have the flag.
+    package let owner: [String?]
+    package let name: String
+    package var value: String
   }
 
   package init(

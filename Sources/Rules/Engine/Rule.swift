@@ -116,6 +116,9 @@ package final class ClusterView {
     self.namedFiles = namedFiles
   }
 
+  /// The assessment once the faulty settings are fixed, which have findings of their own.
+  var correctedAssessment: Assessment { assessment.corrected ?? assessment }
+
   /// The verified changes that remove the cluster's fault, if findings get advice.
   var advice: Advice? { offersAdvice ? assessment.advice : nil }
 

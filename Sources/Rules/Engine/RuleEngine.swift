@@ -31,7 +31,7 @@ package enum RuleEngine {
     return removingSuperseded(entries)
       .uniqued(by: \.key)
       .sorted(by: areInIncreasingOrder)
-      .map { finding($0, cluster: view.cluster.name, edits) }
+      .map { finding($0, in: view.cluster, edits) }
   }
 
   /// A violation that will be reported, with its rule and severity.
@@ -158,13 +158,21 @@ package enum RuleEngine {
   }
 
   private static func finding(
-    _ entry: Entry, cluster: String, _ edits: (Fix) -> [TextEdit]
+    _ entry: Entry, in cluster: Cluster, _ edits: (Fix) -> [TextEdit]
   ) -> Finding {
     let violation = entry.violation
     let fixes = violation.fixes.compactMap { fix -> Finding.FixEdits? in
       let textEdits = edits(fix)
       guard !textEdits.isEmpty || fix.safety == .suggestion else { return nil }
-      return Finding.FixEdits(title: fix.title, safety: fix.safety, edits: textEdits)
+      var result = Finding.FixEdits(title: fix.title, safety: fix.safety, edits: textEdits)
+      for case .setFlag(let index, let name, let value) in fix.changes where !value.contains(",") {
+        let set = cluster.flagSets[index]
+        result.values.append(
+          .init(
+            owner: [cluster.name, set.component.program, set.machines.name], name: name,
+            value: value))
+      }
+      return result
     }
     let needsGeneralHelp = fixes.isEmpty && entry.severity > .note
 
@@ -173,7 +181,7 @@ package enum RuleEngine {
       message: violation.message, componentTitle: violation.componentTitle, flag: violation.flag,
       label: violation.label, notes: violation.notes,
       help: violation.help ?? (needsGeneralHelp ? entry.about.shortRemedy : nil),
-      cluster: entry.about.category.isAboutFiles ? nil : cluster,
+      cluster: entry.about.category.isAboutFiles ? nil : cluster.name,
       span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
     finding.fixRisk = violation.fixRisk ?? entry.about.fixRisk
     assert(
@@ -181,6 +189,7 @@ package enum RuleEngine {
       "\(entry.about.name) lacks a fixRisk")
     finding.risk = violation.risk
     finding.concernsTopology = violation.concernsTopology
+    finding.listsMembersInSpec = violation.listsMembersInSpec
     finding.helpSteps = violation.helpSteps
     finding.groupMessage = violation.groupMessage
     return finding

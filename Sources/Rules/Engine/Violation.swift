@@ -44,6 +44,8 @@ package struct Violation: Sendable {
   /// Whether the remedy is a change of topology. The verified advice then replaces `help`.
   var concernsTopology = false
   package var fixes: [Fix] = []
+  /// See `Finding.listsMembersInSpec`.
+  var listsMembersInSpec = false
   /// The reason why its fix is unsafe, if that is not the rule's `fixRisk`.
   var fixRisk: String?
   /// The grade of this violation, or `nil` for the rule's default grade.
@@ -116,7 +118,7 @@ package struct Violation: Sendable {
       related.append(Related(label, at: other.span))
       risk.add(other.risk)
     }
-    related += other.related
+    related += other.related.filter { !related.contains($0) }
     additionalSubjects += [other.subject] + other.additionalSubjects
     failingInvocations += other.failingInvocations.filter { new in
       !failingInvocations.contains { $0 === new }

@@ -15,6 +15,11 @@ final class ElectingComponent {
 
   var invocation: Invocation { election.invocation }
 
+  /// The instances of this component, including this one.
+  private var replicas: [ElectingComponent] {
+    view.electingComponents.filter { $0.invocation.component == invocation.component }
+  }
+
   /// The required takeover time in nanoseconds, if there is one.
   var takeoverLimit: Int64? { view.cluster.stated.requirements?.controllerTakeover?.value }
 
@@ -35,6 +40,11 @@ final class ElectingComponent {
       return .init(describe(timing), at: place)
     }
     violation.subject = subject
+
+    let users = replicas.filter { $0.place(timings) == span }.compactMap(\.invocation.machine)
+    if users.count > 1, users.count < replicas.count {
+      violation.label = "used on \(Words.few(users))"
+    }
     return violation
   }
 
@@ -52,16 +62,42 @@ final class ElectingComponent {
   func setFix(
     _ violation: inout Violation, to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety
   ) {
+    guard let fix = fix(to: wanted, safety: safety) else { return }
+    violation.setFix(fix.title, safety: safety, fix.changes)
+  }
+
+  /// Returns that fix, or `nil` if it changes nothing or has no flag set to write to.
+  func fix(to wanted: [LeaderElection.Timing: Int64], safety: Fix.Safety) -> Fix? {
+    if wanted.isEmpty { return nil }
     let values = preferredValues(for: wanted)
     let changed = LeaderElection.Timing.allCases.compactMap { timing in
       values[timing].flatMap { $0 == election.duration(timing).value ? nil : (timing, $0) }
     }
     let changes = changed.map { self.changes($0, to: $1) }
-    guard let (first, value) = changed.first, !changes.contains([]) else { return }
+    guard let (first, value) = changed.first, !changes.contains([]) else { return nil }
+
     let raises = changed.count == 1 && first == .lease && value > election.lease.value ?? 0
     let words = changed.map { "\(settingName(of: $0)) to \(text(of: $1, for: $0))" }
-    violation.setFix(
+    return Fix(
       "\(raises ? "raise" : "set") \(Words.listed(words))", safety: safety, Array(changes.joined()))
+  }
+
+  /// The durations that fit the user's lease, if every replica has it and the others are defaults. It is
+  /// `nil` if the lease is so short that a slow request or an etcd election would lose it.
+  var valuesKeepingLease: [LeaderElection.Timing: Int64]? {
+    guard let lease = election.lease.value, !election.renewDeadline.isStated,
+      !election.retryPeriod.isStated, replicas.allSatisfy({ $0.election.lease.value == lease })
+    else { return nil }
+
+    let renewDeadline = LeaseRepair.renewDeadline(lease: lease)
+    let outlastsElections = view.etcdProcesses.allSatisfy { process in
+      let heartbeats = process.timing.heartbeat.value?.saturatingMultiply(
+        EtcdTiming.recommendedHeartbeatRatio)
+      let timeout = max(process.timing.election.value ?? 0, heartbeats ?? 0)
+      return timeout.saturatingMultiply(2_000_000) < renewDeadline
+    }
+    guard renewDeadline >= 5 * LeaseTimings.second, outlastsElections else { return nil }
+    return [.renewDeadline: renewDeadline, .retryPeriod: LeaseTimings.second]
   }
 
   /// Returns the first of these that meets the required takeover time: the wanted values with a round

@@ -25,16 +25,6 @@ extension EtcdCluster {
   var memberNoun: String { members.contains(where: \.isLearner) ? "voting member" : "member" }
 }
 
-extension Cluster {
-  /// Whether every etcd member has a known address, from a client URL or from its node.
-  var membersHaveAddresses: Bool {
-    !etcd.members.isEmpty
-      && etcd.members.allSatisfy { member in
-        !member.clientURLs.isEmpty || member.node.map { nodes[$0].address != nil } ?? false
-      }
-  }
-}
-
 extension ClusterView {
   /// Runs a check on each etcd cluster of known size. Clusters on the same machines fail together
   /// and have the same fix, so their violations are merged.

@@ -13,6 +13,8 @@ struct ValueFault {
   let expectedValues: String
   /// The corrected text, if the intent is clear.
   var repaired: String?
+  /// The imperative for the repair, if the corrected text does not show what changes.
+  var repairTitle: String?
   /// Help that replaces the default advice to use a valid value or remove the flag.
   var help: String?
   /// Whether the component is certain to exit at startup, rather than only in some releases.
@@ -67,9 +69,9 @@ struct ValueFault {
   /// Finds a space after a comma, which components treat as part of the next item. In etcd's
   /// --initial-cluster, this matters only for the member's own name.
   private static func spaceFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
-    guard text.hasSubstring(" ") else { return nil }
+    let spaced = flag.itemsAfterSpace
+    guard !spaced.isEmpty else { return nil }
     let pieces = text.fields(at: ",")
-    guard pieces.dropFirst().contains(where: { $0.hasPrefix(" ") }) else { return nil }
     let bare = pieces.map { $0.drop { $0 == " " } }
     if set.component == .etcd {
       let own = set.flag("name")?.text.map { "\($0)=" }
@@ -84,8 +86,12 @@ struct ValueFault {
     var fault = ValueFault(
       text: text, span: flag.valueSpan, expectedValues: "a list without spaces after commas",
       repaired: bare.joined(separator: ","))
+    fault.repairTitle = "remove the spaces from --\(flag.name)"
     if flag.name == "etcd-servers" {
-      fault.effect = "so it connects only to the first endpoint"
+      fault.effect =
+        spaced.count == pieces.count - 1
+        ? "so it connects only to the first endpoint"
+        : "so it cannot connect to an endpoint that follows a space"
       fault.isRefused = false
     }
     return fault

@@ -41,11 +41,23 @@ public struct MadeUpValue: Hashable, Sendable {
   /// Creates the name of a new machine that has no address.
   public init(host: String) { self.init(host, replaceWith: "a real host") }
 
+  /// Creates the address of a machine that has no name either.
+  public init(address: String) { self.init(address, replaceWith: "a real address") }
+
   /// Creates the guess that machines are in a failure domain.
   public init(_ domain: String, placing machines: Machines) {
     text = domain
     wanted = "the real location of the \(machines.noun)"
     placedMachines = machines
+  }
+
+  /// Returns addresses that a text does not have yet. They are reserved for documentation, because the
+  /// next address in the user's subnet may belong to another host.
+  public static func addresses(_ count: Int, besides bytes: ArraySlice<UInt8>) -> [String] {
+    let unused = (11...254).lazy.map { "192.0.2.\($0)" }.filter {
+      MadeUpValue(address: $0).ranges(in: bytes).isEmpty
+    }
+    return Array(unused.prefix(count))
   }
 
   /// The value's part of its comment.

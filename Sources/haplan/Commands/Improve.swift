@@ -49,7 +49,7 @@ struct Improve: ClusterCommand {
   @ArgumentParser.Flag(help: "Print the patch that --write applies, without writing files.")
   var diff = false
 
-  @ArgumentParser.Flag(help: "Change the topology, then apply the fixes of check --fix.")
+  @ArgumentParser.Flag(help: "Apply the fixes of check --fix, and change the topology.")
   var write = false
 
   @ArgumentParser.Flag(help: "With --write or --diff, include fixes that change behavior.")
@@ -80,38 +80,55 @@ struct Improve: ClusterCommand {
       throw error
     }
     if write || diff { return try edit(list, reading, request) }
-    let report = try Improving.report(of: reading, surviving: survive)
+    try preview(list, reading, request)
+  }
+
+  /// Runs `--write` in memory, and prints the result.
+  private func preview(_ list: InputList, _ reading: Reading, _ request: InputRequest) throws {
+    let result = Fixer.recommendedFix(
+      list, reading: reading, options: request.options, goals: survive,
+      refusal: { FixedFiles.collectionRefusal(of: list.sources[$0]) })
+    var report = try Improving.report(of: reading, surviving: survive)
+    report.preview = result.preview(command: command(making: result, list, request.options))
+
     lazy var spec = ImprovedSpec(report, of: reading, options: request.options)
     let bytes =
       switch output {
       case .text:
-        ImproveText.render(
-          report, preview: preview(list, reading, request.options),
-          goals: survive.map(\.failures.described), on: request.terminal)
+        ImproveText.render(report, goals: survive.map(\.failures.described), on: request.terminal)
       case .json: ImproveJSON.form(report.files).render(report)
       case .yaml: spec.bytes
       }
     try Output.deliver(bytes, to: request.outputFile)
     if output == .yaml { for notice in spec.notices { Output.notice(notice) } }
+
     try Output.exitOnProblems(of: reading)
-    try end(report.clusters)
+    // The spec of `-o yaml` has only the changes of the report.
+    let isComplete = output != .yaml && decisiveAnswers(of: result).allSatisfy(\.isResolved)
+    if !isComplete { try end(report.clusters) }
   }
 
-  /// Runs `--write` in memory.
-  private func preview(_ list: InputList, _ reading: Reading, _ options: Options)
-    -> ImproveText.Preview
+  /// Returns the command that makes the previewed edits, or prints them if it may not.
+  private func command(making result: FixResult, _ list: InputList, _ options: Options)
+    -> SuggestedCommand?
   {
-    let result = Fixer.fix(
-      list, reading: reading, options: options, way: .improve(surviving: survive, unsafe: false),
-      refusal: { FixedFiles.collectionRefusal(of: list.sources[$0]) })
+    guard options.isRepeatable else { return nil }
 
     let refusal = FixedFiles.refusal(for: list, standardInput: nil)
     let isWritable =
-      reading.problems.isEmpty && result.changes.allSatisfy { refusal($0.path) == nil }
+      result.reading.problems.isEmpty && result.changes.allSatisfy { refusal($0.path) == nil }
     var own = options.withoutCheckOptions
     own.survive = survive
-    let command = own.command(["improve", isWritable ? "--write" : "--diff"])
-    return result.preview(command: options.isRepeatable ? command : nil)
+    return own.command(["improve", isWritable ? "--write" : "--diff"] + result.unsafeFlag)
+  }
+
+  /// Returns the answers for the edited files that decide the exit status.
+  private func decisiveAnswers(of result: FixResult) -> [ImproveReport.Entry] {
+    // The flags of one node's file can be fixed in full, although it shows no topology.
+    let isFullyFixed = survive.isEmpty && !result.changes.isEmpty && result.tasks.isEmpty
+    return result.answers.filter { entry in
+      if case .unknown = entry.answer { !isFullyFixed } else { true }
+    }
   }
 
   private func end(_ entries: [ImproveReport.Entry]) throws(ExitStatus) {
@@ -146,11 +163,7 @@ struct Improve: ClusterCommand {
       return
     }
 
-    // The flags of one node's file can be fixed in full, although it shows no topology.
-    let isFullyFixed = survive.isEmpty && !result.changes.isEmpty && result.tasks.isEmpty
-    let answers = result.answers.filter { entry in
-      if case .unknown = entry.answer { !isFullyFixed } else { true }
-    }
+    let answers = decisiveAnswers(of: result)
     try end(answers)
     let unresolved = answers.filter { entry in
       !entry.isResolved && !result.unwritten.contains { $0.change.cluster == entry.name }

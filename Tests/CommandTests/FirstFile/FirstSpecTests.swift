@@ -89,21 +89,20 @@ import Testing
       "etcd: {topology: external, members: [one, two, three]}"
     ).stdout
     #expect(
-      output.contains("missing 1 member") && output.contains("https://replace-this-etcd-3:2379")
+      output.contains("missing 1 member") && output.contains("https://192.0.2.11:2379")
         && !output.contains("three"), "\(output)")
   }
 
-  @Test(arguments: [
-    ("https://10.0.0.1:2379", "fix: add 10.0.0.2 and 10.0.0.3 to --etcd-servers\n"),
-    ("https://10.0.0.1:4001", "(unsafe)"),
-  ])
-  func `a fix that copies an unusual port is unsafe`(url: String, fix: String) throws {
+  @Test(arguments: [("https://10.0.0.1:2379", "safe"), ("https://10.0.0.1:4001", "unsafe")])
+  func `a fix that copies an unusual port is unsafe`(url: String, safety: String) throws {
     let output = try run(
-      ["check"], "controlPlane: {count: 3, apiServer: {flags: {etcd-servers: '\(url)'}}}",
+      ["check", "-o", "json"],
+      "controlPlane: {count: 3, apiServer: {flags: {etcd-servers: '\(url)'}}}",
       "etcd: {topology: external, members: [10.0.0.1, 10.0.0.2, 10.0.0.3]}"
     ).stdout
     #expect(
-      output.contains(fix) && output.contains(url.replacing("0.1:", with: "0.3:")), "\(output)")
+      output.contains(#""safety": "\#(safety)""#)
+        && output.contains(url.replacing("0.1:", with: "0.3:")), "\(output)")
   }
 
   @Test func `a host that resembles a generated name is not matched by it`() throws {

@@ -70,7 +70,7 @@ import Testing
   /// Returns the names that the printed changes mention after a verb, up to the next verb.
   private static func names(after verbs: Set<Substring>, in changes: Substring) -> Set<String> {
     let allVerbs: Set<Substring> = [
-      "added", "removed", "moved", "placed", "ran", "updated", "listed",
+      "added", "removed", "moved", "placed", "guessed", "ran", "updated", "listed",
     ]
     var names: Set<String> = []
     var isWanted = false
@@ -103,7 +103,7 @@ import Testing
         comment)
       #expect(Self.names(after: ["removed"], in: printed) == Set(removed.keys), comment)
       #expect(
-        Self.names(after: ["moved", "placed"], in: printed)
+        Self.names(after: ["moved", "placed", "guessed"], in: printed)
           == Set(kept.filter { after[$0]?.zone != $1.zone }.keys), comment)
       #expect(
         printed.contains(/load\s+balancer\s+on\s+(the|each)\s+new/)

@@ -38,8 +38,8 @@ import Testing
     #expect(try result.findings().map { $0["rule"] as? String } == ["etcd-two-members"])
   }
 
-  /// Applying both fixes at once would give the unchecked server a plain HTTP health check.
-  @Test func `one run applies the error's fix before the note's`() throws {
+  /// Two of the fixes together give the unchecked server a plain HTTP health check, which another corrects.
+  @Test func `one run leaves no error that its fixes cause together`() throws {
     let directory = try TemporaryDirectory()
     func text(_ lines: String) -> String {
       "defaults\n  mode tcp\n  timeout connect 5s\n  timeout client 5m\n  timeout server 15m\n"
@@ -52,7 +52,12 @@ import Testing
           + "  server c 10.0.0.3:6443 check\n"))
     let arguments = ["check", "--profile", "prod", "--fix", "--unsafe-fixes", "haproxy.cfg"]
     let result = try Haplan.run(arguments, cwd: directory.url)
-    #expect(result.stderr.matches(of: /\n +\d+\s/).count == 3)
+    #expect(
+      result.stderr.matches(of: /\n +\d+  (.*)/).map(\.1) == [
+        "probed /readyz over HTTPS",
+        "added `on-marked-down shutdown-sessions` to every `server` line",
+        "added `check` to every `server` line", "probed over HTTPS",
+      ])
     let tls = "check check-ssl verify none on-marked-down shutdown-sessions"
     #expect(
       try directory.read("haproxy.cfg")
@@ -126,15 +131,15 @@ import Testing
 
   @Test func `a fix that causes an error is reverted and the others are kept`() throws {
     let directory = try TemporaryDirectory()
-    // '10' is not a valid duration, but fixing it to 10s would make the lease too short.
+    // With its name corrected, the flag would have an invalid value, which has no fix.
     let text = Specs.spec(
       named: "prod", "controlPlane:", "  count: 3", "  controllerManager:",
-      "    flags: {leader-elect-lease-duration: '10', leader-elect-renew-deadline: 10s}",
+      "    flags: {bind-adress: nowhere}",
       "  scheduler:", "    flags: {leader-elect: false}", "etcd: stacked")
     try directory.write("c.yaml", text)
     let result = try Haplan.run(["check", "--fix", "c.yaml"], cwd: directory.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("the fix would cause error[leader-elect-lease-not-greater"))
+    #expect(result.stderr.contains("the fix would cause error[flag-value-invalid]"))
     #expect(
       try directory.read("c.yaml")
         == text.replacingOccurrences(of: "elect: false", with: "elect: true"))

@@ -32,10 +32,7 @@ import Testing
     Fault(
       testDescription: "the load balancers have no rack",
       spec: nodes("rack", ["r1", "r2", "r3", "r1"]) + "loadBalancers: {count: 3, vip: 10.4.0.9}\n",
-      changes: [
-        "remove[a-z -]* n4",
-        "place a load balancer in rack r1, another in rack r2 and another in rack r3",
-      ],
+      changes: ["remove[a-z -]* n4", "rack for 3 load balancers"],
       fixed: "confirm: where the load balancers are"),
     Fault(
       testDescription: "the lease defaults are transposed",
@@ -86,9 +83,14 @@ import Testing
       try FileManager.default.copyItem(at: examples.appending(path: name), to: directory.file(name))
 
       let preview = try run("improve", name, in: directory.url).stdout
-      let made = edits(in: try run("improve", "--write", name, in: directory.url).stderr)
-      #expect(edits(in: preview) == made, "\(name)")
-      #expect(preview.hasSuffix("\n  haplan improve --write \(name)\n") == !made.isEmpty, "\(name)")
+      let flags = preview.contains(" (unsafe)\n") ? ["--unsafe-fixes"] : []
+      let command = ["improve", "--write"] + flags + [name]
+      let made = edits(
+        in: try Haplan.run(command, env: ["COLUMNS": "400"], cwd: directory.url).stderr)
+      #expect(edits(in: preview.replacing(" (unsafe)\n", with: "\n")) == made, "\(name)")
+      #expect(
+        preview.hasSuffix("\n  haplan \(command.joined(separator: " "))\n") == !made.isEmpty,
+        "\(name)")
       count += made.count
     }
     #expect(count >= 10)
@@ -99,10 +101,10 @@ import Testing
     try directory.write(
       "cluster.yaml",
       Self.nodes("zone", ["w", "x", "y", "z"])
-        + "  scheduler: {flags: {leader-elect-lease-duration: 9s}}\nrequirements: {survive: [1 node]}\n"
+        + "  scheduler: {flags: {leader-elect-lease-duration: 6s}}\nrequirements: {survive: [1 node]}\n"
     )
     let blocks = try run("check", in: directory.url).stdout.split(separator: "\n\n")
-    let block = try #require(blocks.first { $0.hasPrefix("error[requirement-unmet]") })
+    let block = try #require(blocks.first { $0.contains("error[requirement-unmet]") })
     #expect(block.hasSuffix("\nfix: raise --leader-elect-lease-duration to 15s"))
   }
 
@@ -111,7 +113,7 @@ import Testing
     try directory.write(
       "kubeadm.yaml",
       "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: api.example:6443\n"
-        + "scheduler:\n  extraArgs: [{name: leader-elect-lease-duration, value: 9s}]\n")
+        + "scheduler:\n  extraArgs: [{name: leader-elect-lease-duration, value: 6s}]\n")
     #expect(try run("improve", "--write", "kubeadm.yaml", in: directory.url).status == 0)
     #expect(try directory.read("kubeadm.yaml").contains("value: 15s"))
   }

@@ -94,12 +94,12 @@ import Testing
 
   @Test func `the table, the finding and improve agree`() throws {
     let path = "examples/bad/two-zones"
-    let advice =
-      "ove master-2 to a third zone and lb-2 to zone b"
     let check = try Haplan.run(["check", path]).stdout
-    #expect(check.contains(": m\(advice)"), "\(check)")
+    #expect(check.contains("\nfix: move master-2 to a third zone\n"), "\(check)")
+    #expect(check.contains("\nfix: move lb-2 to zone b\n"), "\(check)")
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
-    #expect(table.contains("M\(advice)"), "\(table)")
+    #expect(table.contains("| Move master-2 to a third zone |"), "\(table)")
+    #expect(table.contains("| Move lb-2 to zone b |"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
     #expect(text.contains("move lb-2 to zone b"), "\(text)")
     #expect(text.contains("move master-2 to a third zone"))

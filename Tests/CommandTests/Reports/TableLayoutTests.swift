@@ -8,6 +8,7 @@ import Testing
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
   static let releases = [
     "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea", "427ae782",
+    "98123dfc",
   ]
   static let formats = ["md", "html", "json"]
 
@@ -140,7 +141,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v13 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v14 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -5,9 +5,10 @@ import Testing
 @Suite struct DescriptionEditTests {
   @Test(arguments: [
     ("lease_duration: 10\nrenew_deadline: 15", "lease_duration: 15\nrenew_deadline: 10"),
-    ("leaseDurationMs: 9000", "leaseDurationMs: 15000"),
-    ("lease: 8 seconds", "lease: 15 seconds"),
-    ("lease: 9000ms", "lease: 15000ms"),
+    ("leaseDurationMs: 6000", "leaseDurationMs: 15000"),
+    ("leaseDurationMs: 9000", "leaseDurationMs: 9000\nrenewDeadlineMs: 6000\nretryPeriodMs: 1000"),
+    ("lease: 6 seconds", "lease: 15 seconds"),
+    ("lease: 6000ms", "lease: 15000ms"),
     ("lease: 40s\nrenew_deadline: 45s", "lease: 70s\nrenew_deadline: 45s"),
     ("lease: 1m\nrenew_deadline: 1m", "lease: 1m30s\nrenew_deadline: 1m"),
     ("renew_deadline_ms: 16000", "renew_deadline_ms: 16000\nlease_duration_ms: 25000"),

@@ -67,9 +67,8 @@ import Testing
       if fails { #expect((summary?["errors"] as? [String])?.isEmpty == false, item.comment) }
 
       let improve = try Improving.report(of: reading, surviving: [])
-      let unedited = ImproveText.Preview(edits: [], after: improve, tasks: [], command: nil)
       let text = String(
-        decoding: ImproveText.render(improve, preview: unedited, on: Terminal(width: 900)),
+        decoding: ImproveText.render(improve, on: Terminal(width: 900)),
         as: UTF8.self)
       if text.hasSubstring("No changes needed: all requirements are met") {
         #expect(unmet + unproven == 0, item.comment)

@@ -74,12 +74,29 @@ package struct DescriptionEditing {
     let vip = (key: "vip", value: text.scalar(host))
     let kind = (key: "type", value: text.scalar(LoadBalancer.Kind.kubeVIP.rawValue))
     let entry = needsBalancer ? (key: "loadBalancer", value: text.mapping([kind, vip])) : vip
+    // A VIP takes the place of the load balancer's address, which would not be read beside it.
+    if let address = description.balancer.address, let old = root.path(to: address.span).last,
+      description.balancer.host == nil,
+      old.parent == balancerSettings?.resolved
+    {
+      let value = text.scalar(HostPort(host: host, port: HostPort.parse(old.value.text)?.port).text)
+      let replacement = TextEdit(old.span, "\(text.scalar(vip.key, like: old.key)): \(value)")
+      return unlessInherited((endpoints + [[replacement]]).allJoined)
+    }
+
     let neighbor = (cluster.endpoint ?? description.balancer.address).flatMap {
       root.path(to: $0.span).last
     }
     let beside = neighbor?.key == nil ? nil : neighbor?.parent
-    let holder = balancerSettings ?? beside ?? root
+    let holder = balancerSettings ?? beside ?? wrapper ?? root
     return unlessInherited((endpoints + [text.addition(of: [entry], to: holder)]).allJoined)
+  }
+
+  /// The mapping under the only top-level key, such as `cluster`, if it lists the load balancers.
+  private var wrapper: DataNode? {
+    guard root.writtenChildren.count == 1, let list = cluster.lists[.balancers] else { return nil }
+    let path = root.path(to: list.span)
+    return path.count == 2 && path[1].key != nil ? path[0].value : nil
   }
 
   /// The mapping that has the load balancers' settings, as in `loadBalancer: {type: haproxy, count: 1}`.
@@ -253,6 +270,7 @@ package struct DescriptionEditing {
         domain.level == spread.level && !spread.names.contains { $0.value == domain.name }
       }.map(\.name).uniqued
       if new.isEmpty { return [] }
+      if let own = memberSpreadEdits(insteadOf: spread, changes) { return own }
       if spread.isCounted {
         let count = MadeUpValue(
           String(spread.names.count + new.count),
@@ -272,6 +290,29 @@ package struct DescriptionEditing {
         TextEdit(entry.span, "\(text.scalar(key.hasSuffix("s") ? key : key + "s")): \(names)")
       ]
     }.allJoined
+  }
+
+  /// Returns the edits that give external etcd a list of failure domains of its own, if another name in
+  /// the shared list would also move a control-plane node.
+  private func memberSpreadEdits(
+    insteadOf shared: Description.Spread, _ changes: [MachineEdit.List: [MachineEdit]]
+  ) -> [TextEdit]? {
+    guard shared.role == nil, !cluster.areMembersOnNodes, changes[.nodes] == nil,
+      cluster.lists[.nodes]?.machines.count ?? 0 > shared.names.count,
+      let list = cluster.lists[.members], let own = changes[.members],
+      let entry = root.path(to: list.span).last, entry.key != nil, entry.parent != root.resolved
+    else { return nil }
+
+    let kept = list.machines.enumerated().compactMap { index, machine -> String? in
+      let name = machine.label?.value ?? MachineEdit.List.members.placeholder(at: index)
+      guard let change = own.first(where: { $0.name == name }) else {
+        return domain(of: machine)?.names.first
+      }
+      return change.destination
+    }
+    let names = kept + own.filter { $0.action == .add }.compactMap(\.destination)
+    return text.addition(
+      of: [(key: Words.plural(level), value: text.list(names.map(text.scalar)))], after: entry)
   }
 }
 

@@ -34,8 +34,10 @@ struct EtcdServersDiffer: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     guard view.serversWithStatedLists.count > 1 else { return [] }
+    // A list without any member has a finding of its own.
     let servers = view.serversWithStatedLists.filter {
       !listsOnlyLocalMember($0, view.cluster) && !$0.servers.hasUnresolvedHost
+        && !endpointKeys($0, view).isEmpty
     }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
     let expected = endpointKeys(first, view)

@@ -75,7 +75,7 @@ struct EtcdServersIncomplete: Rule {
     let etcd = view.cluster.etcd
     guard etcd.isComplete, !etcd.voters.isEmpty else { return [] }
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
-    let lists = servers.map { voters(listedBy: $0, view.cluster) }
+    let lists = servers.map(view.voters)
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
     if case .namedByEndpoints = etcd.membership, Set(lists).count > 1 { return [] }
     // Members that never started, or no longer exist, should not be listed.
@@ -88,8 +88,8 @@ struct EtcdServersIncomplete: Rule {
     // A shared list can be local for one API server and remote for the others, so check those
     // first.
     let ordered =
-      partial.filter { !listsOnlyLocalMember($0, $1, view.cluster) }
-      + partial.filter { listsOnlyLocalMember($0, $1, view.cluster) }
+      partial.filter { !view.cluster.listsOnlyLocalMember($0, listed: $1) }
+      + partial.filter { view.cluster.listsOnlyLocalMember($0, listed: $1) }
     return ordered.compactMap { server, listed in
       guard let span = server.servers.span, spans.insert(span).inserted else { return nil }
       return violation(server, listed, isJoint, at: span, view)
@@ -115,39 +115,11 @@ struct EtcdServersIncomplete: Rule {
       violation.label = "missing \(Words.counted(voters - count, "member"))"
       violation.risk = Risk(extent: voters - count)
       violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
-      setPlaceholderFix(&violation, server, adding: count + 1...voters, view)
       violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
+      EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: voters - count)
       violation.grade = Self.partialListGrade
       return violation
     }
-  }
-
-  /// Sets a fix that lists a placeholder for each missing member. Only a spec or a description gets
-  /// one, because no API server runs from it.
-  private func setPlaceholderFix(
-    _ violation: inout Violation, _ server: APIServer, adding numbers: ClosedRange<Int>,
-    _ view: ClusterView
-  ) {
-    let listed = server.servers.endpoints.map(\.text.value).uniqued
-    guard case .flag(let set) = server.servers.source, view.cluster.formats == [.haplan],
-      let model = listed.first.flatMap({ EndpointURL.parse($0) })
-    else { return }
-    let added = numbers.map {
-      "\(model.scheme ?? "https")://\(MadeUpValue.prefix)etcd-\($0):\(model.port)"
-    }
-    violation.fix = Fix(
-      "add a placeholder for each missing member", safety: .unsafe,
-      [.setFlag(flagSet: set, name: "etcd-servers", value: (listed + added).joined(separator: ","))]
-    )
-    violation.fixRisk = "the input has no address for a missing member"
-  }
-
-  /// Returns the voting members that an API server lists, including any listed with the peer port.
-  private func voters(listedBy server: APIServer, _ cluster: Cluster) -> Set<Int> {
-    let meant = server.servers.endpoints.compactMap { endpoint in
-      endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, cluster)
-    }
-    return Set(meant.filter { cluster.etcd.members[$0].isPresentVoter })
   }
 
   private func violation(
@@ -157,7 +129,7 @@ struct EtcdServersIncomplete: Rule {
     let missing = etcd.members.indices.filter {
       etcd.members[$0].isPresentVoter && !listed.contains($0)
     }
-    if !isJoint, listsOnlyLocalMember(server, listed, view.cluster) {
+    if !isJoint, view.cluster.listsOnlyLocalMember(server, listed: listed) {
       var violation = Violation(
         "only the local etcd member is listed, so the API server goes down with it",
         of: view.title(of: server),
@@ -191,12 +163,8 @@ struct EtcdServersIncomplete: Rule {
     }
     violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
     let additions = areKnown ? Words.listed(names) : "the missing members"
-    violation.fix = fix(adding: additions, server, missing, view)
-    let title = violation.fix?.title ?? "add \(additions) to \(view.endpointsSetting(of: server))"
-    if violation.fix == nil, !missing.isEmpty, strayNames.isEmpty {
-      setPlaceholderFix(&violation, server, adding: listed.count + 1...voters, view)
-    }
-    violation.help = title
+    violation.help = "add \(additions) to \(view.endpointsSetting(of: server))"
+    EtcdListFix(server: server, view: view).add(to: &violation, missing: missing, names: additions)
     if !strayNames.isEmpty {
       violation.notes.append(StrayNames.note(strayNames, owner: "member"))
       violation.fixRisk = "a replaced name may be a DNS alias of a member"
@@ -205,79 +173,5 @@ struct EtcdServersIncomplete: Rule {
       }
     }
     return violation
-  }
-
-  /// Returns whether the list has only the member on the API server's own node, and either uses a
-  /// loopback address or every API server has a local member.
-  private func listsOnlyLocalMember(_ server: APIServer, _ listed: Set<Int>, _ cluster: Cluster)
-    -> Bool
-  {
-    guard listed.count == 1, let member = listed.first, let node = server.node,
-      cluster.etcd.members[member].node == node
-    else { return false }
-    let isLoopback = server.servers.endpoints.allSatisfy {
-      EndpointURL.parse($0.text.value)?.isLoopback == true
-    }
-    if isLoopback { return true }
-    let nodes = Set(cluster.etcd.members.compactMap(\.node))
-    return cluster.apiServers.allSatisfy { $0.node.map(nodes.contains) ?? false }
-  }
-
-  /// Returns a fix that adds the client URLs of the missing members, if all of them follow from the input.
-  private func fix(
-    adding names: String, _ server: APIServer, _ missing: [Int], _ view: ClusterView
-  ) -> Fix? {
-    guard case .flag(let set) = server.servers.source else { return nil }
-    let urls = missing.compactMap {
-      MemberEndpoint(of: view.cluster.etcd.members[$0], in: view.cluster, like: server.servers)
-    }
-    guard urls.count == missing.count else { return nil }
-    // An unknown endpoint is a typo to replace if the list has no spare entry, or if another API
-    // server lists exactly the voting members.
-    let count = view.cluster.etcd.members.count(where: \.isPresentVoter)
-    let isTypo =
-      server.servers.endpoints.count <= count
-      || view.serversWithStatedLists.contains { other in
-        voters(listedBy: other, view.cluster).count == count
-          && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
-      }
-    typealias Entry = (url: String, member: Int?)
-    var open: ArraySlice<Entry> = zip(urls, missing).map { ($0.url, $1) }[...]
-    var listed = server.servers.endpoints.compactMap { endpoint -> Entry? in
-      isTypo && endpoint.member == nil && !endpoint.isUnresolved
-        ? open.popFirst() : (endpoint.text.value, endpoint.member)
-    }.uniqued(by: \.url)
-    for entry in open { listed.insert(entry, inOrderOf: \.member) }
-    let value = listed.map(\.url).joined(separator: ",")
-    let isCertain = !urls.contains(where: \.isInferred) && server.servers.strayNames.isEmpty
-    let safety: Fix.Safety = isCertain ? .safe : .unsafe
-    let replaced = server.servers.endpoints.map(\.text.value)
-      .filter { url in !listed.contains { $0.url == url } }
-      .map { EndpointURL.parse($0)?.host ?? "an unknown endpoint" }
-    let setting = view.endpointsSetting(of: server)
-    let title =
-      replaced.isEmpty
-      ? "add \(names) to \(setting)"
-      : "replace \(Words.listed(replaced)) with the \(Words.noun("URL", for: missing.count)) of \(names) in \(setting)"
-    return Fix(
-      title, safety: view.isManagedByKubeadm(server) ? .suggestion : safety,
-      [.setFlag(flagSet: set, name: "etcd-servers", value: value)])
-  }
-}
-
-extension Member {
-  /// Whether the member votes, has started and still exists.
-  fileprivate var isPresentVoter: Bool { !isLearner && canVote }
-}
-
-extension Cluster {
-  /// Returns the name of a member or of its node, or else its host; `nil` if the input has none.
-  func statedName(of member: Member) -> String? {
-    if member.isNameStated { return member.name }
-    let node = member.node.map { nodes[$0] }
-    if let node, node.isControlPlane ? !node.isUnnamed : node.name != member.name {
-      return node.name
-    }
-    return (member.clientURLs + member.peerURLs).first.flatMap { EndpointURL.parse($0.value)?.host }
   }
 }

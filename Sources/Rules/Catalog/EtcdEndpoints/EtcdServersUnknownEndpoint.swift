@@ -1,8 +1,9 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdServersUnknownEndpoint: Rule {
-  private static let allUnknownGrade = Grade.error.only("none of the endpoints is a member")
+  private static let allUnknownGrade = Grade.refused.only("none of the endpoints is a member")
 
   static let about = RuleMetadata(
     name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints,
@@ -20,6 +21,9 @@ struct EtcdServersUnknownEndpoint: Rule {
         ExampleCluster.external(
           "etcd-servers: https://10.0.0.21:2379,https://10.0.0.22:2379,https://10.0.0.23:2379,"
             + "⟦https://10.0.0.99:2379⟧"),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
+      .bad(
+        ExampleCluster.external("etcd-servers: ⟦https://10.9.0.21:2379⟧,https://10.9.0.22:2379"),
         fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
       .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
@@ -80,7 +84,9 @@ struct EtcdServersUnknownEndpoint: Rule {
       violation.help = StrayNames.replacements(of: strayNames, by: names) ?? violation.help
       violation.notes = [StrayNames.note(strayNames, owner: "member")]
     }
-    if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
+    if isAlone, view.voters(listedBy: server).isEmpty {
+      setFixForStaleList(of: server, in: &violation, view)
+    } else if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")
     {
       violation.setFix(
@@ -89,5 +95,18 @@ struct EtcdServersUnknownEndpoint: Rule {
         view.changes(endpoint.text, to: nil, of: flag, in: set))
     }
     return violation
+  }
+
+  /// A list without any member needs all of them, which is one fix for all of its endpoints.
+  private func setFixForStaleList(
+    of server: APIServer, in violation: inout Violation, _ view: ClusterView
+  ) {
+    let members = view.cluster.etcd.members
+    let voters = members.indices.filter { members[$0].isPresentVoter }
+    let names = Words.listed(voters.compactMap { view.cluster.statedName(of: members[$0]) })
+
+    violation.cause = violation.subject
+    violation.help = "list the client URLs of \(names) in \(view.endpointsSetting(of: server))"
+    EtcdListFix(server: server, view: view).add(to: &violation, missing: voters, names: names)
   }
 }

@@ -68,14 +68,13 @@ struct EtcdElectionTimeoutRange: Rule {
       ? heartbeat : keepsElection ? election / ratio : EtcdTiming.defaultHeartbeat
     let newElection = keepsElection ? election : newHeartbeat.saturatingMultiply(ratio)
     guard newElection <= EtcdTiming.maximumElectionTimeout else { return nil }
-    let changes = [
-      newHeartbeat == heartbeat ? nil : process.change(EtcdTiming.heartbeatFlag, to: newHeartbeat),
-      newElection == election ? nil : process.change(EtcdTiming.electionFlag, to: newElection),
-    ].compactMap(\.self)
-    return changes.isEmpty
-      ? nil
-      : Fix(
-        "set heartbeat-interval to \(newHeartbeat) and election-timeout to \(newElection)",
-        safety: .safe, changes)
+
+    let values = [
+      (flag: EtcdTiming.heartbeatFlag, old: heartbeat, new: newHeartbeat),
+      (flag: EtcdTiming.electionFlag, old: election, new: newElection),
+    ].filter { $0.old != $0.new }
+    let changes = values.compactMap { process.change($0.flag, to: $0.new) }
+    let settings = Words.listed(values.map { "\($0.flag) to \($0.new)" })
+    return changes.isEmpty ? nil : Fix("set \(settings)", safety: .safe, changes)
   }
 }

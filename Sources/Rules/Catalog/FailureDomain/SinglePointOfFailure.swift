@@ -31,10 +31,15 @@ struct SinglePointOfFailure: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let (cluster, assessment) = (view.cluster, view.assessment)
+    let outage = view.assessment.status(of: .controlPlane) == .down ? outageViolations(view) : []
     // Only an outage is an error, and the search for single points of failure is slow.
-    if view.needsOnlyErrors, assessment.status(of: .controlPlane) != .down { return [] }
+    return view.needsOnlyErrors ? outage : outage + singlePointViolations(view)
+  }
 
+  // MARK: Single points
+
+  private func singlePointViolations(_ view: ClusterView) -> [Violation] {
+    let (cluster, assessment) = (view.cluster, view.correctedAssessment)
     guard assessment.standing == .fatal else {
       // A cloud's zones are always in one region, so that is not a finding.
       return assessment.enclosingDomains.filter { domain in
@@ -42,63 +47,82 @@ struct SinglePointOfFailure: Rule {
           && !assessment.acceptsSingleDomain(at: domain.failureClass.name)
       }.compactMap { violation([$0], view) }
     }
-    guard let all = assessment.singlePointsOfFailure(of: .controlPlane) else {
-      return outageViolations(view)
-    }
+
     // Webhooks and certificates have rules of their own for the outages that they cause.
-    let points = all.filter { point in
+    let points = (assessment.singlePointsOfFailure(of: .controlPlane) ?? []).filter { point in
       !assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
         .contains { $0.kind == .webhook || $0.kind == .certificate }
     }
     let machines = points.filter { $0.failureClass == .machine }
-    if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
-    return cluster.levels.compactMap { level in
+
+    let domainViolations = cluster.levels.compactMap { level -> Violation? in
       let total = assessment.elements(of: .domain(level)).count
       guard level == cluster.mainLevel || level != "region" || total > 1,
         !assessment.acceptsSingleDomain(at: level)
       else { return nil }
-      return violation(points.filter { $0.failureClass == .domain(level) }, view)
+
+      let domains = points.filter { $0.failureClass == .domain(level) }
+      if machines.isEmpty { return violation(domains, view) }
+      // A machine that is a single point of failure makes its failure domains one too.
+      return assessment.intendsSingleDomain(at: level)
+        ? nil : violation(domains.filter { isFaultOfPlacement($0, view) }, view)
     }
+    return [violation(machines, view)].compactMap(\.self) + domainViolations
   }
 
-  // MARK: Single points
+  /// Returns whether a failure domain takes down a service by holding several of its replicas.
+  private func isFaultOfPlacement(_ domain: Element, _ view: ClusterView) -> Bool {
+    let etcd = view.cluster.etcd
+    let voters = view.voterDistribution(of: etcd, at: domain.failureClass.name).voters
+    return voters.contains { $0.domain == domain.name && $0.count > max(1, etcd.tolerance) }
+      || holdsAllBalancerMachines(domain, view.cluster)
+  }
+
+  /// Returns whether there are several load balancers on machines of their own, all in `domain`. The
+  /// findings about etcd, the API servers and the requirements do not say that.
+  private func holdsAllBalancerMachines(_ domain: Element, _ cluster: Cluster) -> Bool {
+    cluster.balancers.count > 1 && placeOfAllBalancers(in: domain, cluster) != nil
+      && !cluster.balancers.contains { $0.node.map(cluster.isControlPlaneNode) == true }
+  }
 
   /// Returns the violation for single points of one type, unless others report all of them.
   private func violation(_ points: [Element], _ view: ClusterView) -> Violation? {
-    guard let failureClass = points.first?.failureClass, !isCoveredByRequirement(points, view)
-    else {
-      return nil
-    }
+    guard let failureClass = points.first?.failureClass else { return nil }
+
+    let assessment = view.correctedAssessment
     let isMachine = failureClass == .machine
     let noun = Words.noun(of: failureClass)
-    let ofEtcd = points.filter { view.assessment.afterFailing([$0])[.etcdQuorum] == .down }
-    let others = points.filter { !ofEtcd.contains($0) }
-    let causes: [(cause: OutageCause, points: [Element])] = [
-      (isMachine ? .etcdMachine : .etcdDomain, ofEtcd),
-      (isMachine ? .otherMachine : .otherDomain, others),
-    ]
-    let open = causes.filter {
-      !$0.points.isEmpty && !isReportedElsewhere($0.cause, failureClass, view)
+
+    let isCovered = isCoveredByRequirement(points, view)
+    func unreported(_ points: [Element], _ cause: OutageCause) -> [Element] {
+      isCovered || points.isEmpty || isReportedElsewhere(cause, failureClass, view) ? [] : points
     }
-    .flatMap(\.points)
-    guard let first = open.first, !(isMachine && isDueToRefusal(view)) else { return nil }
+    let ofEtcd = points.filter { assessment.afterFailing([$0])[.etcdQuorum] == .down }
+    let openForEtcd = unreported(ofEtcd, isMachine ? .etcdMachine : .etcdDomain)
+    let others = points.filter { !ofEtcd.contains($0) }
+    let open =
+      (openForEtcd + unreported(others, isMachine ? .otherMachine : .otherDomain)
+      + points.filter { holdsAllBalancerMachines($0, view.cluster) }).uniqued
+    guard let first = open.first else { return nil }
+
     let names = open.map(\.name)
-    let subject = isMachine ? "" : "\(Words.noun(noun, for: open.count)) "
-    let balancers = ofEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
+    let few = Words.few(names, limit: 3)
+    let subject =
+      isMachine ? few : open.count == 1 ? Words.named(noun, names) : "\(Words.plural(noun)) \(few)"
+    let balancers = openForEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
     let unnamed = isMachine ? view.cluster.unnamedSubject(for: names) : nil
     let claim =
       unnamed.map { "\($0) is" }
-      ?? "\(subject)\(Words.few(names, limit: 3)) \(open.count == 1 ? "is" : "are each")"
+      ?? "\(subject) \(open.count == 1 ? "is" : "are each")"
     var violation = Violation(
       "\(claim) a single point of failure",
       at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
     violation.risk = Risk(failureClass.name, names: unnamed == nil ? names : [], extent: open.count)
-    violation.label =
-      "losing \(unnamed == nil ? first.name : "one node") \(effect(ofLosing: first, view.assessment))"
+    let effect =
+      balancers == nil ? effect(ofLosing: first, assessment) : "makes the API unavailable"
+    violation.label = "losing \(unnamed == nil ? first.name : "one node") \(effect)"
     violation.setTopologyHelp(help(first, view))
-    if let cause = view.assessment.dependencies(stopping: .controlPlane, afterFailing: [first])
-      .first
-    {
+    if let cause = assessment.dependencies(stopping: .controlPlane, afterFailing: [first]).first {
       violation.related = [Violation.Related(cause.failure, at: cause.span)]
       // `improve` cannot move a dependency.
       violation.help = "make \(cause.name) survive the loss of any 1 \(noun)"
@@ -148,17 +172,22 @@ struct SinglePointOfFailure: Rule {
     let name = point.failureClass.name
     let command =
       "run `haplan improve --survive \(ShellWord.quoted("1 " + name))` for the smallest change"
+    guard point.failureClass != .machine else { return command }
+
+    let spread =
+      "spread the control plane over 3 \(Words.plural(Words.noun(of: point.failureClass)))"
+    // `improve` cannot move a dependency.
+    guard view.cluster.dependencies.isEmpty else { return spread }
+
     let isOnly = view.assessment.elements(of: point.failureClass).count == 1
-    guard point.failureClass != .machine, isOnly else { return command }
-    return
-      "spread the control plane over 3 \(Words.plural(Words.noun(of: point.failureClass))); \(command)"
+    return isOnly ? "\(spread); \(command)" : command
   }
 
   // MARK: Other findings for the same cause
 
   /// Returns whether requirement-unmet reports the loss of one of these points.
   private func isCoveredByRequirement(_ points: [Element], _ view: ClusterView) -> Bool {
-    view.assessment.requirements.map(\.witness).contains { witness in
+    view.correctedAssessment.requirements.map(\.witness).contains { witness in
       guard witness.count == 1 else { return false }
       return points.contains { point in
         point == witness[0] || point.failureClass == .machine && point.name == witness[0].name
@@ -185,26 +214,15 @@ struct SinglePointOfFailure: Rule {
       }
       return view.violations(of: rule).contains { violation in
         let grade = violation.grade ?? about.grades.first
+        // The labels of a node list share one location.
+        let isOtherType =
+          violation.risk.type != failureClass.name
+          && view.cluster.levels.contains(violation.risk.type)
         return cause.isNamed(by: about, isError: grade?.prod == .error)
           && grade?.severity(in: view.profile).map { $0 >= least } == true
-          && (failureClass == .machine || places.contains(violation.span))
+          && (failureClass == .machine || places.contains(violation.span) && !isOtherType)
       }
     }
-  }
-
-  /// Returns whether a component rejects its config, which is always an error or an input problem.
-  private func hasStartupFailure(_ cluster: Cluster) -> Bool {
-    !cluster.refused.isEmpty
-      || cluster.balancers.contains { $0.isRefused || $0.kubeVIP?.isRefused == true }
-  }
-
-  /// Returns whether no machine would be a single point of failure if every component started.
-  private func isDueToRefusal(_ view: ClusterView) -> Bool {
-    let cluster = view.cluster
-    guard hasStartupFailure(cluster) else { return false }
-    let started = cluster.with(
-      balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: [])
-    return !Assessment(started).tolerance(against: .machine).hasSinglePointOfFailure
   }
 
   // MARK: An outage
@@ -212,7 +230,7 @@ struct SinglePointOfFailure: Rule {
   /// Returns a violation for a control plane that is down, unless another rule reports an error.
   private func outageViolations(_ view: ClusterView) -> [Violation] {
     let isReportedElsewhere =
-      hasStartupFailure(view.cluster)
+      view.cluster.hasStartupFailure
       || Catalog.rules.contains { rule in
         rule != Self.self
           && view.violations(of: rule).contains {

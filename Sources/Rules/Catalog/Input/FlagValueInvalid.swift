@@ -117,24 +117,26 @@ struct FlagValueInvalid: Rule {
     violation.failingInvocations =
       fault.isRefused ? view.invocations(with: flag.name, of: index) : []
     if let repaired = fault.repaired {
-      violation.help = "change to `\(repaired)`"
-      violation.fix = fix(fault, repaired, flag, index, view)
+      let subject = fault.text == flag.text ? "--\(flag.name)" : "`\(fault.text)` in --\(flag.name)"
+      let title = fault.repairTitle ?? "change \(subject) to `\(repaired)`"
+      violation.help = title
+      violation.fix = changes(fault, repaired, flag, index, view).map {
+        Fix(title, safety: .safe, $0)
+      }
     }
     return violation
   }
 
-  /// Returns a fix that replaces the whole value, or only the invalid item of a list.
-  private func fix(
+  /// Returns the changes that replace the whole value, or only the invalid item of a list.
+  private func changes(
     _ fault: ValueFault, _ repaired: String, _ flag: Flag, _ index: Int, _ view: ClusterView
-  ) -> Fix? {
-    let title = "change to `\(repaired)`"
+  ) -> [Change]? {
     if fault.text == flag.text {
-      return Fix(title, safety: .safe, [.setFlag(flagSet: index, name: flag.name, value: repaired)])
+      return [.setFlag(flagSet: index, name: flag.name, value: repaired)]
     }
     guard view.cluster.flagSets[index].flags.count(where: { $0.name == flag.name }) == 1 else {
       return nil
     }
-    let item = Located(fault.text, fault.span)
-    return Fix(title, safety: .safe, view.changes(item, to: repaired, of: flag, in: index))
+    return view.changes(Located(fault.text, fault.span), to: repaired, of: flag, in: index)
   }
 }

@@ -1,8 +1,11 @@
 import ClusterModel
 
 struct LeaderElectDisabled: Rule {
+  private static let singleReplicaGrade = Grade.advice.only("the only replica needs a standby")
+
   static let about = RuleMetadata(
-    name: "leader-elect-disabled", category: .leaderElection, grades: [.refused],
+    name: "leader-elect-disabled", category: .leaderElection,
+    grades: [.refused, singleReplicaGrade],
     summary: "Leader election is disabled for a component with multiple replicas.",
     rationale: """
       Without leader election, every replica is active. Controller managers race to create and \
@@ -28,8 +31,14 @@ struct LeaderElectDisabled: Rule {
       + violations(of: view.cluster.schedulers, in: view)
   }
 
+  /// Returns whether a cluster with one control-plane node is meant to be highly available.
+  private func needsStandby(_ cluster: Cluster) -> Bool {
+    cluster.isControlPlaneComplete && cluster.controlPlaneNodes.count == 1
+      && (cluster.etcd.voters.count > 1 || cluster.stated.requirements?.survive.isEmpty == false)
+  }
+
   private func violations(of electors: [ControllerInstance], in view: ClusterView) -> [Violation] {
-    guard electors.count >= 2 else { return [] }
+    guard electors.count >= 2 || needsStandby(view.cluster) else { return [] }
     let isOffEverywhere = electors.allSatisfy {
       view.election(of: $0.invocation).elect.value == false
     }
@@ -40,10 +49,13 @@ struct LeaderElectDisabled: Rule {
       else { return nil }
       let program = invocation.component.program
       let effect =
-        view.isShared(flagSet: set) || isOffEverywhere
-        ? "all \(electors.count) replicas are active at once"
-        : "the replica on \(elector.name) is active alongside the elected leader"
+        electors.count == 1
+        ? "no second replica can be added"
+        : view.isShared(flagSet: set) || isOffEverywhere
+          ? "all \(electors.count) replicas are active at once"
+          : "the replica on \(elector.name) is active alongside the elected leader"
       var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
+      violation.grade = electors.count == 1 ? Self.singleReplicaGrade : nil
       violation.subject = ElectingComponent.subject(of: invocation)
       violation.setFix(
         "set --\(LeaderElection.electFlag) to true", safety: .safe,

@@ -29,9 +29,11 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
         ExampleText.controllerManager(
           "leader-elect-lease-duration: ⟦10s⟧", "leader-elect-renew-deadline: 10s"), becomes: "15s"),
       .bad(
-        ExampleText.scheduler("leader-elect-lease-duration: ⟦8s⟧  # renew deadline: 10s"),
-        becomes: "15s"),
-      .bad(kubeadm("⟦10s⟧"), file: "kubeadm.yaml", becomes: "15s"),
+        ExampleText.scheduler("leader-elect-lease-duration: ⟦8s⟧"),
+        fixed: ExampleText.scheduler(
+          "leader-elect-lease-duration: 8s", "leader-elect-renew-deadline: 5s",
+          "leader-elect-retry-period: 1s")),
+      .bad(kubeadm("⟦5s⟧"), file: "kubeadm.yaml", becomes: "15s"),
       .bad(
         ExampleText.scheduler(
           "leader-elect-lease-duration: ⟦10s⟧", "leader-elect-renew-deadline: 15s"),
@@ -69,9 +71,12 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     violation.failingInvocations = [elector.invocation]
 
     let values = Self.correction(lease: lease, renewDeadline: renewDeadline, of: elector.election)
-    if !values.isEmpty { elector.setFix(&violation, to: values, safety: .safe) }
+    // The second fix also applies if the file has no place for the flags that the first one adds.
+    let choices = [elector.valuesKeepingLease, values].compactMap(\.self)
+    violation.fixes = choices.compactMap { elector.fix(to: $0, safety: .safe) }
     violation.help =
-      violation.help ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
+      violation.fix?.title
+      ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
   }

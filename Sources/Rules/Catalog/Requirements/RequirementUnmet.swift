@@ -49,6 +49,12 @@ struct RequirementUnmet: Rule {
       } else {
         explainSettings(outcome, in: &violation, view)
       }
+      let hidden = view.assessment.corrected?.requirements.first { $0.risk == outcome.risk }?
+        .witness
+      if outcome.witness.isEmpty, let hidden, !hidden.isEmpty {
+        violation.notes.append(
+          "once it is up, it will not survive losing \(view.cluster.loss(of: hidden))")
+      }
       // The requirement may be the line that changed, unless it is in a policy.
       if !violation.causes.isEmpty, view.isOwn(requirementAt: outcome.span) {
         violation.causes.append(outcome.span)
