@@ -134,6 +134,15 @@ import Testing
       changes.matches(of: /\n +\d+  (.*)/).map(\.1) == ["set --leader-elect-lease-duration to 15s"])
   }
 
+  @Test func `a heartbeat above the election timeout gets a fix that causes no warning`() throws {
+    try directory.write(
+      "c.yaml",
+      "masters: 3\netcd: {topology: stacked, heartbeat_interval: 1000, election_timeout: 500}\n")
+    #expect(try run("check", "--fix", "c.yaml").stdout.contains("passed: no findings"))
+    #expect(
+      try directory.read("c.yaml").contains("heartbeat_interval: 100, election_timeout: 1000"))
+  }
+
   @Test func `the flags of a node that is removed are not listed as fixed`() throws {
     try directory.write(
       "c.yaml",

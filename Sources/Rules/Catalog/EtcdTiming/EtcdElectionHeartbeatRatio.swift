@@ -70,6 +70,18 @@ struct EtcdElectionHeartbeatRatio: Rule {
       violation.setFix("set heartbeat-interval to \(election / 10)", safety: safety, [change])
       return violation
     }
+    // Ten times such a heartbeat would outlast the controllers' leases, so both get their defaults.
+    if heartbeat > EtcdTiming.maximumPlausibleHeartbeat,
+      election < EtcdTiming.defaultElectionTimeout,
+      let first = process.change(EtcdTiming.heartbeatFlag, to: EtcdTiming.defaultHeartbeat),
+      let second = process.change(EtcdTiming.electionFlag, to: EtcdTiming.defaultElectionTimeout)
+    {
+      violation.setFix(
+        "set heartbeat-interval to \(EtcdTiming.defaultHeartbeat) and election-timeout to "
+          + "\(EtcdTiming.defaultElectionTimeout)", safety: safety, [first, second])
+      return violation
+    }
+
     let repaired = min(
       heartbeat.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio),
       EtcdTiming.maximumElectionTimeout)
