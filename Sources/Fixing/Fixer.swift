@@ -8,7 +8,7 @@ internal import Syntax
 /// Computes the fixed files in memory: it corrects the settings, plans each cluster's machines once, writes
 /// that plan, and then derives the settings that depend on the machines.
 ///
-/// Each batch of edits is read back, and must change only what it says. Errors are judged in the end
+/// Each batch of edits is read back, and must change only what it says. Errors are checked in the end
 /// state, because one fix may uncover a fault that the next one resolves.
 package struct Fixer {
   /// The edits that a run makes.
