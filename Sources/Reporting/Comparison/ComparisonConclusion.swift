@@ -79,10 +79,10 @@ extension DesignComparison {
     if !lost.isEmpty {
       effects.append("unlike \(names[base]), does not survive \(Words.listed(lost, "or"))")
     }
-    let open = mainRows.filter {
-      counts($0.figures) == nil && ($0.figures[column] ?? $0.figures[base]) != nil
-    }
-    if effects.isEmpty { effects = ["survives the same \(open.isEmpty ? "" : "machine ")failures"] }
+    // The rows leave out process crashes, so the sentence names the failures that they compare.
+    let compared = mainRows.filter { counts($0.figures) != nil }.map(\.noun)
+    if effects.isEmpty { effects = ["survives the same \(Words.listed(compared)) failures"] }
+    let open = mainRows.filter { counts($0.figures) == nil }
     // A type of failure domain that only the other design has is covered by `uncomparedWeaknesses`.
     effects += open.compactMap { row in
       row.figures[column]?.count.flatMap {

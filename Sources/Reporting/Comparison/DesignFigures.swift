@@ -49,7 +49,7 @@ struct DesignFigures {
     isIncomplete = described.typicalTopology != nil || !assessment.coversClientAccess
     addSize(assessment)
     addTolerance(assessment, components: components)
-    for row in components where row.canFailOver {
+    for row in components where row.canFailOver && !row.isSecondaryEtcd {
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
         DesignFigure(row.failover ?? "unknown"))

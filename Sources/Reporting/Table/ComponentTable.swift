@@ -14,9 +14,11 @@ struct ComponentTable {
     /// The time that a failover takes; `nil` if none can happen, or if it is unknown.
     let failover: String?
     var learners = 0
+    /// Whether this is a separate etcd, such as one for events, whose failover is not modeled.
+    var isSecondaryEtcd = false
 
     /// Whether a failover can happen, and the input does not give its time.
-    var lacksTime: Bool { canFailOver && failover == nil }
+    var lacksTime: Bool { canFailOver && failover == nil && !isSecondaryEtcd }
   }
 
   let rows: [Row]
@@ -61,7 +63,7 @@ struct ComponentTable {
         title: (stores.count > 1 ? "etcd \(etcd.name ?? "main")" : "etcd") + suffix,
         canFailOver: canFailOver,
         failover: etcd.name == nil && canFailOver ? times.time(of: .etcdMember) : nil,
-        learners: etcd.members.count(where: \.isLearner))
+        learners: etcd.members.count(where: \.isLearner), isSecondaryEtcd: etcd.name != nil)
     }
   }
 
@@ -230,7 +232,8 @@ struct ComponentTable {
     if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
       return .init("no election", detail: "replicas conflict", .alarm)
     }
-    return .init(row.failover ?? (row.canFailOver ? "" : "–"))
+    guard row.canFailOver else { return .init("–") }
+    return .init(row.isSecondaryEtcd ? "not modeled" : row.failover ?? "")
   }
 
   private static func title(ofBalancersIn cluster: Cluster) -> String {

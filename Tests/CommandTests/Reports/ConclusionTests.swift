@@ -7,6 +7,8 @@ import Testing
   private static let designs = [
     "stacked": "masters: 3\netcd: stacked", "four": "masters: 4\netcd: stacked",
     "two": "masters: 2\netcd: stacked", "external": "masters: 3\netcd: {mode: external, count: 3}",
+    "events":
+      "controlPlane: {count: 3}\netcd: {topology: stacked, overrides: [{name: events, resources: [/events], topology: stacked}]}",
     "broken": "masters: 3\netcd: stacked\nscheduler: {lease: 5s}",
   ]
 
@@ -27,7 +29,7 @@ import Testing
     ),
     (
       "four",
-      "four needs 1 more machine, and survives the same failures. Both survive any 1 machine."
+      "four needs 1 more machine, and survives the same machine failures. Both survive any 1 machine."
     ),
     ("two", "stacked needs 1 more machine, and survives the loss of 1 machine instead of none."),
     (
@@ -39,6 +41,12 @@ import Testing
     for names in [["stacked", other], [other, "stacked"]] {
       #expect(try compare(names, with: ["table"]).prefix { $0 != "\n" } == conclusion)
     }
+  }
+
+  @Test func `a separate etcd for events does not hide the main one's failover time`() throws {
+    let table = try compare(["stacked", "events"], with: ["table"])
+    #expect(table.contains("| etcd member | up to 2 s | up to 2 s |"), "\(table)")
+    #expect(!table.contains("of the etcd members"), "\(table)")
   }
 
   @Test func `each row compares like with like, and a note explains the failover times`() throws {

@@ -62,7 +62,11 @@ import Testing
     ),
     (
       "controlPlane: {count: 3}\netcd: {topology: stacked, overrides: [{name: events, resources: [/events], topology: stacked}]}\n",
-      "table", ["| etcd main (stacked) | 3 | 2 | 1 |", "| etcd events (stacked) | 3 | 2 | 1 |"],
+      "table",
+      [
+        "| etcd main (stacked) | 3 | 2 | 1 |",
+        "| etcd events (stacked) | 3 | 2 | 1 | not modeled |",
+      ],
       ["| 6 |"]
     ),
     (
