@@ -119,9 +119,6 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     }
   }
 
-  /// The rules that link one candidate to another.
-  package static var linkRules: [AssemblyRule] { LinkRules.all.map { $0.name } }
-
   /// Whether the rule links files without any evidence in their content. Each use is reported. A guess never
   /// joins a load balancer whose private addresses are all outside the cluster's /16 networks, and never
   /// makes the cluster count as down.

@@ -1,9 +1,10 @@
-import ClusterAssembly
 import ClusterModel
 import HaplanKit
 import Reporting
 import TestSupport
 import Testing
+
+@testable import ClusterAssembly
 
 /// Each link rule has one input where it fires, and a similar one where it must not.
 @Suite struct LinkRuleTests {
@@ -162,7 +163,7 @@ import Testing
   ]
 
   @Test func `every link rule has a case`() {
-    #expect(Set(Self.cases.map(\.rule)) == Set(AssemblyRule.linkRules))
+    #expect(Set(Self.cases.map(\.rule)) == Set(LinkRules.all.map { $0.name }))
   }
 
   @Test(arguments: cases.sampled(every: 5)) func `the rule fires only on its own evidence`(

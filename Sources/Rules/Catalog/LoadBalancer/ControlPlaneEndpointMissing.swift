@@ -1,5 +1,4 @@
 import ClusterModel
-import Syntax
 
 struct ControlPlaneEndpointMissing: Rule {
   static let about = RuleMetadata(
