@@ -66,4 +66,28 @@ import Testing
     let best = try #require(assessment.improvement?.best)
     #expect(best.changes == [.useLocalAPIServers])
   }
+
+  /// `Improvement` skips the search in racks if the goals need another zone, which must lose no option.
+  @Test func `a search in racks cannot make two zones enough`() throws {
+    var compared = 0
+    for round in 0..<Sample.rounds(40) {
+      var random = SeededRandom(UInt64(round))
+      let nodes = (0..<random.pick([3, 4, 5])).map { index in
+        "{name: m\(index), domains: {zone: z\(index % 2), rack: r\(random.number(1...2))}}"
+      }
+      let assessment = Assessment(
+        cluster("controlPlane: {nodes: [\(nodes.joined(separator: ", "))]}\netcd: stacked"))
+      let goals = try #require(assessment.implicitGoals)
+      guard goals.level(in: assessment.cluster) == "rack" else { continue }
+
+      let unlimited = Improvement(
+        searching: assessment.cluster, goals, verifier: assessment.verifier)
+      #expect(unlimited.best == nil, "\(nodes)")
+
+      let best = try #require(assessment.improvement?.best, "\(nodes)")
+      #expect(Assessment(best.cluster).keeps(goals), "\(nodes)")
+      compared += 1
+    }
+    Sample.expectCases(compared, atLeast: 20)
+  }
 }

@@ -56,7 +56,12 @@ package struct Improvement: Sendable {
       return
     }
     let staged = StagedSearch(cluster, goals, verifier: verifier)
-    let limit = staged.option.map { $0.count - 1 }
+    // A search in racks cannot add a zone, so none of its candidates is worth assessing if one is needed.
+    let widest = cluster.levelsWidestFirst.first(where: goals.unmetLevels.contains)
+    let needsWiderDomain =
+      widest != goals.level(in: cluster)
+      && ImprovementSearch(MachineLayout(cluster, level: widest), goals, verifier).hasTooFewDomains
+    let limit = needsWiderDomain ? 0 : staged.option.map { $0.count - 1 }
     self.init(searching: cluster, goals, verifier: verifier, atMost: limit)
     if best == nil { adopt(staged) }
     isProvenMinimal = false

@@ -34,8 +34,7 @@ struct SpreadTest: Hashable {
         case .etcdMember: losses.individualFailures[.runsVotingMember, default: 0] += failure.count
         case .apiServer: losses.individualFailures[.runsAPIServer, default: 0] += failure.count
         case .loadBalancer: balancers += failure.count
-        case .controllerManager, .scheduler: break
-        case .dependency: break
+        case .controllerManager, .scheduler, .dependency: break
         case .domain(let level): if level == layout.level { losses.domains += failure.count }
         }
       }
