@@ -58,11 +58,9 @@ package enum DescriptionFormat: Format {
   /// meaning in a description or a server list. In a small file, every key may be misspelled.
   package static func hasOnlyUnknownKeys(_ input: FormatInput) -> Bool {
     guard !isSmall(input) else { return false }
-    var headings: Set<String> = []
-    return !hasKey(in: input) { key, value in
+    return !hasKey(in: input) { key, isMapping in
       KeyTerms(key)?.terms.contains { $0 != .filler } == true
-        || value.kind != .mapping && headings.insert(key).inserted
-          && ServerColumn(heading: key) != nil
+        || !isMapping && ServerColumn(heading: key) != nil
     }
   }
 
@@ -78,14 +76,20 @@ package enum DescriptionFormat: Format {
     }
   }
 
-  /// Returns whether any key passes a test. A file that is too deep to search is assumed to have one.
-  private static func hasKey(in input: FormatInput, where test: (String, DataNode) -> Bool) -> Bool
-  {
+  /// Returns whether any key passes a test, which is also told whether the value is a mapping. A file that
+  /// is too deep to search is assumed to have one. Large files repeat their keys, so each is tested once.
+  private static func hasKey(in input: FormatInput, where test: (String, Bool) -> Bool) -> Bool {
+    var tested: [Bool: Set<String>] = [:]
+    func passes(_ key: String, isMapping: Bool) -> Bool {
+      tested[isMapping, default: []].insert(key).inserted && test(key, isMapping)
+    }
     func search(_ node: DataNode, depth: Int) -> Bool {
       guard depth < maxDepth else { return true }
       guard !node.isAlias else { return false }
       return node.children.contains { search($0, depth: depth + 1) }
-        || node.writtenEntries.contains { test($0.text, $1) || search($1, depth: depth + 1) }
+        || node.writtenEntries.contains {
+          passes($0.text, isMapping: $1.kind == .mapping) || search($1, depth: depth + 1)
+        }
     }
     return input.documents.documents.contains { search($0.root, depth: 0) }
   }
@@ -95,12 +99,8 @@ package enum DescriptionFormat: Format {
     let limit = 4096
     if input.file.bytes.count < limit { return true }
 
-    var size = 0
-    for byte in input.file.bytes {
-      size += byte.isWhitespace || byte == UInt8(ascii: "#") ? 0 : 1
-      if size > limit { return false }
-    }
-    return true
+    let content = input.file.bytes.lazy.filter { !$0.isWhitespace && $0 != UInt8(ascii: "#") }
+    return content.dropFirst(limit).isEmpty
   }
 
   /// Returns whether a small file has a top-level key that is one typo away from that of the nodes, so

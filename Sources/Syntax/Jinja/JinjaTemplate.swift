@@ -73,7 +73,7 @@ extension Substring {
   /// The text without leading and trailing white space.
   package var trimmed: Substring {
     var text = drop(while: \.isWhitespace)
-    while text.last?.isWhitespace == true { text = text.dropLast() }
+    while text.last?.isWhitespace == true { text.removeLast() }
     return text
   }
 }

@@ -72,14 +72,13 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Whether a YAML key at any depth is named like a control-plane group.
   private static func hasControlPlaneKey(_ file: SourceFile) -> Bool {
-    file.lines.contains { line in
-      let text = file.bytes[line]
-      guard let colon = text.firstIndex(of: UInt8(ascii: ":")), colon - text.startIndex < 80 else {
-        return false
-      }
-      return InventoryGroups.isControlPlane(
-        String(decoding: text[..<colon].drop(while: \.isBlank), as: UTF8.self))
-    } || ["masters:", "master:", "control_plane:"].contains(where: file.bytes.contains)
+    let keys = file.lines.compactMap { line -> String? in
+      let text = file.bytes[line].prefix(80)
+      guard let colon = text.firstIndex(of: UInt8(ascii: ":")) else { return nil }
+      return String(decoding: text[..<colon].drop(while: \.isBlank), as: UTF8.self)
+    }
+    return Set(keys).contains(where: InventoryGroups.isControlPlane)
+      || ["masters:", "master:", "control_plane:"].contains(where: file.bytes.contains)
   }
 
   /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).
