@@ -59,8 +59,8 @@ package enum DescriptionFormat: Format {
   package static func hasOnlyUnknownKeys(_ input: FormatInput) -> Bool {
     guard !isSmall(input) else { return false }
     return !hasKey(in: input) { key, isMapping in
-      KeyTerms(key)?.terms.contains { $0 != .filler } == true
-        || !isMapping && ServerColumn(heading: key) != nil
+      if KeyTerms(key)?.terms.contains(where: { $0 != .filler }) == true { return true }
+      return !isMapping && ServerColumn(heading: key) != nil
     }
   }
 
