@@ -41,4 +41,12 @@ import Testing
     let expected = numbers.indices.filter { numbers.firstIndex(of: numbers[$0]) == $0 }
     #expect(numbers.uniqued == expected.map { numbers[$0] })
   }
+
+  @Test(arguments: [0, 1, 40]) func `groups and their elements keep their order`(count: Int) {
+    func key(_ number: Int) -> Int { number * number % 11 }
+    let expected = (0..<count).map(key).uniqued.map { group in
+      (0..<count).filter { key($0) == group }
+    }
+    #expect((0..<count).grouped(by: key) == expected)
+  }
 }

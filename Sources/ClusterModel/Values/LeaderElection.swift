@@ -33,7 +33,7 @@ public final class LeaderElection: Sendable {
     /// Returns the flag that sets it for a component.
     public func flag(of component: Component) -> String {
       component == .apiServer
-        ? "coordinated-leadership" + flag.trimmingPrefix(LeaderElection.electFlag) : flag
+        ? "coordinated-leadership" + flag.dropFirst(LeaderElection.electFlag.count) : flag
     }
 
     /// The default in nanoseconds: 15s, 10s and 2s since 1.4 (k8s.io/component-base config/v1alpha1

@@ -20,10 +20,9 @@ extension Sequence {
   }
 
   /// Returns the groups of elements that have the same key, in the order of their first elements.
-  public func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
-    let pairs = map { (key: key($0), element: $0) }
-    let groups = Dictionary(grouping: pairs, by: \.key)
-    return pairs.map(\.key).uniqued.map { groups[$0, default: []].map(\.element) }
+  @inlinable public func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
+    let groups = Dictionary(grouping: enumerated()) { key($0.element) }.values
+    return groups.sorted { $0[0].offset < $1[0].offset }.map { group in group.map { $0.element } }
   }
 }
 
