@@ -46,6 +46,17 @@ import Testing
     #expect(try Self.cluster(domains).mainLevel == main)
   }
 
+  @Test(arguments: [
+    ("site", "zone", ["site", "zone"]), ("zone", "site", ["zone", "site"]),
+    ("zone", "region", ["region", "zone"]), ("zone", "rack", ["zone", "rack"]),
+  ])
+  func `the type with fewer domains is wider, unless their ranks differ`(
+    fewer: String, more: String, expected: [String]
+  ) throws {
+    let domains = zip(["a", "a", "b"], ["x", "y", "z"]).map { "\(more): \($1), \(fewer): \($0)" }
+    #expect(try Self.cluster(domains).levelsWidestFirst == expected)
+  }
+
   @Test func `a rack's name is local to its site`() throws {
     let cluster = try Self.cluster(["site: a, rack: r1", "site: b, rack: r1", "site: c, rack: r2"])
     #expect(

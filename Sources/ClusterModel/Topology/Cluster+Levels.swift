@@ -4,7 +4,10 @@ extension Cluster {
   public var levelsWidestFirst: [String] {
     let declared = stated.levels.filter(levels.contains)
     if levels.count < 2 || declared.count == levels.count { return levels }
-    let byCount = levels.map { (type: DomainType($0), count: domainCount(of: $0)) }.sorted {
+    // Counting the domains is slow, and cannot change the order if each type has its own rank.
+    let isRanked = Set(levels.compactMap { DomainType($0).rank }).count == levels.count
+    let types = levels.map { (type: DomainType($0), count: isRanked ? 0 : domainCount(of: $0)) }
+    let byCount = types.sorted {
       ($0.type.has(.crossing) ? 1 : 0, $0.count) < ($1.type.has(.crossing) ? 1 : 0, $1.count)
     }.map(\.type)
     let byRank = byCount.filter { $0.rank != nil }.sorted { $0.rank ?? 0 < $1.rank ?? 0 }
