@@ -7,10 +7,13 @@ shards=()
 # Usage: start_shard NAME OPTION... Tests run one at a time, so that each suite's time is its own.
 # The results are printed at the end, so that the failures of two shards do not interleave.
 start_shard() {
+  local log="$scratch/$1.log"
+  shift
+  : >"$log"
+
   (
-    log="$scratch/$1.log" status=0
+    status=0
     export progress_step=2000
-    shift
     results=$(swift_test "$log" --ignore-lock --no-parallel "${options[@]}" "$@") || status=$?
     [ -z "$results" ] || printf '%s\n' "$results"
     # A runner that exits early with status 0 has not run every test.
@@ -21,6 +24,13 @@ start_shard() {
     exit $status
   ) &
   shards+=($!)
+  wait_for_start "$!" "$log"
+}
+
+# Usage: wait_for_start PID LOG. Waits until the shard runs its tests, or has exited. Before that, SwiftPM
+# locks the build database even with --skip-build, and another shard could fail with "database is locked".
+wait_for_start() {
+  while kill -0 "$1" 2>/dev/null && ! grep -aq 'Test run started' "$2"; do sleep 0.2; done
 }
 
 # Many command tests wait for a server or a timeout, so there are more shards than cores.
