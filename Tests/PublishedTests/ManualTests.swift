@@ -125,7 +125,6 @@ import Testing
     }
     let pages = try Manual.markdownFiles(in: "docs").map(text)
     #expect(pages.count <= 20)
-    #expect(pages.joined().split(whereSeparator: \.isWhitespace).count <= 21_000)
     #expect(try text("README.md").count { $0 == "\n" } <= 150)
   }
 

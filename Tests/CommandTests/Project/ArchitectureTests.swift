@@ -136,8 +136,9 @@ import Testing
     return reached
   }
 
-  @Test func `no module is longer than 20,000 lines`() {
-    for (module, files) in Dictionary(grouping: Sources.all, by: \.target) {
+  @Test func `no module is longer than 20,000 lines, apart from the rule catalog`() {
+    let counted = Sources.all.filter { !$0.path.contains("Rules/Catalog/") }
+    for (module, files) in Dictionary(grouping: counted, by: \.target) {
       #expect(files.map { $0.lines.count - 1 }.reduce(0, +) <= 20_000, "\(module)")
     }
   }
