@@ -168,6 +168,13 @@ package enum Manual {
           `baseline` in `.haplan.yaml` to report only new ones. Owners and expiry dates that you add \
           to the file are preserved. Its paths are relative to the Git repository, or else to the \
           current directory.
+          """), "",
+        wrapped(
+          """
+          Writing the baseline again removes the entries of fixed findings and deleted files. Entries \
+          that the run did not check stay: if you pass only `prod/`, those of `staging/` are unchanged, \
+          and so are those of a rule that `--select` turns off. If an input has a problem, nothing is \
+          written.
           """), "", "## Environment variables", "",
         "| variable | description |", "|---|---|",
         "| `HAPLAN_CONFIG` | Configuration file to use instead of the nearest one. |",

@@ -44,6 +44,9 @@ struct CheckRequest {
   private mutating func applyConfiguration() throws(ExitStatus) {
     let configured = newBaseline == nil ? input.options.configuredBaselines : []
     for path in input.options.baselinePath.map({ [$0] }) ?? configured {
+      // If the baseline hid its own findings, they would seem to be fixed.
+      if let newBaseline, System.isSame(path, newBaseline) { continue }
+
       input.options.baseline = try Baseline.readOrExit(path).adding(
         input.options.baseline ?? Baseline())
       Output.protect(SourceFile(id: FileID(0), path: path, bytes: []))
@@ -104,8 +107,10 @@ struct CheckRequest {
   {
     var report = Checking.report(of: reading, options: input.options)
     for notice in report.notices { Output.notice(notice) }
-    if let newBaseline {
-      try writeBaseline(of: report, to: newBaseline)
+    if let newBaseline, !report.problems.isEmpty {
+      Output.notice("\(newBaseline) was not written, because an input has a problem")
+    } else if let newBaseline {
+      try writeBaseline(of: report, reading: reading, to: newBaseline)
       // Every finding is in the baseline now, so none fails this run.
       report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }
       report.findings = []
@@ -168,10 +173,18 @@ struct CheckRequest {
   }
 
   /// Writes the findings as a baseline, keeping the details of existing entries.
-  private func writeBaseline(of report: CheckReport, to path: String) throws(ExitStatus) {
+  private func writeBaseline(of report: CheckReport, reading: Reading, to path: String)
+    throws(ExitStatus)
+  {
+    if reading.recognizedPaths.contains(where: { System.isSame($0, path) }) {
+      Output.notice("\(path) is an input and was not changed; write the baseline to another file")
+      throw .impossible
+    }
+
     let previous = try System.kind(of: path) == .file ? Baseline.readOrExit(path) : Baseline()
     let count = Words.counted(report.findings.count, "finding")
-    let text = previous.updated(with: report).write()
+    let update = BaselineUpdate(previous, at: path, report: report, reading: reading)
+    let text = update.baseline.write()
     guard text.count <= Baseline.maxBytes else {
       Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
@@ -179,6 +192,14 @@ struct CheckRequest {
 
     try Output.deliver(text, to: path, from: previous.text)
     Output.notice("wrote \(count) to the baseline \(path)")
+    if update.keptCount > 0 {
+      Output.notice(
+        "kept \(Words.counted(update.keptCount, "finding")) that this run did not check")
+    }
+    if !update.removed.isEmpty {
+      let removed = Words.counted(update.removed.count, "obsolete finding")
+      Output.notice("removed \(removed): \(Words.few(update.removed.uniqued))")
+    }
   }
 
   /// The options for the summaries and the result line, which `--quiet` omits.

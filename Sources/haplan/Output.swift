@@ -100,12 +100,8 @@ enum Output {
     _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingDirectory: Bool
   ) throws(ExitStatus) {
     guard let path else { return try printVerbatim(bytes) }
-    if old == nil, path != rewrittenInput, System.kind(of: path) == .file,
-      inputPaths.flatMap({ $0() }).contains(where: { System.isSame($0, path) })
-    {
-      notice("\(path) is an input and was not changed; write the result to another file")
-      throw .impossible
-    }
+    if old == nil, path != rewrittenInput { try prepareToReplace(path, with: bytes) }
+
     do throws(System.Failure) {
       if makingDirectory, let directory = PathName.directory(of: path) {
         try System.makeDirectory(directory)
@@ -113,6 +109,58 @@ enum Output {
       try System.writeFile(path, bytes, from: old)
     } catch {
       notice("\(path) \(error.message)")
+      throw .impossible
+    }
+  }
+
+  /// Throws if replacing the file at `path` would lose an input or the user's own work.
+  private static func prepareToReplace(_ path: String, with bytes: [UInt8]) throws(ExitStatus) {
+    guard System.kind(of: path) == .file else { return }
+    if isInput(path) {
+      notice("\(path) is an input and was not changed; write the result to another file")
+      throw .impossible
+    }
+
+    switch OutputTarget(at: path, for: bytes) {
+    case .replaceable: return
+    case .earlierSpec: return try backUp(path)
+    case .config:
+      notice(
+        "\(path) looks like config and was not changed; write to another file, or delete it first")
+    case .usersPage:
+      notice(
+        "\(path) has other text and was not changed; use `haplan table --update`, or delete it first"
+      )
+    }
+    throw .impossible
+  }
+
+  /// Returns whether the run's result rests on the file at `path`.
+  static func isInput(_ path: String) -> Bool {
+    inputPaths.contains { paths in paths().contains { System.isSame($0, path) } }
+  }
+
+  /// Ends the command if an input has a problem and a file exists at `path`, so that an incomplete
+  /// result never replaces a complete one.
+  static func keep(_ path: String?, afterProblemsIn reading: Reading) throws(ExitStatus) {
+    guard let path, !reading.problems.isEmpty, System.kind(of: path) == .file else { return }
+
+    printProblems(of: reading)
+    notice("\(path) was not changed, because an input has a problem")
+    throw .impossible
+  }
+
+  /// Keeps a copy of the file that a spec is about to replace.
+  static func backUp(_ path: String) throws(ExitStatus) {
+    // A read-only file is not replaced.
+    guard !System.isReadOnly(path) else { return }
+    do throws(System.Failure) {
+      let backup = try System.backUp(path, limit: SyntaxLimits.fileBytes)
+      notice(
+        "saved the original as \(backup), because the spec does not keep all of its comments and keys"
+      )
+    } catch {
+      notice("\(path) was not changed, because its backup \(error.message)")
       throw .impossible
     }
   }

@@ -58,8 +58,13 @@ struct PlanInput {
   /// Throws if writing one of these paths would replace an input.
   func requireNoInput(among outputs: [String]) throws(Refusal) {
     let inputs = Set(paths.compactMap(System.realPath))
-    guard let path = outputs.first(where: { System.realPath($0).map(inputs.contains) == true })
-    else { return }
+    func isInput(_ path: String) -> Bool {
+      guard let existing = System.realPath(path) else { return false }
+      // The files under a spec's `sources` are not among the paths.
+      return inputs.contains(existing) || Output.isInput(path)
+    }
+
+    guard let path = outputs.first(where: isInput) else { return }
     throw Refusal(
       "\(path) is an input of this command, and is never overwritten; write to another path")
   }

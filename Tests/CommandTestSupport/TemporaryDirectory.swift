@@ -33,4 +33,15 @@ package final class TemporaryDirectory: Sendable {
   package func read(_ name: String) throws -> String {
     try String(contentsOf: file(name), encoding: .utf8)
   }
+
+  /// Returns the contents of every file outside `.git`, by relative path.
+  package func snapshot() throws -> [String: String] {
+    var files: [String: String] = [:]
+    for path in try FileManager.default.subpathsOfDirectory(atPath: url.path)
+    where !path.hasPrefix(".git/") {
+      // A directory has no contents.
+      files[path] = try? read(path)
+    }
+    return files
+  }
 }

@@ -1,4 +1,8 @@
-internal import Syntax
+internal import ClusterFormats
+internal import ClusterModel
+internal import FormatSupport
+internal import HaplanFormats
+package import Syntax
 
 /// Detects files that are named like control-plane config but cannot be read. They are reported, so
 /// that the user does not mistake the remaining files for the whole cluster.
@@ -17,6 +21,16 @@ package enum ConfigFileHeuristics {
     guard steps.count > 1, let last = steps.last else { return false }
     return fileExtensions.contains(last) && controlPlaneKeywords.contains(where: steps[0].hasPrefix)
       && !["kubeconfig", "clusterissuer", "clusterrole"].contains(where: steps[0].hasPrefix)
+  }
+
+  /// Returns whether a file's content leaves no doubt that it is control-plane config.
+  package static func isClearlyConfig(_ file: SourceFile) -> Bool {
+    let input = FormatInput(file)
+    if Formats.isCertain(input) { return true }
+
+    // Without a header, only reading a spec shows that it is one.
+    guard input.isData, input.mayBe(DescriptionFormat.self) else { return false }
+    return Formats.read(input).parts.contains { $0.format == .haplan }
   }
 
   /// Returns the reason why a file with such a name cannot be read, or `nil` if there is nothing to

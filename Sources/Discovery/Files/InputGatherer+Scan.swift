@@ -207,12 +207,7 @@ extension InputGatherer {
     }
     guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
     guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
-    let input = FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes))
-    if Formats.isCertain(input) { return true }
-
-    // Without a header, only reading a spec shows that it is one.
-    guard input.isData, input.mayBe(DescriptionFormat.self) else { return false }
-    return Formats.read(input).parts.contains { $0.format == .haplan }
+    return ConfigFileHeuristics.isClearlyConfig(SourceFile(id: FileID(0), path: path, bytes: bytes))
   }
 
   private func readIgnores(in directory: String) -> Ignores? {

@@ -50,7 +50,10 @@ package enum Checking {
     report.limitedScopes = tally.limitedScopes
     report.unchecked = reading.unchecked + unattachedTemplates.map { ($0.path, $0.reason) }
 
-    if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
+    if let baseline = options.baseline {
+      report.notices = baseline.apply(
+        to: &report, scope: BaselineScope(reading, settings: settings))
+    }
     report.notices += hiddenPolicies.notices + tally.notices
     if detail == .complete,
       let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs)

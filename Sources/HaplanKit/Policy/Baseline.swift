@@ -1,5 +1,5 @@
 internal import HaplanFormats
-package import Reporting
+internal import Reporting
 internal import Rules
 package import Settings
 package import Syntax
@@ -52,7 +52,7 @@ package struct Baseline: Sendable, Equatable {
       .init("reason", .nullable(.text(example: "")), "Why the finding is not fixed yet."),
     ])
 
-  private(set) var entries: [Entry] = []
+  var entries: [Entry] = []
   /// The contents of the file that the baseline was read from, or `nil` for a new baseline.
   package private(set) var text: [UInt8]?
 
@@ -130,7 +130,7 @@ package struct Baseline: Sendable, Equatable {
   // MARK: Applying
 
   /// Moves the baselined findings of a report to `suppressed`, and returns the notices to print.
-  func apply(to report: inout CheckReport) -> [String] {
+  func apply(to report: inout CheckReport, scope: BaselineScope) -> [String] {
     let today = CalendarDay(daysSince1970: System.daysSince1970)
     let matches = matches(report)
     var notices: [String] = []
@@ -154,7 +154,8 @@ package struct Baseline: Sendable, Equatable {
     }
     report.findings = fresh
     let met = Set(matches.compactMap { $0.entry?.fingerprint })
-    let idle = Set(entries.map(\.fingerprint)).subtracting(met).count
+    let unmatched = entries.filter { !met.contains($0.fingerprint) }
+    let idle = Set(unmatched.filter(scope.covers).map(\.fingerprint)).count
     if idle > 0 {
       notices.append(
         "\(idle) baseline \(idle == 1 ? "entry no longer matches" : "entries no longer match") "
@@ -165,7 +166,7 @@ package struct Baseline: Sendable, Equatable {
 
   /// Returns the fingerprint and the baseline entry of each finding. An entry may also match by a
   /// fingerprint that includes the message.
-  private func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
+  func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
     let root = Repository.root
     var prints = Fingerprints(report.files, root: root)
     let known = Dictionary(entries.map { ($0.fingerprint, $0) }, uniquingKeysWith: { $1 })
@@ -195,23 +196,6 @@ package struct Baseline: Sendable, Equatable {
   }
 
   // MARK: Writing
-
-  /// Returns a baseline of a report's findings. Existing entries keep their owner, expiry and
-  /// reason.
-  package func updated(with report: CheckReport) -> Baseline {
-    let root = Repository.root
-    var baseline = Baseline()
-    baseline.entries = zip(report.findings, matches(report)).map { finding, match in
-      let old = match.entry
-      let path = report.files.file(finding.span.file)?.path ?? ""
-      return Entry(
-        rule: finding.rule, path: root.relative(path) ?? path, message: finding.message,
-        fingerprint: match.print, cluster: finding.cluster,
-        subject: finding.risk.names.isEmpty ? nil : finding.risk.subject, owner: old?.owner,
-        expires: old?.expires, reason: old?.reason)
-    }
-    return baseline
-  }
 
   /// Returns the baseline as JSON, with null fields for the user to fill in.
   package func write() -> [UInt8] {

@@ -85,8 +85,12 @@ package struct TableFacts {
 
   /// Returns the first line of a cluster's facts, which identifies its table.
   static func title(_ assessment: Assessment) -> String {
-    "cluster \(plain(assessment.cluster.name))"
+    title(ofCluster: assessment.cluster.name)
   }
+
+  static func title(ofCluster name: String) -> String { "cluster \(plain(name))" }
+
+  var title: String { lines.first ?? "" }
 
   /// Returns the line that records the result of a requirement.
   static func line(requirement id: String, status: String) -> String {

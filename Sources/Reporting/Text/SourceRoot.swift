@@ -18,6 +18,11 @@ package struct SourceRoot: Sendable {
     return String(absolute.dropFirst(top.count + 1))
   }
 
+  /// Returns the absolute form of a path that is relative to the root.
+  package func resolving(_ path: String) -> String {
+    path.hasPrefix("/") ? path : "\(top)/\(path)"
+  }
+
   /// The absolute path, without `.` and `..`.
   package func absolute(_ path: String) -> String {
     var segments: [Substring] = []

@@ -33,6 +33,7 @@ struct Convert: ClusterCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
+    try Output.keep(request.outputFile, afterProblemsIn: reading)
     let converted = Converting(reading)
     // A description may become a spec in place, but another tool's config would be lost.
     if output == .yaml, request.options.paths.count == 1, reading.problems.isEmpty,
@@ -41,7 +42,7 @@ struct Convert: ClusterCommand {
     {
       let path = request.options.paths[0]
       Output.rewrittenInput = path
-      if request.outputFile == path, !converted.isLossless { try backUp(path) }
+      if request.outputFile == path, !converted.isLossless { try Output.backUp(path) }
     }
     switch output {
     case .yaml: try Output.deliver(converted.yaml, to: request.outputFile)
@@ -61,20 +62,5 @@ struct Convert: ClusterCommand {
       for notice in converted.notices { Output.notice(notice) }
     }
     try Output.exitOnProblems(of: reading)
-  }
-
-  /// Keeps a copy of the file that the spec is about to replace.
-  private func backUp(_ path: String) throws(ExitStatus) {
-    // A read-only file is not replaced.
-    guard !System.isReadOnly(path) else { return }
-    do throws(System.Failure) {
-      let backup = try System.backUp(path, limit: SyntaxLimits.fileBytes)
-      Output.notice(
-        "saved the original as \(backup), because the spec does not keep all of its comments and keys"
-      )
-    } catch {
-      Output.notice("\(path) was not changed, because its backup \(error.message)")
-      throw .impossible
-    }
   }
 }

@@ -34,6 +34,7 @@ struct Diagram: ClusterCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
+    try Output.keep(request.outputFile, afterProblemsIn: reading)
     let report = TableReporter.report(of: reading)
     let bytes =
       switch output {

@@ -73,6 +73,7 @@ struct Improve: ClusterCommand {
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)
     try request.requireInputs(reading)
+    try Output.keep(request.outputFile, afterProblemsIn: reading)
     do {
       try Improving.validate(survive, for: reading)
     } catch {

@@ -38,6 +38,9 @@ struct Report: ClusterCommand {
     var request = input.request(live)
     review.apply(to: &request)
     let designs = try review.compare ? review.designs(of: request) : [.init(request)]
+    for design in designs {
+      try Output.keep(request.outputFile, afterProblemsIn: design.reading)
+    }
     try review.validate(for: designs.flatMap(\.reading.describedClusters))
     let inputs = designs.map { design in
       let review = DesignReview(design.list, reading: design.reading, options: design.options)

@@ -47,8 +47,8 @@ struct Table: ClusterCommand {
 
   @Option(
     help: """
-      Update the tables in this document and preserve the text around them. An HTML page or JSON \
-      report that haplan wrote is regenerated in full.
+      Update or add the tables of these clusters in this document, and preserve everything else. An \
+      HTML page or JSON report that haplan wrote is regenerated in full.
       """, completion: .file())
   var update: String?
 
@@ -100,6 +100,7 @@ struct Table: ClusterCommand {
     let inputList = Reading.gather(request.options)
     let reading = Reading.read(inputList, options: request.options)
     try request.requireInputs(reading)
+    try Output.keep(update ?? request.outputFile, afterProblemsIn: reading)
     try reviewOptions.validate(for: reading.describedClusters)
 
     // Lazy because it is slow: it runs `haplan check` and `haplan improve` in memory.
@@ -114,8 +115,9 @@ struct Table: ClusterCommand {
       let document = try TableDocument(at: documentPath, report, request.options) {
         designReview.check
       }
-      let isCurrent = try checkOrUpdate(document, report)
+      // The cluster of an unreadable file would seem to be gone.
       try Output.exitOnProblems(of: reading)
+      let isCurrent = try checkOrUpdate(document, report)
       if !isCurrent { throw ExitStatus.found }
     } else {
       try printTables(report, of: reading, for: request)

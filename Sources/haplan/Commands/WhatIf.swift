@@ -90,6 +90,7 @@ struct WhatIf: ClusterCommand {
       case .markdown: WhatIfText.markdown(report)
       case .json: WhatIfJSON.form.render(report)
       }
+    try Output.keep(request.outputFile, afterProblemsIn: reading)
     try Output.deliver(bytes, to: request.outputFile)
     try Output.exitOnProblems(of: reading)
   }

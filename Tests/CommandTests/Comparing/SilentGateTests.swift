@@ -91,7 +91,7 @@ import Testing
         "the severity of requirements does not apply: lab/.haplan.yaml hides"))
   }
 
-  @Test(arguments: [("oak", "yew"), ("west", "north"), ("10.9.0.9", "10.9.0.8"), ("shop", "store")])
+  @Test(arguments: [("oak", "yew"), ("west", "north"), ("10.9.0.9", "10.9.0.8")])
   func `a table is stale if a name that it prints has changed`(old: String, new: String) throws {
     try directory.write("c.yaml", Self.spec)
     try directory.write("design.md", "# Design\n")

@@ -182,7 +182,7 @@ import Testing
       #expect(text.contains("any 2 machines"))
     }
     let spec = ["table", "--update", "cluster.yaml", "cluster.yaml"]
-    #expect(try Haplan.run(spec, cwd: directory.url).status == 1)
+    #expect(try Haplan.run(spec, cwd: directory.url).status == 2)
     #expect(try !directory.read("cluster.yaml").contains("haplan table"))
   }
 

@@ -72,6 +72,7 @@ import Testing
     #expect(
       renewed.stderr
         == "haplan: two-zones: for the other failover times, list the load balancers' config under `sources`\n"
+        + "haplan: d.md: updated the table of cluster two-zones\n"
     )
     let new = try directory.read("d.md")
     #expect(new.hasPrefix("Above 1\r\n") && new.hasSuffix("-->\n\nBelow 2\n"))
@@ -151,8 +152,8 @@ import Testing
     #expect(one.status == 1 && one.stderr.contains("cluster pair is not among the inputs"))
 
     let update = try Haplan.run(["table", "--update", file, "one.yaml"], cwd: directory.url)
-    #expect(update.status == 0 && update.stderr.contains("removed the table of cluster pair"))
-    #expect(try !directory.read("doc.md").contains("pair"))
+    #expect(update.status == 0 && update.stderr.contains("kept the table of cluster pair"))
+    #expect(try directory.read("doc.md") == result.stdout)
   }
 
   @Test func `the table shows the smallest fix and the unknowns`() throws {

@@ -74,7 +74,10 @@ import Testing
       }
       #expect(!hasWarning())
     case .baselined:
-      options.baseline = Baseline().updated(with: findings())
+      options.baseline =
+        BaselineUpdate(
+          Baseline(), at: "baseline.json", report: findings(), reading: Reading.read(options)
+        ).baseline
       #expect(!hasWarning())
     case .standing, nil: break
     }

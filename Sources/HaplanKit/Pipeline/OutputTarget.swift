@@ -1,0 +1,79 @@
+internal import Discovery
+internal import FormatSupport
+internal import HaplanFormats
+internal import Reporting
+internal import Syntax
+internal import SystemCalls
+
+/// The content of an existing file that `--output-file` or `--report` is about to replace.
+package enum OutputTarget {
+  /// Probably an earlier result. Plain text has no mark that would prove it.
+  case replaceable
+  /// A spec of the same clusters as the new spec, with comments or values that the new one lacks.
+  case earlierSpec
+  /// Another spec, a baseline, or the config of haplan or another tool.
+  case config
+  /// A page with the user's own text, where haplan's tables are or would go.
+  case usersPage
+
+  /// No report has one of these extensions, so such a file is config even if it has a syntax error.
+  private static let configExtensions: Set = [
+    "yaml", "yml", "cfg", "conf", "ini", "toml", "tf", "tfvars", "hcl", "service", "env", "j2",
+  ]
+  private static let pageExtensions: Set = ["md", "markdown", "html", "htm"]
+  /// These reports quote config, so their content could be mistaken for it.
+  private static let reportExtensions: Set = ["txt", "log", "out", "xml", "sarif", "diff", "patch"]
+
+  /// Classifies the file at `path`, which would get the `result`.
+  package init(at path: String, for result: [UInt8]) {
+    guard let bytes = try? System.read(path, limit: SyntaxLimits.fileBytes), !bytes.isEmpty,
+      bytes != result
+    else {
+      self = .replaceable
+      return
+    }
+
+    let realPath = System.realPath(path) ?? path
+    self = Self.classify(
+      SourceFile(id: FileID(0), path: realPath, bytes: bytes),
+      for: SourceFile(id: FileID(0), path: realPath, bytes: result))
+  }
+
+  private static func classify(_ old: SourceFile, for result: SourceFile) -> OutputTarget {
+    let fileExtension = old.name.inLowercase.words(separatedBy: ".").last ?? ""
+    let text = String(decoding: old.bytes, as: UTF8.self)
+
+    if TableCheck.hasTable(text) || pageExtensions.contains(fileExtension) {
+      let involvesTable =
+        TableCheck.hasTable(text)
+        || TableCheck.hasTable(String(decoding: result.bytes, as: UTF8.self))
+      return involvesTable && TableFileKind.hasUsersText(text) ? .usersPage : .replaceable
+    }
+    if reportExtensions.contains(fileExtension) { return .replaceable }
+
+    if let root = roots(of: old).first, root["formatVersion"] != nil {
+      let isBaseline = root["accepted"] != nil && root["clusters"] == nil
+      return isBaseline ? .config : .replaceable
+    }
+
+    let specs = specNames(in: old)
+    if !specs.isEmpty, specs.isSubset(of: specNames(in: result)) {
+      return old.isPreserved(by: result) ? .replaceable : .earlierSpec
+    }
+
+    let isConfig =
+      configExtensions.contains(fileExtension) || ServerTableFormat.isSpreadsheet(old)
+      || ConfigFileHeuristics.isClearlyConfig(old)
+    return isConfig ? .config : .replaceable
+  }
+
+  /// Returns the names of the specs with a header, which is how haplan writes them.
+  private static func specNames(in file: SourceFile) -> Set<String> {
+    let specs = roots(of: file).filter { $0["apiVersion"]?.text == ClusterSchema.apiVersion }
+    return Set(specs.compactMap { $0["metadata"]?["name"]?.text })
+  }
+
+  private static func roots(of file: SourceFile) -> [DataNode] {
+    YAMLParser.parse(file).documents.map(\.root)
+  }
+}

@@ -1,0 +1,37 @@
+/// The model of one cluster's spec. It predicts haplan's answers from quorum arithmetic alone.
+struct TeamSpec: Equatable {
+  let path: String
+  var name: String
+  var nodeCount = 3
+  var hasShortLease = false
+  var hasSyntaxError = false
+
+  var text: String {
+    """
+    # Ask the platform team before you change this file.
+    name: \(name)
+    controlPlane:
+      count: \(nodeCount)  # one for each hypervisor
+      scheduler:
+        flags:
+          # The same in every environment.
+          leader-elect-lease-duration: \(hasShortLease ? "5s" : "15s")
+          leader-elect-renew-deadline: 10s
+    etcd: stacked
+    loadBalancers: [{name: api, kind: cloud}]
+    \(hasSyntaxError ? "workers: [\n" : "")
+    """
+  }
+
+  /// The rules that report a finding.
+  var rules: [String] {
+    let memberRules = [2: ["etcd-two-members"], 4: ["etcd-even-member-count"]]
+    let leaseRules = hasShortLease ? ["leader-elect-lease-not-greater-than-renew"] : []
+    return memberRules[nodeCount, default: []] + leaseRules
+  }
+
+  /// The line about etcd in the facts comment of the cluster's table.
+  var etcdFact: String {
+    "etcd stacked members \(nodeCount) voters \(nodeCount) quorum \(nodeCount / 2 + 1)"
+  }
+}
