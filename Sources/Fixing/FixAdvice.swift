@@ -82,8 +82,8 @@ package struct FixAdvice {
     let candidates = editableClusters(of: report, among: faulty.union(unlisted))
     if candidates.isEmpty { return nil }
 
-    let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.anchor.file)
-    let files = candidates.map(\.cluster.anchor.file).uniqued.filter { file in
+    let clustersByFile = Dictionary(grouping: report.clusters, by: \.cluster.editedFile)
+    let files = candidates.map(\.cluster.editedFile).uniqued.filter { file in
       // Each cluster in the file costs a search.
       let hasFewClusters = clustersByFile[file, default: []].count <= CheckReport.maxFixes
       return hasFewClusters && !hasCopy(path(file))
@@ -100,7 +100,13 @@ package struct FixAdvice {
     }
 
     let clusters = files.flatMap { clustersByFile[$0] ?? [] }
-    return improve(clusters, at: files.map(path), changingOnly: faulty, of: report)
+    let paths = clusters.flatMap { inputPaths(of: $0.cluster) }.uniqued
+    return improve(clusters, at: paths, changingOnly: faulty, of: report)
+  }
+
+  /// Returns the paths that give `improve` all of a cluster's evidence, such as a proxy's config.
+  private func inputPaths(of cluster: Cluster) -> [String] {
+    cluster.formats.count == 1 ? [path(cluster.editedFile)] : cluster.commandInput.paths
   }
 
   /// Returns whether the clusters are few and fully known, and all files are local and have no copy.
@@ -121,15 +127,14 @@ package struct FixAdvice {
     -> [ClusterReport]
   {
     let clusters = report.clusters.filter {
-      let hasLiveState = $0.cluster.stated.outages != nil
-      return faulty.contains($0.name) && $0.cluster.hasEditableFormat && !hasLiveState
+      faulty.contains($0.name) && !$0.cluster.editableDocuments.isEmpty
     }
     if clusters.isEmpty { return [] }
 
     let scope = WriteScope(list)
     let fixable = Set(report.findings.filter(\.hasApplicableFix).map(\.cluster))
     return clusters.prefix(CheckReport.maxFixes).filter { cluster in
-      let path = path(cluster.cluster.anchor.file)
+      let path = path(cluster.cluster.editedFile)
       // `improve` would repeat a search that has failed, unless `--survive` or a fix changes its outcome.
       let isHopeless =
         cluster.isSearchExhausted && options.survive.isEmpty && !fixable.contains(cluster.name)
@@ -246,6 +251,11 @@ package struct FixAdvice {
       .map { key, count in max(0, count - remaining[key, default: 0]) }
       .reduce(0, +)
   }
+}
+
+extension Cluster {
+  /// The file that `improve` tries first.
+  fileprivate var editedFile: FileID { (editableDocuments.first?.anchor ?? anchor).file }
 }
 
 extension Reading {

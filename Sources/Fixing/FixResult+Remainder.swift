@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import FaultTolerance
 internal import HaplanKit
 package import Reporting
 internal import Rules
@@ -37,13 +38,37 @@ extension FixResult {
 
   /// The tasks besides the changes that could not be written.
   private var followUps: [FixText.Task] {
-    let addresses = topologyChanges.filter { !$0.strandedMachines.isEmpty }.map { change in
-      let machines = Words.listed(change.strandedMachines)
-      return FixText.Task(
-        place: change.path,
-        text: "update the address of \(machines), if the new location has another subnet")
+    let implied = topologyChanges.flatMap { change in
+      change.followUps.map { FixText.Task(place: change.path, text: $0) }
     }
-    return remainingFindings + addresses
+    return remainingFindings + backendTasks + implied
+  }
+
+  /// Asks for the backends that do not match the new nodes, unless a finding already does.
+  private var backendTasks: [FixText.Task] {
+    let resized = topologyEdits.filter {
+      $0.option.cluster.apiServers.count != $0.improvement.original.apiServers.count
+    }
+    let names = Set(resized.map(\.change.cluster))
+    let backendRules = Catalog.backendListRules.map(\.name)
+    let reportedFiles = report.findings.filter {
+      $0.severity > .note && backendRules.contains($0.rule)
+    }
+    .map(\.span.file)
+
+    var tasks: [FixText.Task] = []
+    for cluster in reading.clusters where names.contains(cluster.name) {
+      for balancer in cluster.balancers {
+        let backends = balancer.listedBackends
+        guard let last = backends.last?.text.span, backends.count != cluster.apiServers.count,
+          !reportedFiles.contains(last.file)
+        else { continue }
+
+        let text = "list exactly the \(cluster.apiServers.count) control-plane nodes as backends"
+        tasks.append(FixText.Task(place: report.files.placeOfLine(last), text: text))
+      }
+    }
+    return tasks
   }
 
   /// The errors and warnings that remain, except those that an unwritten change would resolve.

@@ -58,8 +58,8 @@ package struct FixResult {
     package internal(set) var newNames: [String] = []
     /// The placeholders that the user must replace.
     package internal(set) var madeUp: [MadeUpValue] = []
-    /// The moved machines whose address is in a subnet that only their former failure domain has.
-    var strandedMachines: [String] = []
+    /// The work that the changes imply outside the file, as imperatives.
+    var followUps: [String] = []
   }
 
   /// The topology changes that are left to the user.

@@ -49,7 +49,8 @@ extension TopologyEdit {
       where self.change.newNames.contains(machine.name) {
         // A spec names a node again in the later entry of its member or load balancer.
         let items = edits.filter { $0.writesItem(machine.name, of: cluster) }
-        let isSpecNode = cluster.formats == [.haplan] && machine.kind == .controlPlaneNode
+        let isSpecNode =
+          cluster.spec(stating: edits[0].span) != nil && machine.kind == .controlPlaneNode
         guard let item = isSpecNode ? items.min(by: { $0.span < $1.span }) : items.last else {
           continue
         }
@@ -95,9 +96,11 @@ extension TopologyEdit {
     if let clause = wording.balancerClause(impliedBy: option.changes) {
       result.append(nearest(to: cluster.lastMachine(of: .balancer), clause))
     }
-    if let clause = wording.backendsClause(impliedBy: option.changes) {
-      result.append(
-        nearest(to: cluster.balancers.firstResult(\.listedBackends.last)?.text.span, clause))
+    let lastBackends = cluster.balancers.compactMap(\.listedBackends.last?.text.span)
+    if let clause = wording.backendsClause(impliedBy: option.changes),
+      let edited = lastBackends.first(where: { $0.file == edits[0].span.file })
+    {
+      result.append(nearest(to: edited, clause))
     }
     if let machines = wording.guessedMachines {
       let first = wording.guessedPlacements.compactMap(\.machine?.span).min()

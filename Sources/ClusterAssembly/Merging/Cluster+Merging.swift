@@ -40,6 +40,7 @@ extension Cluster {
     var stated = builder.statedFacts()
     stated.isSupposed = assumesDefaults
     stated.countSource = builder.countSource(assuming: machines)
+    stated.machineDocuments = builder.machineDocuments
     stated.identity = name
     stated.formerName = formerName
     stated.requirements = stated.requirements?.normalizingClassNames(levels)

@@ -55,16 +55,13 @@ extension ClusterBuilder {
       let isInSpec = flagSets[set].format == .haplan && flagSets[set].style != .derived
       return isInSpec || isOwn(server)
     }
-    func isLocal(_ server: APIServer) -> Bool {
-      server.servers.members.map { etcd.members[$0].node } == [server.node]
-    }
     let partial = servers.filter {
       isOwn($0) && (1..<max(1, etcd.voters.count)).contains($0.servers.members.count)
     }
     if partial.isEmpty { return }
     let others = servers.filter { !isStated($0) && !$0.servers.members.isEmpty }
     guard let span = partial.first?.servers.span, !others.isEmpty,
-      !(partial + others).allSatisfy(isLocal)
+      !(partial + others).allSatisfy({ $0.listsOnlyLocalMember(of: etcd.members) })
     else { return }
     guesses.append(Located(.otherEtcdServers(unlike: partial.map(\.name)), span))
   }

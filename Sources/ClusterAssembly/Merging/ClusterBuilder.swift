@@ -191,6 +191,14 @@ struct ClusterBuilder {
       ?? Span(FileID(0), 0, 0)
   }
 
+  var machineDocuments: [MachineDocument] {
+    // The facts of `.haplan.yaml` are merged in the form of a spec, but that file is not one.
+    let declared = declaration?.name.span
+    return documents.filter { $0.part.anchor != declared }.compactMap {
+      MachineDocument(format: $0.part.format, anchor: $0.part.anchor)
+    }
+  }
+
   var files: [FileID] {
     (documents.flatMap { [$0.part.anchor.file] + $0.part.includedFiles } + placementFiles).uniqued
       .sorted()

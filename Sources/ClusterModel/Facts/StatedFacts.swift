@@ -42,6 +42,8 @@ public struct StatedFacts: Sendable {
   public var isDescription = false
   /// Whether the input is a spec without its header.
   public var lacksHeader = false
+  /// The specs, descriptions and inventories among the inputs. Only clusters set this.
+  public var machineDocuments: [MachineDocument] = []
   /// The file of a hand-maintained table of machines, if the input has one.
   public var serverTable: FileID?
   /// Whether a table, an inventory or a spec does not say where etcd runs, so that it is assumed to be stacked.

@@ -15,6 +15,14 @@ public struct APIServer: Sendable {
     self.invocation = invocation
     self.servers = servers
   }
+
+  /// Returns whether the API server reaches etcd only on its own node. `listed` replaces the indices
+  /// of the members that its endpoints name.
+  public func listsOnlyLocalMember(of members: [Member], listed: [Int]? = nil) -> Bool {
+    let listed = listed ?? servers.members
+    guard let node, !listed.isEmpty else { return false }
+    return listed.allSatisfy { members[$0].node == node }
+  }
 }
 
 /// The etcd endpoints of one API server, resolved to members of the main cluster.

@@ -18,14 +18,13 @@ extension Cluster {
     }
     guard isCertain else { return false }
     return list.endpoints.contains { $0.member == nil }
-      ? membersHaveAddresses : !listsOnlyLocalMember(server, listed: Set(list.members))
+      ? membersHaveAddresses : !isLocalByDesign(server, listed: Set(list.members))
   }
 
   /// Returns whether an API server lists only the member on its own node by design: with a loopback
   /// address, or in a cluster in which every API server has a local member.
-  public func listsOnlyLocalMember(_ server: APIServer, listed: Set<Int>) -> Bool {
-    guard listed.count == 1, let member = listed.first, let node = server.node,
-      etcd.members[member].node == node
+  public func isLocalByDesign(_ server: APIServer, listed: Set<Int>) -> Bool {
+    guard listed.count == 1, server.listsOnlyLocalMember(of: etcd.members, listed: Array(listed))
     else { return false }
 
     let isLoopback = server.servers.endpoints.allSatisfy {

@@ -85,6 +85,12 @@ public final class EtcdCluster: Sendable {
   /// The number of voting members that can fail, besides those that are already missing.
   public var tolerance: Int { max(0, voters.count(where: \.canVote) - quorum) }
 
+  /// Whether there are 4, 6 or more voting members, one of which adds no tolerance. Two members are a
+  /// fault of their own, because they tolerate no failure at all.
+  public var hasEvenMemberCount: Bool {
+    isComplete && voters.count >= 4 && voters.count.isMultiple(of: 2)
+  }
+
   /// The location that gives the number of members.
   public var statedAt: Span {
     switch membership {
@@ -123,5 +129,11 @@ extension Cluster {
 
     let isControlPlaneSeen = isControlPlaneComplete || !apiServers.isEmpty
     return isExternal && isPlaced && isControlPlaneSeen ? .external : .unknown
+  }
+
+  /// Returns whether an etcd cluster should gain or lose a member. OpenShift supports 4 by design.
+  public func needsOddMemberCount(_ etcd: EtcdCluster) -> Bool {
+    let isSupported = etcd.voters.count == 4 && formats.contains(.openShift)
+    return etcd.hasEvenMemberCount && !isSupported
   }
 }

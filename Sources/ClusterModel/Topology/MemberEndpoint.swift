@@ -1,15 +1,15 @@
 import Syntax
 
 /// The URL under which an API server's `--etcd-servers` should list an etcd member.
-public struct MemberEndpoint: Sendable {
-  public let url: String
+struct MemberEndpoint: Sendable {
+  let url: String
   /// Whether the input leaves room for another host, scheme or port. It does not if a spec gives the
   /// member's address or host name, and every listed endpoint has one scheme and etcd's standard port.
-  public let isInferred: Bool
+  let isInferred: Bool
 
   /// Returns `nil` unless the URL follows from the input, or there is a `placeholder` for its host. A
   /// member that is known only by name qualifies if the other endpoints use names too.
-  public init?(
+  init?(
     of member: Member, in cluster: Cluster, like servers: EtcdServers, placeholder: String? = nil
   ) {
     func remote(_ urls: [Located<String>]) -> (text: String, url: EndpointURL)? {
@@ -36,7 +36,7 @@ public struct MemberEndpoint: Sendable {
     let port = client.flatMap { EndpointURL.isBareHost($0.text) ? nil : $0.url.port } ?? model.port
     url = "\(model.scheme ?? "https")://\(HostPort(host: host, port: port).text)"
     let stated = [client?.url.host, node?.address?.value, name == nil ? nil : member.name]
-    let isAddressStated = cluster.formats == [.haplan] && stated.contains(host)
+    let isAddressStated = cluster.spec(stating: servers.span) != nil && stated.contains(host)
     let areUniform = listed.map { EndpointURL.parse($0.value) }.allSatisfy {
       $0?.scheme == model.scheme && $0?.port == StandardPort.etcd && $0?.isLoopback == false
     }
@@ -57,6 +57,9 @@ public struct MemberEndpoint: Sendable {
         EndpointURL.parse(endpoint.text.value).map { (cluster.etcd.members[index], $0.host) }
       }
     }
+    // A machine that is listed by its address has that address as its name, too.
+    guard listed.allSatisfy({ _, host in IPAddress.parse(host) == nil }) else { return nil }
+
     for name in namings {
       let domains = listed.map { other, host in
         name(other).flatMap { HostTable([$0]).contains(host) ? host.dropFirst($0.count) : nil }

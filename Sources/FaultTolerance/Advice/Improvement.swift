@@ -124,7 +124,7 @@ package struct Improvement: Sendable {
   /// change that number in the other direction.
   package var next: Option? {
     guard let best, best.stages.isEmpty else { return nil }
-    if goals.oddMemberCounts != nil, original.hasEvenMemberCount {
+    if goals.oddMemberCounts != nil, original.needsOddMemberCount(original.etcd) {
       let count = original.etcd.voters.count
       var other = goals
       other.oddMemberCounts = best.cluster.etcd.voters.count < count ? count...Int.max : 1...count
@@ -199,7 +199,7 @@ extension Assessment {
     let improvement = Improvement(self, goals)
     // A default goal that is out of reach must not cost the fix for a requirement or a single machine.
     guard improvement.best == nil, let first = toleranceGoals,
-      first.unmet != goals.unmet || cluster.hasEvenMemberCount
+      first.unmet != goals.unmet || cluster.needsOddMemberCount(cluster.etcd)
     else { return improvement }
     return Improvement(self, first)
   }

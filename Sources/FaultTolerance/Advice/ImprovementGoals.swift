@@ -72,7 +72,9 @@ extension Assessment {
       required == nil || !intendsSingleDomain(at: level)
     }
     let unmet = (required?.unmet ?? []) + singleFailureGoals(at: levels)
-    guard required != nil || !unmet.isEmpty || cluster.hasEvenMemberCount else { return nil }
+    guard required != nil || !unmet.isEmpty || cluster.needsOddMemberCount(cluster.etcd) else {
+      return nil
+    }
 
     let stated = cluster.stated.requirements?.allFailuresToSurvive ?? []
     let met = stated.filter { survives($0.failures, service: $0.service) == .survives }
@@ -80,7 +82,7 @@ extension Assessment {
       unmet: unmet.uniqued { "\($0.failures.described) \($0.service)" },
       kept: required?.kept ?? met,
       unavailability: required?.unavailability, isRequirement: required != nil)
-    if cluster.hasEvenMemberCount || cluster.etcd.voters.count == 2 {
+    if cluster.needsOddMemberCount(cluster.etcd) || cluster.etcd.voters.count == 2 {
       goals.oddMemberCounts = 1...Int.max
     }
     return goals
@@ -234,15 +236,5 @@ extension Requirements {
         return Survive(
           failures: entry.value.adding(drained), service: .controlPlane, span: entry.span)
       }
-  }
-}
-
-extension Cluster {
-  /// Whether etcd has 4, 6 or more voting members, one of which adds no tolerance. OpenShift
-  /// supports 4 by design.
-  package var hasEvenMemberCount: Bool {
-    let count = etcd.voters.count
-    return etcd.isComplete && count >= 4 && count.isMultiple(of: 2)
-      && !(count == 4 && formats.contains(.openShift))
   }
 }

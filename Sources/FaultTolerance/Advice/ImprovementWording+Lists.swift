@@ -173,7 +173,8 @@ extension Cluster {
     let isOnlyEntry =
       controlPlaneNodes.count == 1
       && hostedBalancers.contains { $0.kind != .kubeVIP && !$0.isUnnamed }
-    return formats == [.haplan] && (isOnlyEntry || Set(hostedBalancers.map(\.span)).count > 1)
+    let areInSpec = hostedBalancers.allSatisfy { spec(stating: $0.span) != nil }
+    return areInSpec && (isOnlyEntry || Set(hostedBalancers.map(\.span)).count > 1)
   }
 
   /// The setting in which the user lists the etcd endpoints. k3s and RKE2 derive the flag from their own.

@@ -160,7 +160,7 @@ package struct ImprovementWording {
       switch machine.kind {
       case .controlPlaneNode: cluster.nodes.contains { $0.isUnnamed && $0.name == machine.name }
       case .etcdMember:
-        cluster.formats == [.haplan]
+        cluster.spec(stating: cluster.etcd.statedAt) != nil
           && cluster.etcd.members.contains { !$0.isNameStated && $0.name == machine.name }
       case .balancer:
         cluster.balancers.count > 1

@@ -98,7 +98,7 @@ struct MachineLayout {
   /// workers, so its other members are on machines that are not meant to be nodes.
   var workersWithEtcdMember: [String] {
     let isStacked = machines.contains { $0.type.runsAPIServer && $0.type.runsVotingMember }
-    guard isStacked, cluster.formats != [.haplan] else { return [] }
+    guard isStacked, cluster.spec(stating: cluster.etcd.statedAt) == nil else { return [] }
     return machines.filter { $0.type.kind == .etcdMember && $0.node != nil }.map(\.name)
   }
 
@@ -248,11 +248,9 @@ struct MachineLayout {
   /// all members.
   private func hasStandardWiring(server: Int) -> Bool {
     let members = cluster.etcd.members
-    let listed = corrected.apiServers[server].servers.members
-    let own = members.indices.filter {
-      members[$0].node != nil && members[$0].node == cluster.apiServers[server].node
-    }
-    return (listed == own || listed.count == members.count)
+    let apiServer = corrected.apiServers[server]
+    let listsNoneOrAll = [0, members.count].contains(apiServer.servers.members.count)
+    return (listsNoneOrAll || apiServer.listsOnlyLocalMember(of: members))
       && backends.allSatisfy { $0.contains(server) }
   }
 

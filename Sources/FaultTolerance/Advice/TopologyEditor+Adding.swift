@@ -44,7 +44,7 @@ extension TopologyEditor {
     }
     let new = members.count
     let voters = Set(members.indices.filter { !members[$0].isLearner })
-    let own = apiServers.map(usesOnlyLocalMember)
+    let own = apiServers.map(keepsLocalMember)
     members.append(
       Member(
         name: name, isNameStated: model.members.first.map { members[$0].isNameStated } ?? false,
@@ -66,20 +66,19 @@ extension TopologyEditor {
     let voters = members.indices.filter { !members[$0].isLearner }
     members[learner] = members[learner].with(isLearner: false)
     apiServers = apiServers.map { server in
-      server.servers.members == voters && !usesOnlyLocalMember(server)
+      server.servers.members == voters && !keepsLocalMember(server)
         ? server.listing([learner]) : server
     }
   }
 
-  /// Returns whether an API server is configured to use only its local member.
-  private func usesOnlyLocalMember(_ server: APIServer) -> Bool {
-    let own = members.indices.filter {
-      members[$0].node != nil && members[$0].node == server.node
-    }
-    let isLocal =
-      [.assumed, .policy(.local)].contains(server.servers.source)
+  /// Returns whether an API server keeps to its local member when etcd grows.
+  private func keepsLocalMember(_ server: APIServer) -> Bool {
+    guard server.listsOnlyLocalMember(of: members) else { return false }
+    if members.count > 1 { return true }
+
+    // The only member is also all members, so the way in which it is listed decides.
+    return [.assumed, .policy(.local)].contains(server.servers.source)
       || server.servers.endpoints.contains { EndpointURL.parse($0.text.value)?.isLoopback == true }
-    return server.servers.members == own && (members.count > 1 || isLocal)
   }
 
   /// Adds an etcd member to an existing control-plane node.
@@ -120,7 +119,7 @@ extension TopologyEditor {
       return false
     }
     let name = nodes[index].name
-    let isLocal = usesOnlyLocalMember(like)
+    let isLocal = keepsLocalMember(like)
     if members.contains(where: { $0.node == old }), !members.contains(where: { $0.node == index }) {
       addMember(named: memberName(besides: name), like: model, on: index, nil)
     }

@@ -43,8 +43,11 @@ struct TopologyEdit {
 }
 
 extension Cluster {
-  /// Whether the cluster comes from a spec, a description or an inventory, which `improve` can edit.
-  var hasEditableFormat: Bool { [[.haplan], [.ansibleInventory]].contains(formats) }
+  /// The documents in which `improve` can change the machines. An edit cannot change a running cluster,
+  /// so it would only make the document disagree with one.
+  var editableDocuments: [MachineDocument] {
+    stated.outages == nil ? documentsStatingMachines : []
+  }
 
   /// The role and failure domains of every machine, without names, which a count does not keep.
   var machineOutline: [String] {

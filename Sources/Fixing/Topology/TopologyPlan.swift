@@ -8,21 +8,35 @@ internal import Syntax
 /// The answer of `improve` for one cluster, and the ways to write it, from the best to the least complete.
 struct TopologyPlan {
   let entry: ImproveReport.Entry
-  private let file: SourceFile
+  private let targets: [Target]
   private let files: [SourceFile]
-  private let editor: ClusterEditor
+
+  /// A document that the plan may edit.
+  private struct Target {
+    let document: MachineDocument
+    let file: SourceFile
+    let editor: ClusterEditor
+  }
 
   static let unsupportedNotation = "haplan cannot write this change in the file's notation"
+  private static let unsupportedFormat =
+    "haplan changes the topology only in a spec, a description or an inventory"
 
   static func all(in state: FixState, surviving goals: [Requirements.Survive]) -> [TopologyPlan] {
     let reading = state.reading
     let answers = Improving.answers(for: reading, surviving: goals, findings: state.findingsOfCheck)
     var editors: [FileID: ClusterEditor] = [:]
-    return answers.compactMap { entry in
-      guard let file = reading.file(entry.assessment.cluster.anchor.file) else { return nil }
+
+    func target(for document: MachineDocument) -> Target? {
+      // Offsets in a rendered template do not apply to its source.
+      guard let file = reading.file(document.anchor.file), file.isVerbatim else { return nil }
       let editor = editors[file.id] ?? ClusterEditor(file)
       editors[file.id] = editor
-      return TopologyPlan(entry: entry, file: file, files: reading.files, editor: editor)
+      return Target(document: document, file: file, editor: editor)
+    }
+    return answers.map { entry in
+      let targets = entry.assessment.cluster.editableDocuments.compactMap(target)
+      return TopologyPlan(entry: entry, targets: targets, files: reading.files)
     }
   }
 
@@ -36,20 +50,19 @@ struct TopologyPlan {
   /// Returns the first way to write the changes that is available: all of them, the other way out of an
   /// even member count, or else as many parts as the file can express.
   func firstProposal(where isAvailable: (Proposal) -> Bool) -> Proposal? {
-    guard case .change(let improvement, let best, _) = entry.answer, cluster.hasEditableFormat,
+    guard case .change(let improvement, let best, _) = entry.answer, !targets.isEmpty,
       doubtfulKey == nil, !best.parts.isEmpty
     else { return nil }
 
     func first(_ option: Improvement.Option?, of improvement: Improvement, isWhole: Bool)
       -> Proposal?
     {
-      option.flatMap {
-        writer(improvement, $0).candidates(isWhole: isWhole).map { Proposal($0, in: file.path) }
-          .first(where: isAvailable)
-      }
+      guard let option else { return nil }
+      let edits = writers(improvement, option).flatMap { $0.candidates(isWhole: isWhole) }
+      return edits.map { Proposal($0, in: $0.change.path) }.first(where: isAvailable)
     }
     if let whole = first(best, of: improvement, isWhole: true) { return whole }
-    if cluster.hasEvenMemberCount,
+    if cluster.needsOddMemberCount(cluster.etcd),
       let other = first(improvement.next, of: improvement, isWhole: true)
     {
       return other
@@ -77,21 +90,35 @@ struct TopologyPlan {
   func unwritten(obstacle: (Proposal) -> FixResult.Obstacle) -> FixResult.Unwritten? {
     guard case .change(let improvement, let best, _) = entry.answer, !best.parts.isEmpty
     else { return nil }
-    let writer = writer(improvement, best)
-    let reason =
-      !cluster.hasEditableFormat
-      ? "haplan changes the topology only in a spec, a description or an inventory"
-      : doubtfulKey.map { "`\($0)` was not read; run `haplan check`, and fix that warning first" }
+
+    guard let writer = writers(improvement, best).first else {
+      let change = FixResult.TopologyChange(
+        cluster: cluster.name, path: files[cluster.anchor.file]?.path ?? "",
+        steps: ImprovementWording(improvement, best).clauses)
+      return FixResult.Unwritten(
+        change: change, obstacle: .canceled(Self.unsupportedFormat), lines: nil)
+    }
+
     return FixResult.Unwritten(
       change: writer.change,
-      obstacle: firstProposal { _ in true }.map(obstacle)
-        ?? .canceled(reason ?? Self.unsupportedNotation),
-      lines: cluster.hasEditableFormat ? writer.linesToPaste.uniqued : nil)
+      obstacle: firstProposal { _ in true }.map(obstacle) ?? .canceled(reasonForNoEdit(by: writer)),
+      lines: writer.linesToPaste.uniqued)
   }
 
-  private func writer(_ improvement: Improvement, _ option: Improvement.Option) -> TopologyWriter {
-    TopologyWriter(
-      cluster: cluster, improvement: improvement, option: option, file: file, files: files,
-      editor: editor)
+  private func reasonForNoEdit(by writer: TopologyWriter) -> String {
+    if let doubtfulKey {
+      return "`\(doubtfulKey)` was not read; run `haplan check`, and fix that warning first"
+    }
+    let isAboutDocument = writer.option.changes.allSatisfy(writer.isAboutDocument)
+    return isAboutDocument ? Self.unsupportedNotation : "another file has these settings"
+  }
+
+  private func writers(_ improvement: Improvement, _ option: Improvement.Option) -> [TopologyWriter]
+  {
+    targets.map { target in
+      TopologyWriter(
+        cluster: cluster, improvement: improvement, option: option, document: target.document,
+        file: target.file, files: files, editor: target.editor)
+    }
   }
 }

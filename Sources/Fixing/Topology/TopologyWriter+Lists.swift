@@ -6,35 +6,30 @@ internal import Syntax
 
 /// Derives `--etcd-servers` and the load balancers' backends from the final machines.
 extension TopologyWriter {
-  /// Returns the URLs that an API server lists after the changes; `nil` for one that is unknown.
-  func urls(of server: APIServer) -> [String?] {
+  /// Returns the URLs that an API server lists after the changes, or `nil` if one is unknown.
+  func urls(of server: APIServer) -> [String]? {
     let written = writtenList(of: server)
     // New members keep their names among names, unless another member needs an address.
     let usesNames =
       membersWithoutAddress.isEmpty
       && written.endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isNamed != false }
 
-    return server.servers.endpoints.map { endpoint in
-      guard endpoint.text.value.isEmpty, let index = endpoint.member else {
-        return endpoint.text.value
-      }
-      let member = option.cluster.etcd.members[index]
+    return listWriter(for: server).urls { member in
       let machine = machineName(of: member)
-      return MemberEndpoint(
-        of: member, in: option.cluster, like: written,
-        placeholder: usesNames ? machine : address(of: machine))?.url
+      return usesNames ? machine : address(of: machine)
     }
+  }
+
+  private func listWriter(for server: APIServer) -> EtcdServersWriter {
+    EtcdServersWriter(server.servers.endpoints, like: writtenList(of: server), in: option.cluster)
   }
 
   /// The machines of the existing members that a list gains, and whose URL the input does not give.
   var membersWithoutAddress: [String] {
-    option.cluster.apiServers.filter(\.listsNewMember).flatMap { server in
-      server.servers.endpoints.filter(\.text.value.isEmpty).compactMap(\.member)
-        .map { option.cluster.etcd.members[$0] }.filter { member in
-          cluster.etcd.members.contains { $0.name == member.name }
-            && MemberEndpoint(of: member, in: option.cluster, like: writtenList(of: server)) == nil
-        }
-    }.map(machineName).uniqued
+    let existing = cluster.etcd.members.map(\.name)
+    let servers = option.cluster.apiServers.filter(\.listsNewMember)
+    let members = servers.flatMap { listWriter(for: $0).membersWithoutURL }
+    return members.filter { existing.contains($0.name) }.map(machineName).uniqued
   }
 
   func machineName(of member: Member) -> String {
@@ -49,7 +44,7 @@ extension TopologyWriter {
     return server.servers.with(kept.isEmpty ? unmatched : kept)
   }
 
-  /// The edits that make each --etcd-servers flag follow the changed members, or `nil` if the
+  /// The edits that make each --etcd-servers flag in the document follow the changed members, or `nil` if the
   /// input does not show which endpoint to add or remove.
   var endpointEdits: [TextEdit]? {
     let after = option.cluster
@@ -64,22 +59,26 @@ extension TopologyWriter {
     return after.apiServers.map { server -> [TextEdit]? in
       guard let old = cluster.apiServers.first(where: { $0.name == server.name }),
         case .flag(let set) = server.servers.source, done.insert(set).inserted,
+        document.states(server.servers.span),
         case let urls = urls(of: server), urls != old.servers.endpoints.map(\.text.value)
       else { return [] }
-      guard !urls.contains(nil) else { return nil }
+      guard let urls else { return nil }
       return FlagEditing.set(
-        "etcd-servers", to: urls.compactMap(\.self).joined(separator: ","),
+        "etcd-servers", to: urls.joined(separator: ","),
         in: cluster.flagSets[set],
         file: file)
     }.allJoined
   }
 
-  /// The edits that make explicit backend lists follow the API servers.
+  /// The edits that make the document's backend lists follow the API servers. Those in a proxy's own
+  /// config are left to the rules, whose fixes know when such an edit is safe.
   var backendEdits: [TextEdit] {
     let isCompleted = option.changes.contains(.completeBackends)
     let new = addedMachines.filter { $0.kind == .controlPlaneNode }.map(\.name)
     return cluster.balancers.flatMap { balancer -> [TextEdit] in
-      guard case .stated(let backends, _) = balancer.backends else { return [] }
+      guard case .stated(let backends, let list) = balancer.backends, document.states(list) else {
+        return []
+      }
       let listed = Set(backends.compactMap(\.apiServer))
       let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
         .map { index in

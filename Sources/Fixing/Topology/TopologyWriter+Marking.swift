@@ -7,7 +7,7 @@ internal import Syntax
 extension TopologyWriter {
   /// The bytes of the cluster, without any other cluster in its file.
   var ownBytes: ArraySlice<UInt8> {
-    cluster.formats == [.haplan] ? file.bytes[cluster.anchor.range] : file.bytes[...]
+    document.isSpec ? file.bytes[document.anchor.range] : file.bytes[...]
   }
 
   /// Returns the placeholder for the address of a new machine, or of a member that a list gains.
@@ -27,7 +27,7 @@ extension TopologyWriter {
     func isWritten(_ value: MadeUpValue) -> Bool { edits.contains(where: value.isWritten) }
     let marking = MadeUpMarking(file)
     var change = change
-    change.strandedMachines = strandedMachines
+    change.followUps = followUps
     let hosts =
       madeUpMemberAddresses + addedMachines.flatMap { madeUpHosts(for: $0.name, in: edits) }
     change.madeUp = (hosts + improvement.madeUpValues(of: option) + [.unknown]).filter(isWritten)
@@ -56,7 +56,7 @@ extension TopologyWriter {
     let own = MadeUpValue(host: name)
     let isNamed = edits.contains(where: own.isWritten)
     let address = address(of: name).map {
-      isNamed ? MadeUpValue($0, replaceWith: "the address of \(name)") : MadeUpValue(address: $0)
+      isNamed ? MadeUpValue(address: $0, of: name) : MadeUpValue(address: $0)
     }
     let words = edits.flatMap { $0.replacement.utf8.split { !MadeUpValue.isWordPart($0) } }
     let qualified = words.map { String(decoding: $0, as: UTF8.self) }
@@ -68,28 +68,6 @@ extension TopologyWriter {
     else { return [own] }
     let isDefined = edits.contains { own.isWritten(by: $0) && host.isWritten(by: $0) }
     return isDefined ? [host] : [host, own]
-  }
-
-  /// See `FixResult.TopologyChange.strandedMachines`. A user's address is never marked as a placeholder.
-  private var strandedMachines: [String] {
-    let hosts =
-      cluster.nodes.map { ($0.name, $0.address) } + cluster.balancers.map { ($0.name, $0.address) }
-      + cluster.etcd.members.map { ($0.name, $0.clientURLs.first) }
-    let addresses = hosts.compactMap { name, address in
-      address.flatMap { EndpointURL.parse($0.value) }.flatMap { $0.isNamed ? nil : (name, $0.host) }
-    }
-
-    return netChanges.compactMap { change in
-      guard case .move(let machine, let from, _) = change,
-        let own = addresses.first(where: { $0.0 == machine.name })?.1
-      else { return nil }
-      let elsewhere = addresses.filter { name, _ in
-        let domains = domains(of: name, in: cluster)
-        return !domains.isEmpty && !domains.contains { $0.names == [from] }
-      }
-      let isShared = elsewhere.contains { HostName.areInSameSubnet($1, own) }
-      return elsewhere.isEmpty || isShared ? nil : machine.name
-    }
   }
 
   /// The offset of the first machine of each kind that gets its first failure domain.

@@ -10,21 +10,20 @@ extension TopologyWriter {
   var linesToPaste: [String] {
     var lines = netChanges.compactMap { change -> String? in
       if case .remove = change { return nil }
+      guard isAboutDocument(change) else { return nil }
       return change.machine.map {
         line(for: $0.name, in: newDomains(of: $0, target: change.target))
       }
     }
-    if let endpoint = option.cluster.sharedEndpoint { lines.append(endpointLine(endpoint)) }
+    if let line = option.cluster.sharedEndpoint.flatMap(endpointLine) { lines.append(line) }
     let old = cluster.apiServers.map { $0.servers.endpoints.map(\.text.value) }
-    let lists = option.cluster.apiServers.filter(\.servers.isStated).map(urls).filter {
-      !$0.contains(nil)
-    }
-    lines += lists.map { $0.compactMap(\.self) }.uniqued.filter { !old.contains($0) }.map {
+    let lists = option.cluster.apiServers.filter(\.servers.isStated).compactMap(urls)
+    lines += lists.uniqued.filter { !old.contains($0) }.map {
       "--etcd-servers=" + $0.map(\.withoutCredentials).joined(separator: ",")
     }
     let addresses = addedMachines.compactMap { machine in
       address(of: machine.name).map {
-        MadeUpValue($0, replaceWith: "the address of \(machine.name)")
+        MadeUpValue(address: $0, of: machine.name)
       }
     }
     let madeUp =
@@ -37,20 +36,25 @@ extension TopologyWriter {
   }
 
   private func line(for name: String, in domains: [MachineEdit.Domain]) -> String {
-    guard cluster.formats == [.haplan] else {
+    guard document.isSpec else {
       return ([name] + domains.map { "\($0.level)=\(ShellWord.quoted($0.name))" }).joined(
         separator: " ")
     }
     var fields = domains.map { "\($0.level): \(YAMLText.scalar($0.name))" }
-    if !fields.isEmpty, !editor.isDescription(at: cluster.anchor) {
+    if !fields.isEmpty, !editor.isDescription(at: document.anchor) {
       fields = ["domains: {\(fields.joined(separator: ", "))}"]
     }
     return "- {\((["name: \(YAMLText.scalar(name))"] + fields).joined(separator: ", "))}"
   }
 
-  private func endpointLine(_ endpoint: SharedEndpoint) -> String {
-    cluster.managingTool == .kubespray
-      ? "loadbalancer_apiserver: {address: \(YAMLText.scalar(endpoint.address.host)), port: \(endpoint.address.port ?? StandardPort.apiServer)}"
-      : "endpoint: \(YAMLText.scalar(endpoint.text))"
+  /// Returns `nil` for an inventory whose playbooks have their own variable for the endpoint.
+  private func endpointLine(_ endpoint: SharedEndpoint) -> String? {
+    if cluster.managingTool == .kubespray {
+      let port = endpoint.address.port ?? StandardPort.apiServer
+      return
+        "loadbalancer_apiserver: {address: \(YAMLText.scalar(endpoint.address.host)), port: \(port)}"
+    }
+    guard document.isSpec, isAboutDocument(.shareEndpoint) else { return nil }
+    return "endpoint: \(YAMLText.scalar(endpoint.text))"
   }
 }

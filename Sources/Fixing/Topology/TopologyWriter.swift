@@ -2,14 +2,14 @@ internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
 internal import FormatSupport
-internal import HaplanKit
 internal import Syntax
 
-/// Turns one option of `improve` into edits to the cluster's file.
+/// Turns one option of `improve` into edits to one of the documents that state the machines.
 struct TopologyWriter {
   let cluster: Cluster
   let improvement: Improvement
   let option: Improvement.Option
+  let document: MachineDocument
   let file: SourceFile
   let files: [SourceFile]
   let editor: ClusterEditor
@@ -22,26 +22,46 @@ struct TopologyWriter {
 
   /// Returns the ways to write the option, the smallest edit first. With `isWhole`, it must meet the goals.
   func candidates(isWhole: Bool) -> [TopologyEdit] {
+    guard option.changes.allSatisfy(isAboutDocument) else { return [] }
+
     let least: TopologyEdit.Test = isWhole ? .goals : .progress
-    guard cluster.formats == [.haplan] else {
+    guard document.isSpec else {
       return [edit(inventoryEdits, least)].compactMap(\.self)
     }
     let short = listEdits
-    let rewritten =
-      editor.isDescription(at: cluster.anchor)
-      ? nil
-      : editor.edits(
-        from: SpecBuilder(cluster).spec, to: SpecBuilder(option.cluster).spec,
-        adding: addedMachines.flatMap(additions).map(\.edit), at: cluster.anchor)
+    let rewritten = rewritingEdits
     let exact = isWhole && rewritten != nil ? edit(short, .outline) : nil
     return [exact, edit(rewritten, least, isRewritten: true), edit(short, least)].compactMap(\.self)
+  }
+
+  /// Returns whether the document states the facts that a change is about.
+  func isAboutDocument(_ change: TopologyChange) -> Bool {
+    // An inventory's variables and templates are in other files, and only its own entries are edited.
+    guard document.isSpec else { return true }
+
+    if change == .shareEndpoint {
+      let statesEndpoint = cluster.endpoint == nil || document.states(cluster.endpoint?.span)
+      let needsNewVIP = option.cluster.sharedEndpoint?.isPlaceholder == true
+      return statesEndpoint && (statesBalancers || !needsNewVIP)
+    }
+    return switch change.machine?.kind {
+    case .controlPlaneNode: document.states(cluster.controlPlaneStatedAt ?? cluster.anchor)
+    case .etcdMember: document.states(cluster.etcd.statedAt)
+    case .balancer: statesBalancers
+    case nil: true
+    }
+  }
+
+  var statesBalancers: Bool {
+    document.states(cluster.stated.balancersStatedAt)
+      || cluster.balancers.allSatisfy { document.states($0.span) }
   }
 
   /// Returns the edits with their made-up values marked.
   private func edit(_ edits: [TextEdit]?, _ test: TopologyEdit.Test, isRewritten: Bool = false)
     -> TopologyEdit?
   {
-    guard let own = edits?.uniqued, !own.isEmpty,
+    guard let own = edits?.uniqued, !own.isEmpty, own.allSatisfy({ document.states($0.span) }),
       let all = updatingInitialCluster(own).innermostFirst.withoutOverlap
     else { return nil }
     let (edits, change) = marking(all)
@@ -116,7 +136,7 @@ struct TopologyWriter {
             editor.edits(
               sharingEndpoint: $0.address.host, isNewVIP: $0.isPlaceholder,
               needsBalancer: $0.needsBalancer,
-              at: cluster.anchor)
+              at: document.anchor)
           })
       case .forget(let member): changes[.members, default: []].append(MachineEdit(.remove, member))
       case .place(let machine, let to):
@@ -142,7 +162,7 @@ struct TopologyWriter {
       }
     }
     let level = netChanges.firstResult(\.machine).flatMap(level(of:))
-    return ([editor.edits(changes, at: cluster.anchor, level: level)] + settings).allJoined
+    return ([editor.edits(changes, at: document.anchor, level: level)] + settings).allJoined
   }
 
   /// Returns the load balancers on a control-plane node, if the file has an entry for each node's.
@@ -154,7 +174,7 @@ struct TopologyWriter {
   }
 
   /// Returns the additions for a new machine: itself, and whatever else runs on a control-plane node.
-  private func additions(of machine: TopologyChange.Machine)
+  func additions(of machine: TopologyChange.Machine)
     -> [(list: MachineEdit.List, edit: MachineEdit)]
   {
     let target = option.changes.first { $0.machine == machine }?.target

@@ -6,6 +6,13 @@ package struct NewMachineValues {
   private var replacements: [(old: String, new: String)] = []
   /// The numbers that end the two names, as in `cp2` and `cp3`.
   private let nameNumbers: (old: Int, new: Int)?
+  /// Whether only its SSH port distinguishes the old machine from others, as with Vagrant's forwarded ports.
+  package var isIdentifiedByPort = false
+
+  /// Ansible's variables for the SSH address.
+  package static let sshHostKeys = ["ansible_host", "ansible_ssh_host"]
+  /// Ansible's variables for the SSH port.
+  package static let sshPortKeys = ["ansible_port", "ansible_ssh_port"]
 
   private static var placeholder: String { MadeUpValue.unknown.text }
   /// A longer word is neither a URL nor a path, and is not searched for names.
@@ -53,6 +60,15 @@ package struct NewMachineValues {
   package func value(like old: String, key: String, others siblingValues: [String?]) -> String? {
     let field = Field(key: key, value: old, siblingValues: siblingValues)
     if field.keyHasWord(in: Self.secretWords) { return Self.placeholder }
+
+    // With the connection of an existing host, Ansible would reconfigure that host.
+    if Self.sshPortKeys.contains(key), isIdentifiedByPort { return Self.placeholder }
+    if Self.sshHostKeys.contains(key), !old.hasSubstring("{{") {
+      if isIdentifiedByPort { return old }
+      return renamed(old) == old ? Self.placeholder : renamed(old)
+    }
+    if key == "ansible_connection", old == "local" { return nil }
+
     if field.isSameOnAllSiblings { return old }
     if field.keyHasWord(in: Self.noteWords) { return nil }
 
@@ -178,6 +194,8 @@ extension NewMachineValues {
     /// Whether a value that no sibling shares is an identifier, such as a serial number.
     var identifiesMachine: Bool {
       if keyHasWord(in: identifyingWords) { return true }
+
+      if hasSiblings, keyWords.contains("port") { return true }
 
       // Sizes and flags may differ between machines without identifying one.
       let isFlagOrSize = key.hasPrefix("-") || value.hasPrefix("-") || value.first?.isNumber == true

@@ -95,6 +95,13 @@ struct ImproveOutlook {
       return before.findings.isEmpty
         ? "No changes needed to survive \(loss)." : "The topology already survives \(loss)."
     }
+    let cluster = assessment.cluster
+    if !before.findings.isEmpty,
+      let even = cluster.overrides.first(where: cluster.needsOddMemberCount)
+    {
+      return
+        "Give \(even.title) an odd number of members by hand: haplan resizes only the main etcd cluster."
+    }
     guard before.findings.isEmpty else { return "The machines can stay as they are." }
     let results = assessment.requirements
     guard !results.isEmpty, results.allSatisfy({ $0.status == .met }) else {

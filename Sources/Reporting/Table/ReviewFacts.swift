@@ -76,8 +76,8 @@ enum ReviewFacts {
     guard listed == most else {
       return ", each lists \(listed) to \(most) of \(total) etcd members"
     }
-    let isLocal = cluster.apiServers.allSatisfy { server in
-      server.servers.members.allSatisfy { cluster.etcd.members[$0].node == server.node }
+    let isLocal = cluster.apiServers.allSatisfy {
+      $0.listsOnlyLocalMember(of: cluster.etcd.members)
     }
     if listed == 1, isLocal {
       return cluster.isEtcdAssumedLocal ? "" : ", each uses its local etcd member"

@@ -153,6 +153,11 @@ package enum Catalog {
   /// The rule for the requirements that are unproven for lack of a failure-domain type or failure rates.
   package static var uncheckableRequirement: RuleMetadata { RequirementLevelUnknown.about }
 
+  /// The rules that compare a load balancer's backends with the API servers.
+  package static var backendListRules: [RuleMetadata] {
+    [LBBackendMissing.about, LBBackendStale.about]
+  }
+
   /// The rules that report a VIP which stays on a machine after the crash of a process.
   package static let crashRules: [any Rule.Type] = [
     VIPIgnoresAPIServer.self, KeepalivedScriptMissing.self, KeepalivedWeightIneffective.self,

@@ -8,27 +8,20 @@ struct EtcdListFix {
   let view: ClusterView
 
   private var cluster: Cluster { view.cluster }
-  private var isSpec: Bool { cluster.formats == [.haplan] }
+  /// The spec or description that has the flag; `nil` if an API server runs from its file.
+  private var spec: MachineDocument? { cluster.spec(stating: server.servers.span) }
 
   /// Sets the fix, if the input gives the URL of each missing member or they may be made up. `names` is
   /// the phrase for these members.
   func add(to violation: inout Violation, missing: [Int], names: String) {
     guard case .flag(let set) = server.servers.source else { return }
 
-    func endpoint(of index: Int, placeholder: String? = nil) -> MemberEndpoint? {
-      MemberEndpoint(
-        of: cluster.etcd.members[index], in: cluster, like: server.servers, placeholder: placeholder
-      )
-    }
-    let addresses = placeholders(missing.count { endpoint(of: $0) == nil })
+    let writer = EtcdServersWriter(endpoints(adding: missing), like: server.servers, in: cluster)
+    let addresses = placeholders(writer.membersWithoutURL.count)
     var unused = addresses[...]
-    let urls = missing.compactMap {
-      endpoint(of: $0) ?? endpoint(of: $0, placeholder: unused.popFirst())
-    }
-    guard urls.count == missing.count else { return }
+    guard let listed = writer.urls(placeholder: { _ in unused.popFirst() })?.uniqued else { return }
 
-    let listed = endpoints(adding: zip(urls, missing).map { ($0.url, $1) })
-    let isCertain = !urls.contains(where: \.isInferred) && server.servers.strayNames.isEmpty
+    let isCertain = writer.isCertain && server.servers.strayNames.isEmpty
     setFix(
       of: &violation, titled: title(adding: names, count: missing.count, result: listed),
       to: listed, in: set, isCertain: isCertain, madeUp: addresses)
@@ -50,9 +43,9 @@ struct EtcdListFix {
 
   /// Returns made-up addresses. Only a spec or a description gets any, because no API server runs from it.
   private func placeholders(_ count: Int) -> [String] {
-    guard isSpec, server.servers.strayNames.isEmpty, let file = view.file(cluster.anchor.file)
+    guard let spec, server.servers.strayNames.isEmpty, let file = view.file(spec.anchor.file)
     else { return [] }
-    return MadeUpValue.addresses(count, besides: file.bytes[cluster.anchor.range])
+    return MadeUpValue.addresses(count, besides: file.bytes[spec.anchor.range])
   }
 
   private func setFix(
@@ -64,14 +57,12 @@ struct EtcdListFix {
       [.setFlag(flagSet: set, name: "etcd-servers", value: urls.joined(separator: ","))])
     fix.madeUp = madeUp.map(MadeUpValue.init(address:))
     violation.setFix(by: fix)
-    violation.listsMembersInSpec = isSpec && server.servers.strayNames.isEmpty
+    violation.listsMembersInSpec = spec != nil && server.servers.strayNames.isEmpty
     if !madeUp.isEmpty { violation.fixRisk = "the input has no address for a missing member" }
   }
 
-  private typealias Entry = (url: String, member: Int?)
-
-  /// Returns the URLs of the completed list.
-  private func endpoints(adding added: [Entry]) -> [String] {
+  /// Returns the endpoints of the completed list. Those of the `added` members have no text yet.
+  private func endpoints(adding added: [Int]) -> [EtcdEndpoint] {
     // An unknown endpoint is a typo to replace if the list has no spare entry or no member, or if
     // another API server lists exactly the voting members.
     let count = cluster.etcd.members.count(where: \.isPresentVoter)
@@ -82,13 +73,19 @@ struct EtcdListFix {
           && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
       }
 
-    var open = added[...]
-    var listed = server.servers.endpoints.compactMap { endpoint -> Entry? in
-      isTypo && endpoint.member == nil && !endpoint.isUnresolved
-        ? open.popFirst() : (endpoint.text.value, endpoint.member)
-    }.uniqued(by: \.url)
-    for entry in open { listed.insert(entry, inOrderOf: \.member) }
-    return listed.map(\.url)
+    var unlisted = added.map { EtcdEndpoint(text: Located("", cluster.anchor), member: $0) }[...]
+    var listed: [EtcdEndpoint] = []
+    for endpoint in server.servers.endpoints {
+      let isUnknown = endpoint.member == nil && !endpoint.isUnresolved
+      if !(isTypo && isUnknown) {
+        listed.append(endpoint)
+      } else if let replacement = unlisted.popFirst() {
+        listed.append(replacement)
+      }
+    }
+
+    for endpoint in unlisted { listed.insert(endpoint, inOrderOf: \.member) }
+    return listed
   }
 
   private func title(adding names: String, count: Int, result: [String]) -> String {

@@ -27,6 +27,8 @@ public struct MadeUpValue: Hashable, Sendable {
   public static let unknown = MadeUpValue("TODO", replaceWith: "the real value")
   /// The start of a name that is its own mark, in a format without comments.
   public static let prefix = "replace-this-"
+  private static let network = "192.0.2."
+  private static let addressOfMachine = "the address of "
   private static let separator = " with "
   private static let confirmationMarker = "# confirm: "
   /// Bounds the work on a very long line.
@@ -44,6 +46,11 @@ public struct MadeUpValue: Hashable, Sendable {
   /// Creates the address of a machine that has no name either.
   public init(address: String) { self.init(address, replaceWith: "a real address") }
 
+  /// Creates the address of a new machine.
+  public init(address: String, of machine: String) {
+    self.init(address, replaceWith: Self.addressOfMachine + machine)
+  }
+
   /// Creates the guess that machines are in a failure domain.
   public init(_ domain: String, placing machines: Machines) {
     text = domain
@@ -54,7 +61,7 @@ public struct MadeUpValue: Hashable, Sendable {
   /// Returns addresses that a text does not have yet. They are reserved for documentation, because the
   /// next address in the user's subnet may belong to another host.
   public static func addresses(_ count: Int, besides bytes: ArraySlice<UInt8>) -> [String] {
-    let unused = (11...254).lazy.map { "192.0.2.\($0)" }.filter {
+    let unused = (11...254).lazy.map { network + String($0) }.filter {
       MadeUpValue(address: $0).ranges(in: bytes).isEmpty
     }
     return Array(unused.prefix(count))
@@ -134,10 +141,21 @@ public struct MadeUpValue: Hashable, Sendable {
         )
       }
       return prefixed
-        + named(inComment: line[code.endIndex...]).compactMap { value in
+        + named(inComment: line[code.endIndex...]).filter { !$0.isReplaced }.compactMap { value in
           value.ranges(in: code).last.map { (value, $0) }
         }
     }
+  }
+
+  /// Whether a fix cannot have written this value. Replace-all in an editor changes a value in its
+  /// comment too, so the comment alone does not show that it is still made up.
+  private var isReplaced: Bool {
+    if wanted == Self.unknown.wanted { return self != .unknown && !text.hasPrefix(Self.prefix) }
+
+    let isAddress =
+      wanted == Self.vip.wanted || self == MadeUpValue(address: text)
+      || wanted.hasPrefix(Self.addressOfMachine)
+    return isAddress && !text.hasSubstring(Self.network)
   }
 
   private static func named(inComment comment: ArraySlice<UInt8>) -> [MadeUpValue] {

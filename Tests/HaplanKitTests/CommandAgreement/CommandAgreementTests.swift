@@ -113,7 +113,7 @@ import Testing
       case .change(let improvement, let best, _):
         let after = Assessment(best.cluster)
         // Only `improve` also makes an even number of members odd.
-        let isNeeded = mustChange || assessment.cluster.hasEvenMemberCount
+        let isNeeded = mustChange || assessment.cluster.needsOddMemberCount(assessment.cluster.etcd)
         #expect(isNeeded && !missesRequirement(after), "\(design.spec)")
         #expect(improvement.goals.isRequirement || after.standing != .fatal, "\(design.spec)")
       case .impossible(let reason), .unknown(let reason): Issue.record("\(reason)\n\(design.spec)")

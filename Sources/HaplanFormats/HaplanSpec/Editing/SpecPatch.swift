@@ -13,7 +13,7 @@ package struct SpecPatch {
     self.additions = additions
   }
   /// The keys that stand for a list of machines, and have to go once the list is written out.
-  private static let shorthands = ["count", "zones"]
+  static let shorthands = ["count", "zones"]
 
   /// Returns the edits that turn `old` into `new`, or `nil` if the text cannot express them.
   package func edits(ofSpec spec: DataNode, from old: JSONValue, to new: JSONValue) -> [TextEdit]? {
@@ -44,11 +44,15 @@ package struct SpecPatch {
     var edits: [TextEdit] = []
     var added: [String] = []
     var dropped = written.filter { entry in
-      old.contains { $0.key == entry.key.text } && !new.contains { $0.key == entry.key.text }
+      let key = entry.key.text
+      // A converted spec moves flags between the nodes and their section, which is not a change.
+      let hasFlags = key == "flags" || entry.value["flags"] != nil
+      return !hasFlags && old.contains { $0.key == key } && !new.contains { $0.key == key }
     }
     for (key, value) in new {
       let before = old.first { $0.key == key }?.value
-      guard before.map(flow) != flow(value) else { continue }
+      // Flags are edited in place, by the code that owns each one.
+      guard key != "flags", before.map(flow) != flow(value) else { continue }
       guard let own = written.first(where: { $0.key.text == key }) else {
         added.append(entry(key, value, indent: indent))
         if before != nil, ["nodes", "members"].contains(key) {
@@ -63,10 +67,14 @@ package struct SpecPatch {
       {
         continue
       }
-      edits +=
-        before.flatMap { self.edits(of: own.value, $0, value) } ?? [
-          TextEdit(range(own), entry(key, value, indent: indent))
-        ]
+      if let inner = before.flatMap({ self.edits(of: own.value, $0, value) }) {
+        edits += inner
+      } else {
+        guard own.value.isCovered(by: [before, value].compactMap(\.self).map(flow)),
+          let whole = replacement(of: own, with: entry(key, value, indent: indent))
+        else { return nil }
+        edits.append(whole)
+      }
       if case .list(let items) = value, let count = node["count"],
         ["nodes", "members"].contains(key)
       {
@@ -74,7 +82,10 @@ package struct SpecPatch {
       }
     }
     // A new entry takes the place of a dropped one.
-    edits += zip(dropped, added).map { TextEdit(range($0), $1) }
+    for (old, new) in zip(dropped, added) {
+      guard let edit = replacement(of: old, with: new) else { return nil }
+      edits.append(edit)
+    }
     let (removed, appended) = (dropped.dropFirst(added.count), added.dropFirst(dropped.count))
     guard removed.count < written.count else { return nil }
     guard let indent else {
@@ -87,7 +98,7 @@ package struct SpecPatch {
     guard removed.allSatisfy({ text.prefix(of: Int($0.key.span.start)).allSatisfy(\.isWhitespace) })
     else { return nil }
     let lines = appended.map { String(repeating: " ", count: indent) + $0 }
-    return edits + removed.map { text.removalOfLines(of: range($0).range) }
+    return edits + removed.map(removal)
       + (lines.isEmpty ? [] : [text.insertionOfLines(lines, below: Int(last.value.span.end))])
   }
 
@@ -108,8 +119,14 @@ package struct SpecPatch {
         removed.append((item.span.range, name(before)))
         continue
       }
-      edits +=
-        self.edits(of: item.value, before, after) ?? [TextEdit(item.span, written(after, at: item))]
+      if let inner = self.edits(of: item.value, before, after) {
+        edits += inner
+        continue
+      }
+      guard item.value.isCovered(by: [flow(before), flow(after)]),
+        comments(in: item.span.range, of: item.value).isEmpty
+      else { return nil }
+      edits.append(TextEdit(item.span, written(after, at: item)))
     }
     let added = new.filter { !old.map(name).contains(name($0)) }.map { item -> NewChild in
       // A member or a load balancer may have the name of its node.

@@ -57,10 +57,13 @@ package struct InventoryEditing {
       .flatMap(\.hosts).filter { $0.value == model }.map(\.span)
     guard let places = variables(for: domains) else { return nil }
     let known = inventory.hostVariables[model] ?? [:]
-    let host = ["ansible_host", "ip"].firstResult { known[$0]?.text?.value }
-    let values = NewMachineValues(
+    let isIdentifiedByPort = isIdentifiedByPort(model)
+    let addressKeys = (isIdentifiedByPort ? [] : NewMachineValues.sshHostKeys) + ["ip"]
+    let host = addressKeys.firstResult { known[$0]?.text?.value }
+    var values = NewMachineValues(
       name: name, address: address, oldName: model,
       oldHost: IPAddress.parse(model) == nil ? host : model)
+    values.isIdentifiedByPort = isIdentifiedByPort
     let newName = isNew ? values.renamed(model) : name
     let peers = inventory.groups.filter { $0.hosts.contains { roles.first == $0.span } }
       .flatMap(\.hosts).map(\.value).filter { $0 != model }
@@ -98,6 +101,23 @@ package struct InventoryEditing {
       return text.addition(
         ofSiblings: [NewChild(key: newName, value: value, model: model)], after: entry)
     }.allJoined
+  }
+
+  /// Returns whether a host has its own SSH port on an address that it shares, or on a loopback address.
+  private func isIdentifiedByPort(_ host: String) -> Bool {
+    func value(of keys: [String], on host: String) -> String? {
+      keys.firstResult { inventory.hostVariables[host]?[$0]?.text?.value }
+    }
+    guard let port = value(of: NewMachineValues.sshPortKeys, on: host) else { return false }
+
+    let address = value(of: NewMachineValues.sshHostKeys, on: host)
+    if address.flatMap({ EndpointURL.parse($0) })?.isLoopback == true { return true }
+
+    let neighbors = hostNames.filter { other in
+      other != host && value(of: NewMachineValues.sshHostKeys, on: other) == address
+    }
+    let otherPorts = neighbors.compactMap { value(of: NewMachineValues.sshPortKeys, on: $0) }
+    return !otherPorts.isEmpty && !otherPorts.contains(port)
   }
 
   /// Returns a new host's value for a variable on an INI line, or `nil` if it does without the variable.

@@ -88,8 +88,8 @@ struct EtcdServersIncomplete: Rule {
     // A shared list can be local for one API server and remote for the others, so check those
     // first.
     let ordered =
-      partial.filter { !view.cluster.listsOnlyLocalMember($0, listed: $1) }
-      + partial.filter { view.cluster.listsOnlyLocalMember($0, listed: $1) }
+      partial.filter { !view.cluster.isLocalByDesign($0, listed: $1) }
+      + partial.filter { view.cluster.isLocalByDesign($0, listed: $1) }
     return ordered.compactMap { server, listed in
       guard let span = server.servers.span, spans.insert(span).inserted else { return nil }
       return violation(server, listed, isJoint, at: span, view)
@@ -129,7 +129,7 @@ struct EtcdServersIncomplete: Rule {
     let missing = etcd.members.indices.filter {
       etcd.members[$0].isPresentVoter && !listed.contains($0)
     }
-    if !isJoint, view.cluster.listsOnlyLocalMember(server, listed: listed) {
+    if !isJoint, view.cluster.isLocalByDesign(server, listed: listed) {
       var violation = Violation(
         "only the local etcd member is listed, so the API server goes down with it",
         of: view.title(of: server),

@@ -3,7 +3,6 @@ import FaultTolerance
 internal import Syntax
 
 struct EtcdEvenMemberCount: Rule {
-  private static let smallestReportedCount = 4
   private static let openShiftGrade = Grade.advice.only(
     "OpenShift, which supports 4 control-plane nodes")
 
@@ -32,8 +31,9 @@ struct EtcdEvenMemberCount: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.checkEachEtcdCluster { etcd in
+      guard etcd.hasEvenMemberCount else { return [] }
+
       let count = etcd.voters.count
-      guard count >= Self.smallestReportedCount, count.isMultiple(of: 2) else { return [] }
       var violation = Violation(
         "\(count) \(etcd.memberNoun)s\(etcd.countSourcePhrase) tolerate only "
           + "\(Words.counted(etcd.tolerance, "failure")), the same as \(count - 1) members",
@@ -41,7 +41,7 @@ struct EtcdEvenMemberCount: Rule {
       violation.label = "quorum is \(etcd.quorum) of \(count)"
       violation.setTopologyHelp(
         "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)")
-      if count == 4, view.cluster.formats.contains(.openShift) {
+      if !view.cluster.needsOddMemberCount(etcd) {
         violation.grade = Self.openShiftGrade
       }
       return [violation]

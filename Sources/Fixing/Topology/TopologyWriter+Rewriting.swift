@@ -1,0 +1,54 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+internal import FormatSupport
+internal import HaplanKit
+internal import Syntax
+
+/// Writes out the parts of a spec whose short form, such as a count, cannot express the changes.
+extension TopologyWriter {
+  /// The edits for the difference between the converted specs before and after the changes.
+  var rewritingEdits: [TextEdit]? {
+    if editor.isDescription(at: document.anchor) { return nil }
+
+    let edits = editor.edits(
+      from: ownSpec(of: cluster), to: ownSpec(of: resultWithOriginalLists),
+      adding: addedMachines.flatMap(additions).map(\.edit), at: document.anchor)
+    return [edits, endpointEdits].allJoined
+  }
+
+  /// The changed cluster with each `--etcd-servers` as it is now, so that only `endpointEdits` touches
+  /// that flag. A new node is written as a copy of the last one.
+  private var resultWithOriginalLists: Cluster {
+    let servers = option.cluster.apiServers.map { server in
+      let original = cluster.apiServers.first { $0.name == server.name } ?? cluster.apiServers.last
+      guard server.servers.isStated, let original else { return server }
+      return APIServer(
+        name: server.name, node: server.node, invocation: server.invocation,
+        servers: original.servers)
+    }
+    return option.cluster.with(apiServers: servers)
+  }
+
+  /// Returns a converted spec without the load balancer settings that other files state.
+  private func ownSpec(of version: Cluster) -> JSONValue {
+    let spec = SpecBuilder(version).spec
+    guard statesBalancers else { return spec.removing(key: "loadBalancers") }
+
+    let backends = cluster.balancers.flatMap(\.listedBackends)
+    let statesBackends = backends.allSatisfy { document.states($0.text.span) }
+    return statesBackends ? spec : spec.removing(key: "backends")
+  }
+}
+
+extension JSONValue {
+  /// Returns the value without a key, at any depth.
+  fileprivate func removing(key: String) -> JSONValue {
+    switch self {
+    case .object(let entries):
+      .object(entries.filter { $0.key != key }.map { ($0.key, $0.value.removing(key: key)) })
+    case .list(let items): .list(items.map { $0.removing(key: key) })
+    default: self
+    }
+  }
+}
