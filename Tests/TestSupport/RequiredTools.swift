@@ -21,6 +21,16 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
+  /// Marks a test that is skipped on other systems. `feature` names what they lack.
+  public static func requiresLinux(for feature: String) -> Self {
+    #if os(Linux)
+      let isLinux = true
+    #else
+      let isLinux = false
+    #endif
+    return .enabled(if: isLinux, "requires Linux for \(feature)")
+  }
+
   /// Marks a test that needs a program on the PATH.
   public static func requires(_ program: String) -> Self {
     .requires(

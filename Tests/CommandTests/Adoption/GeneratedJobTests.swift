@@ -9,7 +9,7 @@ import Testing
     (try? Haplan.shell("command -v \(program)", []).status) == 0
   }
 
-  @Test(.slow, arguments: ["github", "gitlab", "action"])
+  @Test(.slow, .requiresLinux(for: "the Linux tarball"), arguments: ["github", "gitlab", "action"])
   func `a job installs a release, passes a good change and fails a bad one`(system: String) throws {
     let directory = try TemporaryDirectory()
     let result = try Haplan.shell(

@@ -30,7 +30,9 @@ import Testing
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
-  @Test(.slow, .requires("dpkg-deb", CompletionTests.has("dpkg-deb")))
+  @Test(
+    .slow, .requiresLinux(for: "the Debian package"),
+    .requires("dpkg-deb", CompletionTests.has("dpkg-deb")))
   func `the packages of one binary are complete and reproducible`() throws {
     let directory = try TemporaryDirectory()
     let script = """
@@ -85,7 +87,7 @@ import Testing
   @Test func `a failure of tar leaves no tarball`() throws {
     let directory = try TemporaryDirectory()
     let script = """
-      for name in tar gtar; do ln -s /bin/false "$1/$name"; done
+      for name in tar gtar; do ln -s /usr/bin/false "$1/$name"; done
       PATH="$1:$PATH" HAPLAN="$0" bin/release "$1/dist" || ls "$1/dist" "$1/tar"
       """
     let result = try Haplan.shell(script, [Haplan.binary.path, directory.url.path])

@@ -142,7 +142,7 @@ import Testing
       "\(result.stdout)")
   }
 
-  @Test(.slow, arguments: [SIGINT, SIGTERM, SIGHUP])
+  @Test(.slow, .requiresLinux(for: "env --default-signal"), arguments: [SIGINT, SIGTERM, SIGHUP])
   func `a signal ends the commands too`(_ number: Int32) throws {
     let directory = try TemporaryDirectory()
     // The command signals haplan, and would create the file a second later.

@@ -1,10 +1,12 @@
 import CommandTestSupport
 import Foundation
+import TestSupport
 import Testing
 
 /// `haplan lsp`, driven over pipes by a small LSP client.
 @Suite struct LanguageServerTests {
-  @Test func `the server handles a full editor session`() throws {
+  @Test(.requiresLinux(for: "GNU timeout"))
+  func `the server handles a full editor session`() throws {
     let directory = try TemporaryDirectory()
     let client = Haplan.root
       .appendingPathComponent("Tests/CommandTests/Fixtures/lsp_client.py").path

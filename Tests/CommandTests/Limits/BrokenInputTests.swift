@@ -245,7 +245,8 @@ import Testing
     }
   }
 
-  @Test func `a source that is not a file is a problem`() throws {
+  @Test(.requiresLinux(for: "GNU timeout"))
+  func `a source that is not a file is a problem`() throws {
     let directory = try TemporaryDirectory()
     #expect(try Haplan.shell("mkfifo pipe", [], cwd: directory.url).status == 0)
     try directory.write(

@@ -34,7 +34,7 @@ import Testing
     ),
   ]
 
-  @Test(.slow, arguments: tools, sides.map(\.title))
+  @Test(.slow, .requiresLinux(for: "GNU timeout"), arguments: tools, sides.map(\.title))
   func `every command is valid shell`(_ tool: String, _ title: String) throws {
     let side = try #require(Self.sides.first { $0.title == title })
     let directory = try TemporaryDirectory()

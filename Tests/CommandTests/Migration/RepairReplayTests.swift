@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Breaks a real etcd cluster, and runs the commands that `migrate` prints for what its members report.
-@Suite(.slow) struct RepairReplayTests {
+@Suite(.slow, .requiresLinux(for: "flock, GNU sed and GNU timeout")) struct RepairReplayTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let script: String

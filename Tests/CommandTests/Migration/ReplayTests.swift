@@ -5,7 +5,7 @@ import Testing
 
 /// Replays the etcd steps of runbooks verbatim on real etcd, while a client keeps writing. Only ssh
 /// and systemctl are stubbed.
-@Suite(.slow) struct ReplayTests {
+@Suite(.slow, .requiresLinux(for: "GNU timeout")) struct ReplayTests {
   /// A migration between numbered members. The `dead` members are killed before the first step.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String

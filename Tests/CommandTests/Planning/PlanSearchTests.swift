@@ -68,7 +68,7 @@ import Testing
 
   /// `script` provides the terminal. Without a terminal, no progress is shown.
   @Test(
-    .slow,
+    .slow, .requiresLinux(for: "script -c"),
     .requires("script", FileManager.default.isExecutableFile(atPath: "/usr/bin/script")))
   func `progress is shown only on a terminal`() throws {
     let directory = try TemporaryDirectory()

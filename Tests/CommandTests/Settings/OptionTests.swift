@@ -160,10 +160,12 @@ import Testing
     #expect(result.stderr.hasSuffix("status=1\n"), "\(result.stderr)")
   }
 
-  @Test(arguments: [
-    "check -", "check -o json -", "table -o json -", "convert -", "inputs -", "rules",
-    "schema cluster", "explain quorum", "man", "completions bash", "--help", "--version",
-  ])
+  @Test(
+    .requiresLinux(for: "/dev/full"),
+    arguments: [
+      "check -", "check -o json -", "table -o json -", "convert -", "inputs -", "rules",
+      "schema cluster", "explain quorum", "man", "completions bash", "--help", "--version",
+    ])
   func `a write failure exits 2 with a message`(_ words: String) throws {
     for place in [">/dev/full", ">&-"] {
       let result = try Haplan.shell(
