@@ -94,6 +94,8 @@ jobs:
           Tools/Packaging/verify dist
   publish:
     needs: [test, macos, verify]
+    # Waits for the macOS packages, but publishes without them if their job fails. `verify` runs only for a tag.
+    if: ${{ !cancelled() && needs.test.result == 'success' && needs.verify.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       contents: write

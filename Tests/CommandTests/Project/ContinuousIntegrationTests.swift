@@ -20,4 +20,14 @@ import Testing
     let preamble = ["set -euo pipefail", #"cd "$(dirname "$0")/..""#]
     #expect(Array(commands(in: try text(of: ".ci/run")).prefix(4)) == preamble + quickStart)
   }
+
+  /// Without a status function such as `cancelled()`, GitHub requires every job in `needs` to pass.
+  @Test func `a release requires the Linux jobs to pass, but not the macOS job`() throws {
+    let job = commands(in: try text(of: ".github/workflows/ci.yml")).drop { $0 != "publish:" }
+    let condition = job.first { $0.hasPrefix("if: ") } ?? ""
+    #expect(condition.contains("!cancelled()") && !condition.contains("macos"))
+    for name in ["test", "verify"] {
+      #expect(condition.contains("&& needs.\(name).result == 'success'"))
+    }
+  }
 }
