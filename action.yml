@@ -23,7 +23,8 @@ inputs:
   compare:
     description: >-
       Git revision or range to check for regressions, such as origin/main...HEAD. Requires
-      `fetch-depth: 0` in actions/checkout.
+      `fetch-depth: 0` in actions/checkout. A value built from `origin/` and `github.base_ref` is
+      compared only in pull requests, because other events have no base branch.
     default: ""
 runs:
   using: composite
@@ -94,6 +95,7 @@ runs:
         tar xzf "$name.tar.gz"
         echo "$RUNNER_TEMP/$name" >>"$GITHUB_PATH"
     - name: haplan check
+      id: check
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}
@@ -106,6 +108,12 @@ runs:
         read -r -d '' -a paths <<<"$PATHS" || true
         arguments=(-o github)
         if [ -n "$FAIL_ON" ]; then arguments+=(--fail-on "$FAIL_ON"); fi
+        # Outside a pull request, github.base_ref is empty, so there is no branch to compare with.
+        if [ -z "${GITHUB_BASE_REF:-}" ] && [ "${COMPARE%%..*}" = origin/ ]; then
+          echo "Skipping haplan diff, because this is not a pull request."
+          COMPARE=""
+        fi
+        echo "compare=$COMPARE" >>"$GITHUB_OUTPUT"
         # With a comparison, the next step writes the summary.
         if [ -z "$COMPARE" ]; then arguments+=(--report "markdown=$GITHUB_STEP_SUMMARY"); fi
         all="$RUNNER_TEMP/haplan-all.sarif"
@@ -119,7 +127,7 @@ runs:
         fi
         exit "$status"
     - name: haplan diff
-      if: always() && inputs.compare != ''
+      if: always() && steps.check.outputs.compare != ''
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}
@@ -128,8 +136,4 @@ runs:
         set -euo pipefail
         # Reads all lines; read returns 1 at the end of its input.
         read -r -d '' -a paths <<<"$PATHS" || true
-        status=0
-        haplan diff --rev "$COMPARE" -o markdown -- "${paths[@]}" >"$RUNNER_TEMP/haplan-diff.md" ||
-          status=$?
-        cat "$RUNNER_TEMP/haplan-diff.md" >>"$GITHUB_STEP_SUMMARY"
-        exit "$status"
+        haplan diff --rev "$COMPARE" -o markdown -- "${paths[@]}" | tee -a "$GITHUB_STEP_SUMMARY"

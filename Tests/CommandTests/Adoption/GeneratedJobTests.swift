@@ -11,6 +11,15 @@ import Testing
 
   @Test(.slow, .requiresLinux(for: "the Linux tarball"), arguments: ["github", "gitlab", "action"])
   func `a job installs a release, passes a good change and fails a bad one`(system: String) throws {
+    try expectJobToWork(system)
+  }
+
+  @Test(.requires("PyYAML", (try? Haplan.shell("python3 -c 'import yaml'", []))?.status == 0))
+  func `the documented job builds once, and compares only in pull requests`() throws {
+    try expectJobToWork("guide")
+  }
+
+  private func expectJobToWork(_ system: String) throws {
     let directory = try TemporaryDirectory()
     let result = try Haplan.shell(
       "exec python3 Tests/CommandTests/Fixtures/ci_jobs.py \"$0\" \"$@\"",
@@ -26,6 +35,10 @@ import Testing
       let workflow = try Haplan.run(["init", "--ci", "github", "--print"] + flags).stdout
       try directory.write("\(name).yml", workflow)
     }
+    let guide = try String(contentsOf: Haplan.root.appending(path: "docs/ci.md"), encoding: .utf8)
+    let blocks = guide.components(separatedBy: "```")
+    let job = try #require(blocks.first { $0.contains("OWNER/haplan") })
+    try directory.write("guide.yml", String(job.dropFirst("yaml\n".count)))
     let result = try Haplan.shell(
       "actionlint .github/workflows/*.yml \"$0\"/*.yml", [directory.url.path])
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")

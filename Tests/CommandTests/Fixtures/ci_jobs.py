@@ -1,6 +1,8 @@
 """Runs the shell steps of a CI job against a release that is served on loopback.
 
-Usage: ci_jobs.py HAPLAN REPOSITORY DIRECTORY github|gitlab|action
+Usage: ci_jobs.py HAPLAN REPOSITORY DIRECTORY github|gitlab|action|guide
+
+`guide` is the job in docs/ci.md, which needs no release.
 """
 import functools, http.server, os, pathlib, re, shutil, subprocess, sys, threading
 import yaml
@@ -14,8 +16,6 @@ temp.mkdir()
 wrapper = top / "wrapper"
 wrapper.write_text(f'#!/bin/sh\nexec "{haplan}" "$@"\n')
 wrapper.chmod(0o755)
-subprocess.run(["sh", repository / "bin/release", dist], check=True, capture_output=True,
-               env={**os.environ, "HAPLAN": str(wrapper)})
 
 
 class Handler(http.server.SimpleHTTPRequestHandler):
@@ -23,9 +23,16 @@ class Handler(http.server.SimpleHTTPRequestHandler):
         pass
 
 
-server = http.server.HTTPServer(("127.0.0.1", 0), functools.partial(Handler, directory=dist))
-threading.Thread(target=server.serve_forever, daemon=True).start()
-url = f"http://127.0.0.1:{server.server_port}"
+def serve_release() -> str:
+    """Packages and serves a release, and returns its URL."""
+    subprocess.run(["sh", repository / "bin/release", dist], check=True, capture_output=True,
+                   env={**os.environ, "HAPLAN": str(wrapper)})
+    server = http.server.HTTPServer(("127.0.0.1", 0), functools.partial(Handler, directory=dist))
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return f"http://127.0.0.1:{server.server_port}"
+
+
+url = "" if system == "guide" else serve_release()
 
 
 def git(*words):
@@ -56,8 +63,8 @@ def shell(script, env):
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 
-def run_github(steps, job_env, context):
-    """Runs the steps as a runner does for a pull request, and returns the status and the log."""
+def run_github(steps: list[dict], job_env: dict[str, str], context: dict, base: str = "main") -> tuple[int, str]:
+    """Runs the steps as a runner does, and returns the status and the log. `base` is empty for a push."""
     def expand(values):
         def value(match):
             terms = [term.strip() for term in match[1].split("||")]
@@ -72,14 +79,14 @@ def run_github(steps, job_env, context):
     temp.mkdir()
     (temp / "path").write_text("")
     context = {**context, "runner.temp": str(temp)}
-    env = {"RUNNER_TEMP": str(temp), "GITHUB_PATH": str(temp / "path"), "GITHUB_BASE_REF": "main",
+    env = {"RUNNER_TEMP": str(temp), "GITHUB_PATH": str(temp / "path"), "GITHUB_BASE_REF": base,
            "RUNNER_OS": "Linux", "RUNNER_ARCH": "X64", "GITHUB_OUTPUT": str(temp / "output"),
            "GITHUB_STEP_SUMMARY": str(temp / "summary"), **expand(job_env)}
     status, log = 0, ""
     for step in (step for step in steps if "run" in step or "actions/cache" in step["uses"]):
         if status and "always()" not in step.get("if", ""):
             continue
-        if system == "action" and not all(
+        if system != "github" and not all(
                 holds(term) for term in step.get("if", "always()").split(" && ") if term != "always()"):
             continue
         if "uses" in step:
@@ -106,10 +113,7 @@ def run_github(steps, job_env, context):
 
 def run(job, variable=None, release=url):
     if system == "action":
-        inputs = {key: entry["default"] for key, entry in job["inputs"].items()}
-        inputs.update(release=release, paths="dev\nprod\n", compare="origin/main...HEAD")
-        context = {f"inputs.{k}": v for k, v in inputs.items()}
-        return run_github(job["runs"]["steps"], {}, {**context, "github.action_path": str(top / "action")})
+        return run_action({"release": release, "paths": "dev\nprod\n", "compare": "origin/main...HEAD"}, "pull_request")
     if system == "github":
         job = job["jobs"]["haplan"]
         return run_github(job["steps"], job["env"], {"vars.HAPLAN_RELEASE": variable})
@@ -132,18 +136,79 @@ def expect(result, status, text=""):
     assert result[0] == status and text in result[1], result
 
 
-git("init", "-b", "main")
-commit("a: 2, b: 2, c: 1")
-git("update-ref", "refs/remotes/origin/main", "HEAD")
-if system == "action":
-    job = yaml.safe_load((repository / "action.yml").read_text())
-    # Without a release, the action builds once for each version of its source. The build is a stand-in.
+def write_action_source() -> pathlib.Path:
+    """Creates the action's directory, with a stand-in for the build."""
     source = top / "action"
     for name in "Sources", "bin", ".build":
         (source / name).mkdir(parents=True)
     (source / "Package.swift").write_text("")
     (source / "bin/haplan").write_text(f'#!/bin/sh\necho BUILDING\nln -sf "{wrapper}" "{source}/.build/haplan"\n')
     (source / "bin/haplan").chmod(0o755)
+    return source
+
+
+def run_action(inputs: dict[str, str], event: str) -> tuple[int, str]:
+    """Runs the action with the `with` section of a step."""
+    action = yaml.safe_load((repository / "action.yml").read_text())
+    assert inputs.keys() <= action["inputs"].keys(), inputs
+    base = "main" if event == "pull_request" else ""
+    context = {f"inputs.{name}": inputs.get(name, entry["default"]).replace("${{ github.base_ref }}", base)
+               for name, entry in action["inputs"].items()}
+    return run_github(action["runs"]["steps"], {}, {**context, "github.action_path": str(top / "action")}, base)
+
+
+def check_guide() -> None:
+    """Runs the documented job for both events, on a harmless change and two harmful ones."""
+    blocks = (repository / "docs/ci.md").read_text().split("```")
+    text = next(block for block in blocks if "OWNER/haplan" in block).removeprefix("yaml\n")
+    # The other loaders read the key `on` as a boolean.
+    workflow = yaml.load(text, yaml.BaseLoader)
+    assert workflow["on"] == {"pull_request": "", "push": {"branches": ["main"]}}, workflow
+    checkout, inputs = (step["with"] for step in workflow["jobs"]["haplan"]["steps"])
+    assert checkout == {"fetch-depth": "0"}, checkout
+    programs = top / "programs"
+    programs.mkdir()
+    (programs / "swift").symlink_to("/usr/bin/true")
+    os.environ["PATH"] = f"{programs}:{os.environ['PATH']}"
+    write_action_source()
+    expect(run_action(inputs, "push"), 0, "BUILDING")
+
+    for zones, event, status, reason in (
+        ("a: 2, b: 1, c: 2", "push", 0, "Skipping haplan diff"),
+        ("a: 2, b: 1, c: 2", "pull_request", 0, "unchanged"),
+        ("a: 1, b: 1", "push", 1, "requirement-unmet"),
+        ("a: 1, b: 1", "pull_request", 1, "requirement-unmet"),
+        # Only `diff` fails this change.
+        ("a: 1, b: 1, c: 1", "push", 0, "Skipping haplan diff"),
+        ("a: 1, b: 1, c: 1", "pull_request", 1, "worse"),
+    ):
+        commit(zones)
+        result = run_action(inputs, event)
+        expect(result, status, reason)
+        summary = (temp / "summary").read_text()
+        assert summary and "BUILDING" not in result[1], result
+        assert event == "push" or summary in result[1], result
+
+    # A revision that needs no base branch is compared on a push too.
+    expect(run_action({"compare": "origin/main...HEAD"}, "push"), 1, "worse")
+    # A shallow checkout fails only if a comparison is requested.
+    git("update-ref", "-d", "refs/remotes/origin/main")
+    (work / ".git/shallow").write_text(git("rev-parse", "HEAD"))
+    expect(run_action({}, "pull_request"), 0)
+    expect(run_action(inputs, "pull_request"), 2, "origin/main")
+
+
+git("init", "-b", "main")
+commit("a: 2, b: 2, c: 1")
+git("update-ref", "refs/remotes/origin/main", "HEAD")
+if system == "guide":
+    check_guide()
+    print("passed")
+    sys.exit()
+if system == "action":
+    job = yaml.safe_load((repository / "action.yml").read_text())
+    # Without a release, the action builds once for each version of its source.
+    source = write_action_source()
     for version, builds in ("1", True), ("1", False), ("2", True):
         (source / "Sources/main.swift").write_text(version)
         result = run(job, release="")
