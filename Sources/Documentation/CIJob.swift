@@ -40,6 +40,7 @@ struct CIJob {
   var gitHub: String {
     """
     # Checks the control plane on every change, and reports regressions in pull requests.
+    # haplan's GitHub Action is shorter, and needs no release files: see docs/ci.md in haplan's repository.
     name: haplan
     on:
       pull_request:

@@ -31,8 +31,10 @@ package enum InitTemplate: String, CaseIterable, Sendable {
   package var releaseHelp: String? {
     guard self != .preCommit else { return nil }
     let setting = self == .github ? CIJob.gitHubSetting : CIJob.gitLabSetting
-    return
+    let help =
       "the job cannot download haplan yet: set \(setting) to \(CIJob.value), or pass --from URL"
+    guard self == .github else { return help }
+    return help + ". To avoid hosting these files, use the GitHub Action in haplan's docs/ci.md"
   }
 
   /// The step without which the job may not block a merge; `nil` if there is none.

@@ -44,6 +44,14 @@ import Testing
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 
+  @Test(arguments: ["github", "gitlab"])
+  func `init mentions the action only for GitHub`(system: String) throws {
+    let result = try Haplan.run(["init", "--ci", system, "--print"])
+    let isGitHub = system == "github"
+    #expect(result.stdout.contains("GitHub Action") == isGitHub)
+    #expect(result.stderr.contains("docs/ci.md") == (isGitHub && Haplan.releaseURL.isEmpty))
+  }
+
   @Test(arguments: [
     "example.com/x", "https://", "https://user:secret@example.com", "https://example.com/$(id)",
     "https://example.com/'",

@@ -1,4 +1,5 @@
 # Checks the control plane on every change, and reports regressions in pull requests.
+# haplan's GitHub Action is shorter, and needs no release files: see docs/ci.md in haplan's repository.
 name: haplan
 on:
   pull_request:
