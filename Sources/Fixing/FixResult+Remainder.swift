@@ -41,7 +41,23 @@ extension FixResult {
     let implied = topologyChanges.flatMap { change in
       change.followUps.map { FixText.Task(place: change.path, text: $0) }
     }
-    return remainingFindings + backendTasks + implied
+    return remainingFindings + copiedPlaceholders + backendTasks + implied
+  }
+
+  /// The made-up values that a fix copied into another tool's config, where no rule looks for them.
+  private var copiedPlaceholders: [FixText.Task] {
+    let documents = Set(reading.models.flatMap(\.stated.machineDocuments).map(\.anchor.file))
+    let changedPaths = Set(changes.map(\.path))
+    let configs = reading.files.filter { file in
+      file.isVerbatim && changedPaths.contains(file.path) && !documents.contains(file.id)
+    }
+
+    return configs.flatMap { file in
+      MadeUpValue.all(in: file.bytes).map { value, range in
+        let span = Span(file.id, range.lowerBound, range.upperBound)
+        return FixText.Task(place: report.files.placeOfLine(span), text: value.instruction)
+      }
+    }
   }
 
   /// Asks for the backends that do not match the new nodes, unless a finding already does.

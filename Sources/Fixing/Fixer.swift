@@ -106,6 +106,7 @@ package struct Fixer {
     if case .improve = way {
       applyFixes { !$0.listsMembersInSpec }
       writeTopology()
+      writeRemainingStages()
     }
     applyFixes { _ in true }
   }
@@ -139,6 +140,19 @@ package struct Fixer {
       if best?.batch.count == batch.count { break }
     }
     if let best { keep(best) }
+  }
+
+  /// If only the first stage of a plan was written, a later one may have become possible. Writing it now
+  /// leaves nothing for a second run.
+  private mutating func writeRemainingStages() {
+    var seenCount = 0
+    for _ in 0..<Self.maxRounds {
+      let latest = topologyEdits[seenCount...]
+      guard latest.contains(where: { $0.test == .progress }) else { return }
+
+      seenCount = topologyEdits.count
+      writeTopology()
+    }
   }
 
   private mutating func keep(_ trial: Trial) {

@@ -131,7 +131,10 @@ extension Cluster {
     switch kind {
     case .controlPlaneNode: controlPlaneNodes.last?.span
     case .etcdMember: etcd.members.last?.span
-    case .balancer: balancers.last?.span
+    case .balancer:
+      // A load balancer with a config file is located there, rather than in the list.
+      balancers.last { $0.span.file == stated.balancersStatedAt?.file }?.span
+        ?? stated.balancersStatedAt ?? balancers.last?.span
     }
   }
 }

@@ -25,6 +25,7 @@ package struct SpecValueEdits {
       return setItems(to: value.split(separator: ",").map(String.init))
     }
     let written = text.file.text(flag.valueSpan)
+    if written.hasPrefix(">") || written.hasPrefix("|") { return setBlockScalar(to: value) }
     if flag.name == LeaderElection.electFlag, value == "true", let on = Self.opposites[written] {
       return [TextEdit(flag.valueSpan, on)]
     }
@@ -40,6 +41,15 @@ package struct SpecValueEdits {
     let scaled = (Double(after) / Double(before) * number * 1000).rounded() / 1000
     let amount = Int(exactly: scaled).map(String.init) ?? "\(scaled)"
     return [TextEdit(flag.valueSpan, amount + unit)]
+  }
+
+  /// Replaces the content of a `>` or `|` string, if it is on one line.
+  private func setBlockScalar(to value: String) -> [TextEdit]? {
+    let content = text.bytes[flag.valueSpan.range].drop { $0 != UInt8(ascii: "\n") }
+    guard let old = flag.text.map({ String($0[...].trimmed) }), !old.isEmpty,
+      let range = content.rangeOfSubstring(old)
+    else { return nil }
+    return [TextEdit(text.span(range), String(value[...].trimmed))]
   }
 
   private var isQuoted: Bool { text.quote(around: flag.valueSpan.range) != nil }

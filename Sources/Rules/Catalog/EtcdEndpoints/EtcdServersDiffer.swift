@@ -36,7 +36,7 @@ struct EtcdServersDiffer: Rule {
     guard view.serversWithStatedLists.count > 1 else { return [] }
     // A list without any member has a finding of its own.
     let servers = view.serversWithStatedLists.filter {
-      !listsOnlyLocalMember($0, view.cluster) && !$0.servers.hasUnresolvedHost
+      !staysOnOwnNode($0, view.cluster) && !$0.servers.hasUnresolvedHost
         && !endpointKeys($0, view).isEmpty
     }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
@@ -55,14 +55,13 @@ struct EtcdServersDiffer: Rule {
     return [violation]
   }
 
-  /// Returns whether the API server lists only its local stacked member, as kubeadm configures it.
-  private func listsOnlyLocalMember(_ server: APIServer, _ cluster: Cluster) -> Bool {
-    !server.servers.members.isEmpty
-      && server.servers.endpoints.allSatisfy { endpoint in
-        guard let member = endpoint.member, let node = server.node else { return false }
-        return cluster.etcd.members[member].node == node
-      }
-      || server.servers.endpoints.allSatisfy { $0.url?.isLoopback == true }
+  /// Returns whether the list is expected to differ from the others, as kubeadm's local ones do.
+  private func staysOnOwnNode(_ server: APIServer, _ cluster: Cluster) -> Bool {
+    let endpoints = server.servers.endpoints
+    if endpoints.allSatisfy({ $0.url?.isLoopback == true }) { return true }
+
+    let areAllMembers = endpoints.allSatisfy { $0.member != nil }
+    return areAllMembers && server.listsOnlyLocalMember(of: cluster.etcd.members)
   }
 
   /// Returns a key for each endpoint: its member if known, or else its URL. Skips the endpoints
