@@ -1,5 +1,5 @@
 package import Syntax
-internal import SystemCalls
+package import SystemCalls
 
 /// Finds the `.haplan.yaml` for each input, and reads each such file only once.
 package struct ConfigurationFinder {
@@ -30,20 +30,12 @@ package struct ConfigurationFinder {
   /// A notice for each config file that was ignored, because its directory has another one.
   package private(set) var notices: [String] = []
 
-  /// The config files of a git revision, by absolute path; `nil` to search the disk.
-  private var revision: [String: [UInt8]]?
+  private let tree: any FileTree
 
-  package init(_ choice: ConfigurationChoice) { self.choice = choice }
-
-  /// Creates a finder that searches the files of a git revision, given by relative path.
-  package init(_ choice: ConfigurationChoice, revision texts: [String: [UInt8]]) {
+  package init(_ choice: ConfigurationChoice, in tree: any FileTree = DiskTree()) {
     self.choice = choice
-    guard choice == .nearest else { return }
-    var files: [String: [UInt8]] = [:]
-    for (path, bytes) in texts where Self.isName(PathName.base(path)) {
-      files[absolute(path)] = bytes
-    }
-    revision = files
+    // The file of `--config` is always the one on disk.
+    self.tree = choice == .nearest ? tree : DiskTree()
   }
 
   /// Returns the config that applies to the inputs in a directory, or `nil` if there is none.
@@ -94,10 +86,10 @@ package struct ConfigurationFinder {
       passed.append(directory)
       let base = directory == "/" ? "" : directory
       let paths = Self.fileNames.map { "\(base)/\($0)" }.filter { path in
-        revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
+        tree.kind(of: path) == .file
       }
       if let path = paths.first,
-        revision != nil || directory == start || !System.isWorldWritable(directory)
+        directory == start || !System.isWorldWritable(directory)
       {
         found = load(path, displayPath: displayPath(path), directory: base)
         for other in paths.dropFirst() {
@@ -127,7 +119,7 @@ package struct ConfigurationFinder {
   {
     do throws(System.Failure) {
       let bytes =
-        if let text = revision?[path] { text } else { try System.read(path, limit: Self.maxBytes) }
+        try tree.read(path, limit: Self.maxBytes)
       let file = SourceFile(
         id: FileID(0), path: displayPath, bytes: TextEncoding.utf8(bytes) ?? bytes)
       let (configuration, problems) = ConfigurationReader.read(file, directory: directory)

@@ -111,6 +111,11 @@ package enum System {
   package struct Entry: Sendable {
     package let name: String
     package let kind: EntryKind?
+
+    package init(name: String, kind: EntryKind?) {
+      self.name = name
+      self.kind = kind
+    }
   }
 
   /// Returns the entries of a directory in UTF-8 order, without haplan's own temporary files.

@@ -44,4 +44,15 @@ package final class TemporaryDirectory: Sendable {
     }
     return files
   }
+
+  /// Commits every file, in a new Git repository if there is none.
+  package func commit() throws {
+    let script = """
+      git init -q && git add -A &&
+        git -c user.name=test -c user.email=test@example.com commit -q --allow-empty -m change
+      """
+    guard try Haplan.shell(script, [], cwd: url).status == 0 else {
+      throw CocoaError(.fileWriteUnknown)
+    }
+  }
 }

@@ -44,7 +44,7 @@ extension InputGatherer {
     _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
     guard let entries = entries(of: directory, depth: depth) else { return }
-    if depth > 0, Self.isLinkedWorktree(directory, entries) { return }
+    if depth > 0, isLinkedWorktree(directory, entries) { return }
     var ignores = ignores
     if entries.contains(where: { $0.name == ".gitignore" }),
       let own = readIgnores(in: directory)
@@ -54,14 +54,14 @@ extension InputGatherer {
     let configuration = finder.configuration(inDirectory: directory)
     let prefix = directory == "." ? "" : directory == "/" ? "/" : directory + "/"
     let kinds = entries.map { entry in
-      entry.kind ?? System.kind(of: prefix + entry.name, followingLinks: false)
+      entry.kind ?? tree.kind(of: prefix + entry.name, followingLinks: false)
     }
     let backups = BackupDetector(directory: directory, names: entries.map(\.name), kinds: kinds)
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
       // A certificate or a Vagrantfile is listed so that it can be named as unused.
       if kind == .file, SourceCodeDetector.isName(name), !name.hasSuffix(".crt"),
-        name != "Vagrantfile", !Self.isServerList(prefix + name)
+        name != "Vagrantfile", !isServerList(prefix + name)
       {
         continue
       }
@@ -91,10 +91,10 @@ extension InputGatherer {
           copy: copy
             ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil))
       case .file: visit(path, name, root: root, ignores, copy)
-      case .link where System.kind(of: path) == .file:
+      case .link where tree.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
       case .link
-      where System.kind(of: path) == nil && copy == nil && ConfigFileHeuristics.isName(name):
+      where tree.kind(of: path) == nil && copy == nil && ConfigFileHeuristics.isName(name):
         list.unreadableInScan.append((path, "is a broken symlink"))
       default: continue
       }
@@ -108,7 +108,7 @@ extension InputGatherer {
       return nil
     }
     do throws(System.Failure) {
-      return try System.list(directory)
+      return try tree.list(directory)
     } catch {
       list.unreadable.append((directory, error.message))
       return nil
@@ -117,9 +117,9 @@ extension InputGatherer {
 
   /// Returns whether a directory is a linked git worktree, which holds another branch of the same
   /// repository.
-  private static func isLinkedWorktree(_ directory: String, _ entries: [System.Entry]) -> Bool {
+  private func isLinkedWorktree(_ directory: String, _ entries: [System.Entry]) -> Bool {
     guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
-      let text = try? System.read("\(directory)/.git", limit: 4096)
+      let text = try? tree.read("\(directory)/.git", limit: 4096)
     else { return false }
     return ByteSearch.contains("/worktrees/", in: text)
   }
@@ -131,9 +131,9 @@ extension InputGatherer {
       || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
   }
 
-  private static func isServerList(_ path: String) -> Bool {
+  private func isServerList(_ path: String) -> Bool {
     guard [".csv", ".tsv"].contains(where: path.inLowercase.hasSuffix),
-      let bytes = try? System.read(path, limit: 1 << 22)
+      let bytes = try? tree.read(path, limit: 1 << 22)
     else { return false }
     return ServerTableFormat.isSpreadsheet(
       SourceFile(id: FileID(0), path: path, bytes: TextEncoding.text(of: bytes, at: path)))
@@ -148,7 +148,7 @@ extension InputGatherer {
     else { return }
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
-      let text = try InputText.read(path)
+      let text = try InputText.read(path, in: tree)
       let bytes = text.bytes
       let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
@@ -196,7 +196,7 @@ extension InputGatherer {
   /// Returns whether a file, or any file in a directory, is clearly control-plane config.
   private func containsConfig(_ path: String, depth: Int = 0, budget: inout Int) -> Bool {
     budget -= 1
-    if let entries = try? System.list(path) {
+    if let entries = try? tree.list(path) {
       return depth < 8
         && entries.contains { entry in
           budget > 0
@@ -206,13 +206,13 @@ extension InputGatherer {
         }
     }
     guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
-    guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
+    guard let bytes = try? tree.read(path, limit: 1 << 20) else { return false }
     return ConfigFileHeuristics.isClearlyConfig(SourceFile(id: FileID(0), path: path, bytes: bytes))
   }
 
   private func readIgnores(in directory: String) -> Ignores? {
     let path = directory == "." ? ".gitignore" : "\(directory)/.gitignore"
-    guard let text = try? System.read(path, limit: 1 << 20) else { return nil }
+    guard tree.isOnDisk, let text = try? tree.read(path, limit: 1 << 20) else { return nil }
     let patterns = IgnorePatterns(text: text)
     return patterns.isEmpty ? nil : Ignores(directory: directory, patterns: patterns)
   }

@@ -2,7 +2,7 @@ internal import ClusterAssembly
 internal import ClusterModel
 package import Settings
 internal import Syntax
-internal import SystemCalls
+package import SystemCalls
 
 /// Finds and reads the files that the paths on the command line refer to.
 package struct InputGatherer {
@@ -29,8 +29,11 @@ package struct InputGatherer {
 
   typealias Copy = BackupMarker
 
-  private init(_ configuration: ConfigurationChoice, _ live: LiveOptions) {
-    finder = ConfigurationFinder(configuration)
+  var tree: any FileTree { list.tree }
+
+  private init(_ configuration: ConfigurationChoice, _ live: LiveOptions, in tree: any FileTree) {
+    finder = ConfigurationFinder(configuration, in: tree)
+    list.tree = tree
     self.live = live
   }
 
@@ -39,11 +42,11 @@ package struct InputGatherer {
   package static func gather(
     _ paths: [String], standardInputName: String? = nil,
     configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions(),
-    collectors: Collectors = Collectors()
+    collectors: Collectors = Collectors(), in tree: any FileTree = DiskTree()
   ) -> InputList {
     var live = live
     live.hasHosts = !collectors.hosts.isEmpty
-    var gatherer = InputGatherer(configuration, live)
+    var gatherer = InputGatherer(configuration, live, in: tree)
     for path in paths.isEmpty && collectors.isEmpty ? ["."] : paths {
       gatherer.add(path, standardInputName: standardInputName ?? Self.standardInputName)
     }
@@ -65,7 +68,7 @@ package struct InputGatherer {
       let below = String(absolute.dropFirst(top.count + 1))
       let path = root == "." ? below : "\(root)/\(below)"
       let count = found.count
-      switch System.kind(of: path) {
+      switch tree.kind(of: path) {
       case .file: read(path, .scanned(directory: root))
       case .directory where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
         scan(path, root: root, depth: 0, ignores: [])
@@ -86,7 +89,7 @@ package struct InputGatherer {
       }
     } else if let context = PathName.liveContext(of: path) {
       queryCluster(context)
-    } else if System.kind(of: path) == .directory {
+    } else if tree.kind(of: path) == .directory {
       let directory = Self.trimmed(path)
       overridesExclude =
         finder.configuration(inDirectory: directory)?.excludes(allOf: finder.absolute(directory))
@@ -120,8 +123,9 @@ package struct InputGatherer {
       if System.Temporary.isName(PathName.base(path)) {
         throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
       }
-      let isPipe = System.kind(of: path) == .other
-      addFile(path, origin, try InputText.read(path), freshness: isPipe ? .piped : .stored)
+      let isPipe = tree.kind(of: path) == .other
+      addFile(
+        path, origin, try InputText.read(path, in: tree), freshness: isPipe ? .piped : .stored)
     } catch {
       seen.insert(path)
       list.unreadable.append((path, error.message))
@@ -149,7 +153,7 @@ package struct InputGatherer {
     for index in found.indices where found[index].isLink && found[index].copy == nil {
       let link = found[index]
       let target = found.first {
-        !$0.isLink && $0.bytes == link.bytes && System.isSame($0.path, link.path)
+        !$0.isLink && $0.bytes == link.bytes && tree.isSame($0.path, link.path)
       }
       if let target { found[index].copy = Copy(path: target.path, isLink: true) }
     }

@@ -2,6 +2,7 @@ package import ClusterAssembly
 package import ClusterModel
 package import Settings
 package import Syntax
+package import SystemCalls
 
 /// The input files of one run, sorted by path.
 package struct InputList: Sendable {
@@ -90,6 +91,8 @@ package struct InputList: Sendable {
   }
 
   package var inputs: [Input] = []
+  /// The place of the inputs, and of the files that they refer to.
+  package var tree: any FileTree = DiskTree()
   package var hosts: [Host] = []
   package var sources = Sources()
   /// The inputs that could not be read, with the reason.

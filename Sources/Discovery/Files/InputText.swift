@@ -18,6 +18,12 @@ struct InputText {
   /// The original positions, if the input was filtered.
   var sourceMap: SourceMap?
 
+  /// Reads a file of a tree. Only one on disk can be streamed.
+  static func read(_ path: String, in tree: any FileTree) throws(System.Failure) -> InputText {
+    if tree.isOnDisk { return try read(path) }
+    return InputText(bytes: try tree.read(path, limit: SyntaxLimits.fileBytes))
+  }
+
   /// Reads a file or a named pipe.
   static func read(_ path: String) throws(System.Failure) -> InputText {
     try System.withFile(path) { (descriptor, size) throws(System.Failure) in

@@ -18,7 +18,8 @@ package enum Revision {
     let base = try commit(left.isEmpty ? "HEAD" : left)
     let head = try commit(right.isEmpty ? "HEAD" : right)
     guard isThree else { return (base, head) }
-    let parted = try git(["merge-base", base, head])
+    let parted = try git(
+      ["merge-base", base, head], silence: "`\(range)` has no merge base\(shallowCloneHint)")
     return (String(decoding: parted.prefix { $0 > 0x20 }, as: UTF8.self), head)
   }
 
@@ -34,51 +35,29 @@ package enum Revision {
     }
     let hash = try git(
       ["rev-parse", "--verify", "--quiet", "--end-of-options", "\(name)^{commit}"],
-      silence: "no commit `\(name)` in this repository")
+      silence: "no commit `\(name)` in this repository\(shallowCloneHint)")
     return String(decoding: hash.prefix { $0 > 0x20 }, as: UTF8.self)
   }
 
-  /// Returns the files under these paths (default: the current directory) as scanned inputs, and
-  /// their contents. Each input uses the `.haplan.yaml` of the same revision.
+  /// The end of a message about missing history; empty unless the clone is shallow.
+  private static var shallowCloneHint: String {
+    let answer = (try? git(["rev-parse", "--is-shallow-repository"])) ?? []
+    guard answer.starts(with: "true".utf8) else { return "" }
+    return "; this is a shallow clone, so set `fetch-depth: 0` in actions/checkout or "
+      + "`GIT_DEPTH: 0` on GitLab, or run `git fetch --unshallow`"
+  }
+
+  /// Returns the inputs that `check` would find at these paths (default: the current directory) in a
+  /// checkout of the commit. A path that the commit does not have adds none.
   package static func inputs(
-    of commit: String, below paths: [String], configuration choice: ConfigurationChoice
-  ) throws(Refusal) -> (list: InputList, texts: [String: [UInt8]]) {
-    let wanted = (paths.isEmpty ? ["."] : paths) + (try configurationPaths(above: paths))
-    let tree = try git(["ls-tree", "-r", "-l", "-z", commit, "--"] + wanted)
-    var names: [(path: String, hash: ArraySlice<UInt8>)] = []
-    var list = InputList()
-    for line in tree.split(separator: 0) {
-      guard let tab = line.firstIndex(of: UInt8(ascii: "\t")) else { continue }
-      // The fields are mode, type, hash and size. Symlinks and submodules are skipped.
-      let fields = line[..<tab].split(separator: UInt8(ascii: " "))
-      guard fields.count == 4, fields[0].starts(with: "100".utf8),
-        let size = Int(String(decoding: fields[3], as: UTF8.self))
-      else { continue }
-      let path = String(decoding: line[(tab + 1)...], as: UTF8.self)
-      guard size <= SyntaxLimits.fileBytes else {
-        list.unreadableInScan.append((path, "is larger than \(SyntaxLimits.fileBytes >> 20) MiB"))
-        continue
-      }
-      names.append((path, fields[2]))
-    }
-    names.sort { ByteSearch.isOrdered($0.path, $1.path) }
-    let blobs = try contents(of: names.map(\.hash))
-    var texts: [String: [UInt8]] = [:]
-    for (name, blob) in zip(names, blobs) where !blob.prefix(4096).contains(0) {
-      texts[name.path] = blob
-    }
-    var finder = ConfigurationFinder(choice, revision: texts)
-    for (path, _) in names where !ConfigurationFinder.isName(PathName.base(path)) {
-      let configuration = finder.configuration(inDirectory: PathName.directory(of: path) ?? ".")
-      guard let bytes = texts[path], !isExcluded(path, by: configuration, paths, &finder) else {
-        continue
-      }
-      let file = SourceFile(id: FileID(UInt32(list.inputs.count)), path: path, bytes: bytes)
-      list.inputs.append(
-        .init(file: file, origin: .scanned(directory: "."), configuration: configuration))
-    }
-    list.faults = finder.faults
-    return (list, texts)
+    of commit: String, below paths: [String], configuration: ConfigurationChoice
+  ) throws(Refusal) -> InputList {
+    let paths = paths.isEmpty ? ["."] : paths
+    let tree = try RevisionTree(of: commit, preloading: paths)
+    let existing = paths.filter { tree.kind(of: $0) != nil }
+    if existing.isEmpty { return InputList() }
+
+    return InputGatherer.gather(existing, configuration: configuration, in: tree)
   }
 
   /// Returns the contents of one file of a commit, or `nil` if the commit does not have it.
@@ -89,42 +68,13 @@ package enum Revision {
     return try? contents(of: [hash]).first
   }
 
-  /// Returns whether `exclude` skips a file. As in a scan, it does not apply to the given paths.
-  private static func isExcluded(
-    _ path: String, by configuration: Configuration?, _ given: [String],
-    _ finder: inout ConfigurationFinder
-  ) -> Bool {
-    guard let configuration, !configuration.excluded.isEmpty else { return false }
-    let file = finder.absolute(path)
-    let isGiven = (given.isEmpty ? ["."] : given).map { finder.absolute($0) }.contains {
-      $0 == file || file.hasPrefix("\($0)/") && configuration.excludes(allOf: $0)
-    }
-    return !isGiven
-      && (configuration.excludes(file, isDirectory: false)
-        || configuration.excludes(allOf: PathName.directory(of: file) ?? "/"))
-  }
-
-  /// Returns the paths in the repository at which a config for these paths could be.
-  private static func configurationPaths(above paths: [String]) throws(Refusal) -> [String] {
-    let up = try git(["rev-parse", "--show-cdup"]).prefix { $0 > 0x20 }
-    var finder = ConfigurationFinder(.none)
-    let top = finder.absolute(String(decoding: up, as: UTF8.self) + ".")
-    let starts = (paths.isEmpty ? ["."] : paths).map { finder.absolute($0) }
-    let directories = Set(starts.flatMap(PathName.ancestorDirectories)).filter {
-      "\($0)/".hasPrefix("\(top)/")
-    }
-    return directories.sorted().flatMap { directory in
-      ConfigurationFinder.fileNames.map { "\(directory)/\($0)" }
-    }
-  }
-
   /// Returns the contents of git objects, using a single git call.
-  private static func contents(
-    of hashes: [ArraySlice<UInt8>]
+  static func contents(
+    of hashes: [ArraySlice<UInt8>], in repository: String = "."
   ) throws(Refusal) -> [[UInt8]] {
     guard !hashes.isEmpty else { return [] }
     let asked = hashes.flatMap { Array($0) + [UInt8(ascii: "\n")] }
-    let answer = try git(["cat-file", "--batch"], input: asked)
+    let answer = try git(["cat-file", "--batch"], in: repository, input: asked)
     var blobs: [[UInt8]] = []
     var offset = 0
     while offset < answer.count {
@@ -143,18 +93,19 @@ package enum Revision {
   }
 
   /// Runs git and returns its output. `silence` is the error message if git fails without one.
-  private static func git(
-    _ words: [String], input: [UInt8] = [], silence: String? = nil
+  static func git(
+    _ words: [String], in repository: String = ".", input: [UInt8] = [],
+    silence: @autoclosure () -> String? = nil
   ) throws(Refusal) -> [UInt8] {
     let result: System.ProcessResult
     do throws(System.Failure) {
-      result = try System.run(["git"] + words, input: input)
+      result = try System.run(["git", "-C", repository] + words, input: input)
     } catch {
       throw Refusal("git \(error.message)")
     }
     guard result.status == 0 else {
       let said = String(decoding: result.errors, as: UTF8.self).split(separator: "\n").first
-      if said == nil, let silence { throw Refusal(silence) }
+      if said == nil, let silence = silence() { throw Refusal(silence) }
       throw Refusal("git \(words.first ?? "") failed\(said.map { ": \($0)" } ?? "")")
     }
     return result.output

@@ -6,7 +6,6 @@ internal import FormatSupport
 internal import ProvisioningFormats
 internal import Settings
 internal import Syntax
-internal import SystemCalls
 
 /// The facts about one input from which `FileRules` decides. Each is found when a rule first asks for it,
 /// so a file that an early rule settles is never parsed.
@@ -116,7 +115,7 @@ final class ExaminedFile {
   private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
     let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
     let place =
-      TemplateScan.isName(input.file.name) || isInHelmChart(input.file.path)
+      TemplateScan.isName(input.file.name) || isInHelmChart(input)
         || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
       ? input.file.span.emptyStart
       : result.problems.compactMap(\.span).compactMap {
@@ -127,12 +126,14 @@ final class ExaminedFile {
 
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a
   /// template.
-  private static func isInHelmChart(_ path: String) -> Bool {
-    let directories = PathName.ancestorDirectories(from: PathName.directory(of: path) ?? ".")
+  private static func isInHelmChart(_ input: FormatInput) -> Bool {
+    let directories = PathName.ancestorDirectories(
+      from: PathName.directory(of: input.file.path) ?? ".")
     guard let directory = directories.first(where: { PathName.base($0) == "templates" }) else {
       return false
     }
-    return System.kind(of: "\(PathName.directory(of: directory) ?? ".")/Chart.yaml") == .file
+    let chart = PathName.directory(of: directory) ?? "."
+    return input.companionNames(inDirectory: chart).files.contains("Chart.yaml")
   }
 }
 

@@ -31,6 +31,7 @@ final class FileCache: @unchecked Sendable {
   private let texts: [String: [UInt8]]
   /// Whether `texts` holds all files, so that the disk is never read.
   private let isClosed: Bool
+  private let tree: any FileTree
   /// The paths of the files from each SSH host, by the host.
   private let hostFiles: [InputList.Source: [String]]
   private let sources: InputList.Sources
@@ -38,7 +39,8 @@ final class FileCache: @unchecked Sendable {
   fileprivate private(set) var provisioning: ProvisioningContext?
 
   init(
-    _ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false,
+    _ inputs: [SourceFile], in tree: any FileTree = DiskTree(), texts: [String: [UInt8]] = [:],
+    isClosed: Bool = false,
     sources: InputList.Sources = InputList.Sources(), usesShortcuts: Bool = true
   ) {
     self.usesShortcuts = usesShortcuts
@@ -48,6 +50,7 @@ final class FileCache: @unchecked Sendable {
     }
     hostFiles = Dictionary(grouping: collected) { sources[$0] }
     self.isClosed = isClosed
+    self.tree = tree
     files = inputs
     isRead = Array(repeating: false, count: inputs.count)
     self.texts = texts
@@ -88,7 +91,7 @@ final class FileCache: @unchecked Sendable {
     pthread_mutex_lock(lock)
     defer { pthread_mutex_unlock(lock) }
     if let known = byPath[path] { return known.map { files[$0] } }
-    guard isClosed || System.kind(of: path) == .file else { return nil }
+    guard isClosed || tree.kind(of: path) == .file else { return nil }
     while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
     if let known = byPath[path] { return known.map { files[$0] } }
     guard let bytes = try? bytes(of: path) else {
@@ -111,10 +114,10 @@ final class FileCache: @unchecked Sendable {
   /// Returns the contents of a path, from `texts` or from disk.
   func bytes(of path: String) throws(System.Failure) -> [UInt8] {
     if let text = texts[path] { return text }
-    if isClosed { throw System.Failure(message: "is not one of the files being compared") }
+    if isClosed { throw System.Failure(message: "is not one of the generated files") }
     // Reading a named pipe can block forever, and a device may never end.
-    if System.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
-    let bytes = try System.read(path, limit: SyntaxLimits.fileBytes)
+    if tree.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
+    let bytes = try tree.read(path, limit: SyntaxLimits.fileBytes)
     return TextEncoding.utf8(bytes) ?? bytes
   }
 
@@ -143,10 +146,10 @@ final class FileCache: @unchecked Sendable {
   fileprivate func names(inDirectory directory: String) -> (files: [String], directories: [String])
   {
     if isClosed { return Self.names(of: Array(texts.keys), inDirectory: directory) }
-    guard System.kind(of: directory) == .directory, let entries = try? System.list(directory) else {
+    guard tree.kind(of: directory) == .directory, let entries = try? tree.list(directory) else {
       return ([], [])
     }
-    let names = Dictionary(grouping: entries.map(\.name)) { System.kind(of: "\(directory)/\($0)") }
+    let names = Dictionary(grouping: entries.map(\.name)) { tree.kind(of: "\(directory)/\($0)") }
     return (names[.file] ?? [], names[.directory] ?? [])
   }
 

@@ -89,10 +89,13 @@ package struct ClusterDraft {
 
   /// Returns the result of a check with this config, or `nil` if the config is invalid.
   private func result(with text: String) -> Result? {
-    var finder = ConfigurationFinder(
-      .nearest, revision: ["\(directory)/\(Self.path)": Array(text.utf8)])
-    guard let configuration = finder.configuration(inDirectory: directory), finder.faults.isEmpty
-    else { return nil }
+    var finder = ConfigurationFinder(.none)
+    let path = directory == "." ? Self.path : "\(directory)/\(Self.path)"
+    let file = SourceFile(id: FileID(0), path: path, text: text)
+    let (configuration, problems) = ConfigurationReader.read(
+      file, directory: finder.absolute(directory))
+    guard let configuration, problems.isEmpty else { return nil }
+
     var list = list
     for index in list.inputs.indices { list.inputs[index].configuration = configuration }
     list.scansWithDeclaredClusters = [(configuration.directory, configuration)]

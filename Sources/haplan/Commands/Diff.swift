@@ -130,9 +130,9 @@ struct Diff: ClusterCommand {
   }
 
   private func reading(at commit: String, _ request: InputRequest) throws(Refusal) -> Reading {
-    let (list, texts) = try Revision.inputs(
+    let list = try Revision.inputs(
       of: commit, below: request.options.paths, configuration: request.options.configuration)
-    let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
+    let reading = Reading.read(list, options: request.options)
     Output.protect(reading)
     return reading
   }

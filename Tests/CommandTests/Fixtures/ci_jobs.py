@@ -195,7 +195,7 @@ def check_guide() -> None:
     git("update-ref", "-d", "refs/remotes/origin/main")
     (work / ".git/shallow").write_text(git("rev-parse", "HEAD"))
     expect(run_action({}, "pull_request"), 0)
-    expect(run_action(inputs, "pull_request"), 2, "origin/main")
+    expect(run_action(inputs, "pull_request"), 2, "fetch-depth")
 
 
 git("init", "-b", "main")

@@ -3,6 +3,7 @@ internal import ClusterModel
 internal import Discovery
 internal import Settings
 internal import Syntax
+internal import SystemCalls
 
 /// The first stage: the facts of every input, and the clusters that the user declared.
 struct ReadFiles {
@@ -20,10 +21,10 @@ struct ReadFiles {
   /// nothing is read from disk.
   init(_ list: InputList, _ options: Options, texts: [String: [UInt8]], isClosed: Bool) {
     cache = FileCache(
-      list.files, texts: texts, isClosed: isClosed, sources: list.sources,
+      list.files, in: list.tree, texts: texts, isClosed: isClosed, sources: list.sources,
       usesShortcuts: options.usesShortcuts)
     declarations = Declarations(
-      options.merges ? InputList() : list, cache: cache, isClosed: isClosed)
+      options.merges ? InputList() : list, cache: cache, isClosed: isClosed || !list.tree.isOnDisk)
     declared = declarations.clusters
     let nearest = list.inputs.compactMap { input in input.configuration.map { (input.file.id, $0) }
     }
