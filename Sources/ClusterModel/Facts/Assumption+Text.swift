@@ -71,7 +71,7 @@ extension Assumption {
       "`\(key)` is the requirement \"\(requirement)\""
     case .keysAreZones(let key): "the keys of `\(key)` are zones"
     case .sameOrder(let first, let second): "`\(first)` and `\(second)` are in the same order"
-    case .evenSpread(let level):
+    case .evenSpread(let level, _):
       "the machines are spread evenly over the listed \(Words.plural(level))"
     case .sharedLeaseFlags: "the lease flags apply to the controller manager and the scheduler"
     case .secondsWithoutUnit: "a duration without a unit is in seconds"

@@ -84,7 +84,8 @@ public enum Assumption: Hashable, Sendable {
   case keysAreZones(String)
   /// Two lists have the same machines in the same order.
   case sameOrder(String, String)
-  case evenSpread(level: String)
+  /// For a count, an even spread is the documented default. For named machines, it is a guess.
+  case evenSpread(level: String, ofNamedMachines: Bool = false)
   /// Lease flags without a component apply to both that elect a leader.
   case sharedLeaseFlags
   case secondsWithoutUnit

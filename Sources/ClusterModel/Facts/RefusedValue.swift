@@ -21,3 +21,8 @@ public enum RefusedValue: Sendable, Hashable {
     case repository, podNetwork, usage, tokenGroup, oneURL
   }
 }
+
+extension RefusedValue {
+  /// The values that kubeadm accepts for `encryptionAlgorithm`.
+  public static let algorithms = ["RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384"]
+}

@@ -72,6 +72,8 @@ public struct StatedFacts: Sendable {
   public var nodeLabels: [String: [String: String]] = [:]
   /// The guesses that the verdict rests on.
   public var guesses: [Located<Assumption>] = []
+  /// The unsuppressed findings that may invalidate the verdict. Only clusters with requirements set this.
+  public var doubts: [FindingDoubt] = []
   /// The existing server that the machine joined. Only fragments set this.
   @Boxed public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server

@@ -7,11 +7,13 @@ package import Syntax
 /// leaves no gap. The switches below have no `default`, so a new kind does not compile without that decision.
 package struct EvidenceGap: Sendable {
   /// The requirements that a gap leaves unproven.
-  enum Reach {
+  enum Reach: Equatable {
     /// All that concern failures or availability.
     case topology
     /// Those of them that include the loss of a failure domain.
     case domains
+    /// Those of them that include the loss of a failure domain of this type.
+    case domain(String)
     /// Those of them that need the path from clients to the API servers.
     case clientAccess
     case takeover
@@ -35,11 +37,15 @@ extension EvidenceGap {
     // The documented defaults of an installer, a spec or a description, and the user's own statements.
     case .localDatastore, .embeddedEtcd, .stackedEtcd, .noEtcdKey, .noEtcdRole, .noEtcdGroup,
       .etcdTopology,
-      .evenSpread,
+      .evenSpread(_, ofNamedMachines: false),
       .sharedLeaseFlags, .secondsWithoutUnit, .keyIsRequirement, .existingBalancer, .layer2Network,
       .dumpIsCurrent:
       return nil
     case .allEtcdEndpoints where isSpec, .sharedAddress where cluster.listsBalancers: return nil
+    // Every other pairing gives the same result.
+    case .backendsAreAPIServers where cluster.hasOneBackendForEachUnaddressedNode,
+      .sameOrder where cluster.hasInterchangeableMachines:
+      return nil
     // These can only lower a tolerance.
     case .sharedDomain, .sameDomain, .endpointIsNode, .repeatedEntries, .keyIsEtcdServers, .noRole,
       .ingressOnly, .outOfService, .noBalancer, .balancersFound:
@@ -58,6 +64,8 @@ extension EvidenceGap {
     // One more machine never hurts, unless it shares a failure domain with others.
     case .nodesFound: (reach, step) = (.domains, "set `control-planes: found` \(Self.inConfig)")
     case .membersFound: (reach, step) = (.domains, "add the output of `etcdctl member list`")
+    case .evenSpread(let level, ofNamedMachines: true):
+      (reach, step) = (.domain(level), "give each named machine its own `\(level)`")
     case .keysAreZones, .sameOrder, .groupIsDomain, .variableIsDomain:
       (reach, step) = (.domains, "give each machine its own `zone`, or other failure domain")
     case .keyIsControlPlane, .rolesFromNames:
@@ -81,6 +89,10 @@ extension EvidenceGap {
     }
     reason = "haplan only assumes that \(assumption.text)"
     span = cluster.stated.guesses.first { $0.value == assumption }?.span
+  }
+
+  init(_ doubt: FindingDoubt) {
+    self.init(reach: .topology, reason: doubt.reason, step: doubt.step, span: doubt.span)
   }
 
   init?(_ fact: MissingFact, in cluster: Cluster) {

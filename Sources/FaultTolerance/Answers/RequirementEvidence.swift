@@ -46,11 +46,30 @@ extension Assessment {
       switch gap.reach {
       case .topology: true
       case .domains: failures?.contains { cluster.levels.contains($0.className) } ?? true
+      case .domain(let level): failures?.contains { $0.className == level } ?? true
       case .clientAccess: needsClientAccess(service) && scope == nil
       case .takeover: false
       }
     }
-    return gap.map(RequirementOutcome.Doubt.gap)
+    if let gap { return .gap(gap) }
+
+    let doubt = cluster.stated.doubts.first { couldChangeResult($0, of: service, after: failures) }
+    return doubt.map { .gap(EvidenceGap($0)) }
+  }
+
+  /// Returns whether the service might not survive the failures if a finding's worst case is true.
+  private func couldChangeResult(
+    _ doubt: FindingDoubt, of service: Service, after failures: [Requirements.Failures]?
+  ) -> Bool {
+    guard case .sharedFailure(let failureClass) = doubt.effect, let failures else { return true }
+
+    let isLost = failures.contains { $0.failureClass == failureClass }
+    if case .domain = failureClass, !isLost { return false }
+
+    // At worst, each pair that is really one adds one failure.
+    let count = cluster.stated.doubts.count { $0.effect == doubt.effect }
+    let worstCase = failures.adding(.init(className: failureClass.name, count: count))
+    return survives(worstCase, service: service) != .survives
   }
 
   /// Returns whether a service is down if nothing serves the endpoint.

@@ -202,7 +202,10 @@ extension Assessment {
       kind: .takeover(limit: limit.value, latest: latest),
       status: .init(isMet: isSlow || isKnown ? !isSlow : nil),
       span: limit.span)
-    let gap = outcome.status == .met ? evidenceGaps.first { $0.reach == .takeover } : nil
+    guard outcome.status == .met else { return outcome }
+
+    let startupDoubt = cluster.stated.doubts.first { $0.effect == .outage }
+    let gap = evidenceGaps.first { $0.reach == .takeover } ?? startupDoubt.map { EvidenceGap($0) }
     return gap.map { outcome.unproven(because: .gap($0)) } ?? outcome
   }
 }

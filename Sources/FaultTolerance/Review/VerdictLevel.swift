@@ -56,7 +56,8 @@ extension Assessment {
   /// Returns whether the cluster is in one failure domain of this type by design, and is a lab or
   /// breaks none of its requirements.
   package func acceptsSingleDomain(at level: String) -> Bool {
-    intendsSingleDomain(at: level)
+    if isOnlyRegion(level) { return true }
+    return intendsSingleDomain(at: level)
       && (statedProfile == .lab || requirements.allSatisfy { $0.status != .notMet })
   }
 
@@ -64,12 +65,21 @@ extension Assessment {
   /// requirements that do not name the type. The `prod` profile never accepts that, or one zone would
   /// pass where two fail.
   package func intendsSingleDomain(at level: String) -> Bool {
+    if isOnlyRegion(level) { return true }
+
     let isLab = statedProfile == .lab
     guard statedProfile != .prod, isLab || cluster.stated.requirements != nil,
       elements(of: .domain(level)).count == 1,
       !cluster.requiredLevels.contains(level)
     else { return false }
     return isLab || !requirements.isEmpty
+  }
+
+  /// Returns whether the machines have one region as their main failure domain, and no requirement asks
+  /// for more. That is the normal design, because etcd needs low latency between its members.
+  private func isOnlyRegion(_ level: String) -> Bool {
+    level == "region" && level == cluster.mainLevel && elements(of: .domain(level)).count == 1
+      && !cluster.requiredLevels.contains(level)
   }
 
   private var statedProfile: Profile? {

@@ -159,7 +159,12 @@ extension DescribedCluster {
       if case .etcdTopology = guess.value, part.topology == nil { return false }
       return !isSettled || !specText.covers(guess.span)
     }
-    part.stated.guesses = open.uniqued(by: \.value) + part.stated.guesses
+    // Both spreads read the same, and only the one of named machines limits a requirement.
+    let distinct = open.uniqued(by: \.value).filter { guess in
+      guard case .evenSpread(let level, ofNamedMachines: false) = guess.value else { return true }
+      return !open.contains { $0.value == .evenSpread(level: level, ofNamedMachines: true) }
+    }
+    part.stated.guesses = distinct + part.stated.guesses
 
     let marked = description.isPlainSpec ? specText : TextRanges(part.stated.marks.map(\.span))
     part.stated.marks += description.marks.filter { !marked.covers($0.span) }

@@ -173,6 +173,6 @@ extension [MachineRow] {
     }
     // The failure domains that stay empty are accounted for too.
     if !isEmpty { self[0].evidence += names.map(\.span) }
-    return .evenSpread(level: level)
+    return .evenSpread(level: level, ofNamedMachines: contains { $0.label != nil })
   }
 }

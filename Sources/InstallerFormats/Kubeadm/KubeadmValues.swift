@@ -82,14 +82,10 @@ struct KubeadmValues {
     "controlPlaneEndpoint", "apiServerEndpoint", "advertiseAddress", "endpoints", "taints",
   ]
 
-  private static let algorithms = [
-    "RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384",
-  ]
-
   private static func matchesForm(_ form: RefusedValue.Form, _ text: String) -> Bool {
     switch form {
     case .version: return isVersion(text)
-    case .algorithm: return algorithms.contains(text)
+    case .algorithm: return RefusedValue.algorithms.contains(text)
     case .domain: return isDomain(text)
     case .pullPolicy: return ["", "Always", "IfNotPresent", "Never"].contains(text)
     case .duration: return (try? GoDuration.parse(text).get()) != nil

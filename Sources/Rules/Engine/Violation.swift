@@ -31,6 +31,10 @@ package struct Violation: Sendable {
   var isUnconfirmed = false
   /// Whether the fault is a name or a value that no known release has, and that a newer one may add.
   var isUnknownName = false
+  /// Whether that name is almost a known one, or another component's flag. Releases hardly ever add those.
+  var isTypo = false
+  /// The way in which the cluster may be weaker than its model, if the violation suggests that.
+  var doubt: FindingDoubt?
   /// Whether the violation was found by rendering a template.
   var isInTemplate = false
   /// Additional details, such as a calculation or the visible symptoms.

@@ -21,6 +21,8 @@ struct ValueFault {
   var isRefused = true
   /// Whether no known release has the value among its choices.
   var isUnknownName = false
+  /// Whether that value is almost one of the choices.
+  var isTypo = false
 
   /// Returns the faults in the value of one flag.
   static func all(in flag: Flag, of set: FlagSet, _ view: ClusterView) -> [ValueFault] {
@@ -192,6 +194,7 @@ struct ValueFault {
     var fault = ValueFault(text: part.value, span: part.span, expectedValues: table.expectedValues)
     fault.applyVerdict(verdict, release)
     if verdict == .unknown {
+      fault.isTypo = Typo.isLikely(word, among: table.words)
       fault.repaired = table.nearest(to: String(word)).map { (isLeftOut ? "-" : "") + $0 }
     }
     return fault
@@ -223,6 +226,7 @@ struct ValueFault {
     let verdict = table.verdict(on: name, in: release)
     guard verdict != .taken else { return nil }
     fault.applyVerdict(verdict, release)
+    fault.isTypo = Typo.isLikely(apiVersion: String(name), among: table.words)
     return fault
   }
 

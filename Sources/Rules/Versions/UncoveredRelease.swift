@@ -34,7 +34,7 @@ extension Violation {
     if let release = cluster.uncoveredRelease, !release.isNewer || isUnknownName {
       return unconfirmed(in: release.name, because: "haplan covers only \(release.covered)")
     }
-    guard isUnknownName, !failingInvocations.contains(where: { $0.component == .etcd }),
+    guard isUnknownName, !isTypo, !failingInvocations.contains(where: { $0.component == .etcd }),
       let release = cluster.version.map(Release.init), release > FlagTable.newestVerifiedRelease
     else { return self }
     return unconfirmed(
@@ -47,6 +47,11 @@ extension Violation {
     var violation = self
     violation.isUnconfirmed = true
     violation.failingInvocations = []
+    if isUnknownName, let component = failingInvocations.first?.component {
+      violation.doubt = FindingDoubt(
+        .outage, reason: "\(component.program) may not start with an unknown setting",
+        step: "correct the setting, or suppress its warning if \(release) accepts it", at: span)
+    }
     violation.message = message.replacing("will not start", with: "may not start")
     violation.notes.append("\(release) may accept this, because \(reason)")
     violation.fixRisk = "\(release) may accept the setting as it is"

@@ -12,6 +12,10 @@ struct CheckedStartup: Sendable {
   /// For each model, the `StartupFailures` rules that found nothing.
   let silentRules: [[any Rule.Type]]
 
+  private typealias Result = (
+    refused: [Invocation], silentRules: [any Rule.Type], doubts: [FindingDoubt]
+  )
+
   /// `webhooks` are the models of the webhooks that belong to no cluster, to which no policy applies.
   init(
     _ policy: AppliedPolicy, webhooks: [Cluster], problems: InputProblems, named: Set<FileID>,
@@ -34,13 +38,14 @@ struct CheckedStartup: Sendable {
     let misread = problems.all.compactMap(\.problem.misread)
     @Sendable func check(
       _ cluster: Cluster
-    ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
+    ) -> Result {
       Self.startupFailures(of: cluster, files, named, settings, misread)
     }
     let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
-      let (refused, silent) = check(clusters[index])
-      guard !refused.isEmpty else { return (cluster: clusters[index], silent: silent) }
-      let cluster = clusters[index].withStartupFailures(refused).with(supposed: {
+      let (refused, silent, doubts) = check(clusters[index])
+      let doubted = clusters[index].with(doubts: doubts)
+      guard !refused.isEmpty else { return (cluster: doubted, silent: silent) }
+      let cluster = doubted.withStartupFailures(refused).with(supposed: {
         $0.withStartupFailures(check($0).refused)
       })
       return (cluster, silent)
@@ -52,7 +57,7 @@ struct CheckedStartup: Sendable {
   private static func startupFailures(
     of cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
     _ misread: [Span]
-  ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
+  ) -> Result {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
       namedFiles: named)
@@ -62,10 +67,14 @@ struct CheckedStartup: Sendable {
     lazy var comments = SuppressionReview(files: flagFiles.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    return StartupFailures.check(view) { rule, risk, place in
+    func isAccepted(_ rule: RuleMetadata, _ risk: Risk, _ place: Span) -> Bool {
       settings.isIgnored(rule, in: place.file)
         || comments.accepts(rule.name, about: risk, in: cluster.identity, at: place)
         || misread.contains { $0.overlaps(place) }
     }
+
+    let (refused, silentRules) = StartupFailures.check(view, isAccepted: isAccepted)
+    let doubts = FindingDoubts.all(in: view, skipping: silentRules, isAccepted: isAccepted)
+    return (refused, silentRules, doubts)
   }
 }

@@ -102,15 +102,18 @@ struct DuplicateHostIdentity: Rule {
     let hosts = view.cluster.stated.hosts
     var listed =
       hosts.count > 1
-      ? hostLists(hosts).flatMap(duplicateNameViolations) + duplicateAddressViolations(hosts) : []
+      ? hostLists(hosts).flatMap(duplicateNameViolations)
+        + duplicateAddressViolations(hosts, in: view.cluster) : []
     if view.cluster.formats == [.haplan] {
       listed += memberHosts(view.cluster).flatMap {
-        duplicateAddressViolations($0, Self.inferredListGrade)
+        duplicateAddressViolations($0, in: view.cluster, Self.inferredListGrade)
       }
     }
     let addresses = view.cluster.nodes.flatMap(\.addresses).map { HostName.key($0.value) }
     guard addresses.uniqued.count < addresses.count else { return listed }
-    return listed + duplicateAddressViolations(unlistedHosts(view.cluster), Self.inferredListGrade)
+    return listed
+      + duplicateAddressViolations(
+        unlistedHosts(view.cluster), in: view.cluster, Self.inferredListGrade)
   }
 
   /// Returns the etcd members on machines of their own, grouped by their client port. Members with
@@ -188,8 +191,9 @@ struct DuplicateHostIdentity: Rule {
   }
 
   /// Finds addresses shared by two hosts. Entries with the same name count as one host.
-  private func duplicateAddressViolations(_ hosts: [HostFact], _ grade: Grade? = nil) -> [Violation]
-  {
+  private func duplicateAddressViolations(
+    _ hosts: [HostFact], in cluster: Cluster, _ grade: Grade? = nil
+  ) -> [Violation] {
     var first: [String: (host: HostFact, place: Located<String>)] = [:]
     var found: [Violation] = []
     lazy var listPositions = self.listPositions(hosts)
@@ -213,10 +217,24 @@ struct DuplicateHostIdentity: Rule {
         violation.related = [.init("first used here", at: other.place.span)]
         violation.help = "list each machine once, with a unique address"
         violation.grade = grade
+        if [host, other.host].allSatisfy({ isInControlPlane($0, of: cluster) }) {
+          violation.doubt = FindingDoubt(
+            .sharedFailure(.machine), reason: "two machines have the address \(address.value)",
+            step: "give each machine its own address", at: address.span)
+        }
         found.append(violation)
       }
     }
     return found
+  }
+
+  /// Returns whether the model counts a host as a machine of its own. A worker changes no result.
+  private func isInControlPlane(_ host: HostFact, of cluster: Cluster) -> Bool {
+    let names =
+      cluster.nodes.map(\.name) + cluster.etcd.members.map(\.name)
+      + cluster.balancers.map(\.machineName)
+    guard let name = host.name ?? host.addresses.first else { return false }
+    return names.contains(name.value)
   }
 
   /// Returns each host's 1-based position in its list, keyed by its location.

@@ -57,7 +57,7 @@ struct SinglePointOfFailure: Rule {
 
     let domainViolations = cluster.levels.compactMap { level -> Violation? in
       let total = assessment.elements(of: .domain(level)).count
-      guard level == cluster.mainLevel || level != "region" || total > 1,
+      guard level != "region" || total > 1,
         !assessment.acceptsSingleDomain(at: level)
       else { return nil }
 

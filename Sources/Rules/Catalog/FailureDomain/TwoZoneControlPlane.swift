@@ -16,7 +16,6 @@ struct TwoZoneControlPlane: Rule {
       role. Otherwise, document which zone is a single point of failure.
       """,
     sources: ["kubernetes/kops#2064, kubernetes/kops#3088, kubernetes/kops#6641"],
-    supersedes: ["etcd-domain-loses-quorum"],
     outages: [.etcdDomain],
     tradeoff: .fewDomains,
     examples: [

@@ -58,7 +58,22 @@ struct FlagUnknown: Rule {
       else { return nil }
       return ("kubelet: unknown flag --\(name)", "did you mean --\(guess)?")
     }
-    return commands + unknownFlags(in: view) + ignoredVariables(in: view) + kubeletViolations
+    return commands.map(markingTypo) + unknownFlags(in: view) + ignoredVariables(in: view)
+      + kubeletViolations.map(markingTypo)
+  }
+
+  private func markingTypo(_ found: Violation) -> Violation {
+    var violation = found
+    violation.isTypo = true
+    return violation
+  }
+
+  /// Returns whether a flag is almost one of its component's, or exactly one of another component's.
+  private func isTypo(_ stated: StatedFlag) -> Bool {
+    let tables = Component.allCases.map { FlagTable.of($0) } + [FlagTable.kubelet]
+    let isMisplaced = tables.contains { $0.entries[stated.name[...]] != nil }
+    return isMisplaced
+      || Typo.isLikely(stated.name, among: FlagTable.of(stated.component).entries.keys)
   }
 
   /// Finds misspelled variables, which etcd ignores with a warning (pkg/flags `verifyEnv`).
@@ -151,6 +166,7 @@ struct FlagUnknown: Rule {
         : "unknown flag --\(stated.name), so it will not start",
       of: stated.component.program, at: stated.first.nameSpan)
     violation.related = stated.related
+    violation.isTypo = isTypo(stated)
     guard let guess else {
       let others =
         Component.allCases.filter {

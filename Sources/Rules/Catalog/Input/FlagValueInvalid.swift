@@ -107,6 +107,7 @@ struct FlagValueInvalid: Rule {
     violation.label = "expected \(fault.expectedValues)"
     violation.flag = flag.name
     violation.isUnknownName = fault.isUnknownName
+    violation.isTypo = fault.isTypo
     violation.help =
       fault.help
       ?? (fault.since.isEmpty

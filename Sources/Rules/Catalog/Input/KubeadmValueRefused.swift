@@ -1,4 +1,5 @@
 import ClusterModel
+import Syntax
 
 struct KubeadmValueRefused: Rule {
   static let about = RuleMetadata(
@@ -55,6 +56,7 @@ struct KubeadmValueRefused: Rule {
       guard case .refusedValue(let fault) = mark.kind else { return nil }
       var violation = Violation(Self.message(fault, mark.text), at: mark.span)
       violation.isUnknownName = fault == .form(.algorithm)
+      violation.isTypo = Typo.isLikely(mark.text, among: RefusedValue.algorithms)
       if let (help, text) = Self.repair(fault, mark.text) {
         violation.help = help
         violation.fix = text.map {
@@ -79,6 +81,7 @@ struct KubeadmValueRefused: Rule {
     case .unknown:
       var violation = refused("", "")
       violation.isUnknownName = true
+      violation.isTypo = Typo.isLikely(mark.text, among: table.words)
       if let name = table.nearest(to: mark.text) {
         violation.setFix("rename to \(name)", safety: .safe, [.replaceText(mark.span, name)])
       } else {
@@ -138,7 +141,7 @@ struct KubeadmValueRefused: Rule {
     case .oneDiscovery: "only one discovery method can be set"
     case .shorterPeriod: "the period for critical pods cannot exceed shutdownGracePeriod"
     case .domain: "expected a DNS name (a-z, 0-9, `-` and `.`) that starts and ends with a-z or 0-9"
-    case .algorithm: "expected RSA-2048, RSA-3072, RSA-4096, ECDSA-P256 or ECDSA-P384"
+    case .algorithm: "expected \(Words.listed(RefusedValue.algorithms, "or"))"
     case .reachable: "expected an address of this node that other nodes can reach"
     case .argumentMap: "v1beta3 and earlier expect a mapping of flag names to values"
     case .argumentList: "v1beta4 and later expect a list of `name` and `value` pairs"

@@ -118,6 +118,7 @@ struct ConfigurationVersionRefused: Rule {
       var violation = Violation("\(program) does not support \(title)\(when)", at: mark.span)
       (violation.help, violation.cause) = (help, title)
       violation.isUnknownName = !reader.versions.contains { $0.name == name }
+      violation.isTypo = Typo.isLikely(apiVersion: name, among: reader.versions.map(\.name))
       violation.failingInvocations = view.invocations(reading: mark.span.file)
       return violation
     }

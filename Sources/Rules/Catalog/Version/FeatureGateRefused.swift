@@ -58,6 +58,7 @@ struct FeatureGateRefused: Rule {
       else { return nil }
       var violation = Violation("kubelet \(release) \(fault.text)", at: mark.span)
       violation.isUnknownName = GateTable.known[Gate(mark.text).name] == nil
+      violation.isTypo = Typo.isLikely(Gate(mark.text).name, among: GateTable.known.keys)
       (violation.help, violation.cause) = (fault.help ?? Self.removalHelp, mark.text)
       return violation
     }
@@ -78,6 +79,7 @@ struct FeatureGateRefused: Rule {
     var violation = Violation("\(stated.program) \(fault.text)", at: item.span)
     violation.grade = fault.isCertain ? nil : Self.unknownVersionGrade
     violation.isUnknownName = GateTable.known[gate.name] == nil
+    violation.isTypo = Typo.isLikely(gate.name, among: GateTable.known.keys)
     violation.help = fault.help ?? Self.removalHelp
     if fault.isCertain { violation.failingInvocations = invocations }
     if fault.isCertain, fault.help == nil {
