@@ -37,6 +37,9 @@ package struct DesignReview {
     for assessment in report.clusters {
       let cluster = assessment.cluster
       guard var review = reviews[cluster.name] else { continue }
+      review.accepted = oneForEachOutage(review.accepted, in: assessment)
+      reviews[cluster.name] = review
+
       let isWeak = assessment.standing == .fatal && review.accepted.isEmpty
       guard isWeak || !review.findings.isEmpty else { continue }
 
@@ -49,6 +52,20 @@ package struct DesignReview {
     var report = report
     report.reviews = reviews
     return report
+  }
+
+  /// Returns the accepted findings, without those that repeat a requirement's outage on the same terms.
+  private func oneForEachOutage(_ accepted: [SuppressedFinding], in assessment: Assessment)
+    -> [SuppressedFinding]
+  {
+    var repeated: Set<Int> = []
+    for (index, entry) in accepted.enumerated() where !repeated.contains(index) {
+      guard let outage = RequirementOutage(of: entry.finding, in: assessment) else { continue }
+
+      let others = accepted.indices.filter { $0 != index && accepted[$0].terms == entry.terms }
+      repeated.formUnion(others.filter { outage.isReported(by: accepted[$0].finding) })
+    }
+    return accepted.indices.filter { !repeated.contains($0) }.map { accepted[$0] }
   }
 
   /// Returns the clusters that a finding concerns. One on a file belongs to the clusters that use the

@@ -17,8 +17,8 @@ package struct Fixer {
     case fix(unsafe: Bool)
     /// Applies the same fixes, and changes the topology as `improve` recommends.
     case improve(surviving: [Requirements.Survive], unsafe: Bool)
-    /// Adds a suppression comment above each finding's line.
-    case accept(reason: String)
+    /// Adds a suppression comment above each finding's line. `selected` limits that to some rules or categories.
+    case accept(reason: String, selected: Set<String> = [])
   }
 
   /// The most rounds of fixes in a row. Any others are reported instead.
@@ -157,7 +157,9 @@ package struct Fixer {
 
   private mutating func keep(_ trial: Trial) {
     topologyEdits += trial.batch.compactMap(\.topology)
-    log.record(trial.batch, edits: trial.edits, in: state) { fixes.entry(for: $0, $1, in: state) }
+    log.record(trial.batch, edits: trial.edits, in: state) { [fixes, state] finding, fix in
+      fixes.entry(for: finding, fix, in: state)
+    }
     newErrors.formUnion(trial.newErrors)
 
     // A proposal that conflicted with this batch may succeed on the changed file.

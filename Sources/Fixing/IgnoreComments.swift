@@ -7,14 +7,13 @@ internal import Syntax
 
 /// Builds the `# haplan: ignore[…]` comments that suppress findings.
 enum IgnoreComments {
-  /// Returns one comment for each statement in which a finding starts. Findings about suppressions
-  /// are skipped.
+  /// Returns one comment for each statement in which a finding starts.
   static func proposals(for report: CheckReport, of reading: Reading, reason: String) -> [Proposal]
   {
     let readers = clustersByFile(in: reading)
     let naming = Set(reading.parts.filter { $0.format == .haplan }.compactMap(\.name?.span.file))
     let byFile = Dictionary(
-      grouping: report.findings.filter { $0.category != .suppression }, by: \.span.file)
+      grouping: report.findings, by: \.span.file)
     return byFile.sorted { $0.key < $1.key }.flatMap { id, findings -> [Proposal] in
       guard let file = report.files.file(id), allowsComments(file) else { return [] }
 

@@ -9,6 +9,8 @@ struct RuleFixes {
   /// The fixes that `check` labels unsafe for the original files. Another fix may make one of them
   /// safe, but it is not applied then either, so that the label holds.
   private let labeledUnsafe: Set<[String]>
+  /// The findings to suppress; `nil` if the run applies fixes.
+  private var accepted: AcceptedFindings?
 
   init(_ way: Fixer.Action, original: FixState) {
     func labels(_ safety: Fix.Safety) -> [[String]] {
@@ -19,12 +21,17 @@ struct RuleFixes {
     self.way = way
     // The same fix may be safe in another place in the file.
     labeledUnsafe = Set(labels(.unsafe)).subtracting(labels(.safe))
+    if case .accept(_, let selected) = way {
+      accepted = AcceptedFindings(selecting: selected, in: original)
+    }
   }
 
   /// Returns the proposals, sorted by severity and then by safety.
   func proposals(in state: FixState) -> [Proposal] {
-    if case .accept(let reason) = way {
-      return IgnoreComments.proposals(for: state.report, of: state.reading, reason: reason)
+    if case .accept(let reason, _) = way, let accepted {
+      var report = state.report
+      report.findings = report.findings.filter(accepted.contains)
+      return IgnoreComments.proposals(for: report, of: state.reading, reason: reason)
     }
 
     let found = state.report.findings.compactMap { finding in
@@ -47,8 +54,14 @@ struct RuleFixes {
   ) -> [FixResult.Entry] {
     state.report.findings.compactMap { finding in
       let path = state.path(finding.span.file)
-      if case .accept = way {
-        guard finding.category != .suppression else { return nil }
+      if let accepted {
+        if accepted.isAboutStoppedCluster(finding) {
+          let obstacle = FixResult.Obstacle.canceled(
+            "the cluster is down with this config; fix that first")
+          return entry(for: finding, IgnoreComments.fix([]), obstacle: obstacle, in: state)
+        }
+        guard accepted.contains(finding) else { return nil }
+
         // Only part of a filtered dump is in memory, so it cannot be written back.
         let isFiltered = state.reading.file(finding.span.file)?.sourceMap != nil
         let reason = refusal(path) ?? (isFiltered ? "the file is too large to edit" : nil)

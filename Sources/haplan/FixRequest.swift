@@ -2,6 +2,7 @@ import Discovery
 import Fixing
 import HaplanKit
 import Reporting
+import Rules
 import Syntax
 import SystemCalls
 
@@ -77,12 +78,10 @@ struct FixRequest {
           ? "suppressed \(entry.rule) at \(entry.place)"
           : "would fix \(entry.place): \(entry.title) [\(entry.rule)]")
     }
-    let rules = result.applied.map(\.rule).uniqued
-    if isSuppression, rules.count > 1 {
-      Output.notice(
-        "one reason covers \(rules.count) rules: \(Words.listed(rules)); to accept only one, "
-          + "delete the new comments and add `--select \(rules[0])`")
+    if case .accept(_, let selected) = way {
+      printScope(of: result, isSelective: !selected.isEmpty)
     }
+
     // The report labels unsafe fixes and suggestions itself.
     for entry in result.skipped {
       guard let obstacle = entry.obstacle,
@@ -94,5 +93,21 @@ struct FixRequest {
           : "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(obstacle.text)")
     }
     if result.changes.isEmpty, !isDiff { Output.notice("no file was changed") }
+  }
+
+  /// Says if the comments cover more than the user may have meant, or less than CI needs.
+  private func printScope(of result: FixResult, isSelective: Bool) {
+    let rules = result.applied.map(\.rule).uniqued
+    if !isSelective, rules.count > 1 {
+      Output.notice(
+        "one reason covers \(rules.count) rules: \(Words.listed(rules)); to accept only one, "
+          + "delete the new comments and add `--select \(rules[0])`")
+    }
+
+    let warnings = result.report.findings.filter { $0.severity == .warning }.map(\.rule).uniqued
+    if isSelective, !warnings.isEmpty {
+      Output.notice(
+        "not suppressed: \(Words.few(warnings)); `haplan diff` still fails on a new warning")
+    }
   }
 }

@@ -78,7 +78,7 @@ struct Acceptance {
     case .latestSeconds:
       return [.leaderElection, .etcdTiming, .requirements].contains(finding.category)
     case .voters, .nodesFound, .membersFound, .balancersFound, .memberZone, .cluster, .profile,
-      .unreadKey,
+      .unreadKey, .rules,
       .requirement, .limit:
       return false
     }

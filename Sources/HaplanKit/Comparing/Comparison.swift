@@ -121,11 +121,12 @@ package struct Comparison {
       base: base, baseName: nil, head: head, headName: nil,
       acceptance: Acceptance(base: base, nil, head: head, nil))
     if !files.new.isEmpty || !files.gone.isEmpty {
-      entries.append(
-        .init(
-          name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
-          facts: [],
-          newFindings: files.new, gone: files.gone))
+      var entry = DiffReport.Entry(
+        name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
+        facts: [],
+        newFindings: files.new, gone: files.gone)
+      entry.acceptance = head.acceptance(of: files.new, in: nil)
+      entries.append(entry)
     }
     var report = DiffReport(entries: entries)
     report.unreadable = unreadable
@@ -174,7 +175,8 @@ package struct Comparison {
             $0.direction == .better && [.apiWrite, .controlPlane].contains($0.service)
           }
         }
-        facts += losses
+        facts +=
+          losses.isEmpty ? Self.unknownDomains(from: (before, old), to: (after, new)) : losses
       }
       if !facts.contains(where: { $0.direction == .worse }) {
         hidden = HiddenFindings(
@@ -184,6 +186,8 @@ package struct Comparison {
       facts =
         (after.listsNodesOnlyAsBackends ? facts : Self.excusingSpares(facts))
         + Self.unreadChanges(before, after)
+      facts += EnforcedRules(for: after, in: head).relaxations(
+        since: EnforcedRules(for: before, in: base))
     } else if let before {
       if isUnread(before) { facts.append(Self.lossOfCheck("cluster", becoming: "not recognized")) }
       // Without the cluster, nothing checks its requirements any more.
@@ -211,45 +215,8 @@ package struct Comparison {
       newFindings: findings.new, gone: findings.gone, suppressed: accepted.map(head.located),
       reasons: reasons.filter { !$0.isEmpty }.uniqued)
     entry.revealed = findings.revealed
+    entry.acceptance = head.acceptance(of: findings.new, in: after)
     return entry
-  }
-
-  private static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
-    .init(
-      .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
-  }
-
-  /// Returns the fact that a verdict, or the load balancers behind it, can no longer be seen. The
-  /// figures would hide that, because they only count what is known.
-  private static func lossesOfEvidence(
-    from old: (cluster: Cluster, figures: ClusterFigures),
-    to new: (cluster: Cluster, figures: ClusterFigures)
-  ) -> [DiffReport.Fact] {
-    if old.figures.hasVerdict, !new.figures.hasVerdict {
-      let nodes = [old, new].map { $0.cluster.controlPlaneNodes.map(\.name) }
-      let loss = lossOfCheck("fault tolerance", becoming: "unknown")
-      guard !nodes[1].isEmpty, nodes[1].count < nodes[0].count else { return [loss] }
-      let subject =
-        old.cluster.listsNodesOnlyAsBackends
-        ? "backends of the load balancer" : "control-plane nodes found"
-      let removal = DiffReport.Fact(
-        .nodesFound, subject: subject, before: .init(Words.few(nodes[0])),
-        after: .init(Words.few(nodes[1])),
-        direction: .worse)
-      return [removal, loss]
-    }
-    let counts = [old, new].map { $0.cluster.balancers.count { $0.kind != .nodeLocal } }
-    let access = [old, new].map(\.figures.clientAccess)
-    func fact(_ subject: String, _ values: [String]) -> DiffReport.Fact {
-      .init(
-        .balancersFound, subject: subject, before: .init(values[0]), after: .init(values[1]),
-        direction: .worse)
-    }
-    if counts[0] > 0, new.figures.hasLostClientAccess(since: old.figures) {
-      return [fact("how clients reach the API", access.map { "\($0)" })]
-    }
-    guard access[1] == .unknown, counts[1] < min(counts[0], 2) else { return [] }
-    return [fact("load balancers and VIP holders found", counts.map { "\($0)" })]
   }
 
   /// Returns the other figures that get worse in a cluster whose components do not start. Its services

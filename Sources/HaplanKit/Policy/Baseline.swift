@@ -147,9 +147,10 @@ package struct Baseline: Sendable, Equatable {
             + "on \(day)\(owner)")
         fresh.append(finding)
       } else {
-        report.suppressed.append(
-          SuppressedFinding(
-            finding, isInSource: false, reason: entry.reason ?? "", wording: entry.wording))
+        var suppressed = SuppressedFinding(
+          finding, isInSource: false, reason: entry.reason ?? "", wording: entry.wording)
+        suppressed.expiry = entry.expires.flatMap { CalendarDay($0) }
+        report.suppressed.append(suppressed)
       }
     }
     report.findings = fresh

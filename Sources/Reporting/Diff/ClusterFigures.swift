@@ -28,8 +28,8 @@ package struct ClusterFigures {
   package let clientAccess: ClientAccess
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
-  /// The assessment behind `clientAccess`.
-  private let working: Assessment
+  /// The assessment once every component starts.
+  package let working: Assessment
 
   package init(_ assessment: Assessment, besides other: Cluster?) {
     summary = assessment.summary

@@ -1,12 +1,16 @@
 internal import Rules
+internal import Syntax
 
 /// Renders a diff report as a pull request comment.
 package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {
     var lines = ["## haplan: \(report.summary)"]
-    for entry in report.entries where !entry.isUnchanged { lines += [""] + block(entry) }
-    if let help = report.help { lines += ["", help] }
+    for entry in report.entries where entry.isShown { lines += [""] + block(entry) }
+    for help in report.help {
+      lines += ["", help.sentence]
+      if !help.lines.isEmpty { lines += [""] + help.lines.map { "    " + Visible.text($0) } }
+    }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 

@@ -14,7 +14,7 @@ package struct DiffReport {
   package enum Metric: Sendable, Hashable {
     case voters, etcdTolerates, missing, status, tolerance, singlePointsOfFailure
     case downtimeMinutesPerYear, nodesFound, membersFound, domains, memberZone
-    case balancersFound, cluster, profile, requirement, unreadKey
+    case balancersFound, cluster, profile, requirement, unreadKey, rules
     /// The worst case of a failover.
     case latestSeconds(Timing)
     /// A limit that the requirements set, by its key.
@@ -60,6 +60,17 @@ package struct DiffReport {
     /// Whether the fact makes `diff` fail.
     var isRegression: Bool { direction == .worse && !isAccepted }
 
+    /// Whether a figure only reads differently, as when it becomes a default or is no longer reported.
+    var isRestatement: Bool {
+      guard direction == .changed else { return false }
+      switch metric {
+      case .tolerance, .singlePointsOfFailure, .latestSeconds, .downtimeMinutesPerYear,
+        .etcdTolerates, .status:
+        return before.number == nil || after.number == nil || before.number == after.number
+      default: return false
+      }
+    }
+
     /// The name for people. Only the metrics that every service has name their service.
     var title: String {
       let isOfEachService = [.status, .tolerance, .singlePointsOfFailure].contains(metric)
@@ -84,9 +95,7 @@ package struct DiffReport {
 
   /// A finding with its location as `path:line:column`.
   package struct LocatedFinding: Sendable {
-    package let rule: String
-    package let severity: Severity
-    package let message: String
+    package let finding: Finding
     package let place: String
     /// Whether the base had the finding, with a lower severity or a smaller extent.
     package var isWorsened = false
@@ -94,11 +103,16 @@ package struct DiffReport {
     package var oldSuppression: SuppressedFinding?
 
     package init(_ finding: Finding, place: String) {
-      rule = finding.rule
-      severity = finding.severity
-      message = finding.message
+      self.finding = finding
       self.place = place
     }
+
+    /// The name of the finding's rule.
+    package var rule: String { finding.rule }
+    /// The finding's severity.
+    package var severity: Severity { finding.severity }
+    /// The finding's message.
+    package var message: String { finding.message }
 
     /// The words that follow the message.
     var remark: String {
@@ -129,6 +143,8 @@ package struct DiffReport {
     package let suppressed: [LocatedFinding]
     /// Findings for faults that were already there, but hidden by a larger one.
     package var revealed: [LocatedFinding] = []
+    /// The way to accept the new errors and warnings; `nil` if there are none.
+    package var acceptance: Acceptance?
     /// Whether the totals include the entry. They omit a fragment, and a cluster that may have changed unseen.
     package var isCounted = true
     /// The reasons that the change gives for what it suppresses or accepts.
@@ -199,7 +215,7 @@ package struct DiffReport {
       }
       // A service that is down has no figures, which its status already says.
       let stopped = Set(self.facts.filter { $0.metric == .status }.map(\.service))
-      let facts = additionalFacts.filter {
+      let facts = additionalFacts.filter { !$0.isRestatement }.filter {
         $0.metric == .status || $0.service == nil || !stopped.contains($0.service)
           || $0.isRegression
       }
@@ -220,6 +236,12 @@ package struct DiffReport {
     package var isUnchanged: Bool {
       change == .same && facts.isEmpty && newFindings.isEmpty && gone.isEmpty && suppressed.isEmpty
         && revealed.isEmpty
+    }
+
+    /// Whether there is anything to print below the entry's heading.
+    var isShown: Bool {
+      let findings = newFindings + gone + suppressed + revealed
+      return !shownSummaries.isEmpty || !mergedFacts.isEmpty || !findings.isEmpty
     }
 
     /// Whether the entry is about a cluster, rather than about findings that belong to none.
@@ -298,35 +320,6 @@ package struct DiffReport {
     let verdict = isAccepted ? "all regressions accepted" : "no regressions"
     return (parts + (isWorse || entries.allSatisfy(\.isUnchanged) ? [] : [verdict])).joined(
       separator: ", ")
-  }
-
-  /// The arguments with which `check` reads the newer side.
-  package var headInput = CommandInput(paths: [])
-
-  /// How to accept a deliberate regression; `nil` if there is none to accept.
-  var help: String? {
-    let failing = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }
-    if let old = failing.firstResult(\.oldSuppression) {
-      return old.isInSource
-        ? "An earlier suppression does not accept a new risk. If this is deliberate, update its reason."
-        : "If this is deliberate, update the baseline: `haplan check --write-baseline`."
-    }
-    guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
-    let rules = failing.map(\.rule)
-    if rules.contains(Catalog.unmetRequirement.name) {
-      return "A requirement is no longer met. Undo the change, or agree on another requirement."
-    }
-    guard rules.isEmpty else {
-      return
-        "If this is deliberate, suppress the new findings: `\(SuggestedCommand(["check", "--add-ignore"], input: headInput).text)`."
-    }
-    // A file that is gone or superseded cannot hold the comment.
-    let isRemoval = entries.contains { entry in
-      entry.isWorse
-        && (entry.change == .removed || entry.facts.contains { $0.metric == .nodesFound })
-    }
-    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
-      + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
   }
 }
 

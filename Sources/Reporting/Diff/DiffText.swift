@@ -5,10 +5,12 @@ package enum DiffText {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {
     var lines: [String] = []
-    for entry in report.entries where !entry.isUnchanged {
+    for entry in report.entries where entry.isShown {
       lines += block(entry, terminal) + [""]
     }
-    if let help = report.help { lines += terminal.paragraph(help) }
+    for help in report.help {
+      lines += terminal.paragraph(help.sentence) + help.lines.map { "  " + terminal.shown($0) }
+    }
     lines.append(resultLine(report, terminal))
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }

@@ -8,7 +8,7 @@ package struct SuppressedFinding: Sendable {
   /// Everything that the suppression says, by which `diff` tells whether it is new.
   package let wording: String
   /// The last day on which the suppression applies, if it has one.
-  package internal(set) var expiry: CalendarDay?
+  package var expiry: CalendarDay?
 
   package init(_ finding: Finding, isInSource: Bool, reason: String = "", wording: String = "") {
     self.finding = finding

@@ -80,7 +80,10 @@ struct Check: ClusterCommand {
   @ArgumentParser.Flag(help: "Show the number of findings per rule instead of the findings.")
   var statistics = false
 
-  @ArgumentParser.Flag(help: "Suppress every finding by adding a comment above its line.")
+  @ArgumentParser.Flag(
+    help:
+      "Suppress findings by adding comments: all, or those of --select with the causes of an unmet requirement."
+  )
   var addIgnore = false
 
   @Option(help: "Reason to include in the comments written by --add-ignore.")
@@ -137,7 +140,6 @@ struct Check: ClusterCommand {
       request.fix = FixRequest(way: .fix(unsafe: unsafeFixes), isDiff: diff)
     }
     request.output = output
-    if addIgnore { request.fix = FixRequest(way: .accept(reason: reason ?? "")) }
     request.showsStatistics = statistics
     request.isWatching = watch
     request.newBaseline = writeBaseline
@@ -146,7 +148,12 @@ struct Check: ClusterCommand {
     request.input.options.survive = survive
     request.input.options.kubernetesVersion = kubernetesVersion
     request.reports = try report.map(Self.extraReport)
-    request.input.options.selected = try Self.names(select)
+    if addIgnore {
+      // Every rule still runs, so that the report shows what the comments do not cover.
+      request.fix = FixRequest(way: .accept(reason: reason ?? "", selected: try Self.names(select)))
+    } else {
+      request.input.options.selected = try Self.names(select)
+    }
     request.input.options.ignored = try Self.names(ignore)
     request.input.options.severities = try Self.severities(severity)
     try request.run()

@@ -62,10 +62,8 @@ struct Diff: ClusterCommand {
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }
-    var report = Comparison.report(
+    let report = Comparison.report(
       from: base, to: head, oldBaseline: oldBaseline(at: ends?.base, request.options))
-    report.headInput = request.options.commandInput
-    if rev == nil { report.headInput.paths = Array(request.options.paths.dropFirst()) }
     let bytes =
       switch output {
       case .text: DiffText.render(report, on: request.terminal)

@@ -5,13 +5,16 @@ struct TeamSpec: Equatable {
   var nodeCount = 3
   var hasShortLease = false
   var hasSyntaxError = false
+  var hasRequirement = false
+  /// The last day on which the team accepts the risk of two etcd members, if it has accepted that.
+  var acceptedUntil: String?
 
   var text: String {
     """
     # Ask the platform team before you change this file.
     name: \(name)
     controlPlane:
-      count: \(nodeCount)  # one for each hypervisor
+    \(comment("  ", "etcd-two-members(cluster=\(name))"))  count: \(nodeCount)  # one for each hypervisor
       scheduler:
         flags:
           # The same in every environment.
@@ -19,8 +22,19 @@ struct TeamSpec: Equatable {
           leader-elect-renew-deadline: 10s
     etcd: stacked
     loadBalancers: [{name: api, kind: cloud}]
-    \(hasSyntaxError ? "workers: [\n" : "")
+    \(requirement)\(hasSyntaxError ? "workers: [\n" : "")
     """
+  }
+
+  private var requirement: String {
+    guard hasRequirement else { return "" }
+    return comment("", "requirement-unmet(1 machine, cluster=\(name))")
+      + "requirements: {survive: [1 machine]}\n"
+  }
+
+  private func comment(_ indentation: String, _ subject: String) -> String {
+    guard let acceptedUntil else { return "" }
+    return "\(indentation)# haplan: ignore[\(subject)] on order until=\(acceptedUntil)\n"
   }
 
   /// The rules that report a finding.

@@ -1,0 +1,42 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import HaplanKit
+internal import Reporting
+internal import Rules
+
+/// The findings that `--add-ignore` suppresses: those that `--select` names, and those that report the
+/// same outage as a selected requirement.
+struct AcceptedFindings {
+  /// The selected rules and categories; empty for all.
+  private let selected: Set<String>
+  private var outagesByCluster: [String?: [RequirementOutage]] = [:]
+
+  init(selecting selected: Set<String>, in state: FixState) {
+    self.selected = selected
+    if selected.isEmpty { return }
+
+    let findings = Dictionary(grouping: state.report.findings.filter(isSelected), by: \.cluster)
+    for cluster in state.reading.models {
+      guard let own = findings[cluster.name] else { continue }
+      let assessment = Assessment(cluster)
+      outagesByCluster[cluster.name] = own.compactMap { RequirementOutage(of: $0, in: assessment) }
+    }
+  }
+
+  func contains(_ finding: Finding) -> Bool {
+    if finding.category == .suppression || isAboutStoppedCluster(finding) { return false }
+    if selected.isEmpty || isSelected(finding) { return true }
+    return outagesByCluster[finding.cluster, default: []].contains { $0.isReported(by: finding) }
+  }
+
+  /// Returns whether a selected requirement is unmet because the cluster is down. Its comment could name no
+  /// failure domain, and would later hide the loss of every one.
+  func isAboutStoppedCluster(_ finding: Finding) -> Bool {
+    finding.rule == Catalog.unmetRequirement.name
+      && outagesByCluster[finding.cluster, default: []].contains(where: \.isAlreadyDown)
+  }
+
+  private func isSelected(_ finding: Finding) -> Bool {
+    selected.contains(finding.rule) || selected.contains(finding.category.rawValue)
+  }
+}

@@ -1,0 +1,74 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Syntax
+
+/// The regressions in what haplan can see. After one, a later loss would go unnoticed.
+extension Comparison {
+  static func lossOfCheck(_ subject: String, becoming state: String) -> DiffReport.Fact {
+    .init(
+      .cluster, subject: subject, before: .init("checked"), after: .init(state), direction: .worse)
+  }
+
+  /// Returns the fact that a verdict, or the load balancers behind it, can no longer be seen. The
+  /// figures would hide that, because they only count what is known.
+  static func lossesOfEvidence(
+    from old: (cluster: Cluster, figures: ClusterFigures),
+    to new: (cluster: Cluster, figures: ClusterFigures)
+  ) -> [DiffReport.Fact] {
+    if old.figures.hasVerdict, !new.figures.hasVerdict {
+      let nodes = [old, new].map { $0.cluster.controlPlaneNodes.map(\.name) }
+      let loss = lossOfCheck("fault tolerance", becoming: "unknown")
+      guard !nodes[1].isEmpty, nodes[1].count < nodes[0].count else { return [loss] }
+      let subject =
+        old.cluster.listsNodesOnlyAsBackends
+        ? "backends of the load balancer" : "control-plane nodes found"
+      let removal = DiffReport.Fact(
+        .nodesFound, subject: subject, before: .init(Words.few(nodes[0])),
+        after: .init(Words.few(nodes[1])),
+        direction: .worse)
+      return [removal, loss]
+    }
+    let counts = [old, new].map { $0.cluster.balancers.count { $0.kind != .nodeLocal } }
+    let access = [old, new].map(\.figures.clientAccess)
+    func fact(_ subject: String, _ values: [String]) -> DiffReport.Fact {
+      .init(
+        .balancersFound, subject: subject, before: .init(values[0]), after: .init(values[1]),
+        direction: .worse)
+    }
+    if counts[0] > 0, new.figures.hasLostClientAccess(since: old.figures) {
+      return [fact("how clients reach the API", access.map { "\($0)" })]
+    }
+    guard access[1] == .unknown, counts[1] < min(counts[0], 2) else { return [] }
+    return [fact("load balancers and VIP holders found", counts.map { "\($0)" })]
+  }
+
+  /// Returns a fact for each failure-domain type whose tolerance was known, and no longer is.
+  static func unknownDomains(
+    from old: (cluster: Cluster, figures: ClusterFigures),
+    to new: (cluster: Cluster, figures: ClusterFigures)
+  ) -> [DiffReport.Fact] {
+    let before = old.figures.working
+    let after = new.figures.working
+    guard after.status(of: .controlPlane) == .works else { return [] }
+
+    return old.cluster.levels.compactMap { level in
+      guard let count = before.tolerance(against: .domain(level)).proven,
+        after.tolerance(against: .domain(level)).proven == nil
+      else { return nil }
+
+      let isLost: Bool
+      if new.cluster.levels.contains(level) {
+        // Load balancers that the input shows for the first time were never known to be spread.
+        isLost = count > 0 && new.figures.clientAccess <= old.figures.clientAccess
+      } else {
+        isLost = count > 0 || before.hasFatalDomain(at: level)
+      }
+      guard isLost else { return nil }
+
+      return DiffReport.Fact(
+        .cluster, subject: "\(Words.plural(DomainType(level).noun)) that can be lost",
+        before: .init("\(count)"), after: .init("unknown"), direction: .worse)
+    }
+  }
+}

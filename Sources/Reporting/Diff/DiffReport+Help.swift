@@ -1,0 +1,59 @@
+internal import Rules
+internal import Syntax
+
+extension DiffReport {
+  /// The way to accept the new findings of one cluster, and no others.
+  package enum Acceptance: Sendable {
+    case command(SuggestedCommand)
+    /// A command would suppress other findings too, so each comment has to go above its `place`.
+    case comments([(place: String, text: String)])
+    /// The change has a fault to fix, such as a component that will not start.
+    case impossible
+  }
+
+  /// A sentence, and the lines to copy, which are never wrapped.
+  struct Help {
+    let sentence: String
+    var lines: [String] = []
+  }
+
+  /// The steps that accept the deliberate regressions.
+  var help: [Help] {
+    let worse = entries.filter(\.isWorse)
+    var commands: [String] = []
+    var comments: [String] = []
+    for entry in worse {
+      switch entry.acceptance {
+      case .command(let command): commands.append(command.text)
+      case .comments(let own): comments += own.map { "\($0.place)  \($0.text)" }
+      case .impossible, nil: break
+      }
+    }
+
+    let steps = [
+      Help(
+        sentence:
+          "If this is deliberate, accept the risk. To let that expire, add `until=YYYY-MM-DD` to your reason:",
+        lines: commands),
+      Help(sentence: "If this is deliberate, add each comment above its line:", lines: comments),
+    ]
+    let others = worse.filter { $0.acceptance == nil }.map(\.helpWithoutNewComment).uniqued
+    return others.map { Help(sentence: $0) } + steps.filter { !$0.lines.isEmpty }
+  }
+}
+
+extension DiffReport.Entry {
+  /// The help for a regression whose findings are suppressed already, or that has none.
+  fileprivate var helpWithoutNewComment: String {
+    if let old = newFindings.filter({ $0.severity >= .warning }).firstResult(\.oldSuppression) {
+      return old.isInSource
+        ? "An earlier suppression does not accept a new risk. If this is deliberate, update its reason."
+        : "If this is deliberate, update the baseline: `haplan check --write-baseline`."
+    }
+
+    // A file that is gone or superseded cannot hold the comment.
+    let isRemoval = change == .removed || facts.contains { $0.metric == .nodesFound }
+    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
+      + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
+  }
+}
