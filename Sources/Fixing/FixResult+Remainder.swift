@@ -47,10 +47,10 @@ extension FixResult {
   /// The made-up values that a fix copied into another tool's config, where no rule looks for them.
   private var copiedPlaceholders: [FixText.Task] {
     let documents = Set(reading.models.flatMap(\.stated.machineDocuments).map(\.anchor.file))
-    let changedPaths = Set(changes.map(\.path))
-    let configs = reading.files.filter { file in
-      file.isVerbatim && changedPaths.contains(file.path) && !documents.contains(file.id)
-    }
+    let files = reading.models.filter { !$0.stated.machineDocuments.isEmpty }.flatMap(\.files)
+      .uniqued
+    let configs = files.filter { !documents.contains($0) }.compactMap(reading.file).filter(
+      \.isVerbatim)
 
     return configs.flatMap { file in
       MadeUpValue.all(in: file.bytes).map { value, range in
@@ -104,6 +104,15 @@ extension FixResult {
     .uniqued { [$0.place, $0.text] }
   }
 
+  /// Counts the lines that have a made-up DNS name, including those of a multiline string, which cannot
+  /// have a mark. Other values may stand for something else in another place.
+  private func occurrences(ofHost value: MadeUpValue, in file: FileID) -> Int {
+    guard value == MadeUpValue(host: value.text), value.text.contains("."),
+      let bytes = reading.file(file)?.bytes
+    else { return 0 }
+    return bytes.split(separator: UInt8(ascii: "\n")).count { !value.ranges(in: $0).isEmpty }
+  }
+
   private func tasks(
     for finding: Finding, _ obstacle: Obstacle?, placeholders index: PlaceholderIndex
   ) -> [FixText.Task] {
@@ -123,7 +132,7 @@ extension FixResult {
         return [task("replace \(addresses) with real addresses", at: values[0].span)]
       }
       return values.map { span, value in
-        let count = index.count(of: value)
+        let count = max(index.count(of: value), occurrences(ofHost: value, in: span.file))
         return task(value.instruction + (count > 1 ? " (\(count) places)" : ""), at: span)
       }
     }

@@ -29,6 +29,7 @@ extension TopologyEdit {
   /// The changes, each at the text that it edits.
   var locatedChanges: [LocatedChange] {
     improvement.stages(of: option).flatMap(locatedChanges)
+      + initialClusterEdits.map { LocatedChange("update --initial-cluster", at: $0.span) }
   }
 
   private func locatedChanges(of stage: Improvement, _ option: Improvement.Option)

@@ -91,6 +91,8 @@ struct CheckRequest {
   private func applyFailOn(to findings: inout [Finding], of reading: Reading) {
     if findings.isEmpty { return }
 
+    // A finding whose entry has expired is reported, but writing the baseline has still succeeded.
+    let failOn = newBaseline == nil ? failOn : .never
     var configured = ConfiguredFailOn(reading)
     for index in findings.indices {
       findings[index].failOn = failOn.map(\.severity) ?? configured.severity(for: findings[index])
@@ -110,10 +112,8 @@ struct CheckRequest {
     if let newBaseline, !report.problems.isEmpty {
       Output.notice("\(newBaseline) was not written, because an input has a problem")
     } else if let newBaseline {
-      try writeBaseline(of: report, reading: reading, to: newBaseline)
-      // Every finding is in the baseline now, so none fails this run.
-      report.suppressed += report.findings.map { SuppressedFinding($0, isInSource: false) }
-      report.findings = []
+      let update = try writeBaseline(of: report, reading: reading, to: newBaseline)
+      for notice in update.apply(to: &report) { Output.notice(notice) }
     }
 
     let advice = FixAdvice(list, reading: reading, options: input.options)
@@ -174,7 +174,7 @@ struct CheckRequest {
 
   /// Writes the findings as a baseline, keeping the details of existing entries.
   private func writeBaseline(of report: CheckReport, reading: Reading, to path: String)
-    throws(ExitStatus)
+    throws(ExitStatus) -> BaselineUpdate
   {
     if reading.recognizedPaths.contains(where: { System.isSame($0, path) }) {
       Output.notice("\(path) is an input and was not changed; write the baseline to another file")
@@ -200,6 +200,7 @@ struct CheckRequest {
       let removed = Words.counted(update.removed.count, "obsolete finding")
       Output.notice("removed \(removed): \(Words.few(update.removed.uniqued))")
     }
+    return update
   }
 
   /// The options for the summaries and the result line, which `--quiet` omits.

@@ -16,6 +16,8 @@ struct TopologyEdit {
 
   let change: FixResult.TopologyChange
   let edits: [TextEdit]
+  /// Those of the edits that only keep `--initial-cluster` in step with the members.
+  let initialClusterEdits: [TextEdit]
   let test: Test
   /// Whether the edits write out a spec's lists of machines, instead of keeping their short forms.
   let isRewritten: Bool
@@ -28,7 +30,9 @@ struct TopologyEdit {
   /// without a fix does not count against it.
   func isAchieved(in cluster: Cluster) -> Bool {
     let names = improvement.original.statedMachineNames
-    guard cluster.layout(naming: names) == option.cluster.layout(naming: names) else {
+    // A reader may find the load balancers only once there are several nodes behind them.
+    let compared = option.cluster.balancers.isEmpty ? cluster.with(balancers: []) : cluster
+    guard compared.layout(naming: names) == option.cluster.layout(naming: names) else {
       return false
     }
 

@@ -6,6 +6,11 @@ internal import Syntax
 extension TopologyWriter {
   /// Returns the edits, with those that make each `--initial-cluster` follow the changed members.
   func updatingInitialCluster(_ edits: [TextEdit]) -> [TextEdit] {
+    initialClusterEdits(besides: edits) + edits.map(updatingCopiedLists)
+  }
+
+  /// Returns the edits to the lists that the other edits do not change.
+  func initialClusterEdits(besides edits: [TextEdit]) -> [TextEdit] {
     let lists = InitialClusterList.all(in: ownBytes, of: file)
     // A list may be the one that gives the members, and so be edited already.
     let open = lists.filter { list in
@@ -18,7 +23,7 @@ extension TopologyWriter {
         return edit.span.overlaps(list.span) || isNewItem
       }
     }
-    return open.flatMap(memberEdits) + edits.map(updatingCopiedLists)
+    return open.flatMap(memberEdits)
   }
 
   /// Returns the edit with the new members in each list that a new machine copies from a sibling.

@@ -36,11 +36,14 @@ extension TopologyWriter {
   }
 
   private func line(for name: String, in domains: [MachineEdit.Domain]) -> String {
-    guard document.isSpec else {
+    var fields = domains.map { "\($0.level): \(YAMLText.scalar($0.name))" }
+    if !document.isSpec {
+      let isYAML = [".yml", ".yaml"].contains(where: file.name.hasSuffix)
+      if isYAML { return "\(YAMLText.scalar(name)): {\(fields.joined(separator: ", "))}" }
       return ([name] + domains.map { "\($0.level)=\(ShellWord.quoted($0.name))" }).joined(
         separator: " ")
     }
-    var fields = domains.map { "\($0.level): \(YAMLText.scalar($0.name))" }
+
     if !fields.isEmpty, !editor.isDescription(at: document.anchor) {
       fields = ["domains: {\(fields.joined(separator: ", "))}"]
     }

@@ -66,7 +66,8 @@ struct TopologyWriter {
     else { return nil }
     let (edits, change) = marking(all)
     return TopologyEdit(
-      change: change, edits: edits, test: test, isRewritten: isRewritten, improvement: improvement,
+      change: change, edits: edits, initialClusterEdits: initialClusterEdits(besides: own),
+      test: test, isRewritten: isRewritten, improvement: improvement,
       option: option, files: files)
   }
 

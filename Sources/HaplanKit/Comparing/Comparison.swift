@@ -208,7 +208,8 @@ package struct Comparison {
       : after == nil
         ? .removed : isSame ? .same : .changed
     let accepted = findings.accepted.map(\.finding)
-    let reasons = findings.accepted.map(\.reason) + acceptance.generalReasons
+    let reasons =
+      findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms } + acceptance.generalReasons
     var entry = DiffReport.Entry(
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged, facts: acceptance.marking(facts, findings: accepted),
@@ -216,6 +217,10 @@ package struct Comparison {
       reasons: reasons.filter { !$0.isEmpty }.uniqued)
     entry.revealed = findings.revealed
     entry.acceptance = head.acceptance(of: findings.new, in: after)
+    entry.hasUnexplainedRegression = acceptance.marking(
+      facts, findings: accepted + findings.new.map(\.finding)
+    )
+    .contains { $0.direction == .worse && !$0.isAccepted }
     return entry
   }
 

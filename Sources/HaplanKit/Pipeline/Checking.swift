@@ -52,7 +52,7 @@ package enum Checking {
 
     if let baseline = options.baseline {
       report.notices = baseline.apply(
-        to: &report, scope: BaselineScope(reading, settings: settings))
+        to: &report, isChecked: BaselineScope(reading, settings: settings).covers)
     }
     report.notices += hiddenPolicies.notices + tally.notices
     if detail == .complete,

@@ -130,7 +130,8 @@ package struct Baseline: Sendable, Equatable {
   // MARK: Applying
 
   /// Moves the baselined findings of a report to `suppressed`, and returns the notices to print.
-  func apply(to report: inout CheckReport, scope: BaselineScope) -> [String] {
+  /// `isChecked` returns whether the run would have reported the finding of an entry.
+  func apply(to report: inout CheckReport, isChecked: (Entry) -> Bool) -> [String] {
     let today = CalendarDay(daysSince1970: System.daysSince1970)
     let matches = matches(report)
     var notices: [String] = []
@@ -156,7 +157,7 @@ package struct Baseline: Sendable, Equatable {
     report.findings = fresh
     let met = Set(matches.compactMap { $0.entry?.fingerprint })
     let unmatched = entries.filter { !met.contains($0.fingerprint) }
-    let idle = Set(unmatched.filter(scope.covers).map(\.fingerprint)).count
+    let idle = Set(unmatched.filter(isChecked).map(\.fingerprint)).count
     if idle > 0 {
       notices.append(
         "\(idle) baseline \(idle == 1 ? "entry no longer matches" : "entries no longer match") "

@@ -43,6 +43,11 @@ package struct BaselineUpdate {
     baseline.entries += added
   }
 
+  /// Applies the new baseline to the report that it was made from. Returns a notice for each expired entry.
+  package func apply(to report: inout CheckReport) -> [String] {
+    baseline.apply(to: &report) { _ in false }
+  }
+
   /// Returns the entries whose finding is gone. A finding may need several files, of which the run had
   /// only some, so the baseline's own directory is checked before an entry is given up.
   private static func obsoleteEntries(

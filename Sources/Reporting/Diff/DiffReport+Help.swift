@@ -22,12 +22,14 @@ extension DiffReport {
     let worse = entries.filter(\.isWorse)
     var commands: [String] = []
     var comments: [String] = []
+    var incomplete: [String] = []
     for entry in worse {
       switch entry.acceptance {
       case .command(let command): commands.append(command.text)
       case .comments(let own): comments += own.map { "\($0.place)  \($0.text)" }
-      case .impossible, nil: break
+      case .impossible, nil: continue
       }
+      if entry.hasUnexplainedRegression { incomplete.append(entry.name) }
     }
 
     let steps = [
@@ -38,7 +40,13 @@ extension DiffReport {
       Help(sentence: "If this is deliberate, add each comment above its line:", lines: comments),
     ]
     let others = worse.filter { $0.acceptance == nil }.map(\.helpWithoutNewComment).uniqued
-    return others.map { Help(sentence: $0) } + steps.filter { !$0.lines.isEmpty }
+    let additions = incomplete.map { name in
+      Help(
+        sentence:
+          "\(name) has another regression, so also add `# haplan: ignore[regression] REASON` to its config."
+      )
+    }
+    return others.map { Help(sentence: $0) } + steps.filter { !$0.lines.isEmpty } + additions
   }
 }
 

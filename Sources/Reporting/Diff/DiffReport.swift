@@ -145,6 +145,8 @@ package struct DiffReport {
     package var revealed: [LocatedFinding] = []
     /// The way to accept the new errors and warnings; `nil` if there are none.
     package var acceptance: Acceptance?
+    /// Whether a regression would remain after that, because no finding explains it.
+    package var hasUnexplainedRegression = false
     /// Whether the totals include the entry. They omit a fragment, and a cluster that may have changed unseen.
     package var isCounted = true
     /// The reasons that the change gives for what it suppresses or accepts.

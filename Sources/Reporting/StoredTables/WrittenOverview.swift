@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The Markdown table with one row per cluster, as found directly above a document's first table.
+/// The Markdown table with one row per cluster, as found above a document's first table.
 struct WrittenOverview {
   let place: Range<String.Index>
   private let rows: [(line: Int, text: String)]
@@ -17,11 +17,13 @@ struct WrittenOverview {
     let above = zip(1..., text[..<table.place.lowerBound].documentLines).map { number, line in
       (line: number, text: line.withoutIndentation)
     }
-    let upward = above.reversed().drop(while: \.text.isEmpty).prefix { $0.text.hasPrefix("|") }
-    let grid = Array(upward.reversed())
-    guard let header = grid.first, let last = grid.last,
-      TableMarkdown.overviewHeaders.contains(String(header.text))
+    guard
+      let start = above.lastIndex(where: { TableMarkdown.overviewHeaders.contains(String($0.text)) }
+      )
     else { return nil }
+
+    let grid = above[start...].prefix { $0.text.hasPrefix("|") }
+    guard let header = grid.first, let last = grid.last else { return nil }
 
     place = header.text.startIndex..<last.text.endIndex
     rows = grid.dropFirst(Self.headerLineCount).map { ($0.line, String($0.text)) }

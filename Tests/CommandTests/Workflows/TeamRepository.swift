@@ -34,6 +34,8 @@ struct TeamRepository {
 
     let tables = try run(["table", "-o", "markdown", "clusters"]).stdout
     let annotated = tables.replacing("\n-->\n", with: "\n-->\n\nWe reviewed this in March.\n")
+      .replacing(
+        "<!-- haplan table", with: "The details follow.\n\n<!-- haplan table", maxReplacements: 1)
     try directory.write(Self.page, "{{< toc >}}\n\n# Design\n\n\(annotated)\nThe end.\n")
 
     _ = try run(["check", "--write-baseline", Self.baseline, "clusters"])

@@ -177,4 +177,12 @@ import Testing
   @Test func `a partial check does not call other entries stale`() throws {
     #expect(try run("check --baseline baseline.json clusters/b.yaml").stderr.isEmpty)
   }
+
+  @Test func `writing a baseline reports an entry that has expired`() throws {
+    try directory.write(
+      "baseline.json", try directory.read("baseline.json").replacing("2999", with: "2020"))
+    let result = try run("check --write-baseline baseline.json clusters")
+    #expect(result.status == 0 && result.stderr.contains("expired on 2020-01-31"))
+    #expect(!result.stdout.contains("Accepted"))
+  }
 }
