@@ -73,6 +73,13 @@ package enum InitTemplate: String, CaseIterable, Sendable {
   /// The path of the spec's JSON Schema, for editors that validate YAML.
   package static let schemaPath = "cluster.schema.json"
 
+  /// Whether the file at `specPath` is a description, whose keys the schema of a spec would reject.
+  package static var isExistingFileDescription: Bool {
+    var options = Options()
+    options.paths = [specPath]
+    return Reading.read(options).models.contains(where: \.stated.isDescription)
+  }
+
   /// Returns a valid starter spec. If the directory contains one cluster, its files become the
   /// spec's `sources`. Returns `nil` if it contains several, which need no spec.
   package static func spec(in directory: String) -> String? {

@@ -33,8 +33,9 @@ package enum Schemas {
   /// Returns the shape of a schema, or `nil` for an unknown name.
   static func shape(of name: String) -> Shape? { shapes.first { $0.name == name }?.shape }
 
-  /// Returns a schema as JSON, or `nil` for an unknown name.
-  package static func bytes(of name: String) -> [UInt8]? {
+  /// Returns a schema as JSON, or `nil` for an unknown name. Unless `allowsDescriptions` is set, a
+  /// cluster file without a header must be a spec too.
+  package static func bytes(of name: String, allowsDescriptions: Bool = true) -> [UInt8]? {
     guard let (_, shape, allowsUnknownKeys) = shapes.first(where: { $0.name == name }) else {
       return nil
     }
@@ -47,7 +48,8 @@ package enum Schemas {
     // Without a header, a file may be a description, whose other keys and shapes are valid too.
     return head.with([
       "if": hasHeader, "then": writer.schema(of: shape),
-      "else": writer.openSchema(of: ClusterSchema.body),
+      "else": allowsDescriptions
+        ? writer.openSchema(of: ClusterSchema.body) : writer.schema(of: ClusterSchema.body),
     ]).render()
   }
 

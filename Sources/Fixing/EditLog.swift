@@ -1,4 +1,6 @@
+internal import ClusterModel
 internal import FaultTolerance
+internal import HaplanKit
 internal import Reporting
 internal import Rules
 internal import Syntax
@@ -68,13 +70,22 @@ struct EditLog {
     }
     for (finding, fix) in resolved.sorted(by: { $0.0.span < $1.0.span }) {
       guard let index = addFix(entry(finding, fix), setting: fix.values) else { continue }
-      // Both components have these flags.
-      let owner = finding.category == .leaderElection ? finding.componentTitle : nil
+      let owner = Self.owner(ofFlagIn: finding, state: state)
       let changes = fix.edits.uniqued(by: \.span.file).map {
         LocatedChange(owner.map { " for \($0)" } ?? "", by: $0)
       }
       add(changes, cluster: finding.cluster, fix: index)
     }
+  }
+
+  /// Returns the component whose leader election flag a finding is about, or both if they share its line.
+  private static func owner(ofFlagIn finding: Finding, state: FixState) -> String? {
+    guard finding.category == .leaderElection else { return nil }
+
+    let sets = state.reading.models.first { $0.name == finding.cluster }?.flagSets ?? []
+    let owners = sets.filter { $0.flags.contains { $0.valueSpan == finding.span } }
+    let programs = owners.map(\.component.program).uniqued.sorted()
+    return programs.count > 1 ? Words.listed(programs) : finding.componentTitle
   }
 
   /// Adds a fix. Returns its index, or `nil` if it became part of an earlier one for the same flag.

@@ -68,6 +68,9 @@ package struct FixAttribution {
       plan(share.steps, for: index)
       findings[index].guess = share.guess
       findings[index].mentionRemoval(of: removed)
+      if edit.option.cluster.etcd.voters.count > original.etcd.voters.count {
+        findings[index].mentionGrowth(ofEtcdTo: edit.option.cluster.etcd.voters.count)
+      }
     }
   }
 
@@ -121,6 +124,12 @@ package struct FixAttribution {
 }
 
 extension Finding {
+  /// Explains why the fix for a short list has more etcd members than the message.
+  fileprivate mutating func mentionGrowth(ofEtcdTo count: Int) {
+    guard let label, category == .etcdEndpoints else { return }
+    self.label = "\(label) (etcd grows to \(count) members)"
+  }
+
   /// Explains why the fix for a short list omits a machine that the label calls missing.
   fileprivate mutating func mentionRemoval(of machines: [String]) {
     let named = risk.names.filter(machines.contains)

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import HaplanKit
 package import Reporting
 internal import Rules
@@ -87,6 +88,8 @@ package struct FixResult {
   package internal(set) var skipped: [Entry] = []
   /// The topology changes that were applied, in order.
   package internal(set) var topologyChanges: [TopologyChange] = []
+  /// The clusters before the run.
+  package internal(set) var originalClusters: [Cluster] = []
   /// The edits behind `topologyChanges`.
   var topologyEdits: [TopologyEdit] = []
   /// Every change that was made, located in the edited files.

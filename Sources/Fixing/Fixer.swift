@@ -290,6 +290,7 @@ package struct Fixer {
     let plans = plans ?? topologyPlans(in: state)
 
     var result = FixResult(reading: state.reading, report: state.report)
+    result.originalClusters = original.reading.describedClusters
     result.applied = log.applied
     result.skipped = fixes.skipped(in: state, refusal: refusal, obstacle: obstacle)
     result.topologyChanges = topologyEdits.map(\.change)

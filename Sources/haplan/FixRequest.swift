@@ -65,7 +65,10 @@ struct FixRequest {
       if !input.isQuiet { printNotices(result) }
       return
     }
-    if !blocks.isEmpty { blocks += FixText.verdicts(of: result.changedClusters, on: terminal) }
+    if !blocks.isEmpty {
+      blocks += FixText.verdicts(
+        of: result.changedClusters, originals: result.originalClusters, on: terminal)
+    }
     blocks += FixText.remainder(result.tasks, on: terminal)
     Output.printToStandardError(blocks.joined(separator: "\n"))
   }

@@ -58,6 +58,7 @@ struct Haplan: ParsableCommand {
     "compare": ["diff", "table --compare"], "improve --fix": ["improve --write"],
     "check --write": ["check --fix", "improve --write"], "check --dry-run": ["check --diff"],
     "improve --dry-run": ["improve --diff"], "check --format": ["check -o FORMAT"],
+    "version": ["--version"],
   ]
 
   /// The commands that the user probably meant, if the first argument is not one.
@@ -65,8 +66,31 @@ struct Haplan: ParsableCommand {
     let words = CommandLine.arguments.dropFirst()
     guard let word = words.first, !word.hasPrefix("-") else { return [] }
     if let meant = words.firstResult({ equivalents["\(word) \($0)"] }) { return meant }
-    if commandNames.contains(word) { return [] }
-    return equivalents[word] ?? [Spelling.nearest(to: word, among: commandNames)].compactMap(\.self)
+    if commandNames.contains(word) { return formatGivenAsFlag.map { ["\(word) -o \($0)"] } ?? [] }
+    if let meant = equivalents[word] { return meant }
+
+    let isPath = System.kind(of: word) != nil || word.contains { "./".contains($0) }
+    if isPath { return ["check \(ShellWord.quoted(Visible.text(word)))"] }
+    return [Spelling.nearest(to: word, among: commandNames)].compactMap(\.self)
+  }
+
+  /// The format in a flag such as `--json`, if the command accepts it as the value of `-o`.
+  private static var formatGivenAsFlag: String? {
+    let words = arguments
+    return words.indices.firstResult { index in
+      guard words[index].hasPrefix("--") else { return nil }
+
+      let format = String(words[index].dropFirst(2))
+      var corrected = words
+      corrected.replaceSubrange(index...index, with: ["-o", format])
+      return (try? parseAsRoot(corrected)) == nil ? nil : format
+    }
+  }
+
+  /// Returns the parser's message without its suggestion, which ends the first line.
+  private static func withoutSuggestion(_ text: String) -> String {
+    guard let start = text.firstRange(of: " Did you mean '")?.lowerBound else { return text }
+    return String(text[..<start] + text[start...].drop { !$0.isNewline })
   }
 
   /// The value of `-o`, if it looks like a file name. No format has a dot or a slash.
@@ -108,7 +132,7 @@ struct Haplan: ParsableCommand {
     guard isAsked else {
       let meant = meantCommands.map { "'haplan \($0)'" }
       // The parser suggests the flag with the closest spelling, which is not the one that was meant.
-      let message = meant.isEmpty ? text : text.replacing(" Did you mean '--diff'?", with: "")
+      let message = meant.isEmpty ? text : withoutSuggestion(text)
       let problem = message.trimmingPrefix("Error: ").replacing("[<paths> ...]", with: "[PATHS...]")
         .replacing("[<options>]", with: "[options]")
       Output.printToStandardError("haplan: \(problem)\n")

@@ -65,6 +65,7 @@ struct ReviewOptions: ParsableArguments {
     let designs = try paths.map { path -> Design in
       var own = request
       own.options.paths = [path]
+      own.options.comparesDesigns = true
       let design = try Design(own, path: path)
       try Output.exitOnProblems(of: design.reading)
       guard !design.table.clusters.isEmpty else { throw Refusal("\(path) describes no cluster") }

@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import Reliability
+internal import Syntax
 
 extension Assessment {
   /// The result of checking a service against a set of failures.
@@ -135,8 +136,8 @@ extension Assessment {
   private func reason(unplacedAt levels: Set<String>) -> String {
     let level = cluster.levels.first(where: levels.contains) ?? ""
     let names = (model.unplaced[level] ?? []).map(\.element.name)
-    return
-      "\(names.first ?? "a machine")\(names.count > 1 ? " and others have" : " has") no \(DomainType(level).noun)"
+    let subject = names.isEmpty ? "a machine" : Words.few(names)
+    return "\(subject) \(names.count > 1 ? "have" : "has") no \(DomainType(level).noun)"
   }
 }
 

@@ -77,9 +77,8 @@ extension Assessment {
     guard isKnown, rows.allSatisfy({ $0.reason == nil }) else { return state(.unknown) }
     let limits = rows.filter { $0.figures?.weakestCut != nil }.compactMap(\.tolerance.limit)
     let spare = limits.reduce(isBlocked ? max(0, up - 1) : up, min)
-    let mayKeepVIP = component == .apiServer && spare > 0 && working.model.isVIPReleaseUnknown
     return state(
-      mayKeepVIP || rows.contains(where: \.tolerance.isInDoubt) ? .atMost(spare) : .exact(spare),
+      rows.contains(where: \.tolerance.isInDoubt) ? .atMost(spare) : .exact(spare),
       canFailOver: spare > 0 || up > 1 && figures.allSatisfy { $0.bestCase > 0 })
   }
 
@@ -183,5 +182,18 @@ extension Cluster {
   package func failsToStart(_ component: Component) -> Bool {
     refused.contains { $0.component == component }
       && !invocations(of: component).contains { starts($0) }
+  }
+}
+
+extension Cluster {
+  /// The components that have several replicas, of which at least one runs without leader election.
+  package var componentsWithoutElection: [Component] {
+    Component.electing.filter { component in
+      let replicas = component == .scheduler ? schedulers : controllerManagers
+      let configured = replicas.map(\.invocation).filter {
+        $0.flag(LeaderElection.electFlag) != nil
+      }
+      return replicas.count > 1 && configured.contains { LeaderElection($0).elect.value == false }
+    }
   }
 }

@@ -13,7 +13,9 @@ extension FailureList {
       $0.expires == nil && $0.restartFailure != nil && result(of: $0.element) == .down
     }
 
-    let single = types.flatMap(summary) + harmfulComponents + rows(links.map { .link($0, $1) })
+    // Without the config of a VIP's holder, such a row would say nothing about this design.
+    let crashes = harmfulComponents.filter { $0.effect.causes != [.vipMayStay] }
+    let single = types.flatMap(summary) + crashes + rows(links.map { .link($0, $1) })
     let isUrgent = assessment.isSinglePointOfFailure
     return single.filter(isUrgent) + single.filter { !isUrgent($0) } + multiples
       + rows(restarts.map { .restart($0.element) })

@@ -116,7 +116,7 @@ extension DescribedCluster {
 
     addFlags(to: &reader.part)
     addEndpoint(to: &reader)
-    reader.part.endpointPolicy = reader.part.endpointPolicy ?? description.endpointPolicy
+    reader.part.endpointPolicy = reader.part.endpointPolicy ?? endpointPolicy
     reader.part.kubernetesVersion = reader.part.kubernetesVersion ?? version
     reader.part.stated.networks =
       description.networks

@@ -17,10 +17,12 @@ package struct DescribedCluster {
   package private(set) var uncounted: [MachineRow] = []
   private(set) var version: Located<String>?
   private(set) var endpoint: Located<String>?
+  private(set) var endpointPolicy: Located<EndpointPolicy>?
   package let description: Description
 
   init(_ description: Description) {
     self.description = description
+    endpointPolicy = description.endpointPolicy
     (settings, guesses, problems) = (
       description.settings, description.guesses, description.problems
     )
@@ -97,7 +99,12 @@ package struct DescribedCluster {
       let flag = description.endpointLists.first {
         KeyTerms.words(of: $0.list.key).count == 2 && $0.list.key.inLowercase.hasSuffix("servers")
       }
-      guard let flag, !others.isEmpty else { return [list] + others }
+      guard let flag else { return [list] + others }
+      guard !others.isEmpty else {
+        // The only list is both the members and the flag's value.
+        endpointPolicy = endpointPolicy ?? Located(.all, list.span)
+        return [list]
+      }
       settings.append(flag.setting)
       return description.endpointLists.map(\.list).filter { $0.span != flag.list.span }
     }

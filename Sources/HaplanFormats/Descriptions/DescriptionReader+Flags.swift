@@ -71,6 +71,10 @@ extension DescriptionReader {
     if isInFlagList, namedComponent == nil, name == "advertise-address" {
       return (name, .apiServer)
     }
+    // Outside a list of flags, `apiserver_count` is the number of nodes.
+    if isInFlagList, listingComponent == nil, name == "apiserver-count" {
+      return (name, .apiServer)
+    }
 
     guard let listingComponent else { return nil }
     let isCamelCase = name.contains(where: \.isUppercase)

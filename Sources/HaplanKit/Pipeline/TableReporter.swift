@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
 internal import SystemCalls
@@ -19,6 +20,26 @@ package enum TableReporter {
     }
     return TableReport(
       clusters: answered.map(\.assessment), files: reading.files, version: HaplanVersion.text)
+  }
+
+  /// Compares designs, and evaluates the requirements of each for all of them. The designs must have been
+  /// read with `Options.comparesDesigns`.
+  package static func comparison(of reports: [(path: String, table: TableReport)])
+    -> DesignComparison
+  {
+    let designs = reports.flatMap(\.table.clusters)
+    return DesignComparison(reports) { design in
+      var evaluated = Set(RequirementResult.all(of: design).map(\.id))
+      return designs.compactMap { other in
+        let stated = RequirementResult.all(of: other).map(\.id)
+        if evaluated.isSuperset(of: stated) { return nil }
+
+        evaluated.formUnion(stated)
+        return other.cluster.stated.requirements.map {
+          Assessment(design.cluster.requiringOnly($0))
+        }
+      }
+    }
   }
 
   /// A box that passes an assessment from its worker thread to the main thread.

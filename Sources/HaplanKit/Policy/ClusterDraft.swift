@@ -222,7 +222,7 @@ package struct ClusterDraft {
         "load-balancers: [{name: api, kind: dns}]  # if a DNS name resolves to every node",
         "load-balancers: []  # if there is no load balancer or VIP",
       ]
-    case .nodeCount, .foundNodes, .inventoryGroups, .allEtcdEndpoints, .roundRobin: []
+    case .nodeCount, .foundNodes, .inventoryGroups, .roundRobin: []
     }
   }
 }

@@ -98,9 +98,18 @@ package struct CheckReport {
         accepted[cluster.name, default: []]
         .filter { $0.finding.severity > .note && ($0.isInSource || isFatal) }
         .map { "\($0.finding.rule), \($0.terms)" }.uniqued
+      // The finding about an unedited starter spec already says to edit it.
+      if cluster.cluster.stated.isStarter, !findings.isEmpty {
+        summary.source = nil
+        summary.next.removeAll { $0 == .editStarterSpec }
+      }
       summary.fixSteps = []
       summary.listsEveryKey = isWhole
-      if isWhole { summary.next += summary.furtherSteps }
+      if isWhole {
+        summary.next += summary.furtherSteps
+      } else {
+        summary.removeRepetition(of: cluster.cluster)
+      }
       return (cluster.name, summary)
     }
   }

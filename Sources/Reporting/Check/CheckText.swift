@@ -63,10 +63,8 @@ package enum CheckText {
   private static func summaryBlock(of report: CheckReport, on terminal: Terminal, ending: Footer)
     -> String?
   {
-    // An unedited spec from `haplan init` describes no real cluster, so its finding is enough.
-    let isStarter =
-      report.clusters.allSatisfy(\.cluster.stated.isStarter) && !report.findings.isEmpty
-    guard !report.clusters.isEmpty, !isStarter else { return nil }
+    if report.clusters.isEmpty { return nil }
+
     let list = SummaryList(report.summariesBesideFindings(isWhole: ending.isWhole))
     return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
   }

@@ -62,28 +62,15 @@ struct FindingBlock {
     return joined
   }
 
-  /// Prints each change once: under the finding that needs the fewest, and last under a requirement.
+  /// Prints each change once.
   private static func referringToOtherFixes(_ blocks: [FindingBlock]) -> [FindingBlock] {
-    func rank(_ index: Int) -> [Int] {
-      let finding = blocks[index].first
-      let isRequirement = finding.rule == Catalog.unmetRequirement.name
-      return [finding.hasSharedFix ? 1 : 0, isRequirement ? 1 : 0, finding.remedySteps.count]
-    }
-
-    var result = blocks
-    var printed: [String?: Set<String>] = [:]
-    for index in blocks.indices.sorted(by: { rank($0).lexicographicallyPrecedes(rank($1)) }) {
-      let finding = blocks[index].first
-      // A finding about a file has no cluster.
-      let own = finding.remedySteps.filter { step in
-        ![finding.cluster, nil].contains { printed[$0]?.contains(step) == true }
+    zip(blocks, blocks.map(\.first).ownRemedySteps).map { block, steps in
+      var block = block
+      if block.others.isEmpty, steps != block.first.remedySteps {
+        block.first.limitRemedy(to: steps)
       }
-      printed[finding.cluster, default: []].formUnion(own)
-      if finding.hasSharedFix, blocks[index].others.isEmpty, own != finding.remedySteps {
-        result[index].first.limitRemedy(to: own)
-      }
+      return block
     }
-    return result
   }
 
   /// Returns everything that the findings of a block must have in common.
@@ -121,6 +108,31 @@ struct FindingBlock {
         "\(files.path(file)):\(Words.truncated(lines.uniqued.sorted().map(String.init), after: 6))"
     }.sorted { $0.precedes($1) }
     return entry
+  }
+}
+
+extension [Finding] {
+  /// For each finding, the steps of its remedy to print. A change that several findings need goes to the
+  /// one that needs the fewest, and last to a requirement.
+  var ownRemedySteps: [[String]] {
+    func rank(_ index: Int) -> [Int] {
+      let finding = self[index]
+      let isRequirement = finding.rule == Catalog.unmetRequirement.name
+      return [finding.hasSharedFix ? 1 : 0, isRequirement ? 1 : 0, finding.remedySteps.count]
+    }
+
+    var result = map(\.remedySteps)
+    var printed: [String?: Set<String>] = [:]
+    for index in indices.sorted(by: { rank($0).lexicographicallyPrecedes(rank($1)) }) {
+      let finding = self[index]
+      // A finding about a file has no cluster.
+      let own = finding.remedySteps.filter { step in
+        ![finding.cluster, nil].contains { printed[$0]?.contains(step) == true }
+      }
+      printed[finding.cluster, default: []].formUnion(own)
+      if finding.hasSharedFix { result[index] = own }
+    }
+    return result
   }
 }
 

@@ -17,6 +17,8 @@ package struct DesignComparison {
 
     var values: [String?] { figures.map { $0?.text } }
     var differs: Bool { Set(values).count > 1 }
+    /// Whether this is a failover time that no design determines.
+    var isUnknownTime: Bool { figures.compactMap(\.self).allSatisfy { $0.meaning == .unknownTime } }
     var cells: [String] { values.map { $0 ?? "–" } }
   }
 
@@ -42,7 +44,7 @@ package struct DesignComparison {
   /// The rows for people by section, without empty sections. The smallest outage is omitted, because
   /// it may count machines for one design and zones for another.
   var groups: [(title: String, rows: [Row])] {
-    let shown = allRows.filter { $0.id != "smallestOutage" }
+    let shown = allRows.filter { $0.id != "smallestOutage" && !$0.isUnknownTime }
     return Group.allCases.map { group in (group.rawValue, shown.filter { $0.group == group }) }
       .filter { !$0.1.isEmpty }
   }
@@ -50,13 +52,17 @@ package struct DesignComparison {
   /// Every row in the order of the sections, for JSON and CSV.
   var allRows: [Row] { Group.allCases.flatMap { group in rows.filter { $0.group == group } } }
 
-  /// `costs` has the cost of each design, if they were planned.
-  package init(_ designs: [(name: String, assessment: Assessment)], costs: [String] = []) {
+  /// `costs` has the cost of each design, if they were planned. `variants` returns a design under the
+  /// requirements of each of the others.
+  package init(
+    _ designs: [(name: String, assessment: Assessment)], costs: [String] = [],
+    variants: (Assessment) -> [Assessment] = { _ in [] }
+  ) {
     names = designs.map(\.name)
-    var caveats: [(text: String, design: String)] = []
+    var caveats: [Caveat] = []
     var failoverNotes = caveats
     for (column, design) in designs.enumerated() {
-      let figures = DesignFigures(design.assessment)
+      let figures = DesignFigures(design.assessment, variants: variants(design.assessment))
       for figure in figures.all {
         let index = rows.firstIndex { $0.id == figure.id } ?? rows.count
         if index == rows.count {
@@ -67,7 +73,9 @@ package struct DesignComparison {
         }
         rows[index].figures[column] = figure.value
       }
-      if let note = figures.etcdFailoverNote { failoverNotes.append((note, design.name)) }
+      if let note = figures.etcdFailoverNote {
+        failoverNotes.append((.init(label: "Failover", text: note), design.name))
+      }
       if figures.isIncomplete { incompleteDesigns.append(design.name) }
       caveats += figures.caveats.map { ($0, design.name) }
       assumptions += figures.decisiveAssumptions.map { ($0, design.name) }
@@ -81,14 +89,30 @@ package struct DesignComparison {
       assumptions = []
     }
     if failoverNotes.count < designs.count { caveats = failoverNotes + caveats }
-    notes = caveats.map(\.text).uniqued.map { text in
-      let owners = caveats.filter { $0.text == text }.map(\.design)
-      return text + (owners.count == names.count ? "" : " (\(Words.listed(owners)))") + "."
+    notes = caveats.grouped(by: \.line.label).map(note)
+  }
+
+  private typealias Caveat = (line: Summary.Line, design: String)
+
+  /// Returns one note for the caveats with one label. Those that all designs share come first.
+  private func note(for caveats: [Caveat]) -> String {
+    var shared: [String] = []
+    var particular: [String] = []
+    for group in caveats.grouped(by: \.line.text) {
+      let owners = group.map(\.design).uniqued
+      if owners.count == names.count {
+        shared.append(group[0].line.text)
+      } else {
+        particular.append("\(group[0].line.text) (\(Words.listed(owners)))")
+      }
     }
+    return "\(caveats[0].line.label): \((shared + particular).joined(separator: "; "))."
   }
 
   /// Compares the clusters of several paths. Those with the same name go by their paths.
-  package init(_ reports: [(path: String, table: TableReport)]) {
+  package init(
+    _ reports: [(path: String, table: TableReport)], variants: (Assessment) -> [Assessment]
+  ) {
     let names = reports.flatMap(\.table.clusters).map(\.cluster.name)
     self.init(
       reports.flatMap { path, table in
@@ -97,6 +121,6 @@ package struct DesignComparison {
           let place = table.clusters.count == 1 ? path : "\(path): \(name)"
           return (name: names.count { $0 == name } == 1 ? name : place, assessment: assessment)
         }
-      })
+      }, variants: variants)
   }
 }

@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// One cell of a comparison.
@@ -8,11 +9,12 @@ struct DesignFigure {
   enum Meaning: Equatable {
     case count(Int)
     case down
+    case unknownTime
     case requirement(isMet: Bool)
   }
 
   let text: String
-  /// `nil` if the value is unknown or only a bound, or if the conclusion does not use it.
+  /// `nil` if a count is unknown or only a bound, or if nothing depends on the value.
   let meaning: Meaning?
 
   init(_ text: String, meaning: Meaning? = nil) {
@@ -34,7 +36,8 @@ struct DesignFigures {
   private(set) var all:
     [(id: String, group: DesignComparison.Group, title: String, noun: String, value: DesignFigure)] =
       []
-  private(set) var caveats: [String] = []
+  /// The limits of the figures, with one clause each.
+  private(set) var caveats: [Summary.Line] = []
   /// The assumptions without which the design would survive fewer failures.
   private(set) var decisiveAssumptions: [String] = []
   /// The time that API servers need to leave a dead etcd member, if they list several.
@@ -42,7 +45,8 @@ struct DesignFigures {
   /// Whether the figures leave out how clients reach the API, or rest on a typical topology.
   let isIncomplete: Bool
 
-  init(_ described: Assessment) {
+  /// `variants` are the same design under the requirements of the other designs.
+  init(_ described: Assessment, variants: [Assessment]) {
     let assessment = described.typicalTopology?.assessment ?? described
     let table = assessment.isPartial ? nil : ComponentTable(assessment)
     let components = table?.rows ?? []
@@ -52,10 +56,10 @@ struct DesignFigures {
     for row in components where row.canFailOver && !row.isSecondaryEtcd {
       add(
         "failover/\(row.failureClass.name)", .failover, Words.noun(of: row.failureClass),
-        DesignFigure(row.failover ?? "unknown"))
+        row.failover.map { DesignFigure($0) } ?? DesignFigure("unknown", meaning: .unknownTime))
     }
     etcdFailoverNote = table?.reconnection.map {
-      "An API server that lists several etcd members can take \($0) to leave a dead one"
+      "an API server that lists several etcd members can take \($0) to leave a dead one"
     }
     let isDown = assessment.status(of: .controlPlane) == .down
     let outage = ComponentTable.smallestOutage(assessment).flatMap { cut in
@@ -68,7 +72,7 @@ struct DesignFigures {
       add("availability", .result, "API availability", DesignFigure(percentage))
       add("downtime", .result, "downtime", DesignFigure(downtime))
     }
-    for result in RequirementResult.all(of: described) {
+    for result in ([described] + variants).flatMap(RequirementResult.all).uniqued(by: \.id) {
       let meaning: DesignFigure.Meaning? =
         result.status == .notProven ? nil : .requirement(isMet: result.status == .met)
       add(
@@ -76,21 +80,25 @@ struct DesignFigures {
         DesignFigure(result.result, meaning: meaning))
     }
     let summary = described.summaryWithoutFix
-    if !summary.errors.isEmpty {
-      add("errors", .result, "config errors", DesignFigure("\(summary.errors.count)"))
+    // An unmet requirement has its own row, whichever design states it.
+    let errors = summary.errors.count { $0 != Catalog.unmetRequirement.name }
+    if errors > 0 {
+      add("errors", .result, "config errors", DesignFigure("\(errors)"))
     }
-    caveats =
-      (described.typicalTopology.map { ["Evaluated \($0.words)"] } ?? [])
-      + summary.caveatLines.map { "\($0.label): \($0.text)" }
-    caveats += [table?.missingTimes].compactMap { $0.map { "Not covered: \($0)" } }
-    caveats += described.availabilityPremises.map { "\($0.label): \($0.text)" }
+    caveats = [Summary.Line]("Evaluated", [described.typicalTopology?.words]) + summary.caveatLines
+    if described.availabilityWords != nil {
+      caveats += [Summary.Line]("Failure rates", described.failureRatePhrases)
+      caveats += [Summary.Line]("Left out of the availability", described.availabilityOmissions)
+    }
     decisiveAssumptions = described.reviewAssumptions.map(\.text)
     if assessment.elements(of: .loadBalancer).isEmpty,
       assessment.cluster.balancers.contains(where: { $0.kind != .nodeLocal })
     {
       decisiveAssumptions.append("the managed load balancer stays up")
     }
-    if assessment.cluster.spansSites { caveats.append("Latency between sites is not modeled") }
+    if assessment.cluster.spansSites {
+      caveats += [Summary.Line]("Not covered", ["latency between sites"])
+    }
   }
 
   private mutating func add(

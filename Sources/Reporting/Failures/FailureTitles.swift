@@ -43,6 +43,37 @@ extension FailureList {
     }
   }
 
+  /// Returns a phrase without "both", "either" or "the only", and the failure that it means in another
+  /// version of the cluster. Returns `nil` if the usual phrase is true for both versions.
+  func generalizing(_ failure: ReviewedFailure, to other: FailureList)
+    -> (phrase: String, failure: ReviewedFailure)?
+  {
+    if phrase(for: failure) == other.phrase(for: failure) { return nil }
+
+    switch failure {
+    case .any(let count, let kind):
+      return ("any \(Words.counted(count, Words.noun(of: kind)))", failure)
+    case .other(let type, than: []):
+      return ("any 1 \(Words.noun(of: type))", failure)
+    case .each(let elements) where elements[0].failureClass == .machine:
+      var parts: [String] = []
+      var meant: [Element] = []
+      for group in elements.grouped(by: { machines.kinds[$0] }) {
+        guard let noun = collectiveNoun(for: group) else {
+          parts += names(of: group)
+          meant += group
+          continue
+        }
+        parts.append("any 1 \(noun)")
+        meant += other.assessment.elements(of: .machine).filter {
+          other.machines.kinds[$0] == machines.kinds[group[0]]
+        }
+      }
+      return (Words.listed(parts, "or"), meant.isEmpty ? failure : .each(meant))
+    default: return nil
+    }
+  }
+
   /// Returns the machines of a failure domain: `cp1, cp2, lb1`, or `2 control-plane nodes`.
   func contents(of domain: Element) -> String? {
     guard let all = machines.contents[domain] else { return nil }

@@ -60,11 +60,16 @@ package enum FixText {
     }
   }
 
-  /// Returns the block with a sentence for each cluster.
-  package static func verdicts(of clusters: [Cluster], on terminal: Terminal) -> [String] {
+  /// Returns the block with a sentence for each cluster. `originals` are the clusters before the changes.
+  package static func verdicts(of clusters: [Cluster], originals: [Cluster], on terminal: Terminal)
+    -> [String]
+  {
     let lines = clusters.flatMap { cluster in
-      terminal.fitted(
-        Headline(Assessment(cluster), isAfterChange: true).sentence, first: "", rest: "  ")
+      let assessment = Assessment(cluster)
+      let original = originals.first { $0.name == cluster.name }
+      let isUnchanged = original.map { Assessment($0).verdict } == assessment.verdict
+      let headline = Headline(assessment, adverb: isUnchanged ? "still" : "now")
+      return terminal.fitted(headline.sentence, first: "", rest: "  ")
     }
     return lines.isEmpty ? [] : [block(lines)]
   }

@@ -106,7 +106,10 @@ struct PictureModel {
     let machines = PictureMachines(cluster)
     name = cluster.name
     about = "control plane" + (cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? "")
-    summary = described.summaryWithoutFix
+    var summary = described.summaryWithoutFix
+    // The next steps are for the author, and a picture is for the reviewer.
+    summary.next = []
+    self.summary = summary
     self.machines = machines.all
     members = cluster.etcd.members.map { Member($0, of: cluster) }
     balancers = cluster.balancers

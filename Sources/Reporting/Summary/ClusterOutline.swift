@@ -13,9 +13,7 @@ extension Cluster {
     let countsMembers = etcd.isComplete && etcd.topology?.value != .stacked && datastoreName == nil
     var parts = [control + (countsMembers ? ", " : " with ") + datastoreOutline]
     if stated.balancersStatedAt != nil, !balancers.isEmpty {
-      parts.append(
-        balancers.allSatisfy { $0.kind == .kubeVIP }
-          ? "kube-vip" : Words.counted(balancers.count, "load balancer"))
+      parts.append(balancerOutline)
     }
     if let endpoint, !balancers.contains(where: { $0.vip?.value == endpoint.value }) {
       parts.append("endpoint \(endpoint.value)")
@@ -53,6 +51,12 @@ extension Cluster {
         return names.isEmpty ? nil : "\(noun) \(Words.truncated(names, after: 5))"
       }
     return phrases.isEmpty ? "" : " (\(phrases.joined(separator: "; ")))"
+  }
+
+  private var balancerOutline: String {
+    if balancers.allSatisfy({ $0.kind == .kubeVIP }) { return "kube-vip" }
+    if balancers.map(\.kind) == [.cloud] { return "a managed load balancer" }
+    return Words.counted(balancers.count, "load balancer")
   }
 
   private var nodesOutline: String {

@@ -5,16 +5,16 @@ internal import Syntax
 
 /// Builds a summary's headline and its conditional outcomes.
 struct Headline {
-  private let assessment: Assessment
-  private var cluster: Cluster { assessment.cluster }
+  let assessment: Assessment
+  var cluster: Cluster { assessment.cluster }
 
   /// The word before "survives", with its space.
   private let adverb: String
 
-  /// With `isAfterChange`, the headline says what the cluster "now" survives.
-  init(_ assessment: Assessment, isAfterChange: Bool = false) {
+  /// After a change, `adverb` is "now" or "still".
+  init(_ assessment: Assessment, adverb: String? = nil) {
     self.assessment = assessment
-    adverb = isAfterChange ? "now " : ""
+    self.adverb = adverb.map { $0 + " " } ?? ""
   }
 
   /// The kind of statement that the input supports.
@@ -44,7 +44,7 @@ struct Headline {
   }
 
   /// The cause of the outage that the input shows, if it shows one.
-  private var outage: String? {
+  var outage: String? {
     switch claim {
     case .outcome: assessment.status(of: .controlPlane) == .down ? outageCause : nil
     case .etcdOutcome: etcdOutage
@@ -72,7 +72,17 @@ struct Headline {
   }
 
   /// Whether the headline says what the cluster survives, and names no failure that it does not survive.
-  var isSurvival: Bool { claimsMachineTolerance && fatalLevel == nil && fatalCrash == nil }
+  var isSurvival: Bool { isOnlyAboutLosses && SinglePoints(assessment).independentDomains.isEmpty }
+
+  /// The failure domains after "but not", if the headline ends with them.
+  var closingDomains: [Element] {
+    isOnlyAboutLosses ? SinglePoints(assessment).independentDomains : []
+  }
+
+  /// Whether the headline claims to survive a machine, and has no clause on a crash or on leader election.
+  private var isOnlyAboutLosses: Bool {
+    claimsMachineTolerance && fatalCrash == nil && cluster.componentsWithoutElection.isEmpty
+  }
 
   private var claimsMachineTolerance: Bool {
     claim == .outcome && assessment.machineTolerance ?? 0 > 0
@@ -91,43 +101,6 @@ struct Headline {
         && row.failure.namedElements.contains { failures.machines.hosts[$0] != nil }
     }
     return row.map { failures.phrase(for: $0.failure) }
-  }
-
-  /// An unmet requirement.
-  struct Demand: Hashable, Sendable {
-    /// The words that follow "must".
-    let predicate: String
-    /// Whether the headline ends with the failure domain that breaks the requirement.
-    var isInHeadline = false
-  }
-
-  /// The unmet requirements. Those of a cluster that is down go without saying.
-  var demands: [Demand] {
-    let unmet = assessment.requirements.filter { $0.status == .notMet }
-    guard !unmet.isEmpty, outage == nil else { return [] }
-
-    let fatalLevel = claimsMachineTolerance ? fatalLevel : nil
-    return unmet.map { outcome in
-      let whole = Demand(predicate: RequirementResult(outcome, of: assessment).demand)
-      guard case .survive(let entry, _) = outcome.kind, entry.service == .controlPlane,
-        entry.failures.count == 1, let failures = entry.failures.first
-      else { return whole }
-
-      if failures.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
-        return Demand(predicate: "survive \(failures.count)")
-      }
-      let isInHeadline = failures.count == 1 && failures.failureClass.name == fatalLevel
-      return Demand(predicate: whole.predicate, isInHeadline: isInHeadline)
-    }.uniqued
-  }
-
-  var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
-
-  static func title(_ headline: String, demands: [Demand], isSurvival: Bool) -> String {
-    let marked = headline + (demands.contains(where: \.isInHeadline) ? " (required)" : "")
-    let others = demands.filter { !$0.isInHeadline }.map(\.predicate)
-    guard !others.isEmpty else { return marked }
-    return marked + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(others)
   }
 
   /// Whether the title starts with a verb whose subject is the cluster.
@@ -238,23 +211,18 @@ struct Headline {
     guard let count = row.tolerance.proven else {
       return "fault tolerance unknown" + (row.reason.map { ": \($0)" } ?? "")
     }
+
+    let faults = FaultClauses(assessment)
+    let election = isConditional ? "" : faults.disabledElection
     guard count > 0 else {
-      let names = singlePoints(.machine, rest: "more")
-      let all = (assessment.singlePointsOfFailure(of: .controlPlane) ?? []).filter {
-        $0.failureClass == .machine
-      }
-      let unnamed = cluster.unnamedSubject(for: all.map(\.name))
-      let isPlural = unnamed == nil && names.count > 1
-      let verb =
-        isConditional ? (isPlural ? "would each be" : "would be") : isPlural ? "are each" : "is"
       return (isConditional ? "" : "not highly available: ")
-        + "\(unnamed ?? Words.listed(names)) \(verb) a single point of failure"
+        + faults.singlePoints(isConditional: isConditional) + election
     }
-    let exception = fatalLevel.map(notSurvivedClause) ?? fatalCrash.map { ", but not \($0)" }
-    return survives(
+
+    let survived = survives(
       machines: assessment.assumedClientAccess?.machines ?? count,
-      coversClientAccess: includesClientAccess,
-      isConditional: isConditional) + survivedDomains + (exception ?? "")
+      coversClientAccess: includesClientAccess, isConditional: isConditional)
+    return survived + survivedDomains + faults.exceptions(crash: fatalCrash) + election
   }
 
   /// The claim on machines, narrowed to the components that the input covers.
@@ -268,14 +236,8 @@ struct Headline {
     return "\(subject) \(isConditional ? "would " : adverb)survive \(loss)"
   }
 
-  /// The type of failure domain that has a single point of failure, preferably the main one.
-  private var fatalLevel: String? {
-    guard let main = cluster.mainLevel else { return nil }
-    return ([main] + cluster.levelsWidestFirst).first(where: assessment.hasFatalDomain)
-  }
-
   /// The clauses on the failure domains that are survived, which may be empty.
-  private var survivedDomains: String {
+  var survivedDomains: String {
     guard let main = cluster.mainLevel, !assessment.hasFatalDomain(at: main) else { return "" }
     // A type that nests inside the main one goes without saying, but one that crosses it does not.
     let others = cluster.levelsWidestFirst.filter { level in
@@ -290,20 +252,6 @@ struct Headline {
     guard let count = assessment.tolerance(against: .domain(level)).proven, count > 0
     else { return "" }
     return " or any \(Words.counted(count, DomainType(level).noun))"
-  }
-
-  private func notSurvivedClause(_ level: String) -> String {
-    ", but not of "
-      + Words.named(DomainType(level).noun, singlePoints(.domain(level), rest: "others"))
-  }
-
-  /// Returns the names of the single points of failure of one type; of many, only the first two.
-  private func singlePoints(_ failureClass: FailureClass, rest: String) -> [String] {
-    let points = assessment.singlePointsOfFailure(of: .controlPlane) ?? []
-    let names = points.filter { $0.failureClass == failureClass }.map {
-      cluster.title(of: $0) ?? $0.name
-    }
-    return names.count > 3 ? names.prefix(2) + ["\(names.count - 2) \(rest)"] : names
   }
 
   // MARK: An outage
@@ -348,49 +296,4 @@ struct Headline {
     return Words.listed(balancers + failingPrograms)
   }
 
-  // MARK: etcd on its own
-
-  private var hasQuorum: Bool { cluster.etcd.voters.count(where: \.canVote) >= cluster.etcd.quorum }
-
-  private var etcdOutcome: String {
-    let etcd = cluster.etcd
-    guard etcd.isComplete else {
-      return
-        "fault tolerance unknown: found only \(Words.counted(etcd.members.count, "etcd member"))"
-    }
-    return etcdOutage.map { "down: \($0)" } ?? reducedEtcdTolerance ?? etcdTolerance
-  }
-
-  /// The tolerance that is left if some members reject their config, or `nil` if none is lost that way.
-  private var reducedEtcdTolerance: String? {
-    guard cluster.refused.contains(where: { $0.component == .etcd }),
-      let left = assessment.tolerance(of: .etcdQuorum, against: .etcdMember)?.tolerance.proven,
-      left < cluster.etcd.tolerance
-    else { return nil }
-
-    let cause = "because not all members will start"
-    guard left > 0 else { return "not highly available: etcd cannot lose a member, \(cause)" }
-    return "etcd survives the loss of any \(Words.counted(left, "member")) only, \(cause)"
-  }
-
-  private var etcdOutage: String? {
-    let etcd = cluster.etcd
-    guard etcd.isComplete else { return nil }
-    guard hasQuorum else {
-      return "etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "
-        + "\(etcd.voters.count) voting members up"
-    }
-    return cluster.failsToStart(.etcd) ? "etcd will not start" : nil
-  }
-
-  private var etcdTolerance: String {
-    let (voters, tolerance) = (cluster.etcd.voters.count, cluster.etcd.tolerance)
-    let noun = voters < cluster.etcd.members.count ? "voting member" : "member"
-    if tolerance > 0 {
-      return "etcd survives the loss of any \(tolerance) of its \(voters) \(noun)s"
-    }
-    return voters == 1
-      ? "not highly available: etcd's only \(noun) is a single point of failure"
-      : "not highly available: etcd loses quorum if either of its \(voters) \(noun)s fails"
-  }
 }

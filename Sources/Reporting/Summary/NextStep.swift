@@ -26,7 +26,6 @@ package enum NextStep: Hashable, Sendable {
     case holder(ClusterSite.Holder)
     /// The endpoint's DNS name may resolve to every node. This is an alternative to `balancers`.
     case roundRobin(name: String)
-    case allEtcdEndpoints
   }
 
   /// Repair a running cluster. `input` has the arguments that give `migrate` the cluster.

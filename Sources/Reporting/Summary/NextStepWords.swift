@@ -18,12 +18,24 @@ extension NextStep {
       && !settings.contains { $0.holder != nil }
   }
 
+  /// Whether the step is only to state the load balancers in a spec. Its text then says that they were
+  /// not checked.
+  var asksOnlyForBalancers: Bool {
+    guard case .editSpec(let settings, _, _) = self else { return false }
+    return settings.allSatisfy { setting in
+      switch setting {
+      case .balancers, .roundRobin: true
+      default: false
+      }
+    }
+  }
+
   private var instruction: String {
     func input(_ config: String?) -> String {
       config.map { "the cluster's `paths` in \($0)" } ?? "the input"
     }
-    let example =
-      (yaml.map { ", as in `\($0)`" } ?? "") + settings.compactMap(\.alternative).joined()
+    let alternatives = settings.compactMap(\.alternative).joined()
+    let example = (yaml.map { ", as in `\($0)`" } ?? "") + alternatives
     switch self {
     case .repair(let damage, let tool, let input): return damage.advice(tool, input: input)
     case .growSingleNode(let input):
@@ -53,6 +65,10 @@ extension NextStep {
       }
     case .editSpec(let settings, let path, let hasHeader):
       let place = path + (hasHeader ? " under `spec`" : "")
+      if let yaml, asksOnlyForBalancers {
+        return
+          "to check the load balancer's redundancy too, add `\(yaml)` to \(place)\(alternatives)"
+      }
       return "add \(Words.listed(settings.map(\.subject).uniqued)) to \(place)\(example)"
     case .mergeSpec: return "state the missing facts in a spec\(example), and pass it with --merge"
     case .passNodeCount: return "pass the number of nodes with --control-planes N"
@@ -119,7 +135,6 @@ extension NextStep.Setting {
     case .endpoint: "the endpoint"
     case .balancers(_, 0, _, _, _, _), .roundRobin, .holder: "the load balancer"
     case .balancers, .foundBalancers: "the number of load balancers"
-    case .allEtcdEndpoints: "the etcd members that each API server uses"
     }
   }
 
@@ -145,7 +160,7 @@ extension NextStep.Setting {
     case .foundBalancers(let vip):
       return FlowKey("load-balancers", "{vip: \(YAMLText.scalar(vip))}")
     case .balancers, .holder: return balancerValue.map { FlowKey("load-balancers", $0) }
-    case .allEtcdEndpoints, .roundRobin: return nil
+    case .roundRobin: return nil
     }
   }
 
@@ -154,7 +169,6 @@ extension NextStep.Setting {
     switch self {
     case .endpoint(let address, let isSeen):
       FlowKey("endpoint", isSeen ? YAMLText.scalar(address) : "HOST:PORT")
-    case .allEtcdEndpoints: FlowKey("etcdEndpoints", "all|local")
     default: nil
     }
   }

@@ -324,8 +324,8 @@ struct NextSteps {
   }
 
   private mutating func askEtcdEndpoints() {
-    guard evidence.assumed.contains(.allEtcdEndpoints) else { return }
-    guard cluster.formats != [.haplan] || specPath == nil else { return ask(.allEtcdEndpoints) }
+    let isSpec = cluster.formats == [.haplan] && specPath != nil
+    guard evidence.assumed.contains(.allEtcdEndpoints), !isSpec else { return }
     further.append(.addAPIServerConfig(config: listingConfig))
   }
 }
@@ -337,8 +337,7 @@ extension NextStep.Setting {
     case .inventoryGroups: 0
     case .nodeCount, .foundNodes, .nodeZones: 1
     case .endpoint: 2
-    case .allEtcdEndpoints: 3
-    case .balancers, .foundBalancers, .roundRobin, .holder: 4
+    case .balancers, .foundBalancers, .roundRobin, .holder: 3
     }
   }
 }

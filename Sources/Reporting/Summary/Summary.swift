@@ -73,7 +73,16 @@ package struct Summary: Hashable, Sendable {
   /// Puts a present failure in place of the claim about the design.
   fileprivate mutating func replaceHeadline(withDamage text: String) {
     (headline, isSurvival, awaitsRepair) = (text, false, true)
-    demands = demands.map { Headline.Demand(predicate: $0.predicate) }
+    demands = demands.map { Headline.Demand(predicate: $0.predicate, loss: $0.loss) }
+  }
+
+  /// Removes the lines that only repeat the input or another line.
+  mutating func removeRepetition(of cluster: Cluster) {
+    if cluster.stated.lacksHeader, !cluster.stated.isDescription { readAs = nil }
+    assumed.removeAll { $0 == .sharedLeaseFlags }
+    if next.contains(where: \.asksOnlyForBalancers) {
+      unknown.removeAll { $0 == .clientAccess(balancersFound: 0) || $0 == .balancerRedundancy }
+    }
   }
 
   private var unreadLine: String? {

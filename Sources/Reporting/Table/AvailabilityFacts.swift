@@ -20,30 +20,36 @@ extension Assessment {
   /// The availability of API writes, with the rates behind it; empty without failure rates.
   var availabilityFacts: [ReviewFacts.Fact] {
     guard let (percentage, minutes) = availabilityWords else { return [] }
-    return [("API writes", "\(percentage) available, down \(minutes)")] + availabilityPremises
-      + (largestContributor.map { [("Main cause", $0)] } ?? [])
+    let facts = [
+      ("API writes", "\(percentage) available, down \(minutes)"),
+      ("Failure rates", failureRatePhrases.joined(separator: "; ")),
+      ("Left out", Words.listed(availabilityOmissions)),
+    ]
+    return facts + (largestContributor.map { [("Main cause", $0)] } ?? [])
   }
 
-  /// The rates behind the availability, and the causes that it omits; empty without failure rates.
-  var availabilityPremises: [ReviewFacts.Fact] {
-    guard availabilityWords != nil else { return [] }
-    let unrated = classesWithoutFailureRate(by: .apiWrite).map { failureClass in
-      [.etcdMember, .apiServer, .loadBalancer].contains(failureClass)
-        ? "crashes of \(Words.plural(of: failureClass)) on working machines"
-        : "failures of \(Words.plural(of: failureClass))"
+  /// The rates behind the availability.
+  var failureRatePhrases: [String] { failureRates.map(phrase) }
+
+  /// The causes of downtime that the availability omits.
+  var availabilityOmissions: [String] {
+    let processes: [FailureClass] = [.etcdMember, .apiServer, .loadBalancer]
+    let hasRatedProcess = failureRates.flatMap(\.elements).contains {
+      processes.contains($0.failureClass)
     }
-    var omissions = unrated
+    var omissions = classesWithoutFailureRate(by: .apiWrite).map { type in
+      guard processes.contains(type) else { return "failures of \(Words.plural(of: type))" }
+      return
+        "crashes of \(hasRatedProcess ? Words.plural(of: type) : "processes") on working machines"
+    }.uniqued
     if hasUnratedBalancerMachines {
       omissions.append("failures of load balancer machines")
     } else if foundBalancerTolerance != nil {
       // If the list of load balancers may be incomplete, the model never loses all of them.
       omissions.append("the loss of all load balancers that were found")
     }
-    omissions += ["failover time", "maintenance", "shared causes other than the failure domains"]
-
-    return [
-      ("Your assumptions", failureRates.map(phrase).joined(separator: "; ")),
-      ("Left out", Words.listed(omissions)),
+    return omissions + [
+      "failover time", "maintenance", "shared causes other than the failure domains",
     ]
   }
 
@@ -64,12 +70,19 @@ extension Assessment {
     return Int((share * 100 * Double(scale) + 1e-6).rounded(.down)).decimals(per: scale) + "%"
   }
 
+  /// Returns the words for the elements that have one failure rate.
+  private func subject(for elements: [Element]) -> String {
+    guard let type = elements.first?.failureClass else { return "" }
+    let noun = Words.noun(of: type)
+    if self.elements(of: type).count == elements.count { return "each \(noun)" }
+
+    let balancerMachines = MachineMap(self).kinds.filter { $0.value == .balancer }.keys
+    if Set(elements) == Set(balancerMachines) { return "each load balancer machine" }
+    return "\(noun) \(Words.few(elements.map(\.name)))"
+  }
+
   private func phrase(_ rate: Assumptions.FailureRate, _ elements: [Element]) -> String {
-    let noun = elements.first.map { Words.noun(of: $0.failureClass) } ?? ""
-    let isAll =
-      elements.first.map { self.elements(of: $0.failureClass).count == elements.count } ?? false
-    let subject =
-      isAll && elements.count > 1 ? "each \(noun)" : "\(noun) \(Words.few(elements.map(\.name)))"
+    let subject = subject(for: elements)
     let share = "down \(SignificantDigits.two(rate.unavailability * 100))% of the time"
     guard let repair = rate.repairHours, rate.unavailability > 0 else {
       return "\(subject) \(share)"

@@ -17,6 +17,12 @@ package struct ClusterReview {
 
   package init() {}
 
+  /// Whether there is nothing to fix, and no accepted risk.
+  var isEmpty: Bool { findings.isEmpty && accepted.isEmpty && otherChanges == nil }
+
+  /// The steps that would prove a requirement, which concern the author and not the reviewer.
+  var authorSteps: [String] { findings.filter(\.isAboutProof).compactMap(\.help).uniqued }
+
   /// Sets the result of all the changes that the findings list.
   package mutating func addResult(of cluster: ClusterReport) {
     fixed = (cluster.advisedCluster ?? cluster.fixedCluster).map { Assessment($0) }
@@ -32,28 +38,36 @@ package struct ClusterReview {
       + (otherChanges.map { [.paragraph("Fix: \($0).")] } ?? [])
   }
 
-  /// The findings that no other part of the page covers. An unread key is under "Not covered", and an unmet
+  /// The findings that no other part of the page covers. An unread key is under "Not covered", and a
   /// requirement has its own row, so it is a finding only for the sake of its fix.
   private var listedFindings: [Finding] {
-    let all = findings.filter { $0.rule != "description-key-unread" }.map(\.withOneRemedy)
+    let all = findings.filter { $0.rule != "description-key-unread" && !$0.isAboutProof }.map(
+      \.withOneRemedy)
     let faults = all.filter { $0.rule != Catalog.unmetRequirement.name }
     return all.filter { $0.rule != Catalog.unmetRequirement.name || !$0.isFixed(with: faults) }
   }
 
   /// Returns the table of findings, errors first, and then the accepted risks.
   private func grid(namingRules: Bool) -> ReviewGrid {
-    func row(_ severity: ReviewGrid.Cell, _ finding: Finding, _ answer: String) -> ReviewGrid.Row {
-      let rule = namingRules ? " (`\(finding.rule)`)" : ""
-      return .init(cells: [severity, .init(finding.message + rule), .init(answer)])
+    func row(_ severity: ReviewGrid.Cell, _ findings: [Finding], _ answer: String) -> ReviewGrid.Row
+    {
+      let messages = findings.map { $0.message + (namingRules ? " (`\($0.rule)`)" : "") }
+      return .init(cells: [
+        severity, .init(messages.uniqued.joined(separator: "; ")), .init(answer),
+      ])
     }
+
     // The detailed table is for the author, who needs the rule of every finding.
     let shown = namingRules ? findings.map(\.withOneRemedy) : listedFindings
-    let open = shown.sorted { $0.severity > $1.severity }.map { finding in
-      row(
-        finding.severity == .error ? .init("Error", .alarm) : .init("Warning"), finding,
-        (finding.remedy ?? "–").sentenceCased)
+    let groups = shown.sorted { $0.severity > $1.severity }
+      .grouped(by: { [$0.severity.rawValue, $0.remedy ?? $0.message] })
+    let open = zip(groups, groups.map { $0[0] }.ownRemedySteps).map { group, steps in
+      let severity: ReviewGrid.Cell =
+        group[0].severity == .error ? .init("Error", .alarm) : .init("Warning")
+      return row(severity, group, group[0].remedy(limitedTo: steps).sentenceCased)
     }
-    let risks = accepted.map { row(.init("Accepted risk"), $0.finding, "Accepted \($0.terms)") }
+
+    let risks = accepted.map { row(.init("Accepted risk"), [$0.finding], "Accepted \($0.terms)") }
     let answer = risks.isEmpty ? "Fix" : open.isEmpty ? "Reason" : "Fix or reason"
     return ReviewGrid(
       kind: .findings, headings: ["Severity", "Finding", answer], rows: open + risks)
@@ -62,6 +76,18 @@ package struct ClusterReview {
 
 extension Finding {
   fileprivate var remedy: String? { fixes.first?.title ?? help }
+
+  /// Whether the finding only says that the input cannot prove a requirement.
+  fileprivate var isAboutProof: Bool {
+    [Catalog.unprovenRequirement.name, Catalog.uncheckableRequirement.name].contains(rule)
+  }
+
+  /// Returns the remedy without the steps that other rows list.
+  fileprivate func remedy(limitedTo steps: [String]) -> String {
+    if steps == remedySteps { return remedy ?? "–" }
+    if steps.isEmpty { return "covered by the other changes" }
+    return "\(ImprovementWording.joined(steps)), in addition to the other changes"
+  }
 
   /// Returns whether the fixes of other findings, alone or together, are the whole fix of this one.
   fileprivate func isFixed(with others: [Finding]) -> Bool {

@@ -3,8 +3,8 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// The table of components: how many instances there are, how many the control plane needs, and how long
-/// a failover takes.
+/// The table of components: how many instances there are, how many the control plane needs, and how many
+/// it can lose.
 struct ComponentTable {
   struct Row {
     let failureClass: FailureClass
@@ -22,12 +22,11 @@ struct ComponentTable {
   }
 
   let rows: [Row]
-  /// The sentences that say how to read the figures.
-  let notes: [String]
   /// The time that an API server may need to leave a dead etcd member, if it lists several.
   let reconnection: String?
   /// Whether a VIP stays on a node whose API server has stopped.
   private let keepsVIP: Bool
+  private let hasFailedMachines: Bool
   private let cluster: Cluster
   private let entryPoint: EntryPoint
   private let errors: [Finding]
@@ -43,10 +42,24 @@ struct ComponentTable {
     let stores = Self.etcdRows(assessment, in: working, times: times)
     rows = stores + Self.otherRows(assessment, in: working, times: times)
     reconnection = times.reconnection
-    notes = [
-      stores.first?.failover == nil ? nil : times.etcdNote,
-      working.gone.isEmpty ? nil : "The figures are for the machines that are still up.",
-    ].compactMap(\.self)
+    hasFailedMachines = !working.gone.isEmpty
+  }
+
+  /// The paragraph below the table, on how to read the figures and on the known failover times.
+  var note: String {
+    let hasStackedMember = cluster.etcd.voters.compactMap(\.node).contains(
+      where: cluster.isControlPlaneNode)
+    var sentences = [
+      hasStackedMember
+        ? "These figures count processes: a lost node also takes its etcd member with it."
+        : "These figures count processes, not machines."
+    ]
+    if hasFailedMachines { sentences.append("They are for the machines that are still up.") }
+    return (sentences + failover.sentences).joined(separator: " ")
+  }
+
+  var failover: FailoverWords {
+    FailoverWords(rows: rows, cluster: cluster, includesReconnection: reconnection != nil)
   }
 
   private static func etcdRows(
@@ -54,8 +67,11 @@ struct ComponentTable {
   ) -> [Row] {
     let stores = assessment.etcdStates(in: working).filter { $0.state.total > 0 }
     return stores.map { etcd, state in
-      // etcd elects a leader even if the API servers or the clients depend on one member.
-      let canFailOver = if case .down = state.tolerance { false } else { state.up > state.minimum }
+      let canFailOver =
+        switch state.tolerance {
+        case .down, .exact(0), .atMost(0): false
+        default: state.up > state.minimum
+        }
       let topology = assessment.cluster.placement(of: etcd).rawValue
       let suffix = ["unknown": "", "mixed": " (partly stacked)"][topology] ?? " (\(topology))"
       return Row(
@@ -79,52 +95,14 @@ struct ComponentTable {
       let state = assessment.state(of: failureClass, in: working)
       guard state.total > 0 || failureClass == .loadBalancer && hasManaged else { return nil }
       let mayHaveMore = failureClass == .loadBalancer && assessment.entryPoint.isUncounted
+      let hasStandby = state.up > 1 && !assessment.cluster.lacksElection(failureClass)
       let canFailOver =
         mayHaveMore
-        || state.canFailOver && state.up > 1 && !assessment.entryPoint.bypasses(failureClass)
+        || state.canFailOver && hasStandby && !assessment.entryPoint.bypasses(failureClass)
       return Row(
         failureClass: failureClass, state: state, title: title, canFailOver: canFailOver,
         failover: canFailOver ? times.time(of: failureClass) : nil)
     }
-  }
-
-  /// The failover times that the page lacks, as a phrase for its reviewer.
-  var missingTimes: String? {
-    let nouns = rows.filter(\.lacksTime).map { "the " + Words.plural(of: $0.failureClass) }.uniqued
-    guard !nouns.isEmpty else { return nil }
-
-    let subject = "the failover \(Words.noun("time", for: nouns.count)) of \(Words.listed(nouns))"
-    let verb = nouns.count == 1 ? "depends" : "depend"
-    let source = neededForTimes ?? (isManaged ? "the managed load balancer" : nil)
-    return subject
-      + (source.map { ", which \(verb) on \($0)" } ?? ", which the config does not determine")
-  }
-
-  /// The sentence that tells the page's author how to get those times.
-  var hintOnMissingTimes: String? {
-    neededForTimes.map {
-      "for the other failover times, "
-        + (cluster.formats == [.haplan] ? "list \($0) under `sources`" : "also pass \($0)")
-    }
-  }
-
-  private var isManaged: Bool {
-    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
-    return !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
-  }
-
-  /// The inputs that would give the missing failover times.
-  private var neededForTimes: String? {
-    let inputs = rows.filter(\.lacksTime).compactMap { row -> String? in
-      guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
-        return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
-      }
-      let formats: [FormatName] =
-        row.failureClass == .apiServer ? [.haproxy, .nginx] : [.keepalived]
-      return isManaged || formats.contains(where: cluster.formats.contains)
-        ? nil : "the load balancers' config"
-    }
-    return inputs.isEmpty ? nil : Words.listed(inputs.uniqued)
   }
 
   /// The grid, in which the controller manager and the scheduler share a row if their figures agree.
@@ -139,41 +117,30 @@ struct ComponentTable {
       cells[index - 1][0] = .init("controller manager, scheduler")
     }
     return ReviewGrid(
-      kind: .components, headings: ["Component", "Instances", "Needed", "Can lose", "Failover"],
+      kind: .components, headings: ["Component", "Instances", "Needed", "Can lose"],
       rows: cells.map { .init(cells: $0) })
   }
 
   private func cells(of row: Row) -> [ReviewGrid.Cell] {
     let state = row.state
-    let none = ReviewGrid.Cell("–")
     guard state.total > 0 else {
       let count = cluster.balancers.count { $0.kind != .nodeLocal }
-      return [.init(row.title), .init("\(count)"), none, .init("assumed up"), none]
+      return [.init(row.title), .init("\(count)"), .init("1"), .init("assumed up")]
     }
     var instances = "\(state.total)"
     if case .amongFound = state.tolerance { instances += " found" }
     if (1..<state.total).contains(state.up) { instances += " (\(state.up) up)" }
     if row.failureClass == .loadBalancer, entryPoint.isUncounted { instances = "unknown" }
     if row.learners > 0 { instances += " + \(Words.counted(row.learners, "learner"))" }
-    let figures = [.init("\(state.minimum)"), toleranceCell(of: row), failoverCell(of: row)]
-    return [
-      titleCell(of: row, looksHealthy: !figures.contains { $0.tone == .alarm }), .init(instances),
-    ]
-      + figures
-  }
 
-  /// Whether the API servers need particular etcd members, which is not etcd's fault.
-  private var isEtcdUnderused: Bool {
-    rows.contains { $0.failureClass == .etcdMember && $0.state.needsParticularInstances }
+    let tolerance = toleranceCell(of: row)
+    let title = titleCell(of: row, looksHealthy: tolerance.tone != .alarm)
+    return [title, .init(instances), .init("\(state.minimum)"), tolerance]
   }
 
   private func titleCell(of row: Row, looksHealthy: Bool) -> ReviewGrid.Cell {
-    if row.failureClass == .apiServer, isEtcdUnderused {
-      let used = Set(cluster.apiServers.flatMap(\.servers.members)).count
-      let total = cluster.etcd.voters.count
-      if used < total {
-        return .init(row.title, detail: "use only \(used) of \(total) etcd members", .alarm)
-      }
+    if cluster.lacksElection(row.failureClass) {
+      return .init(row.title, detail: "no leader election, so the replicas conflict", .alarm)
     }
     if looksHealthy,
       errors.contains(where: { cluster.component(atFaultIn: $0) == row.failureClass })
@@ -186,14 +153,12 @@ struct ComponentTable {
   private func toleranceCell(of row: Row) -> ReviewGrid.Cell {
     let state = row.state
     func count(_ spare: Int, because cause: String? = nil) -> ReviewGrid.Cell {
-      spare == 0 ? .init("none", detail: cause, .alarm) : .init("\(spare)", detail: cause)
+      .init("\(spare)", detail: cause, spare == 0 ? .alarm : .plain)
     }
     switch state.tolerance {
     case .down(let fault): return .init(fault.text, .alarm)
     case .unknown: return .init("unknown")
     case .atMost(let spare): return spare == 0 ? count(0) : .init(state.tolerance.text)
-    case .exact where row.failureClass == .etcdMember && isEtcdUnderused:
-      return count(state.up - state.minimum)
     case .exact(let spare) where state.needsParticularInstances:
       return count(spare, because: limitation(of: row.failureClass))
     case .exact(let spare), .amongFound(let spare): return count(spare)
@@ -203,13 +168,28 @@ struct ComponentTable {
   /// Returns the reason why a component can lose fewer instances than it has to spare.
   private func limitation(of component: FailureClass) -> String? {
     switch component {
-    case .etcdMember: nil
+    case .etcdMember: etcdLimitation
     case .apiServer where keepsVIP: "the VIP stays on a node whose API server has stopped"
     case _ where entryPoint.bypasses(component): "clients connect to only one of them"
     case .apiServer: "clients or controllers reach only some of them"
     case .loadBalancer: balancerLimitation
     default: "only some of them reach an API server"
     }
+  }
+
+  private var etcdLimitation: String {
+    let listed = Set(cluster.apiServers.flatMap(\.servers.members)).sorted()
+    guard listed.count < cluster.etcd.voters.count else {
+      return keepsVIP
+        ? "the VIP stays on a node whose etcd member has stopped"
+        : "the API servers that clients reach use only some members"
+    }
+
+    let names = listed.compactMap { cluster.statedName(of: cluster.etcd.members[$0]) }
+    let members =
+      names.count == listed.count ? Words.few(names) : Words.counted(listed.count, "member")
+    let subject = cluster.apiServers.count == 1 ? "the API server lists" : "the API servers list"
+    return "\(subject) only \(members)"
   }
 
   private var balancerLimitation: String? {
@@ -224,16 +204,6 @@ struct ComponentTable {
       (cluster.vrrpHold(of: $0)?.onProxyFailure ?? .givesUp) != .givesUp
     }
     return mayKeepVIP ? "the VIP stays on a machine whose proxy has stopped" : nil
-  }
-
-  private func failoverCell(of row: Row) -> ReviewGrid.Cell {
-    let invocations = Component.electing.filter { $0.failureClass == row.failureClass }
-      .flatMap(cluster.invocations)
-    if row.state.up > 1, invocations.contains(where: { LeaderElection($0).elect.value == false }) {
-      return .init("no election", detail: "replicas conflict", .alarm)
-    }
-    guard row.canFailOver else { return .init("–") }
-    return .init(row.isSecondaryEtcd ? "not modeled" : row.failover ?? "")
   }
 
   private static func title(ofBalancersIn cluster: Cluster) -> String {
@@ -291,6 +261,10 @@ extension ComponentState.Fault {
 }
 
 extension Cluster {
+  fileprivate func lacksElection(_ component: FailureClass) -> Bool {
+    componentsWithoutElection.contains { $0.failureClass == component }
+  }
+
   /// Returns the component that a finding is about: the one whose flag it marks, or else that of its category.
   fileprivate func component(atFaultIn finding: Finding) -> FailureClass? {
     let owner = flagSets.first { set in

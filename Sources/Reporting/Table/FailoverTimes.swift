@@ -4,6 +4,9 @@ internal import FaultTolerance
 /// The failover time of each component, from the events that `what-if` shows. It is that of the slowest
 /// event after a crash or a power loss.
 struct FailoverTimes {
+  /// The words in place of a time that has no limit.
+  static let unbounded = "may never finish"
+
   /// Every event that a failure can cause, earliest first.
   let events: [TimelineEvent]
 
@@ -11,7 +14,7 @@ struct FailoverTimes {
   func time(of component: FailureClass) -> String? {
     let own = events(ending: component)
     guard let slowest = own.last else { return nil }
-    if slowest.time.isUnbounded { return "may never finish" }
+    if slowest.time.isUnbounded { return Self.unbounded }
     if let time = slowest.time.spoken { return time }
 
     let afterPowerLoss = own.last { $0.triggers.contains(where: \.unless.isEmpty) }?.time.spoken
@@ -20,15 +23,6 @@ struct FailoverTimes {
 
   /// The time that an API server may need to leave a dead etcd member, if it lists several.
   var reconnection: String? { events(.memberDropped).last?.time.spoken }
-
-  /// The sentence that explains an etcd failover that takes longer than the election.
-  var etcdNote: String? {
-    guard let reconnection, let election = events(.etcdElection).last?.time.spoken else {
-      return nil
-    }
-    return
-      "An etcd election takes \(election), and an API server takes \(reconnection) to stop using a dead member."
-  }
 
   private func events(ending component: FailureClass) -> [TimelineEvent] {
     switch component {

@@ -15,19 +15,35 @@ struct FailureTable {
     let heading = now.awaitsStart ? "Once it starts" : nil
     let plain = ReviewGrid(
       kind: .failures, headings: ["Failure", heading ?? "Result"],
-      rows: (current + own).map { row(now.title(of: $0.failure), [now.cell(for: $0)]) })
+      rows: (current + own).map { row(title(of: $0.failure, in: now), [now.cell(for: $0)]) })
     guard let fixed else { return plain }
 
     // A cluster that is down altogether has no failures of its own to list.
-    let source = own.isEmpty ? fixed : now
-    let rows = (current + (own.isEmpty ? fixed.reviewed : own)).map(\.failure).map { failure in
-      row(source.title(of: failure), [now, fixed].map { $0.cell(for: failure) })
-    }
+    let rows =
+      own.isEmpty
+      ? (current + fixed.reviewed).map(\.failure).map { failure in
+        row(title(of: failure, in: fixed), [now, fixed].map { $0.cell(for: failure) })
+      }
+      : (current + own).map { row(comparing: $0.failure, with: fixed) }
     guard rows.contains(where: { $0.cells[1].plainText != $0.cells[2].plainText }) else {
       return plain
     }
     return ReviewGrid(
       kind: .failures, headings: ["Failure", heading ?? "Now", fixedLabel], rows: rows)
+  }
+
+  /// Returns a row whose title is true in both columns, although the fix may add or remove machines.
+  private func row(comparing failure: ReviewedFailure, with fixed: FailureList) -> ReviewGrid.Row {
+    guard let general = now.generalizing(failure, to: fixed) else {
+      return row(title(of: failure, in: now), [now, fixed].map { $0.cell(for: failure) })
+    }
+    return row(
+      now.capitalized(now.narrowedPhrase(for: failure) ?? general.phrase),
+      [now.cell(for: failure), fixed.cell(for: general.failure)])
+  }
+
+  private func title(of failure: ReviewedFailure, in list: FailureList) -> String {
+    list.capitalized(list.narrowedPhrase(for: failure) ?? list.phrase(for: failure))
   }
 
   private func row(_ title: String, _ results: [ReviewGrid.Cell]) -> ReviewGrid.Row {
@@ -36,6 +52,28 @@ struct FailureTable {
 }
 
 extension FailureList {
+  /// Returns the roles that "any machine" stands for, if the verdict leaves out the load balancer.
+  fileprivate func narrowedPhrase(for failure: ReviewedFailure) -> String? {
+    let count: Int
+    switch failure {
+    case .other(.machine, than: []): count = 1
+    case .any(let number, .machine): count = number
+    default: return nil
+    }
+
+    let kinds = assessment.elements(of: .machine).map { machines.kinds[$0] }
+    let roles = kinds.compactMap(\.self).uniqued.filter {
+      $0 == .controlPlaneNode || $0 == .etcdMachine
+    }
+    let hasOtherMachines = Set(kinds).count > roles.count
+    guard !hasOtherMachines, assessment.machineTolerance ?? 0 > 0,
+      !Headline(assessment).includesClientAccess
+    else { return nil }
+
+    let nouns = roles.map { Words.noun(Words.noun(of: $0), for: count) }.sorted()
+    return "any \(count) \(Words.listed(nouns, "or"))"
+  }
+
   fileprivate func cell(for failure: ReviewedFailure) -> ReviewGrid.Cell {
     if isDown { return .init("down", failure == .nothing ? .alarm : .bad) }
     return rows([failure]).first.map(cell) ?? .init("removed")

@@ -10,6 +10,9 @@ struct PlacementTable {
   private let cluster: Cluster
   private let machines: [Machine]
 
+  /// The most names in a cell.
+  private static let maxNames = 4
+
   init(_ assessment: Assessment) {
     cluster = assessment.cluster
     let isUncounted = assessment.entryPoint.isUncounted
@@ -53,6 +56,27 @@ struct PlacementTable {
     return ReviewGrid(kind: .placement, headings: headings.map(\.sentenceCased), rows: rows)
   }
 
+  /// The etcd hosts that the table prints by name.
+  var namedEtcdHosts: [(name: String, places: [FailureDomain])] {
+    machines.filter { $0.tiers.contains(.member) && !$0.tiers.contains(.server) && !isUnnamed($0) }
+      .map { ($0.name, $0.places) }
+  }
+
+  /// The number of machines in each cell that does not name them all. A stored table records `role`, so
+  /// its spelling must not change.
+  var counts: [(count: Int, role: String, places: [FailureDomain])] {
+    let cells = machines.grouped(by: {
+      [roles(of: $0)] + $0.places.flatMap { [$0.level] + $0.names }
+    })
+    return cells.filter { $0.count > Self.maxNames || $0.contains(where: isUnnamed) }.map { cell in
+      let tiers = cell[0].tiers
+      let role =
+        tiers.contains(.server)
+        ? "control-plane node" : tiers.contains(.member) ? "etcd host" : "load balancer"
+      return (cell.count, role, cell[0].places)
+    }
+  }
+
   private func roles(of machine: Machine) -> String {
     if machine.tiers == [.balancer] { return "load balancers" }
     let isLearner =
@@ -70,7 +94,7 @@ struct PlacementTable {
   private func names(of machines: [Machine]) -> String {
     let named = machines.filter { !isUnnamed($0) }.map(\.name)
     if named.isEmpty { return machines.isEmpty ? "–" : Words.counted(machines.count, "machine") }
-    let shown = named.prefix(machines.count > 4 ? 3 : 4)
+    let shown = named.prefix(machines.count > Self.maxNames ? Self.maxNames - 1 : Self.maxNames)
     let rest = machines.count - shown.count
     return shown.joined(separator: ", ") + (rest > 0 ? " and \(rest) more" : "")
   }

@@ -21,6 +21,8 @@ package struct RequirementResult {
 
   /// The requirement as a predicate that follows "must".
   let demand: String
+  /// The failures in that predicate, such as `any 1 zone`, if it is only about surviving them.
+  private(set) var loss: String?
   /// The failures that break the requirement; empty if there are none.
   let witness: [Element]
   private let scope: RequirementOutcome.Scope?
@@ -72,6 +74,7 @@ package struct RequirementResult {
         "survive \(Self.words(for: entry.failures))\(scope)", Self.detail(survival, in: cluster)
       )
       demand = "survive the loss of any \(Self.words(for: entry.failures))\(scope)"
+      loss = scope.isEmpty ? "any \(Self.words(for: entry.failures))" : nil
     case .maintenance(let failures, let survival):
       id = "maintenance/\(Self.id(of: failures))"
       text = "survive \(Self.words(for: failures)) while a node is drained"
@@ -143,10 +146,14 @@ package struct RequirementResult {
     return "\(Int((amount * 100).rounded()).decimals(per: 100)) \(unit) a year"
   }
 
-  /// Returns the downtime for a fraction of the time, in seconds if it is less than two minutes.
+  /// Returns the downtime for a fraction of the time, in a unit that keeps the number small.
   static func yearlyDowntime(_ share: Double) -> (amount: Double, unit: String) {
     let minutes = share * Requirements.minutesPerYear
-    return minutes < 2 ? (minutes * 60, "seconds") : (minutes, "minutes")
+    if minutes < 2 { return (minutes * 60, "seconds") }
+    if minutes < 120 { return (minutes, "minutes") }
+
+    let hours = minutes / 60
+    return hours < 72 ? (hours, "hours") : (hours / 24, "days")
   }
 }
 

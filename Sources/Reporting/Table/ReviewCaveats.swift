@@ -13,17 +13,23 @@ struct ReviewCaveats {
 
   /// Sorts the caveats into the top of the page, its end, and the hints for its author.
   init(
-    _ assessment: Assessment, summary: Summary, failures: FailureList, components: ComponentTable?
+    _ assessment: Assessment, summary: Summary, failures: FailureList, components: ComponentTable?,
+    fixed: Assessment?
   ) {
     let lists = CaveatLists(assessment, summary: summary, hasFailoverTimes: components != nil)
     hints =
       lists.missingInputs.map { "For a more certain result, provide \($0)." } + lists.authorNotes
+    hints += [components?.failover.hintOnMissingTimes].compactMap(\.self)
 
     // A positive verdict may go on: "It survives the loss of any 1 zone if the load balancers are…".
     let isVerdictPositive = summary.isSurvival
     let domainSentence = isVerdictPositive ? Self.conditionalDomainSentence(failures) : nil
     if let domainSentence { opening.append(domainSentence) }
-    closing = Self.labeled([("Assumed", lists.assumptions)])
+
+    let assumedByFix = (fixed?.reviewAssumptions ?? []).filter { !summary.assumed.contains($0) }
+    closing = Self.labeled([
+      ("Assumed", lists.assumptions), ("Assumed after the fix", assumedByFix.map(\.text)),
+    ])
 
     let areDomainsExplained = domainSentence != nil
     let nodeCountSource = summary.source
@@ -40,9 +46,9 @@ struct ReviewCaveats {
     }
 
     closing += Self.labeled([
-      ("Not covered", lists.uncoveredParts + [components?.missingTimes].compactMap(\.self)),
+      ("Not covered", lists.uncoveredParts),
       ("Not checked", summary.notChecked.map(\.text)),
-      ("Caveats", lists.remainingCaveats(besides: failures)),
+      ("Caveats", lists.remainingCaveats),
     ])
   }
 
@@ -130,6 +136,9 @@ private struct CaveatLists {
 
     let relevantKeys = cluster.stated.unreadKeys.filter { $0.concern != nil }.map(\.name.value)
     var parts = unknowns.compactMap(\.uncoveredPart).uniqued + Self.phrase(forUnread: relevantKeys)
+    if gaps.contains(where: isVIPReleaseGap) {
+      parts.append("whether the VIP leaves a node on which only the API server has crashed")
+    }
     if cluster.spansSites { parts.append("latency between sites") }
     return parts
   }
@@ -141,15 +150,12 @@ private struct CaveatLists {
       .map(\.text)
   }
 
-  /// Returns the gaps that appear nowhere else on the page, and the caveats on failover times.
-  func remainingCaveats(besides failures: FailureList) -> [String] {
-    // The placement table already shows missing failure domains, and the failure table may have a
-    // row for a VIP that is not released.
-    let hasVIPRow = failures.singles.contains { $0.effect.causes == [.vipMayStay] }
-    let factsShownElsewhere = cluster.levels + (hasVIPRow ? ["vip-release"] : [])
-
-    let remaining = gaps.filter {
-      !isLocalEtcdGap($0) && !isMissingBalancerGap($0) && !factsShownElsewhere.contains($0.fact)
+  /// The gaps that appear nowhere else on the page, and the caveats on failover times.
+  var remainingCaveats: [String] {
+    let remaining = gaps.filter { gap in
+      let isInPlacementTable = cluster.levels.contains(gap.fact)
+      let isUncovered = isMissingBalancerGap(gap) || isVIPReleaseGap(gap)
+      return !isInPlacementTable && !isUncovered && !isLocalEtcdGap(gap)
     }
     let timeCaveats = timed.map { ReviewFacts.timeCaveats($0) } ?? []
     return remaining.map(\.message).uniqued + timeCaveats
@@ -160,6 +166,8 @@ private struct CaveatLists {
     let lacksDomains = cluster.levels.isEmpty && cluster.nodes.count > 1
     return lacksDomains && !assessment.isPartial && !summary.unknown.contains(.zones)
   }
+
+  private func isVIPReleaseGap(_ gap: MissingFact) -> Bool { gap.fact == "vip-release" }
 
   private func isLocalEtcdGap(_ gap: MissingFact) -> Bool {
     gap.topic == .etcdEndpoints && cluster.isEtcdAssumedLocal
@@ -193,7 +201,7 @@ extension Cluster {
   var isEtcdAssumedLocal: Bool {
     apiServers.allSatisfy { server in
       guard case .assumed = server.servers.source else { return false }
-      return server.servers.members.map { etcd.members[$0].node } == [server.node]
+      return server.listsOnlyLocalMember(of: etcd.members)
     }
   }
 }

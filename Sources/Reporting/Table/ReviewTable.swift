@@ -39,7 +39,8 @@ struct ReviewTable {
     let components = evaluated.isPartial ? nil : ComponentTable(evaluated, errors: errors)
     let failures = FailureList(evaluated)
     let caveats = ReviewCaveats(
-      assessment, summary: summary, failures: failures, components: components)
+      assessment, summary: summary, failures: failures, components: components, fixed: review?.fixed
+    )
     let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
     self.name = name ?? assessment.cluster.name
     self.summary = summary
@@ -56,8 +57,9 @@ struct ReviewTable {
 
     let facts = ReviewFacts.facts(assessment, hasComponents: components != nil)
     if components == nil { add(facts, title: "Topology") }
-    blocks += components?.grid.blocks ?? []
-    blocks += (components?.notes ?? []).map { .paragraph($0) }
+    if let components, !components.rows.isEmpty {
+      blocks += [.grid(components.grid), .paragraph(components.note)]
+    }
     blocks += PlacementTable(assessment).grid?.blocks ?? []
     add(assessment.availabilityFacts, title: "Availability")
     add(caveats.closing, title: nil)
@@ -99,6 +101,7 @@ struct ReviewTable {
     let supposition =
       assessment.cluster.isControlPlaneComplete
       ? "an etcd member on each control-plane node" : "3 control-plane nodes"
+    let hasSinglePoint = summary.standing == .fatal || Headline(assessment).fatalCrash != nil
     let lines: [String?] = [
       summary.now.flatMap { $0 == summary.headline ? nil : "Now: \($0)." },
       summary.onceFixed.map { text in
@@ -108,7 +111,7 @@ struct ReviewTable {
       },
       assessment.typicalTopology.map { _ in "The figures below assume \(supposition)." },
       summary.hypothetical.map { "In that case, \($0.text)." },
-      review.map { $0.findings.isEmpty && $0.accepted.isEmpty } == true ? "No findings." : nil,
+      review?.isEmpty == true && !hasSinglePoint ? "No findings." : nil,
     ]
     return lines.compactMap(\.self)
   }

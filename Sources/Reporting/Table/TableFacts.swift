@@ -61,10 +61,11 @@ package struct TableFacts {
       Self.line(requirement: $0.id, status: $0.status.rawValue)
     }
     self.lines = lines
-    placement = Self.placement(in: cluster)
+    placement = Self.placement(in: assessment)
   }
 
-  private static func placement(in cluster: Cluster) -> [(name: String, line: String)] {
+  private static func placement(in assessment: Assessment) -> [(name: String, line: String)] {
+    let cluster = assessment.cluster
     func entry(_ kind: String, _ name: String, in domains: [FailureDomain] = []) -> (
       name: String, line: String
     ) {
@@ -80,7 +81,16 @@ package struct TableFacts {
     }
     let domains = cluster.places.flatMap { place in place.names.map { entry(place.level, $0) } }
     let vips = cluster.balancers.compactMap(\.vip).map { entry("VIP", $0.value) }
-    return (machines + balancers + domains + vips).uniqued(by: \.line)
+    var entries = machines + balancers + domains + vips
+    if cluster.levels.isEmpty { return entries.uniqued(by: \.line) }
+
+    let table = PlacementTable(assessment)
+    entries += table.namedEtcdHosts.map { entry("etcd host", $0.name, in: $0.places) }
+    entries += table.counts.map { count, role, places in
+      // A count has no name to look for, and the table always prints it.
+      ("", entry("\(count)", Words.noun(role, for: count), in: places).line)
+    }
+    return entries.uniqued(by: \.line)
   }
 
   /// Returns the first line of a cluster's facts, which identifies its table.

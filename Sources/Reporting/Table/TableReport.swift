@@ -18,9 +18,8 @@ package struct TableReport {
   /// The steps for the author, which the table leaves out.
   package var nextSteps: [String] {
     clusters.flatMap { assessment in
-      let evaluated = assessment.typicalTopology?.assessment ?? assessment
-      let hint = evaluated.isPartial ? nil : ComponentTable(evaluated).hintOnMissingTimes
-      let steps = assessment.summaryWithoutFix.next.map(\.text) + [hint].compactMap(\.self)
+      var steps = assessment.summaryWithoutFix.next.map(\.text)
+      if steps.isEmpty { steps = reviews[assessment.cluster.name]?.authorSteps ?? [] }
       return steps.map { "\(assessment.cluster.name): \($0)" }
     }
   }

@@ -50,10 +50,12 @@ extension [Summary.Line] {
   func text(indent width: Int, on terminal: Terminal) -> [String] {
     let indent = Terminal.padded("", width)
     let labelWidth = (map(\.label.count).max() ?? 0) + 2
-    return withoutRepeatedLabels.flatMap { line in
-      terminal.fitted(
-        line.text, first: indent + Terminal.padded(line.label, labelWidth),
-        rest: indent + Terminal.padded("", labelWidth))
+    return zip(self, withoutRepeatedLabels).flatMap { line, shown in
+      // In a list, a hanging indent shows where each item starts.
+      let isInList = count(where: { $0.label == line.label }) > 1
+      return terminal.fitted(
+        line.text, first: indent + Terminal.padded(shown.label, labelWidth),
+        rest: indent + Terminal.padded("", labelWidth + (isInList ? 2 : 0)))
     }
   }
 }

@@ -33,13 +33,18 @@ struct FixDiff {
       let count = Words.counted(others.count, "more file")
       return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
-    let diff = FixDiff(
-      files: files, theme: theme, availableWidth: width - indent.count - 2, marked: marked)
-    var lines: [[String]] = []
-    for region in diff.regions(files.narrowed(edits), in: file) {
-      guard let changed = diff.lines(of: region, in: file) else { return [] }
-      lines += changed
+
+    func changedLines(besides marked: [Span]) -> [[String]] {
+      let diff = FixDiff(
+        files: files, theme: theme, availableWidth: width - indent.count - 2, marked: marked)
+      let regions = diff.regions(files.narrowed(edits), in: file).map {
+        diff.lines(of: $0, in: file)
+      }
+      return regions.contains(nil) ? [] : regions.flatMap { $0 ?? [] }
     }
+    // A preview shows the whole fix or nothing, because a part would be mistaken for the whole.
+    if changedLines(besides: marked).isEmpty { return [] }
+    var lines = changedLines(besides: [])
 
     // The same words may be added to several lines.
     if lines.count > 1, Set(lines).count == 1 {

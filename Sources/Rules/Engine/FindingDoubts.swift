@@ -14,8 +14,6 @@ package enum FindingDoubts {
     in view: ClusterView, skipping silentRules: [any Rule.Type],
     isAccepted: (RuleMetadata, Risk, Span) -> Bool
   ) -> [FindingDoubt] {
-    guard view.cluster.stated.requirements != nil else { return [] }
-
     var doubts: [FindingDoubt] = []
     for rule in rules where !silentRules.contains(where: { $0 == rule }) {
       for violation in rule.mergedViolations(in: view).locatedInTemplates(view.files) {

@@ -182,7 +182,8 @@ package enum RuleEngine {
       label: violation.label, notes: violation.notes,
       help: violation.help ?? (needsGeneralHelp ? entry.about.shortRemedy : nil),
       cluster: entry.about.category.isAboutFiles ? nil : cluster.name,
-      span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
+      span: violation.span, related: violation.related.uniqued, fixes: fixes,
+      causes: violation.causes)
     finding.fixRisk = violation.fixRisk ?? entry.about.fixRisk
     assert(
       finding.fixRisk != nil || !violation.fixes.contains { $0.safety == .unsafe },

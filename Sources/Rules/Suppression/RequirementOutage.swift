@@ -79,32 +79,3 @@ package struct RequirementOutage {
     return cluster.balancers.contains { cluster.apiServers(behind: $0).count == 1 }
   }
 }
-
-/// The single points of failure of a control plane.
-private struct SinglePoints {
-  private let assessment: Assessment
-  private let all: [Element]
-  private let map: MachineMap
-
-  init(_ assessment: Assessment) {
-    self.assessment = assessment
-    all = assessment.singlePointsOfFailure(of: .controlPlane) ?? []
-    map = MachineMap(assessment)
-  }
-
-  var machines: [Element] { all.filter { $0.failureClass == .machine } }
-
-  /// Returns whether the domains of a type are single points of failure only because of machines
-  /// that are single points of failure themselves.
-  func failsOnlyByOneMachine(_ level: String) -> Bool {
-    let domains = all.filter { $0.failureClass == .domain(level) }
-    if domains.isEmpty { return false }
-
-    return domains.allSatisfy { domain in
-      let contents = map.contents[domain] ?? []
-      let others = contents.filter { !machines.contains($0) }
-      return others.count < contents.count
-        && assessment.afterFailing(others)[.controlPlane] != .down
-    }
-  }
-}

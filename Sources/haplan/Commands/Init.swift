@@ -120,7 +120,9 @@ struct Init: ParsableCommand {
         "\(existing) already exists and was not changed; use --print to see the section")
       throw ExitStatus.impossible
     }
-    if !print, System.kind(of: InitTemplate.specPath) != nil { return Self.withSchema("") }
+    if !print, System.kind(of: InitTemplate.specPath) != nil {
+      return Self.withSchema("", allowsDescriptions: InitTemplate.isExistingFileDescription)
+    }
     guard draft.hasDeclarableFiles, !print else { return try spec() }
     if draft.isDeclared, let existing {
       Output.notice("\(existing) already declares clusters; run `haplan check .`")
@@ -143,10 +145,15 @@ struct Init: ParsableCommand {
     return Self.withSchema(spec)
   }
 
-  private static func withSchema(_ spec: String) -> [(path: String, text: [UInt8])] {
+  private static func withSchema(_ spec: String, allowsDescriptions: Bool = false) -> [(
+    path: String, text: [UInt8]
+  )] {
     [
       (InitTemplate.specPath, Array(spec.utf8)),
-      (InitTemplate.schemaPath, Schemas.bytes(of: "cluster") ?? []),
+      (
+        InitTemplate.schemaPath,
+        Schemas.bytes(of: "cluster", allowsDescriptions: allowsDescriptions) ?? []
+      ),
     ]
   }
 }

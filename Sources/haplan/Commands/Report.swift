@@ -52,10 +52,11 @@ struct Report: ClusterCommand {
       )
     }
     let comparison =
-      review.compare ? DesignComparison(designs.map { (path: $0.path, table: $0.table) }) : nil
+      review.compare
+      ? TableReporter.comparison(of: designs.map { (path: $0.path, table: $0.table) }) : nil
     try Output.deliver(ReportHTML.render(inputs, comparison: comparison), to: request.outputFile)
-    for design in designs {
-      for step in design.table.nextSteps { Output.notice(step) }
+    for (design, input) in zip(designs, inputs) {
+      for step in input.table.nextSteps { Output.notice(step) }
       try Output.exitOnProblems(of: design.reading)
     }
   }

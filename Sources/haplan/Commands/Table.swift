@@ -137,8 +137,8 @@ struct Table: ClusterCommand {
   }
 
   private func printComparison(for request: InputRequest) throws {
-    let comparison = DesignComparison(
-      try reviewOptions.designs(of: request).map { (path: $0.path, table: $0.table) })
+    let comparison = TableReporter.comparison(
+      of: try reviewOptions.designs(of: request).map { (path: $0.path, table: $0.table) })
     try Output.deliver(render(comparison, request.terminal), to: request.outputFile)
   }
 

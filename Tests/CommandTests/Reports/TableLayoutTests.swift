@@ -8,7 +8,7 @@ import Testing
   /// The fixtures are the unmodified output of these commits, and `current` is written by the test.
   static let releases = [
     "78f6d2c", "18fc2673", "4e77c547", "2234541a", "9e45c4d3", "b30975ce", "7601ceea", "427ae782",
-    "98123dfc",
+    "98123dfc", "72b4533f",
   ]
   static let formats = ["md", "html", "json"]
 

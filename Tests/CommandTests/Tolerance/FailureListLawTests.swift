@@ -12,18 +12,22 @@ import Testing
     let cluster: GeneratedCluster
     let text: String
     /// The title, the result and any further cells of each row.
-    let rows: [[String]]
+    var rows: [[String]] { rows(under: "failure") }
 
     init(_ cluster: GeneratedCluster, _ words: String...) throws {
       self.cluster = cluster
       text = try Haplan.run(words + ["-o", "markdown", "-"], text: cluster.text).stdout
-      rows = text.lowercased().filter { $0 != "*" }.components(separatedBy: "\n")
-        .drop { !$0.hasPrefix("| failure |") }.dropFirst(2).prefix { $0.hasPrefix("|") }
+    }
+
+    /// Returns the cells of the table whose first column has this heading, in lowercase.
+    func rows(under heading: String) -> [[String]] {
+      text.lowercased().filter { $0 != "*" }.components(separatedBy: "\n")
+        .drop { !$0.hasPrefix("| \(heading) |") }.dropFirst(2).prefix { $0.hasPrefix("|") }
         .map { $0.dropFirst(2).dropLast(2).components(separatedBy: " | ") }
     }
 
     var comment: Comment { "\(cluster.text)\n\(text)" }
-    /// The rows on machines and zones. The simulator has no processes.
+    /// The rows on machines and zones. The simulator does not cover a VIP after a crash.
     var simulatedRows: [[String]] { rows.filter { !$0[0].contains("a crash of") } }
 
     /// Returns the sets of failures that a title stands for.
@@ -83,11 +87,59 @@ import Testing
     #expect(singles.joined().sorted() == cluster.machines + cluster.zones, page.comment)
     #expect(page.text.contains("| Once it starts |") == cluster.hasStartupError, page.comment)
 
-    // No input shows whether kube-vip gives up the VIP when only the API server stops.
+    // No input shows whether kube-vip gives up the VIP when only the API server stops. A review
+    // has that under "Not covered" instead of in a row.
     let crashes = page.rows.filter { $0[0].hasPrefix("a crash of") }
     let mayKeepVIP = cluster.endpoint == .kubeVIP && cluster.result(of: ["cp1"]) == .up
-    #expect(crashes.isEmpty != mayKeepVIP, page.comment)
+    #expect(crashes.isEmpty != (mayKeepVIP && command == "what-if"), page.comment)
+    if mayKeepVIP, command == "table" {
+      #expect(page.text.contains(/Not covered:.*whether the VIP leaves/), page.comment)
+    }
     #expect(crashes.allSatisfy { $0[1].hasPrefix("unknown") }, page.comment)
+  }
+
+  @Test(arguments: seeds) func `every figure under Can lose is true`(seed: UInt64) throws {
+    let cluster = GeneratedCluster(seed: seed)
+    let page = try Page(cluster, "table")
+    let components: [(title: String, process: GeneratedCluster.Process, hosts: [String])] = [
+      (cluster.eventMembers.isEmpty ? "etcd (" : "etcd main", .etcd, cluster.members),
+      ("etcd events", .eventsEtcd, cluster.eventMembers),
+      ("api servers", .apiServer, cluster.nodes),
+      ("controller manager", .controllerManager, cluster.nodes),
+      ("load balancer", .balancer, cluster.endpoint == .haproxy ? cluster.balancers : []),
+    ]
+
+    let rows = page.rows(under: "component")
+    for (title, process, hosts) in components where !hosts.isEmpty {
+      let row = try #require(rows.first { $0[0].hasPrefix(title) }, page.comment)
+      let tolerance = (0...hosts.count).last { size in
+        Self.subsets(of: hosts, size: size).allSatisfy {
+          cluster.survivesCrash(of: process, on: $0)
+        }
+      }
+      #expect(Int(row[1]) == hosts.count, page.comment)
+      #expect(Int(row[3].prefix(while: \.isNumber)) == tolerance, "\(title)\n\(page.comment)")
+    }
+    #expect(rows.joined().allSatisfy { !$0.isEmpty }, page.comment)
+  }
+
+  @Test(arguments: seeds) func `the headline explains every single point of failure`(seed: UInt64)
+    throws
+  {
+    let cluster = GeneratedCluster(seed: seed)
+    let page = try Page(cluster, "table")
+    let headline = try #require(page.text.split(separator: "\n").first { $0.hasPrefix("**") })
+    let faults = headline.firstMatch(of: /(but not|ot highly available)[^.]*/)?.0 ?? ""
+    let all = cluster.machines + cluster.zones
+    let named = all.filter { faults.contains($0) }
+    #expect(named.allSatisfy { cluster.result(of: [$0]) == .down }, page.comment)
+
+    let omitted = all.filter { failure in
+      let isExplained =
+        named.contains(failure) || !cluster.lost(with: [failure]).isDisjoint(with: named)
+      return cluster.result(of: [failure]) == .down && !isExplained
+    }
+    #expect(omitted.isEmpty || faults.contains(/\d more/), page.comment)
   }
 
   @Test(arguments: seeds) func `a node in maintenance counts as lost`(seed: UInt64) throws {

@@ -6,6 +6,8 @@ struct GeneratedCluster {
   /// With `onlyVIP`, the input does not say what holds the address.
   enum Endpoint: CaseIterable { case haproxy, kubeVIP, managed, onlyVIP }
 
+  enum Process { case etcd, eventsEtcd, apiServer, controllerManager, balancer }
+
   let nodes: [String]
   /// The machines of the main etcd cluster, and of the one for events if there is one.
   let members: [String]
@@ -86,6 +88,17 @@ struct GeneratedCluster {
     guard certain == .up, failed.contains(where: zones.contains) else { return certain }
     let unplaced = machines.filter { zoneOfMachine[$0] == nil }
     return result(without: lost(with: failed + unplaced)) == .up ? .up : .unknown
+  }
+
+  /// Returns whether the control plane stays up if one process stops on these machines.
+  func survivesCrash(of process: Process, on hosts: [String]) -> Bool {
+    switch process {
+    case .etcd:
+      2 * hosts.count < members.count && !Set(hosts).isSuperset(of: listed ?? nodes)
+    case .eventsEtcd: 2 * hosts.count < eventMembers.count
+    case .apiServer, .controllerManager: hosts.count < nodes.count
+    case .balancer: hosts.count < balancers.count
+    }
   }
 
   private func result(without lost: Set<String>) -> Result {

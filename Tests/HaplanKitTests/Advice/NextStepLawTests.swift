@@ -187,7 +187,6 @@ import Testing
       return cluster.controlPlaneNodes.allSatisfy { $0.domains.contains { $0.level == "zone" } }
     case .endpoint: return cluster.endpoint != nil
     case .roundRobin, .holder: return !cluster.balancers.isEmpty
-    case .allEtcdEndpoints: return !summary.assumed.contains(.allEtcdEndpoints)
     case .balancers(_, let count, _, _, _, _):
       let shared = [before.cluster, cluster].map { cluster in
         Set(cluster.balancers.filter { $0.kind != .nodeLocal }.map { $0.program?.name ?? $0.name })

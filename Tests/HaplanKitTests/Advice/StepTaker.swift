@@ -80,7 +80,7 @@ struct StepTaker {
   /// Returns the step's YAML with the values of its settings in place of the placeholders.
   private func filledIn(_ step: NextStep) -> String? {
     step.yaml.map { yaml in
-      step.settings.reduce(yaml.replacing("all|local", with: "all")) { yaml, setting in
+      step.settings.reduce(yaml) { yaml, setting in
         switch setting {
         case .nodeCount(let count):
           return yaml.replacing("control-planes: N", with: "control-planes: \(count)")

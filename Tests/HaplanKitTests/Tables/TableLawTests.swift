@@ -60,7 +60,7 @@ import Testing
       .map { $0.dropFirst(2).dropLast(2).components(separatedBy: " | ") }
     var cells: [String: String] = [:]
     for component in Self.components {
-      guard let row = rows.first(where: { $0.count == 5 && $0[0].contains(component.title) })
+      guard let row = rows.first(where: { $0.count == 4 && $0[0].contains(component.title) })
       else { continue }
       cells[component.program] = row[3]
       let instances = try #require(Int(row[1].prefix(while: \.isNumber)), comment)
@@ -70,7 +70,7 @@ import Testing
       let least = working.flatMap(\.tolerance)
         .filter { $0.class == component.type && $0.weakestCut != nil }.compactMap(\.guaranteed)
         .min()
-      #expect(row[3] == least.map { $0 == 0 ? "none" : "\($0)" }, "\(row) \(comment)")
+      #expect(row[3] == least.map(String.init), "\(row) \(comment)")
     }
     let headings = rows.first { $0[0] == "Failure" && !Self.results.contains($0[1]) } ?? []
     #expect(headings.isEmpty == working.isEmpty, comment)
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [3, 5].sampled)
-  func `API servers that list one member do not change what etcd needs`(members: Int) throws {
+  func `API servers that list one member leave etcd no member to lose`(members: Int) throws {
     let addresses = (1...members).map { "{name: e\($0), address: 10.0.0.\($0)}" }
     let item = try LawCase(
       "one of \(members) members listed",
@@ -111,9 +111,11 @@ import Testing
     report.isDetailed = true
     let markdown = String(decoding: TableMarkdown.render(report), as: UTF8.self)
     #expect(
-      markdown.contains("| etcd (external) | \(members) | \(members / 2 + 1) | \(members / 2) |"),
+      markdown.contains(
+        "| etcd (external) | \(members) | \(members / 2 + 1) | **0**: the API servers list only e1 |"
+      ),
       "\(markdown)")
-    #expect(markdown.contains("use only 1 of \(members) etcd members"), "\(markdown)")
+    #expect(!markdown.contains("s for etcd"), "\(markdown)")
   }
 
   @Test(arguments: [3, 5].sampled, ["", "kube-scheduler", "kube-controller-manager"].sampled)
@@ -133,7 +135,7 @@ import Testing
       let cells = try verifiedCells(of: item)
       let spare = total / 2 - down
       #expect(
-        cells["etcd"] == (spare < 0 ? "no quorum" : spare == 0 ? "none" : "\(spare)"), item.comment)
+        cells["etcd"] == (spare < 0 ? "no quorum" : "\(spare)"), item.comment)
       for program in ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
         let isDown = cells[program] == "not running"
         #expect(isDown == (program == crashing), "\(program) \(item.comment)")

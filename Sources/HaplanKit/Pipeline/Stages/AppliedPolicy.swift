@@ -111,6 +111,13 @@ extension Cluster {
     return with(supposed: { $0.assuming(rates) }, stated: stated)
   }
 
+  /// Returns the cluster with these requirements in place of its own.
+  func requiringOnly(_ requirements: Requirements) -> Cluster {
+    var stated = stated
+    stated.requirements = requirements.normalizingClassNames(levels)
+    return with(supposed: { $0.requiringOnly(requirements) }, stated: stated)
+  }
+
   /// Returns the cluster with these requirements added to its own.
   func requiring(_ added: [Requirements], profile: Profile?, isIllustrative: Bool = false)
     -> Cluster

@@ -39,7 +39,9 @@ struct CheckedStartup: Sendable {
     @Sendable func check(
       _ cluster: Cluster
     ) -> Result {
-      Self.startupFailures(of: cluster, files, named, settings, misread)
+      let needsDoubts = cluster.stated.requirements != nil || options.comparesDesigns
+      return Self.startupFailures(
+        of: cluster, files, named, settings, misread, needsDoubts: needsDoubts)
     }
     let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
       let (refused, silent, doubts) = check(clusters[index])
@@ -56,7 +58,7 @@ struct CheckedStartup: Sendable {
 
   private static func startupFailures(
     of cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
-    _ misread: [Span]
+    _ misread: [Span], needsDoubts: Bool
   ) -> Result {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
@@ -74,6 +76,8 @@ struct CheckedStartup: Sendable {
     }
 
     let (refused, silentRules) = StartupFailures.check(view, isAccepted: isAccepted)
+    guard needsDoubts else { return (refused, silentRules, []) }
+
     let doubts = FindingDoubts.all(in: view, skipping: silentRules, isAccepted: isAccepted)
     return (refused, silentRules, doubts)
   }

@@ -64,8 +64,9 @@ struct APIServerCountDeprecated: Rule {
         }
         return reconciler.text != nil && reconciler.text != APIServerCount.masterCount
       }
-      // Before 1.11, master-count was the default reconciler.
-      let isSafe = hasNoEffect && view.cluster.version != nil
+      // Before 1.11, master-count was the default reconciler. Real config may be that old, but a design is not.
+      let isLeaseDefault = view.cluster.version != nil || view.cluster.formats == [.haplan]
+      let isSafe = hasNoEffect && isLeaseDefault
       return Fix("remove --\(APIServerCount.countFlag)", safety: isSafe ? .safe : .unsafe, [count])
     }
     return Fix(

@@ -147,8 +147,12 @@ struct EtcdServersIncomplete: Rule {
       ? "losing \(listed.count == 1 ? "that member" : "those members") takes "
         + (isJoint ? "every API server down" : "this API server down")
       : "the API server cannot fail over to the rest"
+    let strays = EtcdServersUnknownEndpoint.endpoints(of: server, view)
+    let strayHosts = strays.compactMap { EndpointURL.parse($0.text.value)?.host }.uniqued
+    let verb = strayHosts.count == 1 ? "matches" : "match"
+    let aside = strayHosts.isEmpty ? "" : " (\(Words.few(strayHosts)) \(verb) no member)"
     var violation = Violation(
-      "only \(count) listed, so \(effect)", of: view.title(of: server), at: span)
+      "only \(count) listed\(aside), so \(effect)", of: view.title(of: server), at: span)
     // If an endpoint was paired with its member by position, any member may be the missing one.
     let names = missing.compactMap { view.cluster.statedName(of: etcd.members[$0]) }
     let areKnown =
@@ -158,7 +162,7 @@ struct EtcdServersIncomplete: Rule {
     violation.risk = Risk(names: areKnown ? names : [], extent: missing.count)
     // A mistyped address is both an unknown endpoint and a missing member; report it once.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
-    violation.related += EtcdServersUnknownEndpoint.endpoints(of: server, view).map {
+    violation.related += strays.map {
       .init("not an etcd member", at: $0.text.span)
     }
     violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade

@@ -48,11 +48,12 @@ struct LeaderElectDisabled: Rule {
         let (_, set) = invocation.flag(LeaderElection.electFlag)
       else { return nil }
       let program = invocation.component.program
+      let all = electors.count == 2 ? "both" : "all \(electors.count)"
       let effect =
         electors.count == 1
         ? "no second replica can be added"
         : view.isShared(flagSet: set) || isOffEverywhere
-          ? "all \(electors.count) replicas are active at once"
+          ? "\(all) replicas are active at once"
           : "the replica on \(elector.name) is active alongside the elected leader"
       var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
       violation.grade = electors.count == 1 ? Self.singleReplicaGrade : nil

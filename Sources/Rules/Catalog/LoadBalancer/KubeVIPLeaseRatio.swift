@@ -143,7 +143,7 @@ struct KubeVIPLeaseRatio: Rule {
   ) -> Violation? {
     let places = facts.map { fact in
       values.firstResult { fact[keyPath: $0].span } ?? fact.span
-    }
+    }.uniqued
     guard let place = places.first else { return nil }
     var violation = Violation("\(what), or kube-vip exits at startup", of: "kube-vip", at: place)
     violation.related = places.dropFirst().map { .init("also here", at: $0) }

@@ -38,7 +38,8 @@ struct EtcdEvenMemberCount: Rule {
         "\(count) \(etcd.memberNoun)s\(etcd.countSourcePhrase) tolerate only "
           + "\(Words.counted(etcd.tolerance, "failure")), the same as \(count - 1) members",
         of: etcd.title, at: etcd.statedAt)
-      violation.label = "quorum is \(etcd.quorum) of \(count)"
+      violation.label =
+        "quorum is \(etcd.quorum) of \(count); \(count + 1) members would tolerate \(count / 2)"
       violation.setTopologyHelp(
         "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)")
       if !view.cluster.needsOddMemberCount(etcd) {

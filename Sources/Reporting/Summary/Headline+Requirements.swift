@@ -1,0 +1,64 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// Adds the unmet requirements to a headline.
+extension Headline {
+  /// An unmet requirement.
+  struct Demand: Hashable, Sendable {
+    /// The words that follow "must".
+    let predicate: String
+    /// The words that follow "the loss of" in the predicate, so that several demands can share a verb.
+    var loss: String?
+    /// Whether the headline ends with the failure domains that break the requirement.
+    var isInHeadline = false
+  }
+
+  /// The unmet requirements. Those of a cluster that is down go without saying.
+  var demands: [Demand] {
+    let unmet = assessment.requirements.filter { $0.status == .notMet }
+    guard !unmet.isEmpty, outage == nil else { return [] }
+
+    // "(required)" would be misleading after a list in which only some domains break a requirement.
+    let requiredTypes = unmet.compactMap(\.onlyFailure).filter { $0.count == 1 }.map(\.failureClass)
+    let closingTypes = closingDomains.map(\.failureClass)
+    let markedTypes = closingTypes.allSatisfy(requiredTypes.contains) ? closingTypes : []
+
+    return unmet.map { outcome in
+      let result = RequirementResult(outcome, of: assessment)
+      var demand = Demand(predicate: result.demand, loss: result.loss)
+      guard let failure = outcome.onlyFailure else { return demand }
+
+      if failure.failureClass == .machine, isSurvival, survivedDomains.isEmpty {
+        return Demand(predicate: "survive \(failure.count)")
+      }
+      demand.isInHeadline = failure.count == 1 && markedTypes.contains(failure.failureClass)
+      return demand
+    }.uniqued
+  }
+
+  var title: String { Self.title(headline, demands: demands, isSurvival: isSurvival) }
+
+  static func title(_ headline: String, demands: [Demand], isSurvival: Bool) -> String {
+    let marked = headline + (demands.contains(where: \.isInHeadline) ? " (required)" : "")
+    let others = demands.filter { !$0.isInHeadline }
+    if others.isEmpty { return marked }
+
+    var predicates = others.filter { $0.loss == nil }.map(\.predicate)
+    if let position = others.firstIndex(where: { $0.loss != nil }) {
+      let losses = Words.listed(others.compactMap(\.loss), "or")
+      predicates.insert("survive the loss of \(losses)", at: position)
+    }
+    return marked + (isSurvival ? ", but must " : "; the cluster must ") + Words.listed(predicates)
+  }
+}
+
+extension RequirementOutcome {
+  /// The failures that the whole control plane must survive, if they are all of one type.
+  fileprivate var onlyFailure: Requirements.Failures? {
+    guard case .survive(let entry, _) = kind, entry.service == .controlPlane,
+      entry.failures.count == 1
+    else { return nil }
+    return entry.failures[0]
+  }
+}

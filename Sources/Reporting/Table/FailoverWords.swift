@@ -1,0 +1,78 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// The failover times of a review page as sentences.
+struct FailoverWords {
+  let rows: [ComponentTable.Row]
+  let cluster: Cluster
+  /// Whether etcd's time covers the API servers' move to another member, besides the election.
+  let includesReconnection: Bool
+
+  /// The sentence with the known times, and another if a failover may not finish.
+  var sentences: [String] {
+    var sentences: [String] = []
+    let timed = rows.filter { $0.failover != FailoverTimes.unbounded }.grouped(by: \.failover)
+    let clauses = timed.compactMap { group in
+      group[0].failover.map { "\($0) for \(subjects(of: group))" }
+    }
+    if let last = clauses.last {
+      let others = clauses.dropLast().map { $0 + ", " }.joined()
+      sentences.append("Failover takes \(others)\(others.isEmpty ? "" : "and ")\(last).")
+    }
+
+    let unbounded = rows.filter { $0.failover == FailoverTimes.unbounded }
+    if !unbounded.isEmpty {
+      sentences.append("Failover \(FailoverTimes.unbounded) for \(subjects(of: unbounded)).")
+    }
+    return sentences
+  }
+
+  /// The note for the author on the times that are missing, and on how to get them.
+  var hintOnMissingTimes: String? {
+    let untimed = rows.filter(\.lacksTime)
+    if untimed.isEmpty { return nil }
+
+    let times = "the failover \(Words.noun("time", for: untimed.count)) of \(subjects(of: untimed))"
+    guard let inputs = neededForTimes else {
+      return isManaged
+        ? "The managed load balancer determines \(times)."
+        : "The config does not determine \(times)."
+    }
+    let action =
+      cluster.formats == [.haplan] ? "list \(inputs) under `sources`" : "also pass \(inputs)"
+    return "For \(times), \(action)."
+  }
+
+  private func subjects(of rows: [ComponentTable.Row]) -> String {
+    Words.listed(rows.map { subject(for: $0.failureClass) })
+  }
+
+  private func subject(for component: FailureClass) -> String {
+    switch component {
+    case .etcdMember:
+      includesReconnection ? "etcd (until the API servers stop using the dead member)" : "etcd"
+    case .apiServer, .loadBalancer: "the " + Words.plural(of: component)
+    default: "the " + Words.noun(of: component)
+    }
+  }
+
+  private var isManaged: Bool {
+    let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
+    return !shared.isEmpty && !shared.contains(where: \.kind.isSelfHosted)
+  }
+
+  /// The inputs that would give the missing failover times.
+  private var neededForTimes: String? {
+    let inputs = rows.filter(\.lacksTime).compactMap { row -> String? in
+      guard [.apiServer, .loadBalancer].contains(row.failureClass) else {
+        return "the \(row.failureClass == .etcdMember ? "etcd" : "leader election") flags"
+      }
+      let formats: [FormatName] =
+        row.failureClass == .apiServer ? [.haproxy, .nginx] : [.keepalived]
+      return isManaged || formats.contains(where: cluster.formats.contains)
+        ? nil : "the load balancers' config"
+    }
+    return inputs.isEmpty ? nil : Words.listed(inputs.uniqued)
+  }
+}
