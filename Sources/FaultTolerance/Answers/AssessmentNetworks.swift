@@ -20,10 +20,12 @@ extension Assessment {
     return cluster.levelsWidestFirst.firstResult { level in
       let names = places.filter { $0.level == level }.flatMap(\.names).uniqued
       let isRouted = [.distant, .routed].contains(where: DomainType(level).has)
-      guard isRouted, names.count > 1,
-        (onceStarted ?? self).tolerance(against: .domain(level)).limit ?? 0 > 0
-      else { return nil }
-      return (level, names)
+      guard isRouted, names.count > 1 else { return nil }
+
+      // With one holder in each domain, even the loss of a machine moves the VIP to another domain.
+      let hasOneHolderEach = names.count == holders.count
+      let survivesDomain = (onceStarted ?? self).tolerance(against: .domain(level)).limit ?? 0 > 0
+      return hasOneHolderEach || survivesDomain ? (level, names) : nil
     }
   }
 }

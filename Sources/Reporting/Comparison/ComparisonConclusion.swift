@@ -19,8 +19,8 @@ extension DesignComparison {
       let lead = names.count > 2 ? "Compared with \(names[base]), " : ""
       sentences.append("\(lead)\(names[column]) \(difference(of: column, from: base)).")
     }
-    sentences +=
-      [commonTolerance(of: known)].compactMap(\.self) + uncomparedWeaknesses + unmetRequirements
+    sentences += [commonTolerance(of: known)].compactMap(\.self)
+    sentences += uncomparedStrengths(of: known) + uncomparedWeaknesses + unmetRequirements
     sentences += assumptions.map(\.text).uniqued.map { text in
       let owners = assumptions.filter { $0.text == text }.map(\.design)
       return (owners.count == names.count ? "This" : "For \(Words.listed(owners)), this")
@@ -82,13 +82,6 @@ extension DesignComparison {
     // The rows leave out process crashes, so the sentence names the failures that they compare.
     let compared = mainRows.filter { counts($0.figures) != nil }.map(\.noun)
     if effects.isEmpty { effects = ["survives the same \(Words.listed(compared)) failures"] }
-    let open = mainRows.filter { counts($0.figures) == nil }
-    // A type of failure domain that only the other design has is covered by `uncomparedWeaknesses`.
-    effects += open.compactMap { row in
-      row.figures[column]?.count.flatMap {
-        $0 > 0 ? "survives any \(Words.counted($0, row.noun))" : nil
-      }
-    }
     return ([size].compactMap(\.self) + effects).joined(separator: ", and ")
   }
 
@@ -108,6 +101,20 @@ extension DesignComparison {
     guard !failures.isEmpty else { return nil }
     return
       "\(subject) \(columns.count == 1 ? "survives" : "survive") \(Words.listed(failures, "or"))."
+  }
+
+  /// Returns a sentence for each type of failure domain that some designs survive, and that is unknown for
+  /// others. That is no proven advantage.
+  private func uncomparedStrengths(of columns: [Int]) -> [String] {
+    mainRows.compactMap { row in
+      let strong = columns.filter { row.figures[$0]?.count ?? 0 > 0 }.map { names[$0] }
+      let unknown = columns.filter { row.figures[$0]?.count == nil }.map { names[$0] }
+      if strong.isEmpty || unknown.isEmpty { return nil }
+
+      let verb = strong.count == 1 ? "survives" : "survive"
+      return
+        "\(Words.listed(strong)) \(verb) any 1 \(row.noun), which is unknown for \(Words.listed(unknown))."
+    }
   }
 
   /// The fatal failure domains of a type that no other design is known to survive.

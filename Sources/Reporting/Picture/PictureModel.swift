@@ -107,8 +107,7 @@ struct PictureModel {
     name = cluster.name
     about = "control plane" + (cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? "")
     var summary = described.summaryWithoutFix
-    // The next steps are for the author, and a picture is for the reviewer.
-    summary.next = []
+    summary.isForReviewer = true
     self.summary = summary
     self.machines = machines.all
     members = cluster.etcd.members.map { Member($0, of: cluster) }

@@ -58,6 +58,8 @@ package struct Summary: Hashable, Sendable {
   var incidentalKeys: Set<String> = []
   /// Whether `Not read` lists every key.
   var listsEveryKey = false
+  /// Whether the lines omit the steps for the author of the config.
+  var isForReviewer = false
   /// The headlines once the findings are fixed. Only `check` has them.
   var outlooks: [Line] = []
   /// The suppressed findings, with their terms. Only `check` has them.
@@ -109,11 +111,12 @@ package struct Summary: Hashable, Sendable {
     lines += [Line]("Now", [now == headline ? nil : now])
     lines += outlook + [hypothetical].compactMap(\.self)
     lines += [Line]("Accepted", accepted)
-    lines += [Line]("Assumed", assumed.map(\.text)) + [Line]("Unknown", unknown.map(\.text))
+    lines += [Line]("Assumed", assumed.map { isForReviewer ? $0.reviewText : $0.text })
+    lines += [Line]("Unknown", unknown.map(\.text))
     lines += [Line]("Not checked", notChecked.map(\.text))
     let numbered = fixSteps.enumerated().map { "\($0 + 1). \($1)" }
     return lines + [Line]("Fix", fixSteps.count > 1 ? numbered : fixSteps)
-      + [Line]("Next", next.map(\.text))
+      + [Line]("Next", isForReviewer ? [] : next.map(\.text))
   }
 
   /// The lines that limit what the figures prove.
@@ -121,7 +124,7 @@ package struct Summary: Hashable, Sendable {
     Summary(
       standing: standing, headline: "", source: source, notRead: notRead, now: now,
       assumed: assumed, unknown: unknown,
-      notChecked: notChecked, incidentalKeys: incidentalKeys
+      notChecked: notChecked, incidentalKeys: incidentalKeys, isForReviewer: true
     ).lines
   }
 }

@@ -35,6 +35,17 @@ extension Unknown {
   }
 }
 
+extension Assumption {
+  /// The assumption as a clause, without the key that would settle it.
+  var reviewText: String {
+    switch self {
+    case .noEtcdKey, .etcdTopology(.stacked): Assumption.stackedEtcd.text
+    case .etcdTopology: "etcd runs on its own machines"
+    default: text
+    }
+  }
+}
+
 extension Unchecked {
   /// The subject of the check, and the arguments that would collect its evidence.
   package var text: String {

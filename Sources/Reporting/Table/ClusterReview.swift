@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import FaultTolerance
 package import Rules
 internal import Syntax
@@ -15,6 +16,9 @@ package struct ClusterReview {
   /// The label that `check` has for this result.
   private(set) var fixedLabel = Summary.Line.afterFix
 
+  /// Whether the fix adds nodes to a single one, in front of which there is no load balancer.
+  private var needsSharedEndpoint = false
+
   package init() {}
 
   /// Whether there is nothing to fix, and no accepted risk.
@@ -29,13 +33,22 @@ package struct ClusterReview {
     if cluster.advisedCluster != nil, cluster.fixedCluster != nil {
       fixedLabel = Summary.Line.afterAllChanges
     }
+    if let grown = fixed?.cluster, cluster.cluster.apiServers.count == 1 {
+      needsSharedEndpoint = grown.apiServers.count > 1 && grown.balancers.isEmpty
+    }
   }
 
   /// Returns the table of findings and the rest of the fix, if there are any.
   func blocks(namingRules: Bool) -> [ReviewTable.Block] {
-    grid(namingRules: namingRules).blocks
-      + findings.compactMap(\.guess).uniqued.map { .paragraph("\($0.capitalizedFirst).") }
-      + (otherChanges.map { [.paragraph("Fix: \($0).")] } ?? [])
+    var sentences = findings.compactMap(\.guess).uniqued.map { "\($0.capitalizedFirst)." }
+    if let otherChanges { sentences.append("Fix: \(otherChanges).") }
+    if needsSharedEndpoint {
+      sentences.append("The nodes then need a load balancer or VIP as their shared endpoint.")
+    }
+
+    let rest: [ReviewTable.Block] =
+      sentences.isEmpty ? [] : [.paragraph(sentences.joined(separator: " "))]
+    return grid(namingRules: namingRules).blocks + rest
   }
 
   /// The findings that no other part of the page covers. An unread key is under "Not covered", and a

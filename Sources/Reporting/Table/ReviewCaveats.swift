@@ -95,7 +95,7 @@ private struct CaveatLists {
 
   /// The assumptions about the cluster. Those about the meaning of a file are `authorNotes`.
   var assumptions: [String] {
-    var assumed = summary.assumed.filter { !$0.isAboutReading }.map(\.text)
+    var assumed = summary.assumed.filter { !$0.isAboutReading }.map(\.reviewText)
     if gaps.contains(where: isLocalEtcdGap) {
       assumed.append("each API server uses its local etcd member")
     }

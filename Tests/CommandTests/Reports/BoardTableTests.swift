@@ -60,7 +60,8 @@ import Testing
     let table = try Self.run(["table", ".", "--merge", "-o", "markdown"], Self.pair(advert: 2))
       .stdout
     #expect(
-      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 | up to 8 s |"),
+      table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 |")
+        && table.contains("up to 8 s for the load balancers"),
       "\(table)")
   }
 
@@ -88,7 +89,7 @@ import Testing
     let table = try Self.run(
       ["table", ".", "-o", "markdown"], ["nodes.txt": nodes, "vip.yaml": daemonSet]
     ).stdout
-    #expect(table.contains("| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 | \(time) |"), "\(table)")
+    #expect(table.contains("\(time) for the API servers and the load balancers"), "\(table)")
   }
 
   @Test func `a slower VIP is a change, but not a regression`() throws {
@@ -117,8 +118,7 @@ import Testing
       "controlPlane: {count: 3, apiServer: {flags: {etcd-servers: \"https://10.0.1.1:2379\"}}}",
       "etcd: {topology: external, members: [\(members)]}")
     #expect(
-      table.contains("| etcd (external) | 3 | 2 | 1 |")
-        && table.contains("| **API servers**: use only 1 of 3 etcd members | 3 | 1 | 2 |"),
+      table.contains("| etcd (external) | 3 | 2 | **0**: the API servers list only e1 |"),
       "\(table)")
   }
 

@@ -22,8 +22,9 @@ import Testing
     (
       kubeVIP, "table",
       [
-        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 |  |",
-        "| controller manager, scheduler | 3 | 1 | 2 | 13–24 s |",
+        "any 1 machine.** No findings.", "| kube-vip (VIP 10.0.0.9) | 3 | 1 | 2 |\n",
+        "| controller manager, scheduler | 3 | 1 | 2 |",
+        "13–24 s for the controller manager and the scheduler",
         "| Any 2 control-plane nodes | down: no quorum |",
       ], ["lb-1", "After the fix", "API writes", "provide"]
     ),
@@ -39,7 +40,7 @@ import Testing
     (stacked, "table -o html", ["the load balancer, which"], ["uncertain"]),
     (
       kubeVIP + "scheduler: {leader_elect: false}\n", "table -v",
-      ["| scheduler | 3 | 1 | 2 | **no election**", "(`leader-elect-disabled`) | Set"],
+      ["| **scheduler**: no leader election", "(`leader-elect-disabled`) | Set"],
       ["valid values"]
     ),
     (
@@ -65,7 +66,7 @@ import Testing
       "table",
       [
         "| etcd main (stacked) | 3 | 2 | 1 |",
-        "| etcd events (stacked) | 3 | 2 | 1 | not modeled |",
+        "| etcd events (stacked) | 3 | 2 | 1 |",
       ],
       ["| 6 |"]
     ),
@@ -100,7 +101,10 @@ import Testing
     (sites, "diagram", ["[\"site oslo\"]", "inner2[\"rack r2\"]"], []),
     (
       large, "table",
-      ["| z1 | m1, m6, m11 and 2 more |", "| Any 12 machines | up |", "| Any 2 zones | up |"],
+      [
+        "| z1 | m1, m6, m11 and 2 more |", "| Any 12 control-plane nodes | up |",
+        "| Any 2 zones | up |",
+      ],
       ["m25"]
     ),
     (
@@ -116,21 +120,21 @@ import Testing
       "table", ["| Accepted until 2999-01-31: a spare |"], []
     ),
     // Two of three machines are down for 3 × 0.01² × 0.99 + 0.01³ = 0.000298 of the time.
-    (kubeVIP, "table --assume machine=0.01", ["99.97% ", "160 minutes a year"], []),
+    (kubeVIP, "table --assume machine=0.01", ["99.97% ", "2.6 hours a year"], []),
     (kubeVIP, "report --assume machine=0.01", ["99.97% ", "<details"], ["<details open"]),
     (stacked + "vip: 10.0.0.9\n", "report", [">Unknown<"], ["Stays up"]),
     (
       "masters: 3\netcd: {topology: external, count: 3}\n", "table",
-      ["| etcd (external) | 3 | 2 | 1 | up to 40 s |", "| API servers | 3 |"],
+      ["| etcd (external) | 3 | 2 | 1 |", "up to 40 s for etcd", "| API servers | 3 |"],
       ["worst case"]
     ),
     (
       "masters: [{name: m1, ip: 10.0.0.1}, m2, m3]\netcd: stacked\nendpoint: 10.0.0.1:6443\n",
-      "table", ["| API servers | 3 | 1 | **none**: clients connect to only one of them | – |"], []
+      "table", ["| API servers | 3 | 1 | **0**: clients connect to only one of them |"], []
     ),
     (
       "masters: 3\netcd: {topology: stacked, heartbeatInterval: 250ms, electionTimeout: 2.5s}\n",
-      "table", ["No findings.", "| etcd (stacked) | 3 | 2 | 1 | 2–5 s |"], []
+      "table", ["No findings.", "| etcd (stacked) | 3 | 2 | 1 |", "2–5 s for etcd"], []
     ),
     (
       stacked + "loadBalancers: [{name: lb1}]\nsurvive: [1 machine]\n", "table",
@@ -138,7 +142,7 @@ import Testing
     ),
     (
       stacked + "haproxy: [{name: lb1, ip: 10.0.0.5}, {name: lb2}]\nendpoint: 10.0.0.5\n", "table",
-      ["| 2 | 1 | **none**: clients connect to only one of them |"], []
+      ["| 2 | 1 | **0**: clients connect to only one of them |"], []
     ),
     (
       "masters: [{rack: r1}, {rack: r2}, {rack: r3}]\netcd: stacked\nvip: 10.0.0.9\n", "table",
@@ -201,7 +205,7 @@ import Testing
     let table = try Haplan.run(["table", "."], cwd: directory.url).stdout
     let crash = try Haplan.run(["what-if", ".", "--fail", "api-server=cp3"], cwd: directory.url)
       .stdout
-    #expect(table.contains("| API servers | 3 | 1 | 2 | up to 24 s |"), "\(table)")
+    #expect(table.contains("up to 24 s for the API servers"), "\(table)")
     #expect(crash.contains("errors for up to 24 s"), "\(crash)")
 
     try directory.write("ha.md", table)

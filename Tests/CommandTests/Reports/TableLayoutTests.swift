@@ -141,7 +141,7 @@ import Testing
     #expect(
       page.contains("our design</title>")
         && page.contains(
-          "<!-- haplan table v15 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
+          "<!-- haplan table v16 --><!-- Generated down to the facts comment. Do not edit. -->\n<header"
         ))
   }
 }

@@ -71,8 +71,7 @@ import Testing
     #expect(renewed.status == 0 && renewed.stdout.isEmpty)
     #expect(
       renewed.stderr
-        == "haplan: two-zones: for the other failover times, list the load balancers' config under `sources`\n"
-        + "haplan: d.md: updated the table of cluster two-zones\n"
+        == "haplan: d.md: updated the table of cluster two-zones\n"
     )
     let new = try directory.read("d.md")
     #expect(new.hasPrefix("Above 1\r\n") && new.hasSuffix("-->\n\nBelow 2\n"))
@@ -159,9 +158,9 @@ import Testing
   @Test func `the table shows the smallest fix and the unknowns`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\sMove .*/) != nil && text.contains("AFTER THE FIX"))
-    #expect(text.firstMatch(of: /Your assumptions +each node down/) != nil)
-    #expect(text.contains(/Not covered +the failover times of/) && !text.contains("`sources`"))
-    #expect(try table(of: Self.other).stderr.contains("for the other failover times, list"))
+    #expect(text.firstMatch(of: /Failure rates +each node down/) != nil)
+    #expect(!text.contains("failover times") && !text.contains("`sources`"))
+    #expect(try table("-v", of: Self.other).stdout.contains(/For the failover times of .*, list/))
   }
 
   @Test func `a requirement on an undefined failure domain is not verified`() throws {
