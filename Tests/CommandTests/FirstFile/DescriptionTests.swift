@@ -84,7 +84,9 @@ import Testing
     ("nodes: 3\netcd: stacked", "`nodes` refers to the control-plane nodes"),
   ])
   func `each guess is labeled`(text: String, guess: String) throws {
-    let output = try check(text).stdout
+    // Shared lease flags are the obvious reading, so only -v mentions them.
+    let flags = guess.contains("lease flags") ? ["-v"] : []
+    let output = try run(["check", "cluster.yaml"] + flags, ["cluster.yaml": text]).stdout
     #expect(
       output.components(separatedBy: "Assumed").dropFirst().joined().contains(guess), "\(output)")
   }

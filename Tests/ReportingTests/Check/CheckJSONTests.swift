@@ -68,7 +68,7 @@ import Testing
             "notChecked": null,
             "fix": null,
             "next": [
-              "add the load balancer to the spec under `spec`, as in `loadBalancers: {count: N, vip: IP}`"
+              "to check the load balancer's redundancy too, add `loadBalancers: {count: N, vip: IP}` to the spec under `spec`"
             ]
           },
           "conditions": []

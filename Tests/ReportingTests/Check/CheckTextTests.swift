@@ -33,9 +33,8 @@ import Testing
         fix: raise the lease to 15s (unsafe)
 
         ? prod: etcd and the API servers survive the loss of any 1 machine
-            Unknown  the load balancer
-            Next     add the load balancer to the spec under `spec`, as in
-                     `loadBalancers: {count: N, vip: IP}`
+            Next  to check the load balancer's redundancy too, add
+                  `loadBalancers: {count: N, vip: IP}` to the spec under `spec`
 
         failed: 1 error in 1 file
 

@@ -25,7 +25,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v15 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
+        "<!-- haplan table v16 --><!-- Generated down to the facts comment. Do not edit. -->\n## prod: control plane fault tolerance\n\n"
           + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     let stops = ["down", "down", "down"]
@@ -44,7 +44,7 @@ import Testing
       ["lb-1 or lb-2", "up²", "up", "up"],
       ["*Multiple failures not survived*"],
       ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
-      ["etcd (stacked)", "3", "2", "1", "up to 2 s"],
+      ["etcd (stacked)", "3", "2", "1"],
       ["API servers", "3", "1", "2"],
       ["Zone a", "**down**: no quorum, and both load balancers are there"],
       ["Zone b", "up"], ["Any 1 machine", "up"],
@@ -52,7 +52,7 @@ import Testing
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
     #expect(text.hasSubstring("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
-    #expect(text.hasSubstring("\n| Component | Instances | Needed | Can lose | Failover |\n"))
+    #expect(text.hasSubstring("\n| Component | Instances | Needed | Can lose |\n"))
     #expect(
       text.hasSubstring("¹ A standby controller manager or scheduler takes over after 13–24 s"))
     #expect(text.hasSubstring("\n³ Kubelets cannot reach the API"))
@@ -100,7 +100,7 @@ import Testing
 
   @Test func `each member count shows its quorum and tolerance`() {
     let expected = [
-      "1 | **none**", "2 | **none**", "2 | 1", "3 | 1", "3 | 2", "4 | 2", "4 | 3", "5 | 3", "5 | 4",
+      "1 | **0**", "2 | **0**", "2 | 1", "3 | 1", "3 | 2", "4 | 2", "4 | 3", "5 | 3", "5 | 4",
     ]
     for (index, facts) in expected.enumerated() {
       let members = [String?](repeating: nil, count: index + 1)
@@ -160,7 +160,7 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["</i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v15 --><!-- Generated down to the facts comment. Do not edit. -->\n"
+        "<!-- haplan table v16 --><!-- Generated down to the facts comment. Do not edit. -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
     #expect(
       text.hasSubstring(
