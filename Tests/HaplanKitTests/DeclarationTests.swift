@@ -124,7 +124,10 @@ import Testing
     let (cluster, summary) = try declare("control-planes: 5", ("controlplane.yaml", config))
     #expect(cluster.balancers.count == 5 && summary.unknown.isEmpty)
     #expect(summary.assumed.contains(.sharedDomain(level: "zone", names: ["attic"])))
-    #expect(summary.headline == "survives the loss of any 2 machines, but not of zone attic")
+    #expect(
+      summary.headline
+        == "survives the loss of any 2 machines, but not of zone attic, and not a crash of the API server on any control-plane node"
+    )
     #expect(summary.found == "5 control-plane nodes in zone attic, stacked etcd, VIP 10.42.0.9")
   }
 

@@ -60,7 +60,8 @@ package struct ListEdits {
     }
     edits += FlowRemoval(text: text, ranges: flow).edits
     if flags.count == set.flags.count, set.format != .staticPod,
-      let first = flags.first, text.isBlockItem(first.entrySpan.range)
+      let first = flags.first, text.isBlockItem(first.entrySpan.range),
+      !text.hasEntries(under: set.anchor, besides: edits)
     {
       guard let empty = text.emptyCollectionEdit(after: set.anchor, "[]") else { return nil }
       edits.insert(empty, at: 0)
@@ -115,5 +116,25 @@ package struct ListEdits {
     let before = text.bytes[..<min(range.lowerBound, text.bytes.count)]
     let last = before.last { !$0.isWhitespace }
     return last == UInt8(ascii: "[") || last == UInt8(ascii: ",")
+  }
+}
+
+extension EditedText {
+  /// Returns whether the block under a key has entries that survive these removals. In a description,
+  /// several components can share one block, so it may outlast the flags of one of them.
+  func hasEntries(under key: Span, besides removals: [TextEdit]) -> Bool {
+    let keyLine = line(at: Int(key.start))
+    let keyColumn = bytes[keyLine].prefix { $0.isOne(of: " -") }.count
+
+    for content in bytes[keyLine.upperBound...].split(separator: UInt8(ascii: "\n")) {
+      guard let start = content.firstIndex(where: { !$0.isWhitespace }) else { continue }
+      let isRemoved = removals.contains { $0.span.range.contains(start) }
+      if isRemoved || content[start] == UInt8(ascii: "#") { continue }
+
+      let column = start - content.startIndex
+      let isListItem = content[start...].starts(with: "- ".utf8)
+      return column > keyColumn || column == keyColumn && isListItem
+    }
+    return false
   }
 }

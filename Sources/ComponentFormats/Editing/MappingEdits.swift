@@ -41,7 +41,7 @@ package struct MappingEdits {
       else { return nil }
       edits.append(text.removalOfLine(of: range))
     }
-    if flags.count == set.flags.count {
+    if flags.count == set.flags.count, !text.hasEntries(under: set.anchor, besides: edits) {
       guard let empty = text.emptyCollectionEdit(after: set.anchor, "{}") else { return nil }
       edits.insert(empty, at: 0)
     }

@@ -11,15 +11,13 @@ struct FailoverWords {
 
   /// The sentence with the known times, and another if a failover may not finish.
   var sentences: [String] {
-    var sentences: [String] = []
-    let timed = rows.filter { $0.failover != FailoverTimes.unbounded }.grouped(by: \.failover)
-    let clauses = timed.compactMap { group in
-      group[0].failover.map { "\($0) for \(subjects(of: group))" }
+    let timed = rows.filter { $0.failover != FailoverTimes.unbounded }
+    var clauses = [takeoverClause(for: timed.filter { $0.failureClass != .loadBalancer })]
+      .compactMap(\.self)
+    if let time = timed.first(where: { $0.failureClass == .loadBalancer })?.failover {
+      clauses.append("moving the VIP takes \(time)")
     }
-    if let last = clauses.last {
-      let others = clauses.dropLast().map { $0 + ", " }.joined()
-      sentences.append("Failover takes \(others)\(others.isEmpty ? "" : "and ")\(last).")
-    }
+    var sentences = clauses.isEmpty ? [] : [clauses.joined(separator: "; ").capitalizedFirst + "."]
 
     let unbounded = rows.filter { $0.failover == FailoverTimes.unbounded }
     if !unbounded.isEmpty {
@@ -42,6 +40,17 @@ struct FailoverWords {
     let action =
       cluster.formats == [.haplan] ? "list \(inputs) under `sources`" : "also pass \(inputs)"
     return "For \(times), \(action)."
+  }
+
+  /// Returns a clause in which components with the same time share a phrase, or `nil` if none has a time.
+  private func takeoverClause(for rows: [ComponentTable.Row]) -> String? {
+    let phrases = rows.grouped(by: \.failover).compactMap { group in
+      group[0].failover.map { "\($0) for \(subjects(of: group))" }
+    }
+    guard let last = phrases.last else { return nil }
+
+    let others = phrases.dropLast().joined(separator: ", ")
+    return "failover takes " + (others.isEmpty ? last : "\(others), and \(last)")
   }
 
   private func subjects(of rows: [ComponentTable.Row]) -> String {

@@ -24,7 +24,7 @@ import Testing
   @Test func `one node's lease timings stand for all nodes, as an assumption`() throws {
     try directory.write("notes.txt", "kube-scheduler --leader-elect-lease-duration=30s\n")
     let table = try run("table notes.txt --control-planes 3")
-    #expect(table.contains("| scheduler | 3 | 1 | 2 | 28–39 s |"), "\(table)")
+    #expect(table.contains("28–39 s for the scheduler"), "\(table)")
     #expect(table.contains("the nodes without config of their own use notes.txt"))
   }
 

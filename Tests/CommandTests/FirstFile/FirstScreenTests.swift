@@ -41,7 +41,9 @@ import Testing
 
   @Test func `a comparison states its failure rates`() throws {
     let text = try run("table --compare --assume machine=0.02 elm.yaml talconfig.yaml").stdout
-    #expect(text.contains("down 2% of the time") && text.contains("Left out:"), "\(text)")
+    #expect(
+      text.contains("down 2% of the time") && text.contains("Left out of the availability:"),
+      "\(text)")
   }
 
   @Test func `what-if knows a worker`() throws {

@@ -59,7 +59,9 @@ import Testing
     #expect(text.contains("warning[etcd-even-member-count]") && text.contains("(required)"))
   }
 
-  @Test func `an endpoint on one node comes with its command, and etcd still fails over`() throws {
+  @Test func `an endpoint on one node comes with its command, and makes its etcd member essential`()
+    throws
+  {
     let spec = """
       controlPlane:
         endpoint: 10.0.0.1:6443
@@ -68,7 +70,8 @@ import Testing
 
       """
     #expect(try run(["check"], on: spec).contains("\n  haplan improve --write cluster.yaml\n"))
-    #expect(try run(["table"], on: spec).contains("| etcd (stacked) | 3 | 2 | 1 | up to 2 s |"))
+    // Clients reach only m1, whose API server uses only its own member.
+    #expect(try run(["table"], on: spec).contains("| etcd (stacked) | 3 | 2 | **0**: "))
     #expect(try run(["improve"], on: spec).ranges(of: "with your VIP").count == 1)
   }
 

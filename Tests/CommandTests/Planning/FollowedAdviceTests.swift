@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [("v1.33.2", true), ("", false)])
-  func `removing --apiserver-count is safe only for a known version`(
+  func `removing --apiserver-count is safe in a spec, or for a known version`(
     _ version: String, _ isSafe: Bool
   )
     throws
@@ -46,7 +46,13 @@ import Testing
       "controlPlane:", "  count: 3", "  apiServer:", "    flags:", "      apiserver-count: 3",
       "      v: 2", "etcd: stacked")
     let fixed = try Haplan.run(["check", "--fix", "-"], text: spec).stdout
-    #expect(fixed.contains("apiserver-count") != isSafe)
+    #expect(fixed.contains("v: 2") && !fixed.contains("apiserver-count"))
+
+    let flags = version.isEmpty ? [] : ["--kubernetes-version", version]
+    let unit = try Haplan.run(
+      ["check", "--fix", "--stdin-filename", "kube-apiserver.service", "-"] + flags,
+      text: "[Service]\nExecStart=/usr/bin/kube-apiserver --apiserver-count=3 --v=2\n")
+    #expect(unit.stdout.contains("--v=2") && unit.stdout.contains("apiserver-count") != isSafe)
   }
 
   @Test func `a mistake in every item of a list is reported once`() throws {

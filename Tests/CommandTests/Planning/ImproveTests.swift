@@ -20,7 +20,7 @@ import Testing
     #expect(text.stdout.contains("Would change shop.yaml:\n"), "\(text.stdout)")
     #expect(text.stdout.contains(" 8  move m2 to a third zone\n"))
     #expect(
-      text.stdout.replacing("\n", with: " ").contains(
+      text.stdout.replacing(/\s+/, with: " ").contains(
         "two zones are not enough, however many etcd members they have"))
     let report = try Haplan.run(words + ["-o", "json"], cwd: directory.url).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)

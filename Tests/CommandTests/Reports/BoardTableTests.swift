@@ -61,7 +61,7 @@ import Testing
       .stdout
     #expect(
       table.contains("| load balancers (VIP 10.0.0.9) | 2 found | 1 | 1 |")
-        && table.contains("up to 8 s for the load balancers"),
+        && table.contains("moving the VIP takes up to 8 s"),
       "\(table)")
   }
 
@@ -89,7 +89,7 @@ import Testing
     let table = try Self.run(
       ["table", ".", "-o", "markdown"], ["nodes.txt": nodes, "vip.yaml": daemonSet]
     ).stdout
-    #expect(table.contains("\(time) for the API servers and the load balancers"), "\(table)")
+    #expect(table.contains("moving the VIP takes \(time)"), "\(table)")
   }
 
   @Test func `a slower VIP is a change, but not a regression`() throws {

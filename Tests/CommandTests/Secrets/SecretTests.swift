@@ -76,6 +76,10 @@ import Testing
   @Test func `--fix keeps the real bytes, and a baseline has none`() throws {
     let directory = try TemporaryDirectory()
     let texts = try Self.plant(in: directory)
+    // No baseline is written while an input is invalid.
+    for problem in try Haplan.run(["check", "-o", "json", "."], cwd: directory.url).problems() {
+      try directory.write(try #require(problem["path"] as? String), "")
+    }
     _ = try Haplan.run(["check", "--write-baseline", "baseline.json", "."], cwd: directory.url)
     Self.expectClean(try directory.read("baseline.json"), "baseline")
     let result = try Haplan.run(["check", "--fix", "unit/etcd.service"], cwd: directory.url)

@@ -31,15 +31,23 @@ import Testing
     var checked = 0
     for start in stride(from: 0, to: tables.count - 1, by: 2) {
       let pair = [tables[start], tables[start + 1]]
-      let json = DesignComparison.form.render(DesignComparison(pair.map { (path: "x", table: $0) }))
+      let json = DesignComparison.form.render(
+        TableReporter.comparison(of: pair.map { (path: "x", table: $0) }))
       let rows = try JSONDecoder().decode(Comparison.self, from: Data(json)).rows
       for row in rows { #expect(row.differs == (row.values[0] != row.values[1]), "\(row)") }
+      for row in rows where row.id.hasPrefix("requirement/") {
+        #expect(!row.values.contains(nil), "\(row)")
+      }
       for (column, table) in pair.enumerated() {
         let own = String(decoding: TableMarkdown.render(table), as: UTF8.self).filter {
           !"*\\".contains($0)
         }
         for row in rows {
           guard let value = row.values[column] else { continue }
+          // The design's own table has no row for a requirement that only the other design states.
+          let stated = RequirementResult.all(of: table.clusters[0]).map { "requirement/\($0.id)" }
+          if row.id.hasPrefix("requirement/"), !stated.contains(row.id) { continue }
+
           #expect(
             Self.agrees(row, value, with: own, table.clusters[0]), "\(row.id): \(value)\n\(own)")
           checked += 1
@@ -59,6 +67,18 @@ import Testing
       uniqueKeysWithValues: all.filter { components[$0.0] == nil && $0.0 != "node" })
   }
 
+  /// Returns the time that the sentence below the table of components gives for one of them.
+  private static func failoverTime(of type: String, in table: String) -> String? {
+    if type == "load-balancer" {
+      return table.firstMatch(of: /oving the VIP takes (.*? s)\b/).map { String($0.1) }
+    }
+
+    let sentence = table.firstMatch(of: /Failover takes ([^;\n]*)/)?.1 ?? ""
+    let phrases = sentence.replacing(/\s\(.*?\)/, with: "").split(separator: /, (and )?/)
+    let phrase = phrases.first { $0.contains(components[type] ?? "?") }
+    return phrase?.components(separatedBy: " for ").first
+  }
+
   private static func agrees(
     _ row: Comparison.Row, _ value: String, with own: String, _ assessment: Assessment
   ) -> Bool {
@@ -69,7 +89,7 @@ import Testing
           || type == "load-balancer" && title.contains("kube-vip")
       }
       return line?.split(separator: "|").map { $0.trimmingCharacters(in: .whitespaces) }
-        ?? Array(repeating: "", count: 5)
+        ?? Array(repeating: "", count: 4)
     }
     let parts = row.id.split(separator: "/").map(String.init)
     let type = parts.last ?? ""
@@ -80,7 +100,7 @@ import Testing
     case "members":
       return own.contains("voters " + value.replacing(" (", with: " quorum ").dropLast())
     case "topology": return own.contains("| etcd (\(value))")
-    case "failover": return cells(type)[4] == (value == "unknown" ? "" : value)
+    case "failover": return failoverTime(of: type, in: own) ?? "unknown" == value
     case "smallestOutage":
       let kind = value.drop { $0 != " " }.dropFirst().replacing(/s$/, with: "")
       let types = ["machine"] + assessment.cluster.levels
@@ -90,7 +110,8 @@ import Testing
     case "availability", "downtime": return own.contains(value)
     case "requirement":
       return own.contains("| \(row.title.capitalizedFirst) | \(value)")
-    case "errors": return "\(assessment.summaryWithoutFix.errors.count)" == value
+    case "errors":
+      return "\(assessment.summaryWithoutFix.errors.count { $0 != "requirement-unmet" })" == value
     case "tolerance" where type == "control-plane-node":
       // The table has no such cell, so try every set of nodes.
       let nodes = assessment.cluster.apiServers.compactMap(\.node).map {
@@ -102,7 +123,7 @@ import Testing
       }
       return value.hasSuffix("\((cuts.map(\.nonzeroBitCount).min() ?? 0) - 1)")
     case "tolerance" where components[type] != nil:
-      return cells(type)[3] == (value == "any" ? cells(type)[1] : value == "0" ? "none" : value)
+      return cells(type)[3].prefix { $0 != ":" } == (value == "any" ? cells(type)[1] : value)
     default:
       let figure = tolerances(in: own)[type]
       return figure.map { value == "\($0.isBound ? "≤ " : "")\($0.count)" } ?? (Int(value) == nil)

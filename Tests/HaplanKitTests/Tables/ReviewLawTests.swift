@@ -101,11 +101,15 @@ import Testing
       let repository = try TestRepository([(file.path, file.text)])
       let page = try Page(repository)
       let comment: Comment = "seed \(seed)\n\(file.text)\(page.markdown)"
-      let named = page.rows(under: "Severity").map { $0[1].filter { $0 != "\\" } }
+      // Findings with the same fix share a row.
+      let named = page.rows(under: "Severity").flatMap {
+        $0[1].filter { $0 != "\\" }.components(separatedBy: "; ")
+      }
       // An unmet requirement has a row of its own, and is a finding only if no other one has its fix.
       let unmet = page.messages.filter { $0.hasPrefix("requirement ") && $0.contains("is not met") }
       let expected = page.messages.filter { !unmet.contains($0) || named.contains($0) }
-      #expect(named.sorted() == expected.sorted(), comment)
+      #expect(
+        named.sorted() == expected.flatMap { $0.components(separatedBy: "; ") }.sorted(), comment)
       #expect(page.rows(under: "Requirement").count == page.assessment.requirements.count, comment)
       let rows = page.rows(under: "Failure")
       for row in rows { scenarios += page.verify(row[1], for: row[0], comment) }
@@ -139,7 +143,9 @@ import Testing
     let singles = rows.map { (row: $0, failed: page.scenarios(of: $0[0]).filter { $0.count == 1 }) }
     for (row, failed) in singles {
       let isFatal = !row[1].hasPrefix("up") && !row[1].hasPrefix("unknown")
-      #expect(failed.allSatisfy { points.contains($0[0].label) == isFatal }, "\(row): \(comment)")
+      // A title such as "Any 1 load balancer" stands for the machines in that role.
+      let labels = failed.map { $0[0].isDomain ? $0[0].label : Element(.machine, $0[0].name).label }
+      #expect(labels.allSatisfy { points.contains($0) == isFatal }, "\(row): \(comment)")
     }
     #expect(points.isEmpty != page.markdown.contains(/\| \*\*(down|API|kubelets)/), comment)
   }
