@@ -63,6 +63,7 @@ import Testing
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
     #expect(text.hasSubstring("API servers: each lists all 5 etcd members"))
+    #expect(text.hasSubstring("up to 40 s for etcd"))
     let works = ["up", "up¹", "up"]
     let stops = ["down", "down", "down"]
     let expected = [
@@ -76,9 +77,9 @@ import Testing
           + "1 more control-plane node"
       ] + works,
       ["any 2 zones"] + stops,
-      ["etcd (external)", "5", "3", "2", "up to 40 s"],
+      ["etcd (external)", "5", "3", "2"],
       ["API servers", "3", "1", "2"],
-      ["Any 2 machines", "up"], ["Any 1 zone", "up"],
+      ["Any 2 control-plane nodes or etcd hosts", "up"], ["Any 1 zone", "up"],
       ["Any 3 etcd hosts", "down: no quorum"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }

@@ -35,10 +35,13 @@ import Testing
   }
 
   @Test func `a narrow terminal gets a line for each cell of a wide table`() {
-    let lines = rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n")
+    var detailed = report(Self.two)
+    detailed.isDetailed = true
+    let output = TableText.render(detailed, on: Terminal(width: 44))
+    let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
     for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
-    let place = lines.firstIndex(of: "  API servers")
-    #expect(place.map { lines[$0 + 1] } == "    Instances: 3")
+    let place = lines.firstIndex(of: "  any 2 control-plane nodes")
+    #expect(place.map { lines[$0 + 1] } == "    API writes: down")
   }
 
   @Test func `single points of failure are marked`() {
