@@ -50,7 +50,10 @@ import Testing
 
     let flags = version.isEmpty ? [] : ["--kubernetes-version", version]
     let unit = try Haplan.run(
-      ["check", "--fix", "--stdin-filename", "kube-apiserver.service", "-"] + flags,
+      [
+        "check", "--fix", "--profile", "standard", "--stdin-filename", "kube-apiserver.service",
+        "-",
+      ] + flags,
       text: "[Service]\nExecStart=/usr/bin/kube-apiserver --apiserver-count=3 --v=2\n")
     #expect(unit.stdout.contains("--v=2") && unit.stdout.contains("apiserver-count") != isSafe)
   }

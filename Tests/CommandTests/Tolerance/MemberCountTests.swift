@@ -37,7 +37,7 @@ import Testing
     let words = text.split(separator: " ").joined(separator: " ")
     #expect(
       words.contains(
-        "etcd (\(topology)) \(count) \(quorum) \(tolerance) "))
+        "etcd (\(topology)) \(count) \(quorum) \(tolerance)\n"))
   }
 
   /// Returns the binomial coefficient `n` choose `k`.

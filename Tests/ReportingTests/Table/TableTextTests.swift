@@ -35,11 +35,14 @@ import Testing
   }
 
   @Test func `a narrow terminal gets a line for each cell of a wide table`() {
+    for line in rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n") {
+      #expect(DisplayWidth.of(String(line)) <= 44, "\(line)")
+    }
+
     var detailed = report(Self.two)
     detailed.isDetailed = true
     let output = TableText.render(detailed, on: Terminal(width: 44))
     let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
-    for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
     let place = lines.firstIndex(of: "  any 2 control-plane nodes")
     #expect(place.map { lines[$0 + 1] } == "    API writes: down")
   }
