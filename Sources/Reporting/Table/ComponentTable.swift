@@ -180,6 +180,9 @@ struct ComponentTable {
   private var etcdLimitation: String {
     let listed = Set(cluster.apiServers.flatMap(\.servers.members)).sorted()
     guard listed.count < cluster.etcd.voters.count else {
+      if entryPoint.bypasses(.apiServer), cluster.isEtcdAssumedLocal {
+        return "clients connect to only one API server, which needs its local member"
+      }
       return keepsVIP
         ? "the VIP stays on a node whose etcd member has stopped"
         : "the API servers that clients reach use only some members"

@@ -155,7 +155,8 @@ private struct CaveatLists {
     let remaining = gaps.filter { gap in
       let isInPlacementTable = cluster.levels.contains(gap.fact)
       let isUncovered = isMissingBalancerGap(gap) || isVIPReleaseGap(gap)
-      return !isInPlacementTable && !isUncovered && !isLocalEtcdGap(gap)
+      let isAboutOnlyMember = gap.topic == .etcdEndpoints && hasOneEtcdMember
+      return !isInPlacementTable && !isUncovered && !isLocalEtcdGap(gap) && !isAboutOnlyMember
     }
     let timeCaveats = timed.map { ReviewFacts.timeCaveats($0) } ?? []
     return remaining.map(\.message).uniqued + timeCaveats
@@ -166,6 +167,9 @@ private struct CaveatLists {
     let lacksDomains = cluster.levels.isEmpty && cluster.nodes.count > 1
     return lacksDomains && !assessment.isPartial && !summary.unknown.contains(.zones)
   }
+
+  /// Whether the API servers have no choice of etcd endpoints.
+  private var hasOneEtcdMember: Bool { cluster.etcd.isComplete && cluster.etcd.members.count == 1 }
 
   private func isVIPReleaseGap(_ gap: MissingFact) -> Bool { gap.fact == "vip-release" }
 

@@ -71,7 +71,8 @@ import Testing
       """
     #expect(try run(["check"], on: spec).contains("\n  haplan improve --write cluster.yaml\n"))
     // Clients reach only m1, whose API server uses only its own member.
-    #expect(try run(["table"], on: spec).contains("| etcd (stacked) | 3 | 2 | **0**: "))
+    #expect(
+      try run(["table"], on: spec).contains("| etcd (stacked) | 3 | 2 | **0**: clients connect"))
     #expect(try run(["improve"], on: spec).ranges(of: "with your VIP").count == 1)
   }
 

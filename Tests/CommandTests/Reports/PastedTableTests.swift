@@ -84,6 +84,13 @@ import Testing
     #expect(result.stderr.isEmpty && result.stdout.contains("No findings."), "\(result)")
   }
 
+  @Test func `a single etcd member needs no caveat about endpoints`() throws {
+    let page = try run(
+      "table", on: "controlPlane: {count: 3}\netcd: {topology: external, count: 1}\n"
+    ).stdout
+    #expect(page.contains("| etcd (external) | 1 | 1 |") && !page.contains("Caveats"), "\(page)")
+  }
+
   @Test func `a comparison evaluates every requirement for every design`() throws {
     try directory.write(
       "next.yaml",
