@@ -5,7 +5,7 @@ internal import Settings
 internal import Syntax
 
 /// The rules that `.haplan.yaml` applies to one cluster. Turning some off does not change the cluster,
-/// so it is no regression, but a reviewer should see it.
+/// so it is not a regression, but a reviewer should see it.
 struct EnforcedRules {
   private let settings: RuleSettings
   private let files: [FileID]

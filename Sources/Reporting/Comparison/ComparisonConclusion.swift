@@ -104,7 +104,7 @@ extension DesignComparison {
   }
 
   /// Returns a sentence for each type of failure domain that some designs survive, and that is unknown for
-  /// others. That is no proven advantage.
+  /// others. That is not a proven advantage.
   private func uncomparedStrengths(of columns: [Int]) -> [String] {
     mainRows.compactMap { row in
       let strong = columns.filter { row.figures[$0]?.count ?? 0 > 0 }.map { names[$0] }

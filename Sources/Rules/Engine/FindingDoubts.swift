@@ -8,7 +8,7 @@ package enum FindingDoubts {
     [DuplicateHostIdentity.self, FailureDomainLookalike.self]
     + StartupFailures.rules.filter { $0.about.usesReleaseTables }
 
-  /// Returns the doubts, except those that the user has settled by suppressing their finding.
+  /// Returns the doubts, except those whose finding the user has suppressed.
   /// `silentRules` are known to find nothing.
   package static func all(
     in view: ClusterView, skipping silentRules: [any Rule.Type],

@@ -12,7 +12,7 @@ enum Typo {
     return known.contains { Spelling.isWithin(maxEdits, name, String($0).inLowercase) }
   }
 
-  /// A new API version differs from the last one only by its numbers, so that difference is no typo.
+  /// A new API version differs from the last one only by its numbers, so that difference is not a typo.
   static func isLikely(apiVersion: String, among known: [String]) -> Bool {
     func withoutNumbers(_ version: String) -> [Substring] {
       version.split(omittingEmptySubsequences: false, whereSeparator: \.isNumber)
