@@ -1,3 +1,5 @@
+internal import Syntax
+
 /// The patterns of one .gitignore file, as specified in gitignore(5). Later lines take precedence.
 package struct IgnorePatterns: Sendable {
   private struct Pattern: Sendable {
@@ -7,13 +9,26 @@ package struct IgnorePatterns: Sendable {
     let isAnchored: Bool
     let isNegated: Bool
     let isDirectoryOnly: Bool
+
+    /// The name that a matching path must end in, unless the last segment has a wildcard.
+    var literalName: [UInt8]? {
+      guard let name = segments.last, !name.contains(where: { $0.isOne(of: "*?[\\") }) else {
+        return nil
+      }
+      return name
+    }
   }
 
   private let patterns: [Pattern]
+  /// The indices of the patterns, by their `literalName`. An allowlist has a pattern for every file of its
+  /// repository, so trying them all for each file would take quadratic time.
+  private let indicesByName: [[UInt8]?: [Int]]
 
   /// Parses the contents of a .gitignore file.
   package init(text: [UInt8]) {
-    patterns = text.split(separator: UInt8(ascii: "\n")).compactMap(Self.parse)
+    let patterns = text.lines().compactMap { Self.parse(text[$0]) }
+    self.patterns = patterns
+    indicesByName = Dictionary(grouping: patterns.indices) { patterns[$0].literalName }
   }
 
   /// Whether there are no patterns.
@@ -22,13 +37,17 @@ package struct IgnorePatterns: Sendable {
   /// Returns `true` if a path is ignored, `false` if a negated pattern includes it again, or `nil`
   /// if no pattern matches. The path is relative to the directory of the patterns.
   package func verdict(path: String, isDirectory: Bool) -> Bool? {
-    let path = Array(path.utf8)
-    let slash = UInt8(ascii: "/")
-    let name = path[(path.lastIndex(of: slash).map { $0 + 1 } ?? 0)...]
-    for pattern in patterns.reversed() where isDirectory || !pattern.isDirectoryOnly {
+    let segments = Array(path.utf8).split(separator: UInt8(ascii: "/"))
+    let name = segments.last ?? []
+    let candidates = (indicesByName[nil] ?? []) + (indicesByName[Array(name)] ?? [])
+
+    for index in candidates.sorted().reversed() {
+      let pattern = patterns[index]
+      guard isDirectory || !pattern.isDirectoryOnly else { continue }
+
       let isMatch =
         pattern.isAnchored
-        ? Self.matches(pattern.segments[...], path.split(separator: slash)[...])
+        ? Self.matches(pattern.segments[...], segments[...])
         : Self.matchesGlob(pattern.segments[0][...], name)
       if isMatch { return !pattern.isNegated }
     }

@@ -33,9 +33,19 @@ extension InputGatherer {
         paths.flatMap { PathName.ancestorDirectories(from: String(decoding: $0, as: UTF8.self)) })
     }()
 
+    private var ignoredDirectories: [String: Bool] = [:]
+
     init(directory: String, patterns: IgnorePatterns) {
       self.directory = directory
       self.patterns = patterns
+    }
+
+    /// Returns whether the patterns ignore a subdirectory. Every file below it asks, so the result is kept.
+    func ignores(directory path: String) -> Bool {
+      let isIgnored =
+        ignoredDirectories[path] ?? (patterns.verdict(path: path, isDirectory: true) == true)
+      ignoredDirectories[path] = isIgnored
+      return isIgnored
     }
   }
 
@@ -43,8 +53,12 @@ extension InputGatherer {
   mutating func scan(
     _ directory: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
-    guard let entries = entries(of: directory, depth: depth) else { return }
+    guard var entries = entries(of: directory, depth: depth) else { return }
     if depth > 0, isLinkedWorktree(directory, entries) { return }
+    if depth > 0, isKubespray(directory, entries) {
+      skipInstallerSources(of: directory, in: &entries)
+    }
+
     var ignores = ignores
     if entries.contains(where: { $0.name == ".gitignore" }),
       let own = readIgnores(in: directory)
@@ -122,6 +136,24 @@ extension InputGatherer {
       let text = try? tree.read("\(directory)/.git", limit: 4096)
     else { return false }
     return ByteSearch.contains("/worktrees/", in: text)
+  }
+
+  /// Returns whether a directory is a copy of kubespray. Release 2.28 renamed the role with its defaults.
+  private func isKubespray(_ directory: String, _ entries: [System.Entry]) -> Bool {
+    guard entries.contains(where: { $0.name == "cluster.yml" }) else { return false }
+    return ["kubespray-defaults", "kubespray_defaults"].contains { role in
+      tree.kind(of: "\(directory)/roles/\(role)") == .directory
+    }
+  }
+
+  /// Removes the directories that hold a vendored kubespray's own code and samples. Its inventories stay.
+  private mutating func skipInstallerSources(of directory: String, in entries: inout [System.Entry])
+  {
+    let names = entries.map(\.name).filter(["contrib", "docs", "roles"].contains).sorted()
+    entries.removeAll { names.contains($0.name) }
+    list.notices.append(
+      "skipped kubespray's own \(Words.listed(names.map { $0 + "/" })) in \(directory); "
+        + "pass a path explicitly to check it")
   }
 
   /// Returns whether a subdirectory is skipped without a notice.
@@ -231,7 +263,7 @@ extension InputGatherer {
       // A scan enters an ignored directory only for its tracked files.
       let parents = PathName.ancestorDirectories(from: relative).dropFirst().dropLast()
       let isInIgnored = parents.contains {
-        ignore.patterns.verdict(path: $0, isDirectory: true) == true && ignore.tracked.contains($0)
+        ignore.ignores(directory: $0) && ignore.tracked.contains($0)
       }
       if let verdict = isInIgnored
         ? true : ignore.patterns.verdict(path: relative, isDirectory: isDirectory)

@@ -110,8 +110,14 @@ extension FormatInput {
 
   /// Returns how certain it is that the file is in a format.
   package func detection(of format: any Format.Type) -> Detection {
+    if let known = detections[ObjectIdentifier(format)] { return known }
+
     let isOurs = hasOnlySpecs && format.traits.contains(.readsSpecs)
-    return isOurs || !usesShortcuts || matches(format.signature) ? format.detect(self) : .none
+    guard isOurs || !usesShortcuts || matches(format.signature) else { return .none }
+
+    let detection = format.detect(self)
+    detections[ObjectIdentifier(format)] = detection
+    return detection
   }
 
   /// Returns whether the file may be in a format.

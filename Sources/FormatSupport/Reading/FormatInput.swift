@@ -40,6 +40,9 @@ package final class FormatInput {
   /// Whether any document has a `kind` or an `apiVersion`.
   package private(set) lazy var hasObjects: Bool = outline.hasObjects
 
+  /// The result of each format's detection so far. Formats ask about each other, and some tests are slow.
+  var detections: [ObjectIdentifier: Detection] = [:]
+
   private let companions: (any Companions)?
   /// Whether filters may skip work that cannot change the result. Only tests turn them off.
   package var usesShortcuts: Bool { companions?.usesShortcuts != false }
@@ -47,9 +50,9 @@ package final class FormatInput {
   package private(set) var readWith: Set<FileID> = []
 
   /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
-  package var isNamed = false
+  package var isNamed = false { didSet { detections = [:] } }
   /// Set if the file is read as a list of servers.
-  package var serverListUse: ServerListUse?
+  package var serverListUse: ServerListUse? { didSet { detections = [:] } }
   /// The node label or inventory variable that the user has declared for each failure-domain type.
   package var domainKeys: [String: String] = [:]
 
@@ -202,20 +205,16 @@ package final class FormatInput {
     hasHeredoc && (file.bytes.starts(with: "#!".utf8) || ["sh", "bash"].contains(fileExtension))
 
   /// Whether the file contains a heredoc such as `<<EOF`, `<<-'END'` or `<< "X"`.
-  package var hasHeredoc: Bool {
-    guard file.bytes.contains("<<") else { return false }
-    return file.lines.contains { line in
-      var rest = file.bytes[line]
-      while let place = rest.firstIndex(of: UInt8(ascii: "<")) {
-        rest = rest[(place + 1)...]
-        guard rest.first == UInt8(ascii: "<") else { continue }
-        let word = rest.dropFirst().drop { $0 == UInt8(ascii: "-") || $0.isWhitespace }
-        let name = word.drop(while: \.isQuote)
-        if let first = name.first, first.isUppercase || first == 0x5F { return true }
-      }
-      return false
+  package private(set) lazy var hasHeredoc: Bool = {
+    var start = 0
+    while let found = ByteSearch.firstIndex(of: "<<", in: file.bytes, from: start) {
+      start = found + 1
+      let word = file.bytes[(found + 2)...].drop { $0.isOne(of: "- \t\r") }
+      let name = word.drop(while: \.isQuote)
+      if let first = name.first, first.isUppercase || first == UInt8(ascii: "_") { return true }
     }
-  }
+    return false
+  }()
 }
 
 extension [UInt8] {

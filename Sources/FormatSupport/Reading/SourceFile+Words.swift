@@ -3,7 +3,13 @@ package import Syntax
 extension SourceFile {
   /// Returns the ranges of the whitespace-separated words.
   package func wordRanges(in line: Range<Int>) -> [Range<Int>] {
-    bytes[line].indices.split { bytes[$0].isWhitespace }
+    var words: [Range<Int>] = []
+    var end = line.lowerBound
+    while let start = bytes.firstOffset(in: end..<line.upperBound, where: { !$0.isWhitespace }) {
+      end = bytes.firstOffset(in: start..<line.upperBound) { $0.isWhitespace } ?? line.upperBound
+      words.append(start..<end)
+    }
+    return words
   }
 
   /// Returns the host in a shell prompt such as `root@m1:~#` or `[root@m1 ~]#`.

@@ -99,7 +99,9 @@ struct ServerTable {
     if input.isSpreadsheet { return true }
 
     // A line of config, such as `machine: {type: worker}`, may consist of the same words as headings.
-    if input.file.bytes[line].contains(where: { $0.isOne(of: "{}=:") }) { return false }
+    if input.file.bytes.firstOffset(in: line, where: { $0.isOne(of: "{}=:") }) != nil {
+      return false
+    }
 
     // This last filter only saves time. Tests turn such shortcuts off to compare the results.
     guard needsRoles, input.usesShortcuts else { return true }

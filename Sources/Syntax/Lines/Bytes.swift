@@ -5,7 +5,13 @@ extension UInt8 {
 
   /// Returns whether the byte is one of these ASCII characters.
   @inlinable public func isOne(of characters: StaticString) -> Bool {
-    characters.withUTF8Buffer { $0.contains(self) }
+    // A plain loop, for the reason given in ByteLoops.swift.
+    var offset = 0
+    while offset < characters.utf8CodeUnitCount {
+      if characters.utf8Start[offset] == self { return true }
+      offset += 1
+    }
+    return false
   }
 
   /// Whether the byte is a space or tab.

@@ -20,7 +20,15 @@ public struct MappedText: Sendable, Hashable {
   public init(_ file: SourceFile, _ range: Range<Int>) {
     let range = range.clamped(to: 0..<file.bytes.count)
     bytes = Array(file.bytes[range])
-    places = range.map { Span(file.id, $0, $0 + 1) }
+    places = Array(unsafeUninitializedCapacity: range.count) { buffer, count in
+      // A plain loop, for the reason given in ByteLoops.swift.
+      guard let base = buffer.baseAddress else { return }
+      while range.lowerBound + count < range.upperBound {
+        let offset = range.lowerBound + count
+        base[count] = Span(file.id, offset, offset + 1)
+        count += 1
+      }
+    }
     anchor = Span(file.id, range.lowerBound, range.lowerBound)
   }
 

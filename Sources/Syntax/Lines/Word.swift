@@ -29,8 +29,10 @@ public struct Word: Sendable, Hashable {
   /// The last path component, such as `etcd` for `/usr/local/bin/etcd`.
   public var program: String {
     let slash = UInt8(ascii: "/")
-    guard let last = text.bytes.lastIndex(where: { $0 != slash }) else { return text.string }
-    let start = text.bytes[..<last].lastIndex(of: slash).map { $0 + 1 } ?? 0
+    guard let last = text.bytes.lastOffset(in: 0..<text.count, where: { $0 != slash }) else {
+      return text.string
+    }
+    let start = text.bytes.lastOffset(in: 0..<last) { $0 == slash }.map { $0 + 1 } ?? 0
     return text.string(start..<last + 1)
   }
 

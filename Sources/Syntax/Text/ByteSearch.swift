@@ -56,23 +56,15 @@ public enum ByteSearch {
 
   /// Prefers capitals and unusual punctuation, then uncommon letters, and then a slash.
   private static func offsetOfRarestByte(in word: UnsafeBufferPointer<UInt8>) -> Int {
-    if let offset = word.firstIndex(where: { isRare($0) && !$0.isLowercase }) { return offset }
-    return word.firstIndex(where: isRare) ?? word.firstIndex(of: UInt8(ascii: "/")) ?? 0
+    if let offset = word.firstOffset(where: { !$0.isLowercase && isRare($0) }) { return offset }
+    return word.firstOffset(where: isRare) ?? word.firstOffset { $0 == UInt8(ascii: "/") } ?? 0
   }
 
   /// Returns whether a byte is uncommon in configuration files. Searching for such a byte first
   /// skips the most input.
   public static func isRare(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "b"), UInt8(ascii: "f"), UInt8(ascii: "g"), UInt8(ascii: "k"),
-      UInt8(ascii: "q"), UInt8(ascii: "v")...UInt8(ascii: "z"):
-      true
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
-      UInt8(ascii: " "), UInt8(ascii: "-"), UInt8(ascii: "."), UInt8(ascii: "/"), UInt8(ascii: ":"),
-      UInt8(ascii: "\n"):
-      false
-    default: true
-    }
+    if byte.isLowercase { return byte.isOne(of: "bfgkqvwxyz") }
+    return !byte.isDigit && !byte.isOne(of: " -./:\n")
   }
 
   /// Returns the first offset of a byte in `range`, which must be within the buffer.
@@ -115,7 +107,7 @@ public enum ByteSearch {
       if word & 0x8080_8080_8080_8080 != 0 { return false }
       offset += 8
     }
-    return bytes[offset...].allSatisfy { $0 < 0x80 }
+    return bytes.firstOffset(in: offset..<bytes.count) { $0 >= 0x80 } == nil
   }
 
   /// Returns whether a range of the bytes equals `text`.

@@ -8,8 +8,14 @@ extension SourceFile {
     var code = bytes
     let kept = syntax.keptBytes
     code.withUnsafeMutableBufferPointer { buffer in
+      guard let base = buffer.baseAddress else { return }
       for comment in comments {
-        for offset in comment where !kept.contains(buffer[offset]) { buffer[offset] = 0x20 }
+        // A plain loop, for the reason given in ByteLoops.swift.
+        var offset = comment.lowerBound
+        while offset < comment.upperBound {
+          if !base[offset].isOne(of: kept) { base[offset] = 0x20 }
+          offset += 1
+        }
       }
     }
     return SourceFile(
@@ -27,7 +33,7 @@ private struct CommentSyntax {
   var block: (open: String, close: String)?
   var isYAML = false
   /// The bytes of a comment that are not replaced. In a shell, its line may be part of a string.
-  var keptBytes = Array("\r\n\"'\\".utf8)
+  var keptBytes: StaticString = "\r\n\"'\\"
 
   init?(of file: SourceFile) {
     // The language may be followed by another extension, as in `haproxy.cfg.j2`.
@@ -38,7 +44,7 @@ private struct CommentSyntax {
     if hasExtension("json") { return nil }
     if hasExtension("yaml", "yml", "bu") || words.count == 1 && file.path.hasSubstring("_vars/") {
       isYAML = true
-      keptBytes = [0x0D]
+      keptBytes = "\r"
     } else if hasExtension("tf", "tfvars", "tofu", "hcl") {
       markers = ["#", "//"]
       block = ("/*", "*/")
@@ -64,18 +70,20 @@ private struct CommentSyntax {
     guard let lastMarker = lastPossibleMarker(in: bytes) else { return [] }
 
     var comments: [Range<Int>] = []
-    var scanner = LineCommentScanner(syntax: self, bytes: bytes)
-    for line in file.lines.prefix(while: { $0.lowerBound <= lastMarker }) {
-      let isInBlockComment = line.lowerBound < (comments.last?.upperBound ?? 0)
-      if isInBlockComment { continue }
-      guard let textStart = bytes[line].firstIndex(where: { $0.isVisible }) else { continue }
+    let scanner = LineCommentScanner(syntax: self, bytes: bytes)
+    let blockOpening = Array((block?.open ?? "").utf8)
+    var endOfBlock = 0
+    for line in file.lines where line.lowerBound >= endOfBlock {
+      if line.lowerBound > lastMarker { break }
+      guard let textStart = bytes.firstOffset(in: line, where: { $0.isVisible }) else { continue }
 
-      if let block, bytes[textStart..<line.upperBound].starts(with: block.open.utf8) {
-        let start = textStart + block.open.utf8.count
+      if let block, bytes.starts(with: blockOpening, in: textStart..<line.upperBound) {
+        let start = textStart + blockOpening.count
         guard let end = ByteSearch.firstIndex(of: block.close, in: bytes, from: start) else {
           break  // An unclosed comment leaves the rest of the file as it is.
         }
         comments.append(start..<end)
+        endOfBlock = end
       } else if let comment = scanner.scan(line, textStart: textStart) {
         comments.append(comment)
       }
@@ -99,30 +107,30 @@ private struct CommentSyntax {
 
 /// Finds the comments that run to the end of a line. It takes the lines in order, because YAML's
 /// strings can span several.
-private struct LineCommentScanner {
+private final class LineCommentScanner {
   private let syntax: CommentSyntax
   private let bytes: [UInt8]
-  /// The first byte of each marker that can follow code.
-  private let markerStarts: [UInt8]
+  /// The markers that can follow code.
+  private let trailingMarkers: [[UInt8]]
   /// The markers that can start a line.
-  private let lineStartMarkers: [String]
+  private let lineStartMarkers: [[UInt8]]
   /// The quote that opened the current string.
   private var openQuote: UInt8?
   /// The indentation of the YAML key whose block scalar is being read.
   private var scalarIndent: Int?
 
   /// The starts of comments that a program acts on: a shebang, cloud-init's header and ytt's annotations.
-  private static let directives = ["#!", "#cloud-config", "#@"]
+  private static let directives = ["#!", "#cloud-config", "#@"].map { Array($0.utf8) }
 
   init(syntax: CommentSyntax, bytes: [UInt8]) {
     self.syntax = syntax
     self.bytes = bytes
-    lineStartMarkers = syntax.leadingMarkers + syntax.markers
-    markerStarts = syntax.markers.compactMap(\.utf8.first)
+    trailingMarkers = syntax.markers.map { Array($0.utf8) }
+    lineStartMarkers = syntax.leadingMarkers.map { Array($0.utf8) } + trailingMarkers
   }
 
   /// Returns the text of the line's comment, if it has one. `textStart` is the end of the indentation.
-  mutating func scan(_ line: Range<Int>, textStart: Int) -> Range<Int>? {
+  func scan(_ line: Range<Int>, textStart: Int) -> Range<Int>? {
     let text = textStart..<line.upperBound
     let indent = textStart - line.lowerBound
     if let scalarIndent, indent > scalarIndent {
@@ -137,78 +145,87 @@ private struct LineCommentScanner {
       openQuote = nil
     } else if openQuote == nil {
       let codeEnd = marker?.lowerBound ?? line.upperBound
-      scalarIndent = Self.blockScalarIndent(bytes[line.lowerBound..<codeEnd])
+      scalarIndent = blockScalarIndent(in: line.lowerBound..<codeEnd)
     }
     return comment(after: marker, in: line)
   }
 
   /// Returns the first marker outside a string, and tracks the quotes before it.
-  private mutating func scanToMarker(in text: Range<Int>) -> Range<Int>? {
-    // Treat the start of the line like the position after a colon, where a quote opens a string.
-    var lastNonblank = UInt8(ascii: ":")
-    var offset = text.lowerBound
-    while offset < text.upperBound {
+  private func scanToMarker(in text: Range<Int>) -> Range<Int>? {
+    var next = text.lowerBound
+    while next < text.upperBound,
+      let offset = bytes.firstOffset(in: next..<text.upperBound, where: Self.isSignificant)
+    {
       let byte = bytes[offset]
+      next = offset + 1
       if let quote = openQuote {
         let escapesNextByte = byte == .backslash && quote == UInt8(ascii: "\"")
-        if escapesNextByte { offset += 1 }
+        if escapesNextByte { next += 1 }
         if byte == quote { openQuote = nil }
       } else if let marker = marker(at: offset, in: text) {
         return marker
-      } else if byte.isQuote, canStartString(after: lastNonblank) {
+      } else if byte.isQuote, canStartString(after: text.lowerBound..<offset) {
         openQuote = byte
       }
-
-      if byte.isVisible { lastNonblank = byte }
-      offset += 1
     }
     return nil
   }
 
+  /// Returns whether a byte can start a comment, a string or an escape sequence in any of the languages.
+  private static func isSignificant(_ byte: UInt8) -> Bool {
+    !byte.isLowercase && byte.isVisible && byte.isOne(of: "#/;!\"'\\")
+  }
+
   /// In YAML, a quote opens a string only at the start of a value, so the one in `it's` does not.
-  private func canStartString(after byte: UInt8) -> Bool {
-    !syntax.isYAML || ":-[{,'".utf8.contains(byte)
+  private func canStartString(after text: Range<Int>) -> Bool {
+    guard syntax.isYAML, let previous = bytes.lastOffset(in: text, where: { $0.isVisible }) else {
+      return true
+    }
+    return bytes[previous].isOne(of: ":-[{,'")
   }
 
   /// Returns the range of the marker that starts at an offset, if a comment can start there.
-  @inline(__always) private func marker(at offset: Int, in text: Range<Int>) -> Range<Int>? {
+  private func marker(at offset: Int, in text: Range<Int>) -> Range<Int>? {
     let startsLine = offset == text.lowerBound
-    guard startsLine || (bytes[offset - 1].isBlank && markerStarts.contains(bytes[offset])) else {
-      return nil
-    }
+    guard startsLine || bytes[offset - 1].isBlank else { return nil }
+    guard Self.isSignificant(bytes[offset]), !bytes[offset].isQuote else { return nil }
 
-    let candidates = startsLine ? lineStartMarkers : syntax.markers
-    let marker = candidates.first { bytes[offset..<text.upperBound].starts(with: $0.utf8) }
-    return marker.map { offset..<offset + $0.utf8.count }
+    for marker in startsLine ? lineStartMarkers : trailingMarkers
+    where bytes.starts(with: marker, in: offset..<text.upperBound) {
+      return offset..<offset + marker.count
+    }
+    return nil
   }
 
   private func comment(after marker: Range<Int>?, in line: Range<Int>) -> Range<Int>? {
-    guard let marker, !Self.isCode(bytes[marker.lowerBound..<line.upperBound]) else { return nil }
+    guard let marker, !isCode(marker.lowerBound..<line.upperBound) else { return nil }
     return marker.upperBound..<line.upperBound
   }
 
-  /// Returns whether a text that starts like a comment is a directive, Jinja's control flow or a
+  /// Returns whether a text that starts like a comment is Jinja's control flow, a directive or a
   /// placeholder such as `#IP#`.
-  private static func isCode(_ text: ArraySlice<UInt8>) -> Bool {
-    if directives.contains(where: { text.starts(with: $0.utf8) }) { return true }
+  private func isCode(_ text: Range<Int>) -> Bool {
+    if bytes[text].rangeOfSubstring("{%") != nil { return true }
 
-    let hasJinjaTag = zip(text, text.dropFirst()).contains { byte, next in
-      byte == UInt8(ascii: "{") && next == UInt8(ascii: "%")
-    }
-    if hasJinjaTag { return true }
+    let second = text.lowerBound + 1
+    guard second < text.upperBound, !bytes[second].isBlank else { return false }
+    if Self.directives.contains(where: { bytes.starts(with: $0, in: text) }) { return true }
 
-    let placeholderName = text.dropFirst().prefix(while: \.isNamePart)
-    return !placeholderName.isEmpty && text[placeholderName.endIndex...].first == UInt8(ascii: "#")
+    guard let endOfName = bytes.firstOffset(in: second..<text.upperBound, where: { !$0.isNamePart })
+    else { return false }
+    return endOfName > second && bytes[endOfName] == UInt8(ascii: "#")
   }
 
   /// If the line opens a block scalar, as `script: |` does, returns the indentation that the scalar's
   /// lines must exceed.
-  private static func blockScalarIndent(_ line: ArraySlice<UInt8>) -> Int? {
+  private func blockScalarIndent(in range: Range<Int>) -> Int? {
     // Modifiers can follow the `|` or `>` indicator, as in `|2-`.
-    func isModifier(_ byte: UInt8) -> Bool { byte.isDigit || "+-".utf8.contains(byte) }
-    guard let indicator = line.lastIndex(where: { $0.isVisible && !isModifier($0) }),
-      "|>".utf8.contains(line[indicator])
+    func isModifier(_ byte: UInt8) -> Bool { byte.isDigit || byte.isOne(of: "+-") }
+    guard let indicator = bytes.lastOffset(in: range, where: { $0.isVisible && !isModifier($0) }),
+      bytes[indicator].isOne(of: "|>")
     else { return nil }
+
+    let line = bytes[range]
     let startsWord = line[..<indicator].last?.isBlank ?? true
     guard startsWord else { return nil }
 

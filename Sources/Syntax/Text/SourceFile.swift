@@ -60,7 +60,7 @@ public final class SourceFile: Sendable {
   }
 
   /// The ranges of the lines, excluding line feeds and the byte order mark.
-  public var lines: some Sequence<Range<Int>> { bytes.lines(from: byteOrderMarkLength) }
+  public var lines: LineRanges { bytes.lines(from: byteOrderMarkLength) }
 
   /// Length of a leading UTF-8 byte order mark, 0 or 3.
   public var byteOrderMarkLength: Int {
@@ -70,12 +70,19 @@ public final class SourceFile: Sendable {
 
 extension [UInt8] {
   /// Returns the ranges of the lines from `start`, excluding line feeds.
-  public func lines(from start: Int = 0) -> some Sequence<Range<Int>> {
-    sequence(state: start) { start in
-      guard start < count else { return nil }
-      let end = ByteSearch.firstIndex(of: UInt8(ascii: "\n"), in: self, from: start) ?? count
-      defer { start = end + 1 }
-      return start..<end
-    }
+  public func lines(from start: Int = 0) -> LineRanges { LineRanges(bytes: self, start: start) }
+}
+
+/// The ranges of a text's lines, excluding line feeds.
+public struct LineRanges: Sequence, IteratorProtocol {
+  fileprivate let bytes: [UInt8]
+  fileprivate var start: Int
+
+  public mutating func next() -> Range<Int>? {
+    guard start < bytes.count else { return nil }
+
+    let end = ByteSearch.firstIndex(of: 0x0A, in: bytes, from: start) ?? bytes.count
+    defer { start = end + 1 }
+    return start..<end
   }
 }

@@ -58,7 +58,7 @@ extension String {
   public var inLowercase: String {
     var text = self
     return text.withUTF8 { bytes in
-      if bytes.allSatisfy({ $0 < 0x80 && !$0.isUppercase }) { return self }
+      if bytes.firstOffset(where: { $0 >= 0x80 || $0.isUppercase }) == nil { return self }
       guard ByteSearch.isASCII(bytes) else { return lowercased() }
 
       return String(unsafeUninitializedCapacity: bytes.count) { result in

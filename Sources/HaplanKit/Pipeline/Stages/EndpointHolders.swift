@@ -27,12 +27,14 @@ struct EndpointHolders {
   private static let maxVariables = 8
 
   private let files: [SourceFile]
-  private let clusters: [Cluster]
+  /// Whether only one cluster has several nodes, and so any use for a VIP.
+  private let hasOneMultiNodeCluster: Bool
   /// The files are searched only once a cluster needs it.
   private lazy var candidates = Self.candidates(in: files)
 
   init(files: [SourceFile], clusters: [Cluster]) {
-    (self.files, self.clusters) = (files, clusters)
+    self.files = files
+    hasOneMultiNodeCluster = clusters.count { $0.controlPlaneNodes.count > 1 } == 1
   }
 
   /// Returns the holder for a cluster whose own files have no load balancer.
@@ -49,9 +51,7 @@ struct EndpointHolders {
       + [cluster.stated.endpointAddress, cluster.endpoint].compactMap(\.self))
       .map { HostName.addressKey($0.value) }.first { IPAddress.parse($0) != nil }
     // Without an address, a VIP could belong to any of several clusters.
-    guard address != nil || clusters.count(where: { $0.controlPlaneNodes.count > 1 }) == 1 else {
-      return nil
-    }
+    guard address != nil || hasOneMultiNodeCluster else { return nil }
 
     let nodeAddresses = Set(cluster.nodes.flatMap(\.addresses).map(\.value))
     let fitting = candidates.filter { candidate in

@@ -22,6 +22,7 @@ package final class LooseTemplateReader {
   private let steps: [Playbooks.Step]
   /// The YAML files and inventories of the scan, any of which may override a role's variable.
   private let variableFiles: [SourceFile]
+  private var filesWithoutComments: [FileID: SourceFile] = [:]
   private var sharedVariables: [[String]: InventoryVariable?] = [:]
   private var remainingBytes = PlaybookLimit.maxRenderedBytes
 
@@ -29,7 +30,7 @@ package final class LooseTemplateReader {
   package init(_ input: FormatInput, isInventory: Bool, variableFiles: [SourceFile]) {
     let sources = VariableFiles(input)
     self.input = input
-    self.variableFiles = variableFiles.map(\.withoutComments)
+    self.variableFiles = variableFiles
     inventory = (isInventory ? InventoryDirectory.read(input.file) : nil) ?? Inventory()
     variables = InventoryVariables(inventory, files: sources)
     files = PlaybookFiles(input, homes: isInventory ? sources.searchDirectories : [])
@@ -105,6 +106,13 @@ package final class LooseTemplateReader {
     return [(PlainVariables.anyHost, known)]
   }
 
+  /// Removes a file's comments only once, and only if it mentions a variable of interest.
+  private func withoutComments(_ file: SourceFile) -> SourceFile {
+    let text = filesWithoutComments[file.id] ?? file.withoutComments
+    filesWithoutComments[file.id] = text
+    return text
+  }
+
   /// Returns a variable that has one definition, not counting the role's default.
   private func shared(_ name: String, role: String) -> InventoryVariable? {
     if let known = sharedVariables[[role, name]] { return known }
@@ -114,7 +122,7 @@ package final class LooseTemplateReader {
     let standard = definition(in: files.root("defaults", ofRole: role))
     let others = variableFiles.filter { file in
       file.id != standard?.nameSpan.file && PlaybookFiles.mayDefine(name, in: file)
-    }
+    }.map(withoutComments).filter { PlaybookFiles.mayDefine(name, in: $0) }
     let found =
       variables.variable(name, of: PlainVariables.anyHost)
       ?? (others.count == 1
