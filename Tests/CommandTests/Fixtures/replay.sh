@@ -12,7 +12,19 @@ launch() {
     ETCD_DATA_DIR="$lab/$ETCD_NAME.data"
     exec etcd >>"$lab/$ETCD_NAME.log" 2>&1
   ) &
-  echo $! >"$lab/$(sed -n 's/^ETCD_NAME=//p' "$1").pid"
+  launched=$lab/$(sed -n 's/^ETCD_NAME=//p' "$1")
+  echo $! >"$launched.pid"
+  echo "$1" >"$launched.config"
+}
+
+# Restarts the members that have exited by themselves, as systemd does while a runbook waits. etcd exits if it
+# joins before the leader has set the cluster version, which can take four seconds after a start or a restore.
+sleep() {
+  command sleep "$@"
+  for record in "$lab"/*.config; do
+    [ -e "${record%.config}.pid" ] || continue
+    kill -0 "$(cat "${record%.config}.pid")" 2>/dev/null || launch "$(cat "$record")"
+  done
 }
 
 # Stops a member by PID.
@@ -44,6 +56,7 @@ finish() {
 trap finish EXIT
 
 fail() {
+  tail -n 2 "$lab"/*.log
   echo "FAILED: $*"
   exit 1
 }
@@ -54,7 +67,6 @@ serves() {
     ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$1 etcdctl endpoint health >/dev/null 2>&1 && return
     sleep 0.2
   done
-  tail -n 5 "$lab"/*.log
   fail "no member serves at $1"
 }
 
