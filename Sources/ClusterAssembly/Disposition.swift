@@ -34,6 +34,8 @@ package struct Exclusion: Sendable {
   package let path: String
   package var documents: [Document]
   package let disposition: Disposition
+  /// Whether the documents still give the number of nodes, because their replacement lists none.
+  var keepsCount = false
 
   /// Excludes `documents`, which are superseded if `replacement` is given and ignored otherwise.
   package init(

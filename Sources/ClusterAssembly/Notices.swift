@@ -22,16 +22,28 @@ package enum Notices {
   /// Returns one line for each rule that excluded facts. `isUsed` says whether other facts of the
   /// same file are still in use.
   package static func lines(for exclusions: [Exclusion], isUsed: (FileID) -> Bool) -> [Notice] {
-    let relevant = exclusions.filter { !$0.documents.isEmpty && !$0.disposition.rule.isLossless }
-    let byRule = Dictionary(grouping: relevant, by: \.disposition.rule)
-    return AssemblyRule.allCases.compactMap { rule in
-      guard let found = byRule[rule]?.sorted(by: { $0.file < $1.file }) else { return nil }
-      let paths = found.map { isUsed($0.file) ? "part of \($0.path)" : $0.path }
-      let replacements = found.filter { $0.disposition.supersededBy != $0.path }
-        .compactMap(\.disposition.supersededBy).uniqued
-      let using = replacements.isEmpty ? "" : " in favor of \(list(replacements))"
-      return Notice("ignored \(list(paths))\(using): \(rule.reason)", rules: [rule])
+    let relevant = exclusions.filter {
+      !$0.documents.isEmpty && !$0.disposition.rule.isLossless && !$0.keepsCount
     }
+    let byRule = Dictionary(grouping: relevant, by: \.disposition.rule)
+    return countLines(for: exclusions.filter(\.keepsCount))
+      + AssemblyRule.allCases.compactMap { rule in
+        guard let found = byRule[rule]?.sorted(by: { $0.file < $1.file }) else { return nil }
+        let paths = found.map { isUsed($0.file) ? "part of \($0.path)" : $0.path }
+        let replacements = found.filter { $0.disposition.supersededBy != $0.path }
+          .compactMap(\.disposition.supersededBy).uniqued
+        let using = replacements.isEmpty ? "" : " in favor of \(list(replacements))"
+        return Notice("ignored \(list(paths))\(using): \(rule.reason)", rules: [rule])
+      }
+  }
+
+  private static func countLines(for exclusions: [Exclusion]) -> [Notice] {
+    guard !exclusions.isEmpty else { return [] }
+
+    let installers = exclusions.compactMap(\.disposition.supersededBy)
+    let text =
+      "assumed that Terraform (\(list(exclusions.map(\.path)))) creates the machines for \(list(installers))"
+    return [Notice(text, rules: [.terraformCount])]
   }
 
   /// Returns the line that lists fragments.

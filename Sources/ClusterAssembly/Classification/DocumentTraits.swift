@@ -8,6 +8,11 @@ extension Document {
       || part.flagSets.contains { $0.component == .apiServer || $0.component == .etcd }
   }
 
+  /// Whether the document is written for any node, and neither names nor counts one.
+  var namesNoNode: Bool {
+    part.nodes.isEmpty && part.nodesStatedAt == nil && part.machineHint == nil
+  }
+
   /// Whether the document shows only that a control plane exists, as a bare `kubeadm init` does.
   var isMarker: Bool {
     part.isWhole && part.nodes.isEmpty && part.format.has(.mayOmitMachines)

@@ -159,7 +159,7 @@ package enum PathClassifier {
   ]
 
   /// Returns whether two paths name different environments below their common directory.
-  static func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
+  package static func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
     let shared = environments(in: PathName.common([one, other]))
     let (own, others) = (
       environments(in: one).subtracting(shared), environments(in: other).subtracting(shared)

@@ -24,7 +24,7 @@ enum NodeTreeRule: LinkRule {
 }
 
 /// Supersedes a list of machines by another list that has the same names and addresses and at
-/// least the same details.
+/// least the same details. Different environments may reuse both on separate networks.
 enum SameMachinesRule: LinkRule {
   static let name = AssemblyRule.sameMachines
   static let strength = LinkStrength.containment
@@ -48,8 +48,9 @@ enum SameMachinesRule: LinkRule {
       let nodes = document.part.nodes.map {
         "\(HostName.shortName($0.name)) \(HostName.addressKey($0.address?.value ?? ""))"
       }.sorted()
-      let original = originals[[context] + nodes]?.first {
-        zip(details, $0.details).allSatisfy { $0.isEmpty || $0 == $1 }
+      let original = originals[[context] + nodes]?.first { other in
+        zip(details, other.details).allSatisfy { $0.isEmpty || $0 == $1 }
+          && !PathClassifier.areInOtherEnvironments(document.path, index[other.candidate][0].path)
       }
       if let original {
         links.append(Link(source: candidate, targets: [original.candidate]))
@@ -65,7 +66,7 @@ enum SameMachinesRule: LinkRule {
   private static func isList(_ documents: [Document]) -> Bool {
     guard documents.count == 1, documents[0].root != nil else { return false }
     let (format, nodes) = (documents[0].part.format, documents[0].part.nodes)
-    return format.has(.listsHosts) && !nodes.isEmpty
+    return (format.has(.listsHosts) || documents[0].isScriptList) && !nodes.isEmpty
       && nodes.allSatisfy { $0.address != nil }
   }
 

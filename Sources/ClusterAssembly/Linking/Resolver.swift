@@ -85,7 +85,10 @@ struct Resolver {
       candidates[target].documents += rule.adapt(documents).linked(by: rule.name)
       absorb(source, into: target)
     case .supersede:
-      exclusions += documents.map { Exclusion($0, rule.name, replacement: candidates[target].path) }
+      // The path of a candidate without a whole-cluster document is its directory.
+      let list = candidates[target].documents.first(where: \.isScriptList)
+      let replacement = list?.path ?? candidates[target].path
+      exclusions += documents.map { Exclusion($0, rule.name, replacement: replacement) }
       absorb(source, into: target)
     case .unite:
       unite(min(source, target), max(source, target), rule.name)

@@ -107,7 +107,7 @@ extension ClusterBuilder {
     let commands = Component.allCases.flatMap { self.commands(of: $0) }
     let matcher = EndpointMatcher(
       etcd: etcd, machines: machines, targets: memberTargets, hasEndpoints: !lists.isEmpty)
-    let apiServers = buildAPIServers(commands, matcher)
+    let apiServers = doubtingUnseenEtcdServers(of: buildAPIServers(commands, matcher), etcd)
 
     let endpointNode = endpoint.flatMap {
       self.endpointNode($0.value) ?? unaddressedEndpointNode($0)
@@ -148,6 +148,9 @@ extension ClusterBuilder {
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
 
+    stated.resolveAbsentBalancer(
+      isRelevant: components.apiServers.count > 1 && components.endpointAddress == nil
+        && balancers.allSatisfy { $0.kind == .nodeLocal })
     // If no file lists the load balancers, the machines that hold the VIP may be the complete list.
     if stated.balancersStatedAt == nil {
       stated.balancersStatedAt = completeHolderListSpan(balancers, of: components.endpointAddress)

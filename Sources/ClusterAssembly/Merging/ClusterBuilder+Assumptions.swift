@@ -43,8 +43,38 @@ extension ClusterBuilder {
     guesses.append(first.peer.map { .etcdNetwork(memberAddress: $0, nodeAddress: first.own[0]) })
   }
 
-  /// Records that the API servers without a file are assumed to differ from those that list only some
-  /// members. kubeadm's nodes each list their local member, which needs no remark.
+  /// Makes the etcd endpoints of the API servers without a file unknown, if another one's file lists only some
+  /// members. Installers write the same list on every node, so the default would be too optimistic.
+  func doubtingUnseenEtcdServers(of servers: [APIServer], _ etcd: EtcdCluster) -> [APIServer] {
+    func isSeen(_ server: APIServer) -> Bool {
+      guard case .flag(let index) = server.servers.source else { return false }
+      let set = flagSets[index]
+      return set.machines != .all && set.style != .derived && set.format != .haplan
+    }
+    let incomplete = servers.filter { server in
+      isSeen(server) && server.servers.unknownReason == nil && !server.servers.hasUnresolvedHost
+        && server.servers.members.count < etcd.voters.count
+    }
+    guard let example = incomplete.first else { return servers }
+
+    // A list with the node's own member is no worse than kubeadm's default, which has only that one.
+    let includeLocalMember = incomplete.allSatisfy { server in
+      server.servers.members.contains { etcd.members[$0].node == server.node }
+    }
+    let reason =
+      "its config is not in the input, and --etcd-servers is incomplete on \(example.name)"
+    return servers.map { server in
+      let isNoBetter = includeLocalMember && server.listsOnlyLocalMember(of: etcd.members)
+      if server.servers.isStated || server.servers.members.isEmpty || isNoBetter { return server }
+
+      return APIServer(
+        name: server.name, node: server.node, invocation: server.invocation,
+        servers: EtcdServers(source: .unknown(reason), span: example.servers.span, endpoints: []))
+    }
+  }
+
+  /// Records that a spec or an installer's config gives the other API servers better endpoints than those that
+  /// list only some members. kubeadm's nodes each list their local member, which needs no remark.
   mutating func assumeEtcdServers(of servers: [APIServer], _ etcd: EtcdCluster) {
     func isOwn(_ server: APIServer) -> Bool {
       guard case .flag(let set) = server.servers.source else { return false }
@@ -64,5 +94,22 @@ extension ClusterBuilder {
       !(partial + others).allSatisfy({ $0.listsOnlyLocalMember(of: etcd.members) })
     else { return }
     guesses.append(Located(.otherEtcdServers(unlike: partial.map(\.name)), span))
+  }
+}
+
+extension StatedFacts {
+  /// Treats the list of load balancers as complete and empty if the installer sets up none. That assumption is
+  /// irrelevant, and is dropped, if there is only one node or another file shows how clients connect.
+  mutating func resolveAbsentBalancer(isRelevant: Bool) {
+    func saysThereIsNone(_ guess: Located<Assumption>) -> Bool {
+      if case .noBalancer = guess.value { true } else { false }
+    }
+    guard let first = guesses.first(where: saysThereIsNone) else { return }
+
+    guesses.removeAll(where: saysThereIsNone)
+    guard isRelevant else { return }
+
+    guesses.append(first)
+    balancersStatedAt = balancersStatedAt ?? first.span
   }
 }

@@ -37,10 +37,18 @@ extension ClusterBuilder {
     placeByGroups()
   }
 
-  /// Adds the failure domains that only Terraform knows.
+  /// Adds the failure domains that only Terraform knows, or else reports that they were not evaluated.
   mutating func adoptProvisionedPlacement() {
     let provisioners = documents.flatMap(\.provisioners).uniqued(by: \.document.part.anchor)
-    placementFiles = provisioners.filter { machines.adoptPlacement(from: $0) }.map(\.document.file)
+    for provisioner in provisioners {
+      if machines.adoptPlacement(from: provisioner) {
+        placementFiles.append(provisioner.document.file)
+      }
+    }
+
+    if nodes.allSatisfy(\.domains.isEmpty) {
+      missingFacts += provisioners.flatMap(\.unreadPlacement)
+    }
   }
 
   /// The lists that should each name every node: the backends and, for stacked etcd, its members and endpoints.

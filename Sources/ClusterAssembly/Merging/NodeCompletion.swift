@@ -42,7 +42,8 @@ extension ClusterBuilder {
       return
     }
     guard mayHaveMore else { return }
-    adoptReferencedNodes()
+    adoptReferencedNodes(
+      provisioned: assumed?.isFromProvisioner == true ? assumed?.zones.count : nil)
     let seen = nodes.filter(\.isControlPlane)
     seenNodeCount = seen.count
     let isConfirmed = declaration?.confirmsCount == true && !seen.isEmpty
@@ -105,8 +106,14 @@ extension ClusterBuilder {
 
   // MARK: Nodes that other files refer to
 
-  private mutating func adoptReferencedNodes() {
-    machines.adopt(referencedMachines(), standIns: standIns, runEtcd: !isDeclaredExternal)
+  /// `provisioned` is the number of machines that Terraform creates, if it is known.
+  private mutating func adoptReferencedNodes(provisioned: Int?) {
+    var referenced = referencedMachines()
+    // A backend can outlive its machine, so backends alone do not outvote Terraform.
+    if let provisioned, referenced.count > provisioned {
+      referenced = referenced.filter(\.hasNonBalancerSource)
+    }
+    machines.adopt(referenced, standIns: standIns, runEtcd: !isDeclaredExternal)
 
     // kubectl prints three endpoints and only counts the rest.
     let counted = documents.map(\.part.stated.serving).first { $0.contains { $0.value.isEmpty } }

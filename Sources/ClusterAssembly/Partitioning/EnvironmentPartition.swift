@@ -42,8 +42,14 @@ struct EnvironmentPartition {
       }
     }
 
+    for list in documents where list.isScriptList {
+      guard let address = list.part.nodes.compactMap(\.address?.value).min() else { continue }
+      claimants[Claim(roles: [], isAddress: true, value: address), default: []].append(list)
+    }
+
     var evidence: [Claim: Int] = [:]
-    for (var claim, twins) in claimants where Set(twins.map(\.machine)).count > 1 {
+    for (var claim, twins) in claimants
+    where Set(twins.map { $0.isScriptList ? $0.path : $0.machine }).count > 1 {
       for word in distinguishingWords(of: twins) {
         claim.value = String(word)
         evidence[claim, default: 0] += PathClassifier.environments(in: claim.value).isEmpty ? 1 : 2

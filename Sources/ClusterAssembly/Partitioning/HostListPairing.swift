@@ -81,7 +81,7 @@ enum HostListPairing {
     for pair in pairs {
       for (one, other) in [(pair[0], pair[1]), (pair[1], pair[0])] {
         guard let list = wholes[one], let config = wholes[other],
-          canPair(documents[list].part, with: sets[other].map { documents[$0].part })
+          !sets[one].isEmpty, canPair(documents[list], with: sets[other].map { documents[$0] })
         else { continue }
         let guess = Assumption.configuresHosts(
           config: PathName.base(documents[config].path), list: PathName.base(documents[list].path))
@@ -106,18 +106,54 @@ enum HostListPairing {
     }
   }
 
-  private static func canPair(_ list: ClusterFragment, with configs: [ClusterFragment]) -> Bool {
-    let addresses = list.nodes.flatMap(\.addresses).map(\.value)
+  /// Returns whether a list of hosts may be the cluster of the kubeadm configs.
+  private static func canPair(_ list: Document, with configs: [Document]) -> Bool {
+    let part = list.part
     let isBareDescription =
-      list.stated.isDescription && list.name == nil && list.members.isEmpty
-    return (list.format == .ansibleInventory && list.topology == nil || isBareDescription)
-      && !addresses.isEmpty
-      && list.stated.installer == nil && list.stated.distribution == nil && list.endpoint == nil
-      && !configs.isEmpty
-      && configs.allSatisfy { config in
-        config.format == .kubeadm && config.nodesStatedAt == nil
-          && (list.topology == nil || config.topology?.value != .external)
-          && config.nodes.allSatisfy { addresses.contains($0.address?.value ?? "") }
-      }
+      part.stated.isDescription && part.name == nil && part.members.isEmpty && part.endpoint == nil
+      && part.nodes.contains { !$0.addresses.isEmpty }
+    guard part.format == .ansibleInventory || isBareDescription, !part.nodes.isEmpty else {
+      return false
+    }
+
+    let mayUseKubeadm =
+      part.stated.distribution == nil
+      && [nil, .kubeadm, .kubespray].contains(part.stated.management?.tool)
+    guard mayUseKubeadm, !configs.areInAnotherEnvironment(than: [list]) else { return false }
+
+    return configs.consistsOf { config in
+      config.part.format == .kubeadm && config.part.nodesStatedAt == nil
+        && !contradicts(config, list: list)
+    }
+  }
+
+  /// Returns whether a config has another endpoint, another node or another etcd than the list.
+  private static func contradicts(_ config: Document, list: Document) -> Bool {
+    if Set([config, list].compactMap(\.endpointHost)).count > 1 { return true }
+
+    let listedNodes = HostTable(list.part.nodes.flatMap(\.hosts))
+    let hasAddresses = list.part.nodes.contains { $0.address != nil }
+    let areNodesListed = config.part.nodes.allSatisfy { node in
+      // Names such as `m1` recur in many clusters, so the address decides if both sides have one.
+      if let address = node.address, hasAddresses { return listedNodes.contains(address.value) }
+      return listedNodes.contains(node.name)
+    }
+    return !areNodesListed || hasAnotherEtcd(config.part, than: list)
+  }
+
+  private static func hasAnotherEtcd(_ config: ClusterFragment, than list: Document) -> Bool {
+    guard let own = config.topology?.value, let listed = list.part.topology?.value else {
+      return false
+    }
+
+    // kubeadm calls etcd external if it does not manage it, even on the control-plane nodes.
+    let endpoints = (config.endpointList?.value ?? []).map { HostName.addressKey($0.value) }
+    let hosts = (list.part.nodes + list.part.etcdHosts).flatMap(\.hosts)
+    if endpoints.contains(where: HostTable(hosts).contains) { return false }
+
+    let areOtherAddresses =
+      endpoints.contains { IPAddress.parse($0) != nil }
+      && hosts.contains { IPAddress.parse($0) != nil }
+    return own != listed || areOtherAddresses
   }
 }

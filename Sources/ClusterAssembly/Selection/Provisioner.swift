@@ -8,6 +8,11 @@ struct Provisioner: Sendable {
   let hasOneCluster: Bool
 
   var hasPlacement: Bool { document.part.nodes.contains { !$0.domains.isEmpty } }
+
+  /// The placement that the config states in a form that haplan does not evaluate.
+  var unreadPlacement: [MissingFact] {
+    hasOneCluster ? document.part.missingFacts.filter(\.isAboutDomains) : []
+  }
 }
 
 extension Document {

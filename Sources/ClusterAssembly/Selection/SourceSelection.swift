@@ -77,14 +77,24 @@ package struct SourceSelection {
   ) -> [Document] {
     let found = rule(documents)
     guard !found.isEmpty else { return documents }
+    let claims = Dictionary(found.flatMap(\.replacements).map { ($0, 1) }, uniquingKeysWith: +)
     var result = documents
     for item in found {
       let document = documents[item.document]
-      exclusions.append(
-        Exclusion(document, item.rule, replacement: documents[item.replacements[0]].path))
-      guard item.rule == .terraformCount, document.part.provenance.limit != .sample else {
-        continue
+      let isProvisioner = item.rule == .terraformCount && document.part.provenance.limit != .sample
+      var exclusion = Exclusion(
+        document, item.rule, replacement: documents[item.replacements[0]].path)
+      exclusion.keepsCount =
+        isProvisioner && document.part.nodesStatedAt != nil
+        && claims[item.replacements[0]] == 1
+        && item.replacements.allSatisfy { documents[$0].namesNoNode }
+      exclusions.append(exclusion)
+      if item.rule == .marker {
+        for index in item.replacements {
+          result[index] = result[index].withEtcd(ofMarker: document)
+        }
       }
+      guard isProvisioner else { continue }
 
       let clusterCount = item.replacements.count { documents[$0].listsAllNodes }
       for index in item.replacements {
@@ -150,6 +160,23 @@ package struct SourceSelection {
         !current.related(to: [document], in: PathName.directory(of: archive) ?? ".").isEmpty
       else { return document }
       return document.changed { $0.stated.outages = nil }
+    }
+  }
+}
+
+extension Document {
+  /// Gives a list of nodes in a shell variable the etcd topology of an install command that it replaces, such
+  /// as `talosctl gen config`.
+  fileprivate func withEtcd(ofMarker marker: Document) -> Document {
+    guard isScriptList, !locatesEtcd, let management = marker.part.stated.management,
+      marker.part.topology?.value == .stacked
+    else { return self }
+
+    return changed { part in
+      part.topology = Located(.stacked, part.anchor)
+      part.memberList = .onEachNode
+      part.endpointPolicy = Located(.local, part.anchor)
+      part.stated.management = management
     }
   }
 }

@@ -106,7 +106,7 @@ public enum Assumption: Hashable, Sendable {
   /// The playbooks install the control plane on these groups, which may not be named like one.
   case installedOnGroups([String], areNamed: Bool)
   /// This Terraform variable switches the load balancer off.
-  case noBalancer(variable: String)
+  case noBalancer(variable: String, isBoolean: Bool = true)
 }
 
 extension Assumption {

@@ -15,6 +15,16 @@ public struct Conflict: Sendable, Hashable {
   public var awaitsRestart = false
   /// Whether `first` is declared in `.haplan.yaml`, and overrides the `second` of a file.
   public var isDeclared = false
+  /// Set if kubeadm passes both values to one component.
+  public var repetition: Repetition?
+
+  /// The origin of a flag that kubeadm passes twice.
+  public enum Repetition: Sendable, Hashable {
+    /// Both values are in `extraArgs`.
+    case extraArguments
+    /// kubespray writes the first value itself, from this variable.
+    case kubespray(variable: String)
+  }
 
   public init(
     fact: String, first: Located<String>, second: Located<String>, changesCount: Bool,

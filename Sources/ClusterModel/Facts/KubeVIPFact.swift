@@ -26,6 +26,8 @@ public struct KubeVIPFact: Sendable {
     }
   }
 
+  /// The text before the names of the timings in the user's config: kubespray has `kube_vip_leaseduration`.
+  public var variablePrefix = ""
   /// `vip_leaseduration`.
   public var lease: Fact<Int64> = .unknown("the value was not found")
   /// `vip_renewdeadline`.

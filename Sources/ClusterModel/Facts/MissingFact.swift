@@ -30,6 +30,8 @@ public struct MissingFact: Sendable, Hashable {
     case overlay
     /// A webhook's match or pods are unknown.
     case webhook
+    /// Which of two values a leader election flag gets.
+    case repeatedFlag = "repeated-flag"
   }
 
   /// The way to let another tool evaluate its own input.

@@ -112,13 +112,14 @@ extension EvidenceGap {
     case nil where fact.fact.hasSuffix("Version"): return nil
     case nil where fact.isAboutDomains: reach = .domains
     case .endpoint, .vip: reach = .clientAccess
-    case .placement, .unknownMachine, .overlay, .webhook, nil: reach = .topology
+    case .placement, .unknownMachine, .overlay, .webhook, .repeatedFlag, nil: reach = .topology
     }
     (reason, span) = (fact.message, fact.span)
     step =
       switch fact.evaluation {
       case .command(let command): "run `\(command)`"
       case .output(let output): "pass \(output)"
+      case nil where fact.topic == .repeatedFlag: "set the flag only once"
       case nil:
         fact.file.map { "pass \($0) too" } ?? "provide the value in the config, or in a spec"
       }

@@ -15,7 +15,7 @@ enum ClientPath {
 
   init(of cluster: Cluster) {
     self.init(ignoringCertificatesOf: cluster)
-    if let reason = aliasDoubt(in: cluster) { self = .unknown(reason) }
+    if let reason = aliasDoubt(in: cluster) ?? tlsDoubt(in: cluster) { self = .unknown(reason) }
     guard case .open(let servers) = self else { return }
     let rejected = cluster.serversRejectedByClients
     if !rejected.isEmpty { self = .open(servers.filter { !rejected.contains($0) }) }
@@ -80,6 +80,29 @@ enum ClientPath {
       let isEnough = reached > max(1, cluster.etcd.tolerance) || reached == cluster.apiServers.count
       return isEnough
         ? nil : "backend \(stray.fact.host) matches no control-plane node, but may be a DNS alias"
+    }
+  }
+
+  /// Returns why the path is unknown, if kubeadm's endpoint terminates TLS. kubeadm's kubelets and kubeconfig
+  /// files authenticate with client certificates, so they work only if they have another way to the API.
+  private func tlsDoubt(in cluster: Cluster) -> String? {
+    if case .server = self { return nil }
+    let usesKubeadm =
+      cluster.formats.contains(.kubeadm) || cluster.stated.management?.tool == .kubeadm
+    guard usesKubeadm, cluster.endpoint != nil, Self.ofKubelets(in: cluster) == nil else {
+      return nil
+    }
+
+    let working = cluster.balancers.filter { $0.mismatch == nil && $0.bypassedListener == nil }
+    let passing = working.filter { $0.endsTLS == nil }
+    // A listener that terminates TLS beside one that does not is for other clients, such as those with OIDC.
+    let terminating = working.first { balancer in
+      guard balancer.endsTLS != nil else { return false }
+      guard balancer.vip != nil else { return passing.isEmpty }
+      return !passing.contains { $0.machineName == balancer.machineName }
+    }
+    return terminating.map {
+      "\($0.name) terminates TLS, but kubeadm's kubelets authenticate with client certificates"
     }
   }
 

@@ -32,7 +32,7 @@ extension Assessment {
       cluster.mainLevel.map { level in
         tolerance(against: .domain(level)).proven == nil && !acceptsSingleDomain(at: level)
       } ?? cluster.mentionsFailureDomains
-    let isOpen = machines.proven == nil || areDomainsOpen
+    let isOpen = machines.proven == nil || areDomainsOpen || cluster.lacks(.repeatedFlag)
     return isOpen || !unplacedDependencies.isEmpty || !cluster.unevaluated.isEmpty ? .open : .sound
   }
 

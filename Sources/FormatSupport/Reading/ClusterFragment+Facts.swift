@@ -121,6 +121,14 @@ extension Located<String> {
   package func withPort(_ port: String) -> Located<String> {
     map { $0.hasSubstring(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
   }
+
+  /// Adds the port that a tool uses if an endpoint has none. A placeholder may include a port, so it stays.
+  package func withDefaultPort(_ port: Int) -> Located<String> {
+    guard !Placeholder.isUnknown(value), !Placeholder.isUnfilled(value), !value.hasSubstring("$"),
+      !value.hasSubstring("/"), let address = HostPort.parse(value), address.port == nil
+    else { return self }
+    return map { _ in HostPort(host: address.host, port: port).text }
+  }
 }
 
 extension MemberFact {

@@ -57,7 +57,8 @@ final class FileCache: @unchecked Sendable {
     pthread_mutex_init(lock, nil)
     pthread_cond_init(turnCondition, nil)
     provisioning = ProvisioningContext(
-      inputs: inputs, companions: CompanionFiles(cache: self, input: 0))
+      inputs: inputs, companions: CompanionFiles(cache: self, input: 0),
+      repository: ScannedRepository(inputs))
   }
 
   deinit {

@@ -13,7 +13,8 @@ enum EmptyRun {
       reading.describedClusters.allSatisfy(\.stated.isStarter),
       let first = starter?.anchor.file ?? reading.inputs.first(where: \.isRecognized)?.file.id
     else { return nil }
-    let inventory = starter == nil ? UngroupedInventory.all(in: reading.inputs).first : nil
+    let inventories = starter == nil ? UngroupedInventory.all(in: reading.inputs) : []
+    let inventory = inventories.first
     let file = inventory?.file.id ?? first
     let isRequired =
       !options.survive.isEmpty || reading.fragments.contains { $0.stated.requirements != nil }
@@ -29,8 +30,9 @@ enum EmptyRun {
       : inventory != nil
         ? "no group of this Ansible inventory is named like a control plane"
         : reading.isUnrendered ? "only templates were found" : "no file describes a whole cluster"
+    let onlyInventory = inventories.count == 1 ? inventory : nil
     let step =
-      inventory.map { "add `\($0.declaration)` to .haplan.yaml, with the right group" }
+      onlyInventory.map { "add `\($0.declaration)` to .haplan.yaml, with the right group" }
       ?? (ClusterDraft.hasEntries(in: reading)
         ? "run `haplan init --clusters` and complete an entry"
         : "describe the cluster in cluster.yaml")

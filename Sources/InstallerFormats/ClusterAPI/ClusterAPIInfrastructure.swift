@@ -73,4 +73,21 @@ enum ClusterAPIInfrastructure {
     }
   }
 
+  /// The keys by which providers place a machine, each before those that it overrides.
+  private static let placementKeys = [
+    "allowedNodes", "target", "sourceNode", "node", "failureDomain", "availabilityZone", "zone",
+  ]
+
+  /// Returns the missing fact for a placement in the specs of a machine and of its provider's cluster object.
+  static func unreadPlacement(machine: DataNode?, cluster: DataNode?) -> MissingFact? {
+    let entries = [cluster?.entry("allowedNodes")] + placementKeys.map { machine?.entry($0) }
+    guard let entry = entries.compactMap(\.self).first(where: { !$0.value.oneOrMore.isEmpty })
+    else { return nil }
+
+    return MissingFact(
+      unevaluated: "zone",
+      "the placement of the nodes, because `\(entry.key.text)` is not evaluated",
+      at: entry.key.span,
+      evaluation: .output("the workload cluster's Nodes, with their topology labels,"))
+  }
 }

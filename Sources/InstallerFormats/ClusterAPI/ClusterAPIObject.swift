@@ -40,6 +40,13 @@ package struct ClusterAPIObject {
 
   var spec: DataNode? { node["spec"].flatMap { $0.kind == .mapping ? $0 : nil } }
 
+  /// A control plane's reference to the template of its machines, which providers and versions put in different places.
+  var machineTemplateReference: DataNode? {
+    let template = spec?["machineTemplate"]
+    return template?["infrastructureRef"] ?? template?["spec"]?["infrastructureRef"]
+      ?? spec?["infrastructureTemplate"] ?? spec?["infrastructureRef"]
+  }
+
   var isCluster: Bool { kind == "Cluster" && apiVersion.hasPrefix(Self.group) }
   var isControlPlane: Bool {
     apiVersion.hasPrefix(Self.controlPlaneGroup) && kind.hasSuffix("ControlPlane")
@@ -133,6 +140,10 @@ struct ClusterAPIObjects {
       return nil
     }
     return object(kind, name, namespace: reference?["namespace"], from: owner)
+  }
+
+  func machineTemplate(of plane: ClusterAPIObject) -> ClusterAPIObject? {
+    object(namedBy: plane.machineTemplateReference, in: plane)
   }
 
   /// Returns the named object in the given namespace, or in `owner`'s if none is given.

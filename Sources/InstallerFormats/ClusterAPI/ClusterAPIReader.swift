@@ -32,6 +32,9 @@ struct ClusterAPIReader {
         cluster.spec?["infrastructureRef"].map { objects.object(namedBy: $0, in: cluster) != nil }
           ?? true
       }
+    let hasTemplates = objects.controlPlanes.allSatisfy { plane in
+      plane.machineTemplateReference == nil || objects.machineTemplate(of: plane) != nil
+    }
     facts = FactReader(FormatInput(parsing: input.file), isRunnable: false)
     self.objects = objects
     let clusterObjects = objects.clusters + objects.controlPlanes
@@ -47,7 +50,8 @@ struct ClusterAPIReader {
     }
     // A complete file may still have its Machines beside it.
     let label: StaticString =
-      isComplete && !isListedPatch ? "cluster.x-k8s.io/control-plane" : "cluster.x-k8s.io"
+      isComplete && hasTemplates && !isListedPatch
+      ? "cluster.x-k8s.io/control-plane" : "cluster.x-k8s.io"
     nearby = ClusterAPIObjects(
       own + (objects.isEmpty ? [] : Self.objects(beside: input, containing: label)))
   }
@@ -71,10 +75,12 @@ struct ClusterAPIReader {
     let owners = nearby.clusters.filter {
       nearby.object(namedBy: $0.spec?["controlPlaneRef"], in: $0)?.place == plane.place
     }
-    guard owners.count == 1 else { return part }
-    var placed = part
-    readInfrastructure(of: owners[0], into: &placed)
-    part.nodes = placed.nodes
+    if owners.count == 1 {
+      var placed = part
+      readInfrastructure(of: owners[0], into: &placed)
+      part.nodes = placed.nodes
+    }
+    noteUnreadPlacement(of: plane, in: owners.first, into: &part)
     return part
   }
 
@@ -149,6 +155,7 @@ struct ClusterAPIReader {
       readTopology(of: cluster, into: &part)
     }
     readInfrastructure(of: cluster, into: &part)
+    if let plane { noteUnreadPlacement(of: plane, in: cluster, into: &part) }
     readWorkers(of: cluster, into: &part)
     facts.moveMarksAndMissingFacts(to: &part)
     return part
@@ -196,6 +203,23 @@ struct ClusterAPIReader {
     }
     if isOpen { part.stated.guesses.append(Located(.evenSpread(level: "zone"), domains[0].span)) }
     part.spread(over: domains)
+  }
+
+  /// Reports a provider's own way to place the machines, unless they have failure domains.
+  private func noteUnreadPlacement(
+    of plane: ClusterAPIObject, in cluster: ClusterAPIObject?, into part: inout ClusterFragment
+  ) {
+    guard part.nodes.count > 1, part.nodes.allSatisfy(\.domains.isEmpty) else { return }
+
+    let machine = nearby.machineTemplate(of: plane)?.spec?["template"]?["spec"]
+    let infrastructure = cluster.flatMap {
+      nearby.object(namedBy: $0.spec?["infrastructureRef"], in: $0)
+    }
+    if let fact = ClusterAPIInfrastructure.unreadPlacement(
+      machine: machine, cluster: infrastructure?.spec)
+    {
+      part.missingFacts.append(fact)
+    }
   }
 
   /// Replaces the nodes generated from `replicas` with the actual Machines, if all are present.

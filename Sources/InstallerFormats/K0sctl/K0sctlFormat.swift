@@ -76,8 +76,19 @@ struct K0sctlReader {
     _ = reader.readExternalAddress()
     if config?["network"]?["nodeLocalLoadBalancing"]?["enabled"]?.bool() == true {
       reader.part.stated.kubeletPath = Located(.everyServer, place)
+    } else if reader.lacksSharedAddress {
+      let assumption = Assumption.noBalancer(variable: "spec.api.externalAddress", isBoolean: false)
+      reader.part.stated.guesses.append(Located(assumption, place))
     }
     return reader.part
+  }
+
+  /// Whether there is a k0s config, and it sets up neither an external load balancer nor a VIP.
+  private var lacksSharedAddress: Bool {
+    guard let config, config["api"]?["externalAddress"]?.isNonEmptyScalar != true else {
+      return false
+    }
+    return config["network"]?["controlPlaneLoadBalancing"]?["enabled"]?.bool() != true
   }
 
   /// Returns the span of the first host with the given role.

@@ -64,7 +64,7 @@ package enum K3sKeys {
 
   /// The keys and packaged components that only k3s has.
   static let k3s: Set<String> = [
-    "flannel-backend", "flannel-iface", "disable-network-policy", "secrets-encryption", "docker",
+    "flannel-backend", "flannel-iface", "disable-network-policy", "docker",
     "traefik", "servicelb", "local-storage",
   ]
 

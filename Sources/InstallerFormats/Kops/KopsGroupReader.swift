@@ -50,6 +50,12 @@ enum KopsGroupReader {
       // kOps allows only one machine per control-plane group (ValidateInstanceGroup).
       let isKnown = part.nodes.contains { $0.group == group.name.value }
       if !isKnown { part.nodes.append(node(named: group.name.value, in: group.name)) }
+      if let size = group.maximumSize ?? group.minimumSize, size.value == 0 {
+        let message =
+          "instance group \(group.name.value) is scaled to 0, so no machine runs its etcd member"
+        part.missingFacts.append(
+          MissingFact(about: "cluster", topic: .placement, message: message, span: size.span))
+      }
     case .apiServers:
       // An autoscaling group counts as its minimum size.
       guard let size = group.minimumSize ?? group.maximumSize,

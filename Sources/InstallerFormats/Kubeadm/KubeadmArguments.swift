@@ -12,8 +12,6 @@ struct KubeadmArguments {
   let listsArguments: Bool
   /// Whether a value may be a list that repeats the flag for each item (Talos 1.13 and later).
   var allowsListValues = false
-  /// Whether the values of a repeated flag are passed in alphabetical order, as kubeadm does before 1.36.
-  var sortsRepeatedFlags = false
 
   /// Adds the flags in `entry` to the fragment.
   func add(
@@ -23,10 +21,33 @@ struct KubeadmArguments {
     let node = entry.value
     // List values can be read, but fixes cannot edit them.
     let hasLists = allowsListValues && node.entries.contains { $0.value.kind == .sequence }
+    var flags = read(node)
+    if listsArguments, node.kind == .sequence {
+      reportRepetitions(in: &flags, of: component, to: &part)
+    }
     part.add(
-      read(node), of: component,
+      flags, of: component,
       node.kind == .sequence ? .nameValueList : hasLists ? .derived : .mapping(stringsOnly: true),
       at: entry.key.span, format: format)
+  }
+
+  /// Reports each flag that has several values of which any may win, and makes its value unknown.
+  private func reportRepetitions(
+    in flags: inout [Flag], of component: Component, to part: inout ClusterFragment
+  ) {
+    for indices in Array(flags.indices).grouped(by: { flags[$0].name }) where indices.count > 1 {
+      let last = indices[indices.count - 1]
+      let repeated = indices.dropLast().firstResult { index -> RepeatedFlag? in
+        guard let earlier = flags[index].text else { return nil }
+        return RepeatedFlag(
+          flags[last], after: Located(earlier, flags[index].valueSpan), of: component,
+          from: .extraArguments, version: part.kubernetesVersion)
+      }
+      guard let repeated else { continue }
+
+      repeated.report(in: &part)
+      flags[last] = repeated.undecided
+    }
   }
 
   private func read(_ node: DataNode) -> [Flag] {
@@ -43,9 +64,7 @@ struct KubeadmArguments {
         // A list of plain strings is a single mistake, so do not report each item.
         if node.items.allSatisfy({ $0.kind == .scalar }) { return [] }
       }
-      let flags = node.items.compactMap(item)
-      guard sortsRepeatedFlags, Set(flags.map(\.name)).count < flags.count else { return flags }
-      return flags.sorted { ($0.name, $0.text ?? "") < ($1.name, $1.text ?? "") }
+      return node.items.compactMap(item)
     case .scalar:
       let expected = listsArguments ? "a list of name/value pairs" : "a mapping"
       facts.report("\(name) must be \(expected), not `\(node.text.prefix(60))`", node.span)

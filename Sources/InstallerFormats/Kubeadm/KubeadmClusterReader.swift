@@ -74,11 +74,8 @@ struct KubeadmClusterReader {
   private mutating func addFlags(
     _ entry: (key: DataNode, value: DataNode), _ name: String, _ component: Component
   ) {
-    let release = part.kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
-    KubeadmArguments(
-      facts: facts, name: name, listsArguments: version.listsArguments,
-      sortsRepeatedFlags: release.map { ($0.major, $0.minor) < (1, 36) } ?? false
-    ).add(entry, of: component, to: &part, format: .kubeadm)
+    KubeadmArguments(facts: facts, name: name, listsArguments: version.listsArguments)
+      .add(entry, of: component, to: &part, format: .kubeadm)
   }
 
   private mutating func readEtcd() {

@@ -71,6 +71,12 @@ package struct KubeadmCommand {
 
   private func value(_ name: String) -> Located<String>? { arguments.value(of: "--\(name)") }
 
+  /// The API server's port, or `nil` if a variable sets it.
+  private var bindPort: Int? {
+    guard let written = value("apiserver-bind-port") else { return StandardPort.apiServer }
+    return Int(written.value)
+  }
+
   /// The name or address that identifies the command's node.
   private var machine: Located<String>? {
     [value("node-name"), value("apiserver-advertise-address"), host].compactMap(\.self)
@@ -112,6 +118,7 @@ package struct KubeadmCommand {
       KubernetesVersion.parse($0.value) == nil ? nil : $0
     }
     part.endpoint = value("control-plane-endpoint")
+    if let bindPort { part.endpoint = part.endpoint?.withDefaultPort(bindPort) }
     part.flagSets = [KubeadmDefaults.apiServer(at: place).readOnlyCopy]
     for component in [Component.controllerManager, .scheduler] {
       part.flagSets.append(

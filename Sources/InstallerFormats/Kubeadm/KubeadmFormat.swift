@@ -35,6 +35,8 @@ struct KubeadmReader {
   private var firstClusterSpan: Span?
   /// The spans of all kubeadm documents, including those that contribute no facts.
   private(set) var documents: [Span] = []
+  private var bindPort = KubeadmBindPort()
+
   init(facts: FactReader) { self.facts = facts }
 
   /// Reads a kubeadm document or a `kubeadm-config` ConfigMap, and ignores anything else.
@@ -47,6 +49,7 @@ struct KubeadmReader {
     }
     guard let data = Self.data(of: document) else { return readDocument(document) }
     documents.append(document.span)
+    bindPort.mayBeStoredCopy = true
     for entry in data.entries {
       let parsed = YAMLParser.parse(entry.value.mappedText, in: facts.file)
       facts.add(parsed.problems)
@@ -94,6 +97,7 @@ struct KubeadmReader {
       KubeadmKeys(facts: facts, version: version).check(document, kind.rawValue)
     }
     let place = document["kind"]?.valueSpan ?? document.span
+    if kind == .master || kind == .initialize { bindPort.read(initial: document) }
     switch kind {
     case .master, .cluster: readCluster(document, kind, version, at: place)
     case .initialize:
@@ -120,6 +124,8 @@ struct KubeadmReader {
       return []
     }
     if let member = externalEtcdFragment(part) { part = member }
+    bindPort.apply(to: &part)
+    if part.isWhole { part.identities = [part.endpoint.flatMap(Self.identity)].compactMap(\.self) }
     facts.moveMarksAndMissingFacts(to: &part)
     return [part]
   }
@@ -197,11 +203,12 @@ extension KubeadmReader {
       return
     }
     firstClusterSpan = place
+    // kubeadm fills in this key before it stores the document.
+    if document["certificatesDir"] != nil { bindPort.mayBeStoredCopy = true }
     updateFragment(isWhole: true, anchor: place) { part, facts in
       KubeadmClusterReader.read(
         document, version: version, anchor: place, into: &part, facts: facts)
       if kind == .master { part.readKubeadm(master: document, facts) }
-      part.identities = [part.endpoint.flatMap(Self.identity)].compactMap(\.self)
     }
   }
 

@@ -54,7 +54,8 @@ enum TalosEndpoint {
     if url.scheme == nil {
       facts.report("Talos rejects the file because \(name) does not start with https://", text.span)
     }
-    return Located(HostPort(host: url.host, port: url.port).text, text.span)
+    let endpoint = Located(HostPort(host: url.host, port: url.port).text, text.span)
+    return text.value.hasPrefix("https://") ? endpoint.withDefaultPort(443) : endpoint
   }
 
   static func virtualAddress(

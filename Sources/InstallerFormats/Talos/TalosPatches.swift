@@ -55,7 +55,7 @@ struct TalosPatches {
         continue
       }
       // Talos accepts JSON patches (RFC 6902) for single-document configs.
-      if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
+      if root.items.contains(where: Self.changesModeledSetting) {
         let directory = ShellWord.quoted(PathName.directory(of: self.facts.file.path) ?? ".")
         var fact = MissingFact(
           about: "cluster", fact: "flags",
@@ -72,5 +72,19 @@ struct TalosPatches {
     if !isWritable {
       part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.readOnlyCopy)
     }
+  }
+
+  /// The settings below `/cluster` that haplan reads.
+  private static let modeledPaths = [
+    "apiServer/extraArgs", "apiServer/image", "apiServer/certSANs", "controllerManager",
+    "scheduler",
+    "etcd", "controlPlane",
+  ].map { "/cluster/\($0)/" }
+
+  /// Returns whether a JSON patch operation is about such a setting, a part of it or a section that contains it.
+  private static func changesModeledSetting(_ operation: DataNode) -> Bool {
+    guard let written = operation["path"]?.text else { return false }
+    let path = written + "/"
+    return modeledPaths.contains { path.hasPrefix($0) || $0.hasPrefix(path) }
   }
 }

@@ -60,7 +60,6 @@ extension EmittedCluster {
       ?? request.endpoint.map({ _ in endpointAddress })
     {
       lines += ["loadbalancer_apiserver:"]
-      // kubespray writes the address to /etc/hosts, so it cannot be a DNS name.
       if balancer.text != endpointName { lines += ["  address: \(balancer.markedYAML)"] }
       lines += ["  port: \(endpointPort)"]
       if let name = endpointName {

@@ -132,9 +132,13 @@ struct MachinePoolReader {
       over: places?.kind == .sequence ? facts.zones(places) : place.map { [.zone($0)] } ?? [])
     part.stated.workers = nil
     part.stated.installer = .hetznerK3s
-    let balancer = root.entry("create_load_balancer_for_the_kubernetes_api")
-    if let balancer, balancer.value.bool() == true {
-      part.addManagedBalancer("api-load-balancer", at: balancer.key.span)
+
+    let key = "create_load_balancer_for_the_kubernetes_api"
+    let span = root.entry(key)?.key.span ?? part.anchor
+    if root[key]?.bool() == true {
+      part.addManagedBalancer("api-load-balancer", at: span)
+    } else if root[key] == nil || root[key]?.bool() == false {
+      part.stated.guesses.append(Located(.noBalancer(variable: key), span))
     }
   }
 

@@ -95,17 +95,10 @@ extension TerraformMachines {
   ) -> (list: HostList, isCountUnknown: Bool) {
     var list = HostList(field: "resource")
     var isCountUnknown = false
-    let machines = resources.compactMap { resource -> (resource: HCLBody.Block, rest: String)? in
-      guard resource.labels.count == 2,
-        Self.machines.contains(where: resource.labels[0].value.hasSuffix),
-        !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring)
-      else { return nil }
-      return nameWithoutRole(Self.roleName(of: resource), for: role).map {
-        (resource, $0.filter(\.isLetter))
-      }
-    }
-    let hasOneSubnet = Set(machines.map { Self.subnet(of: $0.resource)?.value }).count == 1
-    for (resource, rest) in machines {
+    // Two subnets may be in one zone, so a subnet stands for a zone only if the whole cluster is in it.
+    let neighbors = [.controlPlane, .etcd, role].flatMap { machines(in: resources, for: $0) }
+    let hasOneSubnet = Set(neighbors.map { Self.subnet(of: $0.resource)?.value }).count == 1
+    for (resource, rest) in machines(in: resources, for: role) {
       let (label, body) = (resource.labels[1], resource.body)
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
       guard
@@ -119,7 +112,6 @@ extension TerraformMachines {
       let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
       let keys = Self.keys(of: body["for_each"])
       let values = Self.values(of: body["for_each"])
-      // Machines in one subnet share a zone, whichever it is. Those in several may do so too.
       let zone = Self.subnet(of: resource).flatMap {
         Self.zone(ofSubnet: $0.value, among: resources) ?? (hasOneSubnet ? $0 : nil)
       }
@@ -137,6 +129,21 @@ extension TerraformMachines {
       }
     }
     return (list, isCountUnknown)
+  }
+
+  /// Returns the machine resources that are named after a role, each with the other letters of its name.
+  private func machines(in resources: [HCLBody.Block], for role: Role) -> [(
+    resource: HCLBody.Block, rest: String
+  )] {
+    resources.compactMap { resource in
+      guard resource.labels.count == 2,
+        Self.machines.contains(where: resource.labels[0].value.hasSuffix),
+        !["db", "rds"].contains(where: resource.labels[0].value.hasSubstring)
+      else { return nil }
+      return nameWithoutRole(Self.roleName(of: resource), for: role).map {
+        (resource, $0.filter(\.isLetter))
+      }
+    }
   }
 
   /// Returns the ID or the address of the AWS subnet in which a resource creates all of its instances.

@@ -115,19 +115,7 @@ package struct TerraformMachines {
       // Modules with node pools, such as kube-hetzner, also install Kubernetes.
       isTool: setting.key.value.hasSuffix("nodepools"))
     part.name = name?.value.isEmpty == false ? name : label
-    // kube-hetzner creates a load balancer for the API (control_planes.tf). Version 3 renames the key.
-    let keys = ["use_control_plane_lb", "enable_control_plane_load_balancer"]
-    if let own = settings.first(where: { keys.contains($0.key.value) }),
-      case .bool(let isOn) = own.value
-    {
-      if isOn.value {
-        part.addManagedBalancer("control-plane", at: own.key.span)
-      } else {
-        part.stated.balancersStatedAt = own.key.span
-        part.stated.guesses.append(
-          own.key.map { .noBalancer(variable: $0) })
-      }
-    }
+    readHetznerBalancer(in: settings, beside: setting, into: &part)
     // A key that differs from the source text was taken from the variable's description.
     if setting.key.value.utf8.count == setting.key.span.range.count {
       part.stated.countSource?.subject = .terraformValue(setting.key.value)
@@ -136,6 +124,30 @@ package struct TerraformMachines {
       part.stated.countSource?.caveats = [.nameOrDescription]
     }
     return part
+  }
+
+  /// Reads whether kube-hetzner creates a load balancer for the API, which by default it does not
+  /// (control_planes.tf). Version 3 renames the key.
+  private func readHetznerBalancer(
+    in settings: [Setting], beside nodePools: Setting, into part: inout ClusterFragment
+  ) {
+    let keys = ["use_control_plane_lb", "enable_control_plane_load_balancer"]
+    guard let setting = settings.first(where: { keys.contains($0.key.value) }) else {
+      guard nodePools.key.value == "control_plane_nodepools" else { return }
+
+      let version = settings.first { $0.key.value == "version" }?.value.text?.value
+      let isRenamed = version?.first(where: \.isNumber)?.wholeNumberValue ?? 0 >= 3
+      part.stated.guesses.append(
+        Located(.noBalancer(variable: keys[isRenamed ? 1 : 0]), nodePools.key.span))
+      return
+    }
+    guard case .bool(let isOn) = setting.value else { return }
+
+    if isOn.value {
+      part.addManagedBalancer("control-plane", at: setting.key.span)
+    } else {
+      part.stated.guesses.append(setting.key.map { .noBalancer(variable: $0) })
+    }
   }
 
   func part(

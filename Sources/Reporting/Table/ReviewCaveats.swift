@@ -164,7 +164,8 @@ private struct CaveatLists {
 
   /// Whether the machines have no failure domains, and the summary does not list those as unknown.
   private var assumesIndependentMachines: Bool {
-    let lacksDomains = cluster.levels.isEmpty && cluster.nodes.count > 1
+    let lacksDomains =
+      cluster.levels.isEmpty && !cluster.hasUnresolvedDomains && cluster.nodes.count > 1
     return lacksDomains && !assessment.isPartial && !summary.unknown.contains(.zones)
   }
 

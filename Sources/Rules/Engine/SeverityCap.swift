@@ -40,8 +40,11 @@ enum SeverityCap: CaseIterable {
     case .overridableVariable:
       guard violation.isInTemplate, violation.failingInvocations.isEmpty, rule.outages.isEmpty
       else { return false }
-      return !(violation.grade ?? rule.grades[0]).stopsWorking
-        || view.assessment.status(of: .controlPlane) != .down
+      guard (violation.grade ?? rule.grades[0]).stopsWorking else { return true }
+
+      // Such a finding takes the place of `etcd-two-members`, which is an error.
+      let leavesTwoMembers = rule.category == .quorum && view.cluster.etcd.voters.count == 2
+      return !leavesTwoMembers && view.assessment.status(of: .controlPlane) != .down
     case .guessedCount:
       guard let source = view.cluster.stated.countSource else { return false }
       // etcd's own config may list the members, whatever the node count is.

@@ -107,6 +107,10 @@ extension FileOutcomes {
   private var inventoryHint: String? {
     let all = UngroupedInventory.all(in: inputs)
     guard let first = all.first else { return nil }
+    guard all.count == 1 else {
+      return "found no known control-plane group in the Ansible inventories "
+        + "\(Notices.list(all.map(\.file.path))); to declare one, run `haplan init --clusters`"
+    }
     return "found no known control-plane group in the Ansible inventory "
       + "\(Notices.list(all.map(\.file.path))), which has \(first.groupList); to declare one, add "
       + "`\(first.declaration)` to .haplan.yaml"

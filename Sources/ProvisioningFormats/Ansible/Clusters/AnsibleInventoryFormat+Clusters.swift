@@ -60,11 +60,17 @@ extension AnsibleInventoryFormat {
       && !hasKubesprayEvidence(inventory, files: files, input: input)
     guard mayBeCustomPlaybook else { return (part, reader) }
 
-    // Read again without assuming an installer, and prefer that if it finds the playbook's configs.
+    // Read again without assuming an installer, and prefer that if the cluster has configs of its own.
     var customReader = KubesprayReader(
       inventory, groups: groups.withoutInstaller, files: files, input: input)
     let customPart = customReader.read()
-    return customPart.includedFiles.isEmpty ? (part, reader) : (customPart, customReader)
+    let isCustom = !customPart.includedFiles.isEmpty || isBesideInstallerConfig(input)
+    return isCustom ? (customPart, customReader) : (part, reader)
+  }
+
+  /// kubespray generates its own kubeadm config, so an installer's config beside the inventory is not kubespray's.
+  private static func isBesideInstallerConfig(_ input: FormatInput) -> Bool {
+    input.repository?.hasInstallerConfig(beside: input.file) == true
   }
 
   /// Returns whether a variable, a nearby directory or an imported playbook is kubespray's.
@@ -85,7 +91,7 @@ extension AnsibleInventoryFormat {
       if subdirectories.contains(where: { $0.hasPrefix("kubespray") }) { return true }
     }
 
-    let plays = PlaybookFiles(input, homes: files.searchDirectories).plays
+    let plays = PlaybookFiles(input, homes: files.playbookHomes).plays
     return plays.flatMap(\.play.entries).contains {
       $0.key.text.hasSuffix("import_playbook") && $0.value.text.hasSubstring("kubespray")
     }

@@ -104,6 +104,7 @@ extension KubesprayReader {
       return .stated(Int64(seconds), text.span)
     }
     var election = KubeVIPFact(span: place)
+    election.variablePrefix = "kube_"
     election.lease = timings[0]
     election.renewDeadline = timings[1]
     election.retryPeriod = timings[2]

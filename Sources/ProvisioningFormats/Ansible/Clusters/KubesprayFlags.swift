@@ -1,6 +1,7 @@
 internal import ClusterModel
 internal import ComponentFormats
 internal import FormatSupport
+internal import InstallerFormats
 internal import Syntax
 
 extension KubesprayReader {
@@ -30,6 +31,22 @@ extension KubesprayReader {
     "default-unreachable-toleration-seconds": "pod_eviction_unreachable_timeout_seconds",
   ]
 
+  /// The values that kubespray writes into `extraArgs` although they are the component's defaults.
+  private static let writtenDefaults = [
+    "default-not-ready-toleration-seconds": "300", "default-unreachable-toleration-seconds": "300",
+    "leader-elect-lease-duration": "15s", "leader-elect-renew-deadline": "10s",
+  ]
+
+  /// The flags for the keys that kubespray copies into the scheduler's `leaderElection`.
+  private static let schedulerOptions = [
+    (key: "retryPeriod", flag: "leader-elect-retry-period"),
+    (key: "leaderElect", flag: "leader-elect"),
+  ]
+
+  private static func variableName(prefix: String, flag: String) -> String {
+    "\(prefix)_\(suffixes[flag] ?? flag.replacing("-", with: "_"))"
+  }
+
   /// The variables holding mappings of flags that kubespray passes through unchanged.
   private static let arguments: [(variable: String, component: Component)] = [
     ("kube_kubeadm_apiserver_extra_args", .apiServer),
@@ -53,11 +70,20 @@ extension KubesprayReader {
   mutating func readFlags() {
     for component in Component.allCases {
       let fields = Self.fields.filter { $0.component == component }
-      let names = Dictionary(
+      var names = Dictionary(
         uniqueKeysWithValues: fields.map {
-          ($0.flag, "\($0.prefix)_\(Self.suffixes[$0.flag] ?? $0.flag.replacing("-", with: "_"))")
+          ($0.flag, Self.variableName(prefix: $0.prefix, flag: $0.flag))
         })
-      let flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
+      var flags = fields.compactMap { flag(component, names[$0.flag] ?? "", $0.flag, $0.standard) }
+      for option in Self.schedulerOptions where component == .scheduler {
+        let options = clusterVariable("kube_scheduler_leader_elect_extra_opts")?.collection
+        guard let entry = options?.entry(option.key), var flag = argument(entry.key, entry.value)
+        else { continue }
+
+        flag.name = option.flag
+        flags.append(flag)
+        names[option.flag] = option.key
+      }
       let isKnown = component.electsLeader && !files.isEmpty && !controlPlane.isEmpty
       if !flags.isEmpty || isKnown {
         add(flags, component, .namedFields(names), at: anchor(of: component))
@@ -68,7 +94,12 @@ extension KubesprayReader {
         continue
       }
       for entry in mapping.entries { facts.reportDashes(entry.key, name) }
-      let flags = mapping.entries.compactMap { argument($0.key, $0.value) }
+      var flags = mapping.entries.compactMap { argument($0.key, $0.value) }
+      for index in flags.indices {
+        guard let repeated = repetition(of: flags[index], component) else { continue }
+        repeated.report(in: &part)
+        flags[index] = repeated.undecided
+      }
       if !flags.isEmpty {
         add(flags, component, .mapping(stringsOnly: false), at: variable.nameSpan)
       }
@@ -82,6 +113,22 @@ extension KubesprayReader {
     }
     readExtraVariables()
     if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
+  }
+
+  /// Returns the repetition if kubespray writes the same flag before an extra argument. The scheduler gets
+  /// kubespray's values in a config file instead, which its flags override.
+  private func repetition(of argument: Flag, _ component: Component) -> RepeatedFlag? {
+    guard component != .scheduler,
+      let field = Self.fields.first(where: { $0.component == component && $0.flag == argument.name }
+      ),
+      let standard = field.standard ?? Self.writtenDefaults[field.flag]
+    else { return nil }
+
+    let name = Self.variableName(prefix: field.prefix, flag: field.flag)
+    let own = clusterVariable(name)?.text ?? Located(standard, argument.valueSpan)
+    return RepeatedFlag(
+      argument, after: own, of: component, from: .kubespray(variable: name),
+      version: part.kubernetesVersion)
   }
 
   private func anchor(of component: Component) -> Span {

@@ -8,7 +8,7 @@ extension KubesprayReader {
     let context = PlayContext(
       inventory, controlPlane: controlPlaneNames, workers: part.stated.workerNames,
       variable: { [variables] in variables.variable($0, of: $1) })
-    let sources = PlaybookFiles(facts.input, homes: files.searchDirectories)
+    let sources = PlaybookFiles(facts.input, homes: files.playbookHomes)
     let playbooks = Playbooks(sources, context: context, controlPlane: controlPlaneNames)
     if !playbooks.hasUnreadVariables {
       context.isUndefined = { [files] in files.missingFacts.isEmpty && !sources.mayDefine($0) }

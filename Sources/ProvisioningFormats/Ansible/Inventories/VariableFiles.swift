@@ -14,6 +14,9 @@ package final class VariableFiles {
   /// The directories that Ansible reads variables from: the inventory's, and the playbook directory
   /// above an inventory directory.
   let searchDirectories: [String]
+  /// The directories in which playbooks are looked for, each together with its `playbooks` directory.
+  private(set) lazy var playbookHomes =
+    searchDirectories + PlaybookFiles.otherHomes(ofInventory: input, besides: searchDirectories)
   private var documentCache: [String: [DataNode]] = [:]
   /// The files that were read.
   private(set) var texts: [FileID: SourceFile] = [:]
@@ -46,7 +49,7 @@ package final class VariableFiles {
     }
     if isInReadme { return true }
     let plays = searchDirectories.map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
-    return (searchDirectories + plays).contains { home in
+    return (playbookHomes + plays).contains { home in
       let base = home == "." ? "" : "\(home)/"
       let directories = input.companionNames(inDirectory: home).directories.map { base + $0 }
       let roles = input.companionNames(inDirectory: "\(base)roles").directories
@@ -85,7 +88,7 @@ package final class VariableFiles {
   /// inventory, then all those beside the playbook.
   func variables(in kind: String, ofAll names: [String]) -> [DataNode] {
     let playbooks = searchDirectories.suffix(1).map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
-    return (searchDirectories + playbooks).flatMap { home -> [DataNode] in
+    return (playbookHomes + playbooks).flatMap { home -> [DataNode] in
       let directory = home == "." ? kind : "\(home)/\(kind)"
       guard exists(directory) else { return [] }
       return names.filter { !$0.hasSubstring("/") }.flatMap { name -> [DataNode] in

@@ -8,7 +8,7 @@ enum ControlPlaneCommand {
 
   private static let initializing = ["kubeadm init", "--cluster-init"]
   private static let joining = [
-    "--control-plane", "k3s server", "-s - server", "server --", "rke2-server",
+    "--control-plane", "k3s server", "-s - server", "rke2-server",
   ]
   /// The words of a script that also serves workers, or that takes a node out.
   private static let others = ["agent", "kubeadm reset", "uninstall", "stop"]
@@ -19,11 +19,18 @@ enum ControlPlaneCommand {
     // A phase, such as `upload-certs`, also runs on the nodes that have joined.
     if Self.initializing.contains(where: text.hasSubstring), !text.hasSubstring("init phase") {
       self = .initializes
-    } else if Self.joining.contains(where: text.hasSubstring) {
+    } else if Self.joining.contains(where: text.hasSubstring) || Self.installsK3sServer(text) {
       self = .joins
     } else {
       return nil
     }
+  }
+
+  /// Returns whether k3s's install script gets `server` and its flags, as arguments or in `INSTALL_K3S_EXEC`.
+  private static func installsK3sServer(_ text: String) -> Bool {
+    let runsInstaller = ["get.k3s.io", "INSTALL_K3S", "install.sh"].contains(
+      where: text.hasSubstring)
+    return runsInstaller && [" ", "\"", "'"].contains { text.hasSubstring($0 + "server --") }
   }
 
   /// Reads the arguments of an Ansible module that runs a command or starts a service. k3s's installer may get

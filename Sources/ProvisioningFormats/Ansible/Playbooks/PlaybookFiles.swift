@@ -53,17 +53,48 @@ final class PlaybookFiles {
 
   /// The plays in the `homes` directories and in their `playbooks` directories.
   var plays: [(play: DataNode, directory: String)] {
-    let own = homes.map { Self.path($0, "playbooks") }
-    let nested = own.flatMap { home in
-      input.companionNames(inDirectory: home).directories.map { Self.path(home, $0) }
-    }
-    return (homes + own + nested).flatMap { directory in
+    Self.directories(in: homes, of: input).flatMap { directory in
       input.companionNames(inDirectory: directory).files.filter(PathName.isYAML).flatMap { name in
         let path = Self.path(directory, name)
         let isPlaybook = input.peek(path)?.bytes.contains("hosts:") == true
         return ((isPlaybook ? root(path) : nil)?.children ?? []).map { ($0, directory) }
       }
     }
+  }
+
+  private static func directories(in homes: [String], of input: FormatInput) -> [String] {
+    let own = homes.map { path($0, "playbooks") }
+    let nested = own.flatMap { home in
+      input.companionNames(inDirectory: home).directories.map { path(home, $0) }
+    }
+    return (homes + own + nested).uniqued
+  }
+
+  /// Returns the directories of the other playbooks of the run that have a play for one of an inventory's groups.
+  static func otherHomes(ofInventory input: FormatInput, besides homes: [String]) -> [String] {
+    let playbooks = input.repository?.playbooks(near: input.file) ?? []
+    guard !playbooks.isEmpty else { return [] }
+
+    let searched = Set(directories(in: homes, of: input))
+    let byDirectory = Dictionary(grouping: playbooks) { PathName.directory(of: $0.path) ?? "." }
+      .filter { !searched.contains($0.key) }
+    guard !byDirectory.isEmpty, let inventory = InventoryDirectory.read(input.file) else {
+      return []
+    }
+
+    // Every inventory has the group `all`, so a play for it shows nothing.
+    let groups = Set(inventory.groups.map(\.name)).subtracting(["all"])
+    let matching = byDirectory.filter { _, files in
+      files.contains { !groups.isDisjoint(with: targetedNames(in: $0)) }
+    }
+    return matching.keys.sorted()
+  }
+
+  /// Returns the names in the `hosts` patterns of a playbook.
+  private static func targetedNames(in playbook: SourceFile) -> [String] {
+    let plays = YAMLParser.parse(playbook).documents.first?.root.children ?? []
+    let patterns = plays.flatMap { $0["hosts"]?.oneOrMore ?? [] }
+    return patterns.flatMap { $0.value.split(whereSeparator: ",:&[] ".contains) }.map(String.init)
   }
 
   /// Returns the arguments of the tasks that use one of the modules, at any depth of a list.

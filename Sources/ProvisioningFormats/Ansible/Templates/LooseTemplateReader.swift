@@ -33,7 +33,7 @@ package final class LooseTemplateReader {
     self.variableFiles = variableFiles
     inventory = (isInventory ? InventoryDirectory.read(input.file) : nil) ?? Inventory()
     variables = InventoryVariables(inventory, files: sources)
-    files = PlaybookFiles(input, homes: isInventory ? sources.searchDirectories : [])
+    files = PlaybookFiles(input, homes: isInventory ? sources.playbookHomes : [])
     let context = PlayContext(inventory, controlPlane: [], workers: []) { [variables] in
       variables.variable($0, of: $1)
     }

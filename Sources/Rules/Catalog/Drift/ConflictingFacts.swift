@@ -54,6 +54,8 @@ struct ConflictingFacts: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.conflicts.map { conflict in
+      if let repetition = conflict.repetition { return repeatedFlag(conflict, from: repetition) }
+
       var violation = Violation(
         "two sources disagree, with \(conflict.second.value) here and \(conflict.first.value) in the other"
           + (conflict.difference.map { "; \($0)" } ?? ""),
@@ -78,6 +80,28 @@ struct ConflictingFacts: Rule {
       }
       return violation
     } + moved(in: view)
+  }
+
+  private func repeatedFlag(_ conflict: Conflict, from origin: Conflict.Repetition) -> Violation {
+    let (first, second) = (conflict.first, conflict.second)
+    var violation = Violation(
+      "\(conflict.fact) is set to both \(first.value) and \(second.value), and kubeadm may apply either",
+      at: second.span)
+    violation.subject = conflict.fact
+    violation.isUnconfirmed = true
+    violation.notes = [
+      "before 1.36, some kubeadm releases sort the values as text, so \(first.value) wins"
+    ]
+    if first.span != second.span { violation.related = [.init("also set here", at: first.span)] }
+
+    switch origin {
+    case .extraArguments:
+      violation.help = "remove one of the values from `extraArgs`"
+    case .kubespray(let variable):
+      violation.label = "kubespray also passes \(first.value)"
+      violation.help = "remove this argument, and set `\(variable): \(second.value)`"
+    }
+    return violation
   }
 
   /// Finds the only node whose API server and etcd use different addresses. The node probably

@@ -179,7 +179,7 @@ struct FlagPartnerRefused: Rule {
     }
   }
 
-  /// The flags that kubeadm passes to etcd 3.6, unless `extraArgs` has one of the same name.
+  /// The flags that kubeadm 1.34 and later pass to etcd 3.6, unless `extraArgs` has one of the same name.
   private static let addedByKubeadm = [
     "feature-gates": "InitialCorruptCheck=true", "watch-progress-notify-interval": "5s",
   ]
@@ -193,7 +193,9 @@ struct FlagPartnerRefused: Rule {
       return []
     }
 
-    let added = layers.allSatisfy { $0.format == .kubeadm } ? addedByKubeadm : [:]
+    let isRecentKubeadm =
+      layers.allSatisfy { $0.format == .kubeadm } && view.cluster.version?.minor ?? 0 >= 34
+    let added = isRecentKubeadm ? addedByKubeadm : [:]
     return invocation.flags.compactMap { old in
       let gate = FlagTable.etcdGates[old.name]
       guard let new = gate == nil ? FlagTable.newName(of: old.name, .etcd) : "feature-gates",

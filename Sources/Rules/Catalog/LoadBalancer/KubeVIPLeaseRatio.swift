@@ -72,8 +72,10 @@ struct KubeVIPLeaseRatio: Rule {
 
     var isRenewDeadlineTooShort: Bool { renewDeadline * 5 <= retryPeriod * 6 }
 
-    var instruction: String {
-      "set vip_leaseduration=\(lease), vip_renewdeadline=\(renewDeadline) and vip_retryperiod=\(retryPeriod)"
+    func instruction(for facts: [KubeVIPFact]) -> String {
+      let prefix = facts.first?.variablePrefix ?? ""
+      return "set \(prefix)vip_leaseduration=\(lease), \(prefix)vip_renewdeadline=\(renewDeadline) "
+        + "and \(prefix)vip_retryperiod=\(retryPeriod)"
     }
   }
 
@@ -101,7 +103,7 @@ struct KubeVIPLeaseRatio: Rule {
     return groups.filter { $0.key.count == 3 }.compactMap { values, facts in
       let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
       var violation = violation(timings, facts, election: election)
-      violation?.help = Self.recommended(election: election).instruction
+      violation?.help = Self.recommended(election: election).instruction(for: facts)
       // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
       if timings == Self.manifestDefaults, !isChosen { violation?.concernsDefaultValue = true }
       return violation
@@ -180,6 +182,6 @@ struct KubeVIPLeaseRatio: Rule {
       return longer
     }
     let recommended = Self.recommended(election: election)
-    return fix(recommended.instruction, to: recommended)
+    return fix(recommended.instruction(for: facts), to: recommended)
   }
 }
