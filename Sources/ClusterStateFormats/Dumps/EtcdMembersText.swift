@@ -20,8 +20,15 @@ struct EtcdMembersText {
     guard let first = offsets.min() else { return false }
 
     return file.bytes.lines(from: first).contains { line in
-      file.bytes[line].count { $0 == separators[0] || $0 == separators[1] || $0 == separators[2] }
-        > 2
+      var start = line.lowerBound
+      for _ in 1...3 {
+        guard
+          let next = file.bytes.firstOffset(
+            in: start..<line.upperBound, where: { $0 == 0xE2 || $0.isOne(of: ",|") })
+        else { return false }
+        start = next + 1
+      }
+      return true
     }
   }
 

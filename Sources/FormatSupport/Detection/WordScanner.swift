@@ -35,7 +35,10 @@ package struct WordScanner: Sendable {
     }
 
     func contains(anyOf words: [Word]) -> Bool {
-      words.indices.contains { contains(words[$0].id) }
+      // A plain loop, for the reason given in ByteLoops.swift.
+      var index = 0
+      while index < words.count, !contains(words[index].id) { index += 1 }
+      return index < words.count
     }
 
     fileprivate func insert(_ id: UInt64) {

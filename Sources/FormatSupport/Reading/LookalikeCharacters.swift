@@ -69,9 +69,12 @@ package enum LookalikeCharacters {
   )? {
     var start = range.lowerBound
     // Every lookalike starts with one of these bytes.
-    while let lead = file.bytes[start..<range.upperBound].firstIndex(where: {
-      $0 == 0xC2 || $0 == 0xE2 || $0 == 0xE3 || $0 == 0xEF
-    }) {
+    while let lead = file.bytes.firstOffset(
+      in: start..<range.upperBound,
+      where: {
+        $0 == 0xC2 || $0 == 0xE2 || $0 == 0xE3 || $0 == 0xEF
+      })
+    {
       let place = lead..<min(lead + (file.bytes[lead] == 0xC2 ? 2 : 3), range.upperBound)
       if let scalar = file.text(place).unicodeScalars.first,
         let (name, plain) = lookalikeInfo(of: scalar)

@@ -139,8 +139,10 @@ package struct TextTable {
       isGap($0.upperBound..<$1.lowerBound, file)
     }
     var cells: [Cell] = []
+    let isASCII = file.bytes.firstOffset(in: line) { $0 >= 0x80 } == nil
     for word in words {
-      let column = file.bytes[line.lowerBound..<word.lowerBound].count { $0 & 0xC0 != 0x80 }
+      let before = line.lowerBound..<word.lowerBound
+      let column = isASCII ? before.count : file.bytes[before].count { $0 & 0xC0 != 0x80 }
       let cell = Cell(range: word, text: file.text(word), column: column)
       guard let last = cells.last else {
         cells.append(cell)
@@ -188,7 +190,7 @@ package struct TextTable {
     let bytes = file.bytes
     if bytes[place].isWhitespace { return 1 }
     if bytes[place] == 0xC2, place + 1 < line.upperBound, bytes[place + 1] == 0xA0 { return 2 }
-    if bytes[place..<line.upperBound].starts(with: "│".utf8) { return 3 }
+    if bytes[place] == 0xE2, bytes[place..<line.upperBound].starts(with: "│".utf8) { return 3 }
     guard bytes[place] == 0x1B else { return 0 }
     let end = bytes[place..<line.upperBound].prefix(16).firstIndex(of: UInt8(ascii: "m"))
     return end.map { $0 - place + 1 } ?? 1

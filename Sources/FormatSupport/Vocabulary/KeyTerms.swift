@@ -65,7 +65,7 @@ package struct KeyTerms {
         if choices[start].words != unvisited { return choices[start].words }
         choices[start].words = impossible
         let words = vocabulary[Int(letters[start])]
-        for index in words.indices where letters[start...].starts(with: words[index].letters) {
+        for index in 0..<words.count where letters.has(words[index].letters, at: start) {
           let rest = fewestWords(from: start + words[index].letters.count)
           if rest < choices[start].words - 1 { choices[start] = (rest + 1, index) }
         }

@@ -80,9 +80,11 @@ package enum RoleWords {
       var previous = bytes.prefix(0)
       KeyTerms.forEachWord(in: bytes) { written in
         let word = written.dropLast(written.last?.inLowercase == UInt8(ascii: "s") ? 1 : 0)
-        for name in role
-        where isSpelling(word, of: name) || isSpelling(word, after: previous, of: name) {
-          isMentioned = true
+        let (length, joinedLength) = (word.count, previous.count + word.count)
+        for name in role where name.utf8.count == length || name.utf8.count == joinedLength {
+          if isSpelling(word, of: name) || isSpelling(word, after: previous, of: name) {
+            isMentioned = true
+          }
         }
         previous = word
       }

@@ -275,7 +275,9 @@ extension ServerTable {
     private mutating func nextLine() -> Range<Int>? {
       guard nextLineStart < file.bytes.count else { return nil }
 
-      let lineBreak = file.bytes[nextLineStart...].firstIndex(where: \.isLineBreak)
+      let lineBreak = file.bytes.firstOffset(in: nextLineStart..<file.bytes.count) {
+        $0.isLineBreak
+      }
       let line = nextLineStart..<(lineBreak ?? file.bytes.count)
       nextLineStart = startOfLine(after: line.upperBound)
       return line

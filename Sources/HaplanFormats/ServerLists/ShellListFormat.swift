@@ -32,7 +32,10 @@ package enum ShellListFormat: Format {
     /// The name of the array that is still being read.
     var open: String?
     for line in file.lines where line.count < 2000 {
-      var words = file.bytes[line].split { $0.isWhitespace || "\"',;".utf8.contains($0) }[...]
+      let mayAssign = file.bytes.firstOffset(in: line) { $0.isOne(of: "=") } != nil
+      guard mayAssign || open != nil else { continue }
+
+      var words = file.bytes[line].split { $0.isWhitespace || $0.isOne(of: "\"',;") }[...]
       var isArray = open != nil
       if !isArray {
         let place = words.prefix(3).firstIndex { word in

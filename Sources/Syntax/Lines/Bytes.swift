@@ -84,10 +84,11 @@ extension MappedText {
   /// Returns the line that starts at the offset. LF and CRLF end a line. With
   /// `breaksAtCarriageReturn`, so do LFCR and CR, as in systemd's `read_line`.
   func physicalLine(at start: Int, breaksAtCarriageReturn: Bool = false) -> PhysicalLine {
-    var end = start
-    while end < count, bytes[end] != 0x0A, !(breaksAtCarriageReturn && bytes[end] == 0x0D) {
-      end += 1
-    }
+    let rest = start..<max(start, count)
+    let lineBreak =
+      rest.isEmpty
+      ? nil : bytes.firstOffset(in: rest) { $0 == 0x0A || (breaksAtCarriageReturn && $0 == 0x0D) }
+    var end = lineBreak ?? rest.upperBound
     var next = end
     if let byte = byte(end) {
       next = end + 1

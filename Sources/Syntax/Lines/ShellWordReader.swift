@@ -42,7 +42,7 @@ extension ShellLexer {
 
   private static func endsWord(_ byte: UInt8, _ text: MappedText, _ offset: Int) -> Bool {
     if byte == 0x0D { return text.byte(offset + 1) == 0x0A }
-    return byte.isWhitespace || ";&|<>()".utf8.contains(byte)
+    return byte.isWhitespace || byte.isOne(of: ";&|<>()")
   }
 
   /// Whether `<(` or `>(` begins the word, or `NAME=(` has just been read.

@@ -20,6 +20,15 @@ extension UnsafeBufferPointer<UInt8> {
   @inlinable public func firstOffset(where matches: (UInt8) -> Bool) -> Int? {
     firstOffset(in: indices, where: matches)
   }
+
+  /// Returns whether `word` occurs at an offset.
+  public func has(_ word: [UInt8], at offset: Int) -> Bool {
+    guard offset >= 0, offset + word.count <= count, let base = baseAddress else { return false }
+
+    var length = 0
+    while length < word.count, base[offset + length] == word[length] { length += 1 }
+    return length == word.count
+  }
 }
 
 extension [UInt8] {

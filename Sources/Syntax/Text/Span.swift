@@ -7,8 +7,14 @@ public struct Span: Hashable, Comparable, Sendable {
 
   public init(_ file: FileID, _ start: Int, _ end: Int) {
     self.file = file
-    self.start = UInt32(clamping: start)
-    self.end = UInt32(clamping: max(start, end))
+    self.start = Self.offset(start)
+    self.end = Self.offset(end < start ? start : end)
+  }
+
+  /// Works like `UInt32(clamping:)`, which is generic, and so is slow in an unoptimized build.
+  private static func offset(_ value: Int) -> UInt32 {
+    if value < 0 { return 0 }
+    return value > 0xFFFF_FFFF ? 0xFFFF_FFFF : UInt32(truncatingIfNeeded: value)
   }
 
   /// The byte offsets.

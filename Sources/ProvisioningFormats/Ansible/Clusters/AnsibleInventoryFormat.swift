@@ -97,9 +97,8 @@ package enum AnsibleInventoryFormat: Format {
   /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
   /// but YAML keys and `name = value` settings may not.
   package static func isINI(_ file: SourceFile) -> Bool {
-    let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: UInt8(ascii: "\n"))
-    for rawLine in lines {
-      let line = rawLine.drop(while: \.isWhitespace)
+    for range in file.lines {
+      let line = file.bytes[range].drop(while: \.isWhitespace)
       guard let first = line.first, !"#;".utf8.contains(first) else { continue }
       if first == UInt8(ascii: "[") { return true }
 
