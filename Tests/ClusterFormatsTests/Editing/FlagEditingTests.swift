@@ -36,7 +36,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
   @Test func `flags that the document does not specify are not edited`() throws {
     let read = Rendering(
       kubeadm("v1beta3", "etcd: {external: {endpoints: [\"https://a:2379\"], caFile: /a}}\n"))
-    let set = try #require(read.result.parts.first?.flagSets.first)
+    let set = try #require(read.result.parts.first?.flagSets.first { !$0.isBuiltIn })
     #expect(FlagEditing.set("etcd-servers", to: "https://b:2379", in: set, file: read.file) == nil)
     #expect(FlagEditing.remove(["etcd-cafile"], from: set, file: read.file) == nil)
     let unknown = Rendering(pod("    command: [etcd, \"--name=${NAME}\"]\n"))

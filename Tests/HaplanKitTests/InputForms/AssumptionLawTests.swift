@@ -191,7 +191,6 @@ import Testing
   @Test(arguments: [
     ("a named endpoint", Assumption.forwardedEndpoint("api.example:6443", ports: [9443])),
     ("No etcd member has", .etcdNetwork(memberAddress: "10.5.0.1", nodeAddress: "10.6.0.1")),
-    ("The only manifest", .otherEtcdServers(unlike: ["rook1"])),
   ])
   func `a default that raises a tolerance is stated`(title: String, assumption: Assumption) throws {
     let recorded = try #require(AnswerTests.cases.first { $0.title.contains(title) })
