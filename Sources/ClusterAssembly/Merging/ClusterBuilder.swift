@@ -39,7 +39,7 @@ struct ClusterBuilder {
     let (documents, guesses) = DomainNames.resolve(
       in: documents.map(\.withoutUnfilledValues).withEtcdAnswersCompared.joinedByNode
         .withListedMembers.withServerTablesSettled
-        .withEtcdProxiesSeparated.withStackedEtcdAssumed)
+        .withEtcdProxiesSeparated.withoutDisprovedEmbeddedEtcd.withStackedEtcdAssumed)
     self.guesses = guesses
     self.documents = documents
     self.assumesDefaults = assumesDefaults

@@ -27,6 +27,26 @@ extension [Document] {
     return documents
   }
 
+  /// The documents, without the embedded etcd that an inventory assumes if another file names a database.
+  var withoutDisprovedEmbeddedEtcd: [Document] {
+    let datastores = compactMap(\.part.stated.otherDatastore?.value)
+    // A config that sets no datastore also counts as SQLite, so that disproves nothing.
+    guard datastores.contains(where: { $0 != "SQLite" }) else { return self }
+
+    return map { document in
+      guard document.part.stated.guesses.contains(where: { $0.value == .embeddedEtcd }) else {
+        return document
+      }
+      return document.changed { part in
+        part.topology = nil
+        part.memberList = .partial
+        part.flagSets.removeAll { $0.component == .etcd && $0.style == .derived }
+        part.stated.assumesStackedEtcd = false
+        part.stated.guesses.removeAll { $0.value == .embeddedEtcd }
+      }
+    }
+  }
+
   /// The document whose nodes are assumed to run etcd, and the assumption to state.
   private var reasonToAssumeStacked: (document: Int, assumption: Located<Assumption>)? {
     if let index = firstIndex(where: { $0.omittedEtcd != nil }),

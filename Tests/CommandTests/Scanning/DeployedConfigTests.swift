@@ -99,6 +99,16 @@ import Testing
     #expect(result.stdout.contains("prod: survives") && result.stdout.contains("in 1 file"))
   }
 
+  @Test func `a k3s config with a database replaces the embedded etcd of an inventory`() throws {
+    let text = try output([
+      "hosts.ini":
+        "[k3s_server]\nk1 ansible_host=172.16.4.1\nk2 ansible_host=172.16.4.2\n[k3s_agent]\nn1\n",
+      "files/config.yaml":
+        "datastore-endpoint: mysql://tcp(172.16.4.9:3306)/k3s\ntls-san: [172.16.4.100]\n",
+    ])
+    #expect(text.contains("mysql") && !text.contains("embedded etcd"), "\(text)")
+  }
+
   // MARK: Verdicts below a finding
 
   @Test func `an unseen API server may have the same incomplete list`() throws {
