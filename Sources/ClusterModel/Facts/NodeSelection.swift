@@ -66,11 +66,10 @@ public struct NodeSelection: Sendable {
 
   /// Returns whether a node is selected, or `nil` if that depends on labels that are unknown.
   public func selects(_ labels: [String: String]?, isControlPlane: Bool) -> Bool? {
-    let results = terms.map { term -> Bool? in
-      let results = term.map { $0.matches(labels, isControlPlane: isControlPlane) }
-      return results.contains(false) ? false : results.contains(nil) ? nil : true
+    let termResults = terms.map { requirements in
+      requirements.map { $0.matches(labels, isControlPlane: isControlPlane) }.allTrue
     }
-    return results.contains(true) ? true : results.contains(nil) ? nil : false
+    return termResults.anyTrue
   }
 }
 

@@ -77,8 +77,7 @@ public struct WebhookRegistration: Sendable {
   public func intercepts(_ block: Webhook.Block, labels: [String: [String: String]]) -> Bool? {
     let answers = requests(for: block).map { matches($0, labels) }
     // Most webhooks exist to block one kind of resource, which is not an outage of API writes.
-    let decisive = block != .writes
-    return answers.contains(decisive) ? decisive : answers.contains(nil) ? nil : !decisive
+    return block == .writes ? answers.allTrue : answers.anyTrue
   }
 
   /// Returns whether the webhook may intercept a request of the control plane itself.
@@ -124,7 +123,7 @@ public struct WebhookRegistration: Sendable {
         return labels[namespace].flatMap { term.matches($0[term.key]) }
       }
     }
-    return answers.contains(false) ? false : answers.contains(nil) ? nil : true
+    return answers.allTrue
   }
 }
 

@@ -122,8 +122,7 @@ final class PlayContext {
 
   /// Returns whether the conditions of a scope hold on a host, or `nil` if one of them is unknown.
   func runs(_ scope: PlayScope, on host: String) -> Bool? {
-    let results = scope.conditions.map { holds($0, on: host) }
-    return results.contains(false) ? false : results.contains(nil) ? nil : true
+    scope.conditions.map { holds($0, on: host) }.allTrue
   }
 
   private func holds(_ condition: PlayScope.Condition, on host: String) -> Bool? {

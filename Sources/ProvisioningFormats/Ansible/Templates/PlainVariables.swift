@@ -68,9 +68,8 @@ struct PlainVariables {
     else { return evaluate(condition, in: &search)?.isTrue }
     search.budget -= 1
     guard search.budget > 0 else { return nil }
-    let decisive = operation == .or
     let results = [holds(left, in: &search), holds(right, in: &search)]
-    return results.contains(decisive) ? decisive : results.contains(nil) ? nil : !decisive
+    return operation == .or ? results.anyTrue : results.allTrue
   }
 
   private func evaluate(_ expression: JinjaExpression, in search: inout Search) -> TemplateValue? {
