@@ -46,7 +46,7 @@ enum RepeatedOutputs {
           if isList, sizes[later] > 1 || sizes[place] == 1 {
             old.insert(index)
             parts[index] = parts[index]?.additionalDetails(
-              beside: newer, mentionedNames[later], isHealth: question?.kind == .health)
+              beside: newer, mentioning: mentionedNames[later], isHealth: question?.kind == .health)
           } else {
             // `kubectl get node m2` after the full list updates only that node.
             parts[index]?.stated.outages?.removeAll { mentionedNames[later].contains($0.name) }
@@ -87,30 +87,47 @@ enum RepeatedOutputs {
 }
 
 extension ClusterFragment {
-  /// Returns the details that this output adds to a newer one, or `nil` if there are none.
+  /// Returns the details of this output that a newer one does not replace, or `nil` if there are none.
+  /// For example, the addresses from `kubectl get nodes -o wide` still hold after a plain
+  /// `kubectl get nodes`.
+  ///
+  /// `currentNames` has the nodes and members that the newer output mentions; the others are dropped.
+  /// `isHealth` is true for the output of `etcdctl endpoint status` or `etcdctl endpoint health`.
   fileprivate func additionalDetails(
-    beside newer: ClusterFragment, _ mentionedNames: Set<String>, isHealth: Bool
+    beside newer: ClusterFragment, mentioning currentNames: Set<String>, isHealth: Bool
   ) -> ClusterFragment? {
-    var part = ClusterFragment(format: format, anchor: anchor, isWhole: false)
-    part.isLive = true
+    var details = ClusterFragment(format: format, anchor: anchor, isWhole: false)
+    details.isLive = true
+
     // Keep the addresses and zones that `-o wide` and `-L` show.
-    part.nodes = nodes.filter {
-      mentionedNames.contains($0.name) && !($0.addresses.isEmpty && $0.domains.isEmpty)
+    details.nodes = nodes.filter { node in
+      let hasDetails = !node.addresses.isEmpty || !node.domains.isEmpty
+      return hasDetails && currentNames.contains(node.name)
     }
-    guard isHealth else { return part.nodes.isEmpty ? nil : part }
-    part.members = members.filter {
-      RepeatedOutputs.names(of: $0).contains(where: mentionedNames.contains)
+    guard isHealth else { return details.nodes.isEmpty ? nil : details }
+
+    details.members = members.filter { member in
+      RepeatedOutputs.names(of: member).contains(where: currentNames.contains)
     }
-    guard newer.stated.versions.isEmpty else { return part }
-    part.stated.versions = stated.versions
-    part.stated.leader = stated.leader
-    // Each part of a split cluster passes health checks.
-    if EtcdEndpointStatus.isSplit(stated.memberStatuses) {
-      part.stated.memberStatuses = stated.memberStatuses
+
+    // `endpoint status` reports versions, and `endpoint health` does not.
+    let isNewerOnlyHealthCheck = newer.stated.versions.isEmpty
+    if isNewerOnlyHealthCheck { details.copyEndpointStatus(from: self) }
+    return details
+  }
+
+  /// Copies the facts that `etcdctl endpoint status` reports and a later health check cannot update.
+  private mutating func copyEndpointStatus(from older: ClusterFragment) {
+    stated.versions = older.stated.versions
+    stated.leader = older.stated.leader
+
+    // Each part of a split cluster passes health checks, so they do not show that a split has ended.
+    if EtcdEndpointStatus.isSplit(older.stated.memberStatuses) {
+      stated.memberStatuses = older.stated.memberStatuses
     }
-    // A health check does not show whether an alarm has cleared.
-    part.stated.outages = stated.outages?.filter(\.name.isEmpty)
-    return part
+
+    // A health check does not show whether an alarm has cleared. An alarm is an outage without a name.
+    stated.outages = older.stated.outages?.filter(\.name.isEmpty)
   }
 
   /// Marks the fragment's lists as incomplete.

@@ -43,15 +43,24 @@ package enum MachineState {
   /// Reads `status: retired`, `retired: true`, `enabled: false` or `power: off`.
   package init?(key: String, value: String) {
     let name = Words.normalized(key)
-    if Self.isKey(key) || name == "power" && MachineState(word: value) != nil {
+    if Self.isKey(key) {
       self = MachineState(word: value) ?? .unknown
+    } else if name == "power", let state = MachineState(word: value) {
+      self = state
     } else if let state = Self.adjectives[name[...]], let isOn = LooseBoolean.parse(value) {
-      // `ready: false` and `active: false` may describe an outage or a standby.
-      self =
-        isOn ? state : state != .inService ? .inService : name == "enabled" ? .removed : .unknown
+      self = isOn ? state : Self.opposite(of: state, adjective: name)
     } else {
       return nil
     }
+  }
+
+  /// Returns the state for a Boolean key that is false, given the `state` that true would mean.
+  private static func opposite(of state: MachineState, adjective: String) -> MachineState {
+    // A machine with `retired: false` or `down: false` is in service.
+    guard state == .inService else { return .inService }
+
+    // `ready: false` and `active: false` may describe an outage or a standby.
+    return adjective == "enabled" ? .removed : .unknown
   }
 
   /// Returns whether a key holds the state of the machine itself, unlike `Backup status`.

@@ -21,14 +21,19 @@ struct Acceptance {
     let isAdded = before == nil && after != nil
     let isOutside = before == nil && after == nil
     // A removed cluster has no files left, so the comment goes into a .haplan.yaml.
-    var old = isAdded ? [] : Self.comments(base, after == nil ? nil : before, inAllFiles: isOutside)
-    let new = Self.comments(head, after, inAllFiles: isOutside).filter { comment in
-      guard let index = old.firstIndex(where: { $0.wording == comment.wording }) else {
-        return true
+    let keptCluster = after == nil ? nil : before
+    var old = isAdded ? [] : Self.comments(base, keptCluster, inAllFiles: isOutside)
+
+    // Each old comment cancels one with the same wording, so a second copy counts as new.
+    var new: [(rule: String, wording: String, reason: String)] = []
+    for comment in Self.comments(head, after, inAllFiles: isOutside) {
+      if let index = old.firstIndex(where: { $0.wording == comment.wording }) {
+        old.remove(at: index)
+      } else {
+        new.append(comment)
       }
-      old.remove(at: index)
-      return false
     }
+
     newComments = Set(new.map(\.wording))
     generalReasons =
       before == nil ? [] : new.filter { $0.rule == Suppression.regression }.map(\.reason).sorted()

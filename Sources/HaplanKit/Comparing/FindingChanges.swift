@@ -83,16 +83,21 @@ private struct UnpairedFindings {
   /// Removes each head finding that matches a base finding, along with its match. A finding that has lost
   /// its suppression stays unpaired, because it is newly reported.
   mutating func removePairs(where isSame: (_ before: Finding, _ after: Finding) -> Bool) {
-    reportedInHead = reportedInHead.filter { finding in
-      reportedInBase.takeSmallest { isSame($0, finding) } == nil
+    var unpairedReported: [Finding] = []
+    for finding in reportedInHead {
+      let match = reportedInBase.takeSmallest { isSame($0, finding) }
+      if match == nil { unpairedReported.append(finding) }
     }
+    reportedInHead = unpairedReported
 
-    suppressedInHead = suppressedInHead.filter { entry in
+    var unpairedSuppressed: [SuppressedFinding] = []
+    for entry in suppressedInHead {
       let match =
         suppressedInBase.takeSmallest { isSame($0, entry.finding) }
         ?? reportedInBase.takeSmallest { isSame($0, entry.finding) }
-      return match == nil
+      if match == nil { unpairedSuppressed.append(entry) }
     }
+    suppressedInHead = unpairedSuppressed
   }
 
   /// Removes the findings that the change accepts, and their old forms, which must not count as fixed.

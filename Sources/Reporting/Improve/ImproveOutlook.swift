@@ -15,7 +15,10 @@ struct ImproveOutlook {
 
   private var isChanged: Bool { !edits.isEmpty || after.change != nil }
 
-  /// Returns the outlook for each cluster, and the edits that belong to none.
+  /// Pairs each cluster in a report with its proposed file edits and its state after those edits.
+  ///
+  /// `outlooks` is in the order of `report.clusters`. `others` has the edits that cannot be attributed
+  /// to a cluster. If the report has only one cluster, every edit is attributed to it.
   static func all(in report: ImproveReport) -> (outlooks: [ImproveOutlook], others: [FixText.Edit])
   {
     let answers = Dictionary(report.preview.after.map { ($0.name, $0) }) { first, _ in first }

@@ -28,14 +28,16 @@ enum ExplorerData {
           ["count": .integer(count), "among": numbers(among.compactMap { events[$0.label] })]
         })
     }
+    let hosts = placements(in: assessment.cluster).map { component, host in
+      numbers([component, host].compactMap { events[$0.label] })
+    }
     // An absolute path means nothing on the reviewer's machine.
     let words = arguments.map { $0.hasPrefix("/") ? PathName.base($0) : $0 }.map(ShellWord.quoted)
     let data: JSONValue = [
       "command": .text((["haplan", "what-if"] + words).joined(separator: " ")),
       "formulas": formulas(model.formulas),
       "parts": .list(model.parts.map(part)), "gone": .list(model.gone.map(part)),
-      "hosts": .list(
-        hosts(in: assessment.cluster).map { numbers($0.compactMap { events[$0.label] }) }),
+      "hosts": .list(hosts),
       "events": .object(events.sorted { $0.key < $1.key }.map { ($0, .integer($1)) }),
       "services": .list(model.services.map(service)),
       "causes": .list(model.causes.map(cause)), "clients": .list(model.clients.map(cause)),
@@ -50,21 +52,33 @@ enum ExplorerData {
     return "\n<script type=\"application/json\" class=\"model\">\(json)</script>"
   }
 
-  /// Returns each component with the machine whose box it is drawn in.
-  private static func hosts(in cluster: Cluster) -> [[Element]] {
-    func pair(_ type: FailureClass, _ name: String, on node: Int?, or machine: String = "")
-      -> [Element]
-    {
-      [
-        Element(type, name),
-        node.map { Element(.node, cluster.nodes[$0].name) } ?? Element(.machine, machine),
-      ]
+  /// Returns each component with the machine that it runs on. When the user fails a component, the
+  /// script marks that machine as affected.
+  private static func placements(in cluster: Cluster) -> [(component: Element, host: Element)] {
+    func host(node index: Int?, orMachine name: String = "") -> Element {
+      guard let index else { return Element(.machine, name) }
+      return Element(.node, cluster.nodes[index].name)
     }
-    return cluster.balancers.map { pair(.loadBalancer, $0.name, on: $0.node, or: $0.machineName) }
-      + cluster.etcd.members.map { pair(.etcdMember, $0.name, on: $0.node) }
-      + cluster.apiServers.map { pair(.apiServer, $0.name, on: $0.node) }
-      + cluster.controllerManagers.map { pair(.controllerManager, $0.name, on: $0.node) }
-      + cluster.schedulers.map { pair(.scheduler, $0.name, on: $0.node) }
+
+    var placements: [(component: Element, host: Element)] = []
+    for balancer in cluster.balancers {
+      // A load balancer may run on a machine that is not a node.
+      let machine = host(node: balancer.node, orMachine: balancer.machineName)
+      placements.append((Element(.loadBalancer, balancer.name), machine))
+    }
+    for member in cluster.etcd.members {
+      placements.append((Element(.etcdMember, member.name), host(node: member.node)))
+    }
+    for server in cluster.apiServers {
+      placements.append((Element(.apiServer, server.name), host(node: server.node)))
+    }
+    for manager in cluster.controllerManagers {
+      placements.append((Element(.controllerManager, manager.name), host(node: manager.node)))
+    }
+    for scheduler in cluster.schedulers {
+      placements.append((Element(.scheduler, scheduler.name), host(node: scheduler.node)))
+    }
+    return placements
   }
 
   private static func numbers(_ values: [Int]) -> JSONValue { .list(values.map(JSONValue.integer)) }
@@ -83,16 +97,19 @@ enum ExplorerData {
   private static func part(_ part: ExportedModel.Part) -> JSONValue {
     let (element, type) = (part.element, part.element.failureClass)
     let isMachine = type == .node || type == .machine
-    let isComponent = [.etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer]
-      .contains(type)
-    let isDependency = if case .dependency = type { true } else { false }
+    let kind: JSONValue =
+      switch type {
+      case .node, .machine: "machine"
+      case .etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer: "component"
+      case .dependency: "dependency"
+      default: "other"
+      }
     return [
       "label": .text(element.label),
       "name": .text(
         Visible.text(isMachine ? element.name : "\(Words.noun(of: type)) \(element.name)")),
       "argument": .text(ShellWord.quoted("\(type.name)=\(element.name)")),
-      "kind": isMachine
-        ? "machine" : isComponent ? "component" : isDependency ? "dependency" : "other",
+      "kind": kind,
       "event": .integer(part.event), "down": .integer(part.down),
     ]
   }
