@@ -21,9 +21,10 @@ extension MachineTable {
     guard !found.isEmpty else { return }
 
     // Listed machines go first, so that a copied config cannot take their place.
-    let isKnown = found.map { machine(matching: $0) != nil }
-    let ranks = zip(found, isKnown).map {
-      $1 ? 0 : $0.controlPlane == nil ? 3 : $0.isStated ? 1 : 2
+    let ranks = found.map { discovered -> Int in
+      if machine(matching: discovered) != nil { return 0 }
+      guard discovered.controlPlane != nil else { return 3 }
+      return discovered.isStated ? 1 : 2
     }
     let etcdHosts = documents.flatMap(\.part.etcdHosts)
     for index in found.indices.sorted(by: { ranks[$0] < ranks[$1] }) {
@@ -41,10 +42,12 @@ extension MachineTable {
     let isComplete = document.part.nodesStatedAt != nil && !isPartial
     let isFirstList = nodes.isEmpty
     for fact in facts where !fact.name.isEmpty {
-      let known =
-        isFirstList
-        ? self[fact.name].flatMap { nodes[$0].name == fact.name ? $0 : nil }
-        : machine(matching: fact, listedAt: number, among: documents)
+      let known: Int? =
+        if isFirstList {
+          self[fact.name].flatMap { nodes[$0].name == fact.name ? $0 : nil }
+        } else {
+          machine(matching: fact, listedAt: number, among: documents)
+        }
       let index = known ?? add(listed: fact, in: document, isControlPlane: true)
       if known != nil { merge(fact, into: index, precedence: document.part.precedence) }
 

@@ -169,10 +169,13 @@ extension ClusterBuilder {
     var found: [FailureClass: [String: HealthEvidence]] = [:]
     for sighting in sightings {
       let name: String? =
-        sighting.name.isEmpty
-        ? ""
-        : sighting.failureClass == .etcdMember
-          ? member(sighting.name, of: etcd)?.name : machines[sighting.name].map { nodes[$0].name }
+        if sighting.name.isEmpty {
+          ""
+        } else if sighting.failureClass == .etcdMember {
+          member(sighting.name, of: etcd)?.name
+        } else {
+          machines[sighting.name].map { nodes[$0].name }
+        }
       guard let name else { continue }
       let known = found[sighting.failureClass]?[name] ?? sighting.evidence
       found[sighting.failureClass, default: [:]][name] = max(known, sighting.evidence)

@@ -137,8 +137,9 @@ struct MemberListPartition {
         PathName.ancestorDirectories(from: document.directory).firstResult { byDirectory[$0] }
         ?? []
       let near = last.flatMap { $0.file == document.file ? $0.place : nil }
-      let only = start > 0 ? 0 : neighbours.count == 1 ? neighbours.first : nil
-      if let place = places[leader] ?? near ?? only {
+      let onlyNeighbor = neighbours.count == 1 ? neighbours.first : nil
+      let fallback = start > 0 ? 0 : onlyNeighbor
+      if let place = places[leader] ?? near ?? fallback {
         clusters[place].append(document)
         last = (document.file, place)
       } else {

@@ -114,7 +114,8 @@ enum SupersedingRules {
   /// A page, a script and a unit of one machine that have the same command are one component.
   private static func repeatedCommands(_ documents: [Document]) -> [Supersession] {
     func rank(_ index: Int) -> Int {
-      documents[index].isPage ? 0 : documents[index].isScript ? 1 : 2
+      if documents[index].isPage { return 0 }
+      return documents[index].isScript ? 1 : 2
     }
     guard documents.indices.contains(where: { rank($0) < 2 }) else { return [] }
     let commands = documents.indices.filter {

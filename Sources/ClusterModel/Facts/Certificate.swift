@@ -143,7 +143,8 @@ extension [Certificate] {
     guard let first = self.min(by: { $0.expires < $1.expires }) else { return nil }
     let machines = map { $0.machine ?? "an unidentified node" }.uniqued
     let subject = count == 1 ? "certificate \(first.role.rawValue)" : "certificates"
-    let verb = first.hasExpired ? "expired" : count == 1 ? "expires" : "expire"
+    let presentTense = count == 1 ? "expires" : "expire"
+    let verb = first.hasExpired ? "expired" : presentTense
     let when = allSatisfy { $0.date == first.date } ? " on" : ", the first on"
     return "\(subject) on \(Words.few(machines)) \(verb)\(when) \(first.date)"
   }

@@ -69,8 +69,12 @@ public struct EtcdDatabase: Sendable {
   /// Sets the documented limit of a managed control plane, or else etcd's default. A larger database
   /// disproves the default, so it gets the largest quota that etcd recommends.
   public mutating func assumeQuota(provider: String?) {
-    let limits =
-      provider == "GKE" ? [6 << 30] : provider == nil ? [Self.defaultQuota, 8 << 30] : [8 << 30]
+    let limits: [Int] =
+      switch provider {
+      case nil: [Self.defaultQuota, 8 << 30]
+      case "GKE": [6 << 30]
+      default: [8 << 30]
+      }
     // The last write before the alarm can take the file slightly over the quota.
     quota = limits.first { size <= $0 + $0 / 50 }
     isQuotaAssumed = quota != nil

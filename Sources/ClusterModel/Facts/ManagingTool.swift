@@ -55,7 +55,11 @@ public enum ManagingTool: String, CaseIterable, Sendable {
 
   /// The name of the `explain` page with its procedures.
   public var page: String {
-    self == .other ? "recovery" : "recovery-" + (self == .etcd ? rawValue : option)
+    switch self {
+    case .other: "recovery"
+    case .etcd: "recovery-" + rawValue
+    default: "recovery-" + option
+    }
   }
 
   /// Whether the tool renews its certificates by itself.

@@ -76,8 +76,8 @@ public struct Precedence: Comparable, Sendable {
 extension ClusterFragment {
   /// The rank of this part among the sources of its cluster.
   public var precedence: Precedence {
-    Precedence(
-      isLive ? .observed : declaresIntendedState ? .declared : .configured, limit: provenance.limit)
+    if isLive { return Precedence(.observed, limit: provenance.limit) }
+    return Precedence(declaresIntendedState ? .declared : .configured, limit: provenance.limit)
   }
 
   /// How far the part can be trusted.

@@ -84,10 +84,11 @@ extension Cluster {
           isOpenShift: formats.contains(.openShift)) : nil
     }
     guard let statuses else { return .unknown }
-    let taken = statuses.filter(check.expectation.mayAccept)
-    let isCertain = taken.count == statuses.count && !check.expectation.matchesContent
-    return HealthCheckResponse(
-      statuses: statuses, passes: taken.isEmpty ? false : isCertain ? true : nil)
+    let accepted = statuses.filter(check.expectation.mayAccept)
+    if accepted.isEmpty { return HealthCheckResponse(statuses: statuses, passes: false) }
+
+    let isCertain = accepted.count == statuses.count && !check.expectation.matchesContent
+    return HealthCheckResponse(statuses: statuses, passes: isCertain ? true : nil)
   }
 
   /// Returns the indices of the API servers that a load balancer routes to while they are healthy.
@@ -228,8 +229,8 @@ extension Cluster {
     }
     guard let isOpen = flag.text.flatMap(GoBool.parse) else { return .either }
     // The authentication config may override the installer's own setting.
-    let isOverruled = hasConfiguration && flagSets[set].style == .derived
-    return isOverruled ? .either : isOpen ? .open : .closed
+    if hasConfiguration, flagSets[set].style == .derived { return .either }
+    return isOpen ? .open : .closed
   }
 
   /// Returns whether a command line has flags that could not be read. An installer's config does

@@ -11,8 +11,8 @@ public enum HostName {
       return address.description
     }
     let name = host.inLowercase
-    return name.utf8.contains(UInt8(ascii: "_"))
-      ? String(name.map { $0 == "_" ? "-" : $0 }) : name
+    guard name.utf8.contains(UInt8(ascii: "_")) else { return name }
+    return String(name.map { $0 == "_" ? "-" : $0 })
   }
 
   /// Returns the key of the host in an address or URL, which may have a scheme and a port.

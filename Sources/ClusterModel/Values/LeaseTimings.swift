@@ -61,18 +61,22 @@ extension Int64 {
   /// Returns the difference, clamped on overflow.
   public func saturatingSubtract(_ other: Int64) -> Int64 {
     let (value, overflow) = subtractingReportingOverflow(other)
-    return overflow ? (other > 0 ? .min : .max) : value
+    guard overflow else { return value }
+    return other > 0 ? .min : .max
   }
 
   /// Returns the sum, clamped on overflow.
   public func saturatingAdd(_ other: Int64) -> Int64 {
     let (value, overflow) = addingReportingOverflow(other)
-    return overflow ? (other > 0 ? .max : .min) : value
+    guard overflow else { return value }
+    return other > 0 ? .max : .min
   }
 
   /// Returns the product, clamped on overflow.
   public func saturatingMultiply(_ other: Int64) -> Int64 {
     let (value, overflow) = multipliedReportingOverflow(by: other)
-    return overflow ? ((self > 0) == (other > 0) ? .max : .min) : value
+    guard overflow else { return value }
+    let haveSameSign = (self > 0) == (other > 0)
+    return haveSameSign ? .max : .min
   }
 }

@@ -150,7 +150,8 @@ package enum NodeTableFormat: Format {
     if cells[0].count > 11, cells[0].allSatisfy(\.isHexDigit) {
       let names = Component.allCases.map { $0.program + "-" }
       return cells.map { cell in
-        cell.hasPrefix("k8s_") ? "NAMES" : names.contains(where: cell.hasPrefix) ? "POD" : ""
+        if cell.hasPrefix("k8s_") { return "NAMES" }
+        return names.contains(where: cell.hasPrefix) ? "POD" : ""
       }
     }
     if cells.count >= 5, cells[1].hasPrefix("Ready") || cells[1].hasPrefix("NotReady"),

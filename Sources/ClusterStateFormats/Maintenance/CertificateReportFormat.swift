@@ -19,10 +19,13 @@ package enum CertificateReportFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     let certificates =
-      input.hasObjects
-      ? objects(in: input, &result.problems)
-      : input.matches(k3sData)
-        ? k3sEntries(in: input, &result.problems) : rows(in: input.file, &result.problems)
+      if input.hasObjects {
+        objects(in: input, &result.problems)
+      } else if input.matches(k3sData) {
+        k3sEntries(in: input, &result.problems)
+      } else {
+        rows(in: input.file, &result.problems)
+      }
     if let first = certificates.first {
       var part = ClusterFragment(format: .certificateReport, anchor: first.span, isWhole: false)
       part.stated.maintenance.certificates = certificates

@@ -24,11 +24,11 @@ package enum RunningCommand {
           && (index == 1 || next.hasPrefix("-") || next == "server")
       }.map { words[$0].lowerBound }
     }
-    guard isNumber(1) else { return nil }
     // The PID is followed by CPU and memory usage in `ps aux`, and by the parent PID in `ps -ef`.
-    let column =
-      isNumber(2) && isNumber(3) && isNumber(4) && isNumber(5) ? 10 : isNumber(2) ? 7 : nil
-    guard var column, words.indices.contains(column) else { return nil }
+    guard isNumber(1), isNumber(2) else { return nil }
+    let hasUsageColumns = isNumber(3) && isNumber(4) && isNumber(5)
+    var column = hasUsageColumns ? 10 : 7
+    guard words.indices.contains(column) else { return nil }
     // `ps auxf` draws a tree.
     if file.text(words[column]) == "\\_", column + 1 < words.count { column += 1 }
     return words[column].lowerBound

@@ -92,9 +92,14 @@ struct EtcdConfigReader {
       value.bool().map { $0 ? "true" : "false" } ?? number(name, value)
       ?? nanoseconds(name, value) ?? value.text
     let known = facts.flagValue(Located(text, value.valueSpan))
-    let wanted =
-      EtcdConfigKeys.numbers.contains(name)
-      ? "a number" : EtcdConfigKeys.booleanKeys.contains(name) ? "true or false" : nil
+    let wanted: String? =
+      if EtcdConfigKeys.numbers.contains(name) {
+        "a number"
+      } else if EtcdConfigKeys.booleanKeys.contains(name) {
+        "true or false"
+      } else {
+        nil
+      }
     if value.style != .plain, case .text = known, let wanted {
       facts.report(
         "etcd rejects a quoted string for \(name); it must be \(wanted)", value.span)

@@ -16,9 +16,9 @@ package struct ContainerReader {
     let found = ComponentCommand.find(in: words, variables: variables.values)
     guard let command = found ?? commandOfImage(words) else { return nil }
     // Fixes can edit a script's flags only if the script appears verbatim in the file.
-    let isWritable = items.allSatisfy(\.isVerbatim)
+    let scriptStyle: FlagSet.Style = items.allSatisfy(\.isVerbatim) ? .commandLine : .derived
     let set = command.flagSet(
-      style: !command.isInScript ? .argumentList : isWritable ? .commandLine : .derived,
+      style: command.isInScript ? scriptStyle : .argumentList,
       format: .staticPod, facts: facts
     )
     .of(version: Self.version(in: container.located("image"), of: command.component.program))

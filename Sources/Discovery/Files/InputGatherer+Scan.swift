@@ -66,7 +66,12 @@ extension InputGatherer {
       ignores.append(own)
     }
     let configuration = finder.configuration(inDirectory: directory)
-    let prefix = directory == "." ? "" : directory == "/" ? "/" : directory + "/"
+    let prefix =
+      switch directory {
+      case ".": ""
+      case "/": "/"
+      default: directory + "/"
+      }
     let kinds = entries.map { entry in
       entry.kind ?? tree.kind(of: prefix + entry.name, followingLinks: false)
     }

@@ -53,8 +53,11 @@ struct LiveRequest: Sendable {
   }
 
   private var plural: String {
-    resource == "--raw"
-      ? "nodes" : ["node", "configmap"].contains(resource) ? resource + "s" : resource
+    switch resource {
+    case "--raw": "nodes"
+    case "node", "configmap": resource + "s"
+    default: resource
+    }
   }
 
   /// The RBAC permission that the request needs, as in "grant `list` on pods in kube-system".

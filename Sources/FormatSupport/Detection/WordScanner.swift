@@ -19,9 +19,16 @@ package struct WordScanner: Sendable {
       self.text = text
       self.isKey = isKey
       self.ignoresCase = ignoresCase
-      id = text.utf8.reduce(isKey ? 1 : ignoresCase ? 2 : 0xCBF2_9CE4_8422_2325) {
-        ($0 ^ UInt64($1)) &* 0x100_0000_01B3
-      }
+      // The same text gets another ID for each way of matching it.
+      let seed: UInt64 =
+        if isKey {
+          1
+        } else if ignoresCase {
+          2
+        } else {
+          0xCBF2_9CE4_8422_2325
+        }
+      id = text.utf8.reduce(seed) { hash, byte in (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
     }
   }
 

@@ -40,7 +40,14 @@ extension EditedText {
     guard !items.isEmpty else { return [] }
     let prefix = prefix(of: next.lowerBound)
     let line = lineBreak(at: next.lowerBound) + prefix
-    let separator = isBlockItem(next) ? line : prefix.allSatisfy(\.isWhitespace) ? "," + line : ", "
+    let separator: String =
+      if isBlockItem(next) {
+        line
+      } else if prefix.allSatisfy(\.isWhitespace) {
+        "," + line
+      } else {
+        ", "
+      }
     return [insertion(at: next.lowerBound, items.map { $0 + separator }.joined())]
   }
 

@@ -85,9 +85,12 @@ extension EditedText {
       let isDisabledItem = ["# - ", "#- "].contains(where: lines.comment.hasSubstring)
       let takesComment = !isDisabledItem && (isWholeSection && !headsList || namesMachine)
       let start = takesComment ? lines.commentStart : lines.start
-      let isGone = isWholeSection && start == lines.commentStart
-      let blank = !isGone ? nil : index == 0 ? lines.blankLineBelow : lines.blankLineAbove
-      return [start..<lines.end, blank].compactMap(\.self).map(removalOfLines)
+      var removed = [start..<lines.end]
+      let removesSection = isWholeSection && start == lines.commentStart
+      if removesSection, let blank = index == 0 ? lines.blankLineBelow : lines.blankLineAbove {
+        removed.append(blank)
+      }
+      return removed.map(removalOfLines)
     }
   }
 }

@@ -40,7 +40,8 @@ extension EditedText {
         .joined(separator: lineBreak(at: start) + indentation(to: start))
     }
     let opening = space(before: first.span)
-    let separator = old.count > 1 ? space(before: old[1].span) : opening.isEmpty ? " " : opening
+    let defaultSeparator = opening.isEmpty ? " " : opening
+    let separator = old.count > 1 ? space(before: old[1].span) : defaultSeparator
     let texts = children.enumerated().map { index, child in
       let own = child.model.flatMap { $0.span == first.span ? nil : space(before: $0.span) }
       return (index == 0 ? opening : "," + (own ?? separator)) + text(of: child, beside: first)

@@ -54,13 +54,19 @@ package enum ServerColumn: Hashable {
     let isAddress = ["ip", "ipaddress", "address"].contains {
       text.hasSuffix($0) && Self.networks.contains(String(text.dropLast($0.count)))
     }
-    guard
-      let column = Self.byHeading[text]?.column
-        ?? (isAddress ? .address : MachineState.isKey(text) ? .status : nil)
-        ?? (Self.isRole(heading) ? .role : nil)
-        ?? (MachineRow.types(of: heading).isEmpty ? nil : .domain)
-    else { return nil }
-    self = column
+    if let column = Self.byHeading[text]?.column {
+      self = column
+    } else if isAddress {
+      self = .address
+    } else if MachineState.isKey(text) {
+      self = .status
+    } else if Self.isRole(heading) {
+      self = .role
+    } else if !MachineRow.types(of: heading).isEmpty {
+      self = .domain
+    } else {
+      return nil
+    }
   }
 
   /// Returns whether a heading such as `Server Role` or `Node Type` is that of the roles.

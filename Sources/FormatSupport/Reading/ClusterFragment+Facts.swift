@@ -51,7 +51,13 @@ extension ClusterFragment {
     topology = Located(.stacked, place)
     etcdAnchor = place
     endpointPolicy = Located(.all, place)
-    let known = voters ?? (nodes.count > 3 ? [] : Array(nodes.prefix(nodes.count == 3 ? 3 : 1)))
+    let knownVoterCount =
+      switch nodes.count {
+      case 1, 2: 1
+      case 3: 3
+      default: 0
+      }
+    let known = voters ?? Array(nodes.prefix(knownVoterCount))
     members = known.map { node in MemberFact(node: Located(node.name, node.span), at: node.span) }
     memberList = known.isEmpty ? .open : .complete(place)
     if voters == nil, nodes.count == 2 || nodes.count > 3 {

@@ -25,7 +25,9 @@ extension FormatInput {
     let path = file.path
     let steps = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
     let isInstalled = ["/etc/", "/usr/lib/", "/lib/", "/var/lib/"].contains { path.hasPrefix($0) }
-    let most = steps.count - (!path.hasPrefix("/") ? 0 : isInstalled ? 1 : 2)
+    var most = steps.count
+    // The first step of an absolute path is empty, and stands for `/`.
+    if path.hasPrefix("/") { most -= isInstalled ? 1 : 2 }
     return (0...max(0, min(most, Self.maxAncestors))).map { count in
       steps.dropLast(count).map { $0 + "/" }.joined()
     }
@@ -53,7 +55,8 @@ extension PathName {
       }
     }
     let joined = segments.joined(separator: "/")
-    return path.hasPrefix("/") ? "/\(joined)" : joined.isEmpty ? "." : joined
+    if path.hasPrefix("/") { return "/\(joined)" }
+    return joined.isEmpty ? "." : joined
   }
 
   /// Returns whether a file name ends in `.yaml` or `.yml`.

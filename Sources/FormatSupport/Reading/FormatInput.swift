@@ -110,8 +110,8 @@ package final class FormatInput {
 
   /// Returns the files in a directory whose names end in `ending`, sorted by name.
   package func companionsInDirectory(_ directory: String, _ ending: String) -> [SourceFile] {
-    let directory =
-      directory.isEmpty ? "." : directory.last == "/" ? String(directory.dropLast()) : directory
+    var directory = directory.isEmpty ? "." : directory
+    if directory.last == "/" { directory.removeLast() }
     let files = companions?.files(inDirectory: directory, ending: ending) ?? []
     note(companions: Set(files.map(\.id)))
     return files

@@ -41,7 +41,12 @@ package enum PlaceholderWords {
     let first = bytes[range.lowerBound]
     let isDouble = range.count > 1 && first == 0x7B && bytes[range.lowerBound + 1] == 0x7B
     let isAngle = first == UInt8(ascii: "<")
-    let close: UInt8 = isAngle ? UInt8(ascii: ">") : first == 0x23 ? 0x23 : 0x7D
+    let close =
+      switch first {
+      case UInt8(ascii: "<"): UInt8(ascii: ">")
+      case UInt8(ascii: "#"): UInt8(ascii: "#")
+      default: UInt8(ascii: "}")
+      }
     let start = range.lowerBound + (isDouble ? 2 : 1)
     guard start < range.upperBound, let end = bytes[start..<range.upperBound].firstIndex(of: close)
     else { return nil }

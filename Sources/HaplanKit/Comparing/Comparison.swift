@@ -203,10 +203,11 @@ package struct Comparison {
     let isSame =
       facts.isEmpty && !isSummaryChanged && findings.new.allSatisfy { $0.severity < .warning }
     let change: DiffReport.Entry.Change =
-      before == nil
-      ? .added
-      : after == nil
-        ? .removed : isSame ? .same : .changed
+      switch (before, after) {
+      case (nil, _): .added
+      case (_, nil): .removed
+      default: isSame ? .same : .changed
+      }
     let accepted = findings.accepted.map(\.finding)
     let reasons =
       findings.accepted.map { $0.expiry == nil ? $0.reason : $0.terms } + acceptance.generalReasons

@@ -18,12 +18,15 @@ extension FileReading {
     guard let offset = ByteSearch.firstIndex(of: 0, in: file.bytes), offset < 1 << 16 else {
       return nil
     }
-    let what =
-      Compression.isCompressed(file.bytes)
-      ? "is compressed: decompress it first"
-      : TextEncoding.hasByteOrderMark(file.bytes)
-        ? "is not valid UTF-16: save it as UTF-8" : "is binary"
-    return InputProblem("the file \(what)", Span(file.id, offset, offset + 1))
+    let fault =
+      if Compression.isCompressed(file.bytes) {
+        "is compressed: decompress it first"
+      } else if TextEncoding.hasByteOrderMark(file.bytes) {
+        "is not valid UTF-16: save it as UTF-8"
+      } else {
+        "is binary"
+      }
+    return InputProblem("the file \(fault)", Span(file.id, offset, offset + 1))
   }
 
   /// Returns a problem for the first byte that is not valid UTF-8.

@@ -25,11 +25,15 @@ enum EmptyRun {
       return nil
     }
     let reason =
-      starter != nil
-      ? "the starter spec has not been edited"
-      : inventory != nil
-        ? "no group of this Ansible inventory is named like a control plane"
-        : reading.isUnrendered ? "only templates were found" : "no file describes a whole cluster"
+      if starter != nil {
+        "the starter spec has not been edited"
+      } else if inventory != nil {
+        "no group of this Ansible inventory is named like a control plane"
+      } else if reading.isUnrendered {
+        "only templates were found"
+      } else {
+        "no file describes a whole cluster"
+      }
     let onlyInventory = inventories.count == 1 ? inventory : nil
     let step =
       onlyInventory.map { "add `\($0.declaration)` to .haplan.yaml, with the right group" }

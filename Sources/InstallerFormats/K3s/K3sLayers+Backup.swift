@@ -14,7 +14,11 @@ extension K3sLayers {
     backup.interval = has(off) && isOn(off) == nil ? nil : CronSchedule.longestGap(backup.schedule)
     // `etcd-snapshot-dir` may be a network mount.
     let isLocal = !has("etcd-snapshot-dir") && (!has(remote) || isOn(remote) == false)
-    backup.storage = isOn(remote) == true ? .elsewhere : isLocal ? .members : nil
+    if isOn(remote) == true {
+      backup.storage = .elsewhere
+    } else {
+      backup.storage = isLocal ? .members : nil
+    }
     return backup
   }
 }

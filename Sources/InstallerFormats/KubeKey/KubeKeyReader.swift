@@ -253,8 +253,9 @@ extension KubeKeyReader {
     }
     let isOutside = settings?["externalDNS"]?.bool() == true
     let isDirect = part.hasNode(at: address) || kind?.value == "kube-vip"
-    guard let host = isDirect ? address : address == nil && !isOutside ? nil : domain ?? address
-    else {
+    let usesDomain = !isDirect && (address != nil || isOutside)
+    let host = usesDomain ? (domain ?? address) : address
+    guard let host else {
       if !isOutside, let first = part.nodes.first {
         part.endpoint = (first.address ?? Located(first.name, first.span)).withPort(port)
       }

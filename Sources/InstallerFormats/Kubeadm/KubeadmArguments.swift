@@ -25,10 +25,9 @@ struct KubeadmArguments {
     if listsArguments, node.kind == .sequence {
       reportRepetitions(in: &flags, of: component, to: &part)
     }
-    part.add(
-      flags, of: component,
-      node.kind == .sequence ? .nameValueList : hasLists ? .derived : .mapping(stringsOnly: true),
-      at: entry.key.span, format: format)
+    let mappingStyle: FlagSet.Style = hasLists ? .derived : .mapping(stringsOnly: true)
+    let style = node.kind == .sequence ? .nameValueList : mappingStyle
+    part.add(flags, of: component, style, at: entry.key.span, format: format)
   }
 
   /// Reports each flag that has several values of which any may win, and makes its value unknown.

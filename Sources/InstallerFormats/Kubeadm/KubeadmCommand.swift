@@ -126,10 +126,15 @@ package struct KubeadmCommand {
     }
     if !isInit { part.stated.joined = Located(arguments.first?.value ?? "", place) }
     let allowsJoining = part.endpoint != nil || value("config") != nil
-    part.stated.start = Located(
-      !isInit
-        ? .joins(port: nil)
-        : allowsJoining ? .startsNewCluster : .lacks("--control-plane-endpoint"), place)
+    let start: ServerStart =
+      if !isInit {
+        .joins(port: nil)
+      } else if allowsJoining {
+        .startsNewCluster
+      } else {
+        .lacks("--control-plane-endpoint")
+      }
+    part.stated.start = Located(start, place)
     if isInit, value("config") == nil {
       part.setStacked(at: place)
       part.etcdAnchor = place

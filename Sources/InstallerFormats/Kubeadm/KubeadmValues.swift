@@ -23,11 +23,12 @@ struct KubeadmValues {
     guard let form else { return Self.customFault(in: node, text, of: key) }
     if form == .duration, node.int() != nil, !node.isString { return .form(.duration) }
     if form == .port, node.isString, text != nil { return .form(.number) }
+    guard let text else { return nil }
+
     // kubeadm lowercases node names and API server SANs.
     let isLowered = key == "name" || key == "certSANs"
-    return text.flatMap {
-      Self.matchesForm(form, isLowered ? $0.inLowercase : $0) ? nil : .form(form)
-    }
+    let value = isLowered ? text.inLowercase : text
+    return Self.matchesForm(form, value) ? nil : .form(form)
   }
 
   private static func customFault(

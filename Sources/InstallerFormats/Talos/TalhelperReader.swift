@@ -60,7 +60,8 @@ struct TalhelperReader {
       let inherits = node["overridePatches"]?.bool() != true
       var base = isRecent ? TalosSettings.generated : TalosSettings()
       base.domains = HostEntry.domains(Self.nodeOrGroupValue("nodeLabels", node, shared))
-      let layers = (inherits ? [isPlane ? group : ofWorkers] : []) + [own, global]
+      let roleLayer = isPlane ? group : ofWorkers
+      let layers = inherits ? [roleLayer, own, global] : [own, global]
       let settings = layers.reduce(base) { $0.overridden(by: $1.settings) }
       if isPlane {
         let names = machines(of: node, index).map { add($0, node, shared, settings, to: &part) }

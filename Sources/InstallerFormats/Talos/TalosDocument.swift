@@ -28,6 +28,9 @@ struct TalosDocument {
   private var machine: DataNode? { isMainConfig ? facts.mapping(root["machine"], "machine") : nil }
   private var cluster: DataNode? { isMainConfig ? facts.mapping(root["cluster"], "cluster") : nil }
 
+  /// Returns the root of this document if it has the given kind.
+  private func document(ofKind wanted: String) -> DataNode? { kind == wanted ? root : nil }
+
   /// Whether `root` is an additional document rather than the main one.
   static func isAdditionalDocument(_ root: DataNode) -> Bool {
     root.kind == .mapping && root["apiVersion"]?.text == version && root["kind"]?.isNull == false
@@ -79,7 +82,7 @@ struct TalosDocument {
     readNetwork(into: &part)
     addFlags(to: &part)
     readImages(into: &part)
-    let kubelet = isMainConfig ? root["machine"]?["kubelet"] : kind == "KubeletConfig" ? root : nil
+    let kubelet = isMainConfig ? root["machine"]?["kubelet"] : document(ofKind: "KubeletConfig")
     facts.markKubelet(flags: kubelet?["extraArgs"])
     facts.markKubelet(gates: kubelet?["extraConfig"]?["featureGates"])
   }
@@ -112,7 +115,7 @@ struct TalosDocument {
       part.stated.versions.append(RunningVersion(.kubelet, of: name, version))
     }
     for (kind, key, component) in Self.components {
-      let own = isMainConfig ? cluster?[key] : self.kind == kind ? root : nil
+      let own = isMainConfig ? cluster?[key] : document(ofKind: kind)
       ConfigurationVersions.mark(own?["auditPolicy"] ?? own?["config"], facts)
       let image = own?.located("image")
       guard let version = ContainerReader.version(in: image, of: component.program) else {
@@ -184,7 +187,7 @@ struct TalosDocument {
   func addFlags(to part: inout ClusterFragment) {
     for (kind, key, component) in Self.components {
       let path = isMainConfig ? "cluster.\(key)" : kind
-      let own = isMainConfig ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
+      let own = isMainConfig ? facts.mapping(cluster?[key], path) : document(ofKind: kind)
       // Talos writes `config` to the scheduler's config file (controllers/k8s/control_plane_final.go).
       if component == .scheduler, let config = own?["config"], config["leaderElection"] != nil {
         part.flagSets.append(ComponentConfigReader(facts: facts).leaderElection(of: config))

@@ -206,10 +206,10 @@ struct EnvoyReader {
       return .stated(isTLS ? .https : .http, http.key.span)
     }
     if let tcp = item.entry("tcp_health_check") {
-      let isTalking = tcp.value.kind == .mapping && tcp.value["send"] != nil
-      return isTalking
-        ? .unknown("the health check sends a custom payload")
-        : .stated(isTLS ? .tls : .tcp, tcp.key.span)
+      if tcp.value.kind == .mapping, tcp.value["send"] != nil {
+        return .unknown("the health check sends a custom payload")
+      }
+      return .stated(isTLS ? .tls : .tcp, tcp.key.span)
     }
     return .unknown("a custom health check is used")
   }

@@ -35,10 +35,15 @@ package struct KubeadmNode: Sendable {
   /// v1beta4, which came with 1.31, has lists of arguments in place of mappings.
   private var usesArgumentList: Bool { (version?.minor ?? .max) >= 31 }
 
+  /// The newest config version that this kubeadm accepts.
+  private var configVersion: String {
+    if usesArgumentList { return "v1beta4" }
+    return (version?.minor ?? 0) >= 22 ? "v1beta3" : "v1beta2"
+  }
+
   /// Returns the first lines of a config document (cmd/kubeadm/app/apis/kubeadm).
   package func header(kind: String) -> [String] {
-    let number = usesArgumentList ? 4 : (version?.minor ?? 0) >= 22 ? 3 : 2
-    return ["apiVersion: kubeadm.k8s.io/v1beta\(number)", "kind: \(kind)"]
+    ["apiVersion: kubeadm.k8s.io/\(configVersion)", "kind: \(kind)"]
   }
 
   /// Returns one entry of `extraArgs`.

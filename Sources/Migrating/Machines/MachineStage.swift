@@ -122,7 +122,8 @@ extension MachineStage {
       let version = (text.hasPrefix("v") ? "" : "v") + text
       // Not every patch version has a release, so a minor version selects a channel.
       let isMinor = version.count { $0 == "." } == 1
-      let suffix = isMinor || version.hasSubstring("+") ? "" : tool == .k3s ? "+k3s1" : "+rke2r1"
+      let firstBuild = tool == .k3s ? "+k3s1" : "+rke2r1"
+      let suffix = isMinor || version.hasSubstring("+") ? "" : firstBuild
       return
         "INSTALL_\(name.uppercased())_\(isMinor ? "CHANNEL" : "VERSION")=\(ShellWord.quoted(Visible.text(version + suffix))) "
     }

@@ -73,9 +73,11 @@ private struct Repair {
   }
 
   var purpose: String {
-    isStale
-      ? "remove stale etcd \(Words.noun("member", for: dead.count)) \(Words.listed(names(dead)))"
-      : "remove \(Words.listed(names(dead))) from the cluster, and join \(dead.count == 1 ? "a replacement" : "replacements")"
+    let deadNames = Words.listed(names(dead))
+    if isStale { return "remove stale etcd \(Words.noun("member", for: dead.count)) \(deadNames)" }
+
+    let replacements = dead.count == 1 ? "a replacement" : "replacements"
+    return "remove \(deadNames) from the cluster, and join \(replacements)"
   }
 
   /// Returns the procedure for a state, in the user's names; `nil` if the table has none.

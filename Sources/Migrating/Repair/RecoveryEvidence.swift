@@ -130,11 +130,12 @@ struct RecoveryEvidence {
       position(of: member).map { "\(name(member)) has \($0.commit)" }
     }
     let unranked = others.filter { position(of: $0) == nil }.map(name)
+    let comparison = behind.isEmpty ? "" : " (\(behind.joined(separator: ", ")))"
     let choice =
       others.isEmpty
       ? "\(name(best)) is the only voting member left."
       : "\(name(best)) has the highest commit index that was reported, \(position(of: best)?.commit ?? 0)"
-        + (behind.isEmpty ? "." : " (\(behind.joined(separator: ", "))).")
+        + "\(comparison)."
     let caution =
       "\(Words.listed(unranked)) could not be compared, and may have newer data. Check `commit:` in "
       + "the last `newRaft` log line there before you start."

@@ -25,11 +25,13 @@ extension MigrationReport {
       "\(Words.counted(steps.count, "step")), of which \(changes) change"
       + "\(changes == 1 ? "s" : "") etcd members or API servers"
     let margin =
-      lowest < 0
-      ? "**Quorum is lost briefly** when the tool adds a voting member before starting it"
-      : lowest == 0
-        ? "Quorum is kept throughout, but at the riskiest point etcd cannot lose any member"
-        : "Quorum is kept throughout, and etcd can always lose \(Words.counted(lowest, "member"))"
+      if lowest < 0 {
+        "**Quorum is lost briefly** when the tool adds a voting member before starting it"
+      } else if lowest == 0 {
+        "Quorum is kept throughout, but at the riskiest point etcd cannot lose any member"
+      } else {
+        "Quorum is kept throughout, and etcd can always lose \(Words.counted(lowest, "member"))"
+      }
     return "\(counted). \(margin)."
   }
 

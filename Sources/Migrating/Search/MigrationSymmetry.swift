@@ -60,8 +60,10 @@ struct MigrationSymmetry {
 
   private func isSymmetric(swapping members: (Int, Int)?, and servers: (Int, Int)?) -> Bool {
     func image(_ index: Int, _ pair: (Int, Int)?) -> Int {
-      guard let pair else { return index }
-      return index == pair.0 ? pair.1 : index == pair.1 ? pair.0 : index
+      guard let (first, second) = pair else { return index }
+      if index == first { return second }
+      if index == second { return first }
+      return index
     }
     if let members {
       let (one, two) = (problem.members[members.0], problem.members[members.1])

@@ -9,7 +9,9 @@ extension Cluster {
     // A member list is newer than the config, but a list of nodes is the best evidence.
     let isNewer = tool == .kubeadm && member?.id != nil && !formats.contains(.nodeDump)
     let shown = member.flatMap { kubernetesName(shownBy: $0, tool: tool) }
-    return node.isNameInferred ? shown : (isNewer ? shown : nil) ?? node.name
+    if node.isNameInferred { return shown }
+    if isNewer, let shown { return shown }
+    return node.name
   }
 
   /// Returns the node name from which an installer has derived a member's name.

@@ -58,12 +58,14 @@ extension MigrationContext {
       ? "etcd.external.endpoints, in place of any etcd.local,"
       : "etcd-servers under apiServer.extraArgs"
     // The ConfigMap has one list for all nodes.
-    let stored =
-      updated.isEmpty
-      ? []
-      : lists.count == 1
-        ? ["set \(key) to \(urls(of: lists.first))"]
-        : ["remove any etcd-servers under apiServer.extraArgs, because the lists differ by node"]
+    let stored: [String] =
+      if updated.isEmpty {
+        []
+      } else if lists.count == 1 {
+        ["set \(key) to \(urls(of: lists.first))"]
+      } else {
+        ["remove any etcd-servers under apiServer.extraArgs, because the lists differ by node"]
+      }
     return joined.flatMap { setServers($0, end, end) } + storedConfigSteps(stored, end)
   }
 }

@@ -34,11 +34,13 @@ struct LiveMembers {
     let respondingIDs = Set(statuses.compactMap(\.id))
     let endpoints = Set(statuses.flatMap(\.clientURLs).map { Self.key($0.value) })
     entries = list.members.map { fact in
-      let isAnswering =
+      guard fact.isStarted else { return Entry(fact: fact, didRespond: false) }
+      guard !statuses.isEmpty else { return Entry(fact: fact, didRespond: nil) }
+
+      let didRespond =
         fact.id.map(respondingIDs.contains) == true
         || fact.clientURLs.contains { endpoints.contains(Self.key($0.value)) }
-      return Entry(
-        fact: fact, didRespond: !fact.isStarted ? false : statuses.isEmpty ? nil : isAnswering)
+      return Entry(fact: fact, didRespond: didRespond)
     }
   }
 

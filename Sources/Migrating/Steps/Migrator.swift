@@ -81,11 +81,12 @@ package struct Migrator {
       default: step.change.machine == nil
       }
     }
-    let settings = SettingChanges(from: from, to: to)
     // A plan's flags and backends are those of its own files, not changes to FROM.
-    let differences =
-      isPlanned ? backendChanges(from) : advice == nil ? settings.flags + settings.backends : []
-    return advised.map(\.text) + differences
+    if isPlanned { return advised.map(\.text) + backendChanges(from) }
+    if advice != nil { return advised.map(\.text) }
+
+    let settings = SettingChanges(from: from, to: to)
+    return settings.flags + settings.backends
   }
 
   /// A plan assumes that every load balancer routes to every API server.
@@ -246,10 +247,17 @@ package struct Migrator {
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters
     let nodes = etcd.members.compactMap { $0.node.map { cluster.nodes[$0] } }
-      .map { $0.isControlPlane && !cluster.isWitness($0) }
-    let topology =
-      nodes.count < etcd.members.count
-      ? nil : nodes.allSatisfy(\.self) ? "stacked" : nodes.contains(true) ? "mixed" : "external"
+    let stackedCount = nodes.count { $0.isControlPlane && !cluster.isWitness($0) }
+    let topology: String? =
+      if nodes.count < etcd.members.count {
+        nil
+      } else if stackedCount == nodes.count {
+        "stacked"
+      } else if stackedCount > 0 {
+        "mixed"
+      } else {
+        "external"
+      }
     let members = MigrationWords.members(voters: voters, learners: learners)
     let servers = cluster.isControlPlaneComplete ? cluster.apiServers.count : 0
     return members + (topology.map { " (\($0))" } ?? "")

@@ -13,9 +13,11 @@ extension MigrationContext {
     let left = migration.serving(before).filter { $0 != index }.count
     step.includes = [.restartAPIServer]
     step.duringNote =
-      left == 0
-      ? "the only API server restarts, so the API is down for a few seconds"
-      : "this API server restarts while \(left) other\(left == 1 ? " keeps" : "s keep") serving"
+      switch left {
+      case 0: "the only API server restarts, so the API is down for a few seconds"
+      case 1: "this API server restarts while 1 other keeps serving"
+      default: "this API server restarts while \(left) others keep serving"
+      }
     step.precheck = [readyz(server)]
     step.run = [editCommand(server, urls), "again " + requireReady(server)]
     step.waitUntil = "the API server on \(server.name) is ready"

@@ -95,10 +95,11 @@ struct SettingChanges {
     let changed = new.filter { !covered.contains($0.subject) }.compactMap {
       subject, value -> String? in
       guard let before = old.first(where: { $0.subject == subject })?.value else {
-        return areSpecs ? "set up \(subject)" + (value.isEmpty ? "" : " (\(value))") : nil
+        guard areSpecs else { return nil }
+        return "set up \(subject)" + (value.isEmpty ? "" : " (\(value))")
       }
-      return before == value || value.isEmpty
-        ? nil : "change \(subject) to \(value)" + (before.isEmpty ? "" : ", from \(before)")
+      guard before != value, !value.isEmpty else { return nil }
+      return "change \(subject) to \(value)" + (before.isEmpty ? "" : ", from \(before)")
     }
     let gone = old.map(\.subject).filter { subject in
       areSpecs && !covered.contains(subject) && !new.contains { $0.subject == subject }

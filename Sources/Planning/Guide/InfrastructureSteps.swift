@@ -79,12 +79,13 @@ extension EmittedCluster {
     }
     let lacksProxy = proxy == nil && (!isOnNodes || request.hasProxyOnNodes)
     let usesKubeVIP = isOnNodes && !request.hasProxyOnNodes && installer != .systemd
-    let missing =
-      (lacksProxy ? ["haproxy"] : [])
-      + (virtualIP == nil || holdsVIP ? [] : [usesKubeVIP ? "kube-vip" : "keepalived"])
-    return missing.isEmpty
-      ? nil
-      : "These files alone do not serve \(endpoint.text). Add \(Words.listed(missing)) to `--emit`, or set up your own."
+    var missing: [String] = []
+    if lacksProxy { missing.append("haproxy") }
+    if virtualIP != nil, !holdsVIP { missing.append(usesKubeVIP ? "kube-vip" : "keepalived") }
+    guard !missing.isEmpty else { return nil }
+
+    return
+      "These files alone do not serve \(endpoint.text). Add \(Words.listed(missing)) to `--emit`, or set up your own."
   }
 
   var etcdSteps: [SetupGuide.Step] {

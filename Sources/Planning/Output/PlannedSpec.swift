@@ -157,9 +157,14 @@ package struct PlannedSpec {
   private func balancer(_ kept: KeptBalancer) -> LoadBalancerFact {
     // An entry merges with the config of the same name, and a config is named after its machine.
     let tools = emitted?.cluster.tools ?? []
-    let prefix =
-      tools.contains { $0.kind != .controlPlane } ? "" : tools.contains(.talos) ? "vip-" : nil
-    let name = kept.node.flatMap { node in prefix.map { $0 + node } } ?? kept.name
+    let name: String =
+      if let node = kept.node, tools.contains(where: { $0.kind != .controlPlane }) {
+        node
+      } else if let node = kept.node, tools.contains(.talos) {
+        "vip-" + node
+      } else {
+        kept.name
+      }
     var fact = LoadBalancerFact(name: name, span: nowhere)
     fact.kind = kept.kind
     fact.node = located(kept.node)

@@ -120,6 +120,7 @@ extension IPAddress {
     if bytes.starts(with: bytes.count == 4 ? [169, 254] : [0xFE, 0x80]) {
       return "a link-local address"
     }
-    return bytes[0] >= (bytes.count == 4 ? 224 : 0xFF) ? "a multicast or reserved address" : nil
+    let firstMulticastByte: UInt8 = bytes.count == 4 ? 224 : 0xFF
+    return bytes[0] >= firstMulticastByte ? "a multicast or reserved address" : nil
   }
 }

@@ -109,7 +109,8 @@ extension TerraformMachines {
       }
       isCountUnknown = isCountUnknown || body.instanceCount == nil
       let isSingle = body["count"] == nil && body["for_each"] == nil
-      let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
+      let nameInState = isState ? body["name"]?.text : nil
+      let name = nameInState.flatMap { $0.value.isEmpty ? nil : $0 }
       let keys = Self.keys(of: body["for_each"])
       let values = Self.values(of: body["for_each"])
       let zone = Self.subnet(of: resource).flatMap {

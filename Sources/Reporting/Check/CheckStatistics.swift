@@ -34,11 +34,10 @@ package enum CheckStatistics {
     return groups.values.map { group in
       let fixable = group.count { $0.fixes.contains { $0.safety == .safe && !$0.edits.isEmpty } }
       return (group[0].rule, group[0].severity, group.count, fixable)
-    }.sorted { left, right in
-      left.count != right.count
-        ? left.count > right.count
-        : left.rule != right.rule
-          ? left.rule.precedes(right.rule) : left.severity > right.severity
+    }.sorted { (left: Row, right: Row) in
+      if left.count != right.count { return left.count > right.count }
+      if left.rule != right.rule { return left.rule.precedes(right.rule) }
+      return left.severity > right.severity
     }
   }
 }

@@ -122,11 +122,12 @@ extension DesignComparison {
     mainRows.filter { $0.id != "tolerance/machine" }.compactMap { row in
       let weak = zip(names, row.figures).filter { $1?.count == 0 }.map(\.0)
       guard !weak.isEmpty, row.figures.allSatisfy({ $0?.count ?? 0 == 0 }) else { return nil }
-      let subject =
-        weak.count < names.count
-        ? "\(Words.listed(weak)) \(weak.count == 1 ? "does" : "do") not survive"
-        : weak.count == 2 ? "Neither survives" : "None survives"
-      return "\(subject) a \(row.noun) outage."
+      if weak.count < names.count {
+        let verb = weak.count == 1 ? "does" : "do"
+        return "\(Words.listed(weak)) \(verb) not survive a \(row.noun) outage."
+      }
+      let subject = weak.count == 2 ? "Neither" : "None"
+      return "\(subject) survives a \(row.noun) outage."
     }
   }
 

@@ -122,10 +122,10 @@ struct DiagramOutline {
       member.remark ?? (member.title == "etcd" ? "etcd member" : "etcd member \(member.title)")
     }
     parts += machine.others.map { "member of \($0)" }
-    let isLearner = members.contains { $0.remark != nil }
+    let memberShape: Shape = members.contains { $0.remark != nil } ? .learner : .member
     return Node(
       name: "\(prefix)machine\(index + 1)", text: [machine.name, parts.joined(separator: ", ")],
-      shape: machine.tiers.contains(.server) ? .controlPlaneNode : isLearner ? .learner : .member,
+      shape: machine.tiers.contains(.server) ? .controlPlaneNode : memberShape,
       isFatal: model.singlePointMachines.contains(index),
       innerDomain: innerDomain(of: index, model))
   }

@@ -38,9 +38,11 @@ package struct ClusterFigures {
       ? assessment.assumingTypicalTopology?.assessment ?? assessment : assessment
     hasVerdict = evaluated.status(of: .controlPlane) == .down || evaluated.machineTolerance != nil
     working = evaluated.onceStarted ?? evaluated
-    clientAccess =
-      !working.coversClientAccess
-      ? .unknown : working.missingClientAccessFact == nil ? .known : .assumed
+    if working.coversClientAccess {
+      clientAccess = working.missingClientAccessFact == nil ? .known : .assumed
+    } else {
+      clientAccess = .unknown
+    }
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     figures = Self.figures(of: assessment, besides: other)
   }

@@ -25,8 +25,13 @@ package enum DiffMarkdown {
       lines += ["| | Before | After | |", "|---|---|---|---|"]
       lines += entry.mergedFacts.map { fact in
         let word =
-          fact.isRegression
-          ? "**worse**" : fact.isAccepted ? "worse (accepted)" : fact.direction.rawValue
+          if fact.isRegression {
+            "**worse**"
+          } else if fact.isAccepted {
+            "worse (accepted)"
+          } else {
+            fact.direction.rawValue
+          }
         return
           "| \(escaped(fact.title)) | \(escaped(fact.before.spoken)) | \(escaped(fact.after.spoken)) | "
           + "\(word) |"

@@ -40,7 +40,13 @@ package enum DiffText {
     }
     for fact in entry.mergedFacts {
       let role: Theme.Role =
-        fact.isRegression ? .error : fact.direction == .better ? .fix : .note
+        if fact.isRegression {
+          .error
+        } else if fact.direction == .better {
+          .fix
+        } else {
+          .note
+        }
       let change =
         "\(fact.before.spoken) → \(fact.after.spoken)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")

@@ -41,7 +41,12 @@ enum HTMLPage {
       case .open: "M16 17q0-7 6.5-7t6.5 6q0 4-6.5 8v3M22.5 33.5v.1"
       case .sound: "M12 23l7 7 13-16"
       }
-    let label = standing == .fatal ? "failing" : standing == .open ? "unknown" : "healthy"
+    let label =
+      switch standing {
+      case .fatal: "failing"
+      case .open: "unknown"
+      case .sound: "healthy"
+      }
     return "<svg class=\"state\" viewBox=\"0 0 44 44\" role=\"img\" "
       + "aria-label=\"\(label)\"><path d=\"\(path)\"/></svg>"
   }

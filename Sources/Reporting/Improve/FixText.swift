@@ -49,9 +49,9 @@ package enum FixText {
       let width = String(own.map(\.line).max() ?? 0).count
       let lines = own.flatMap { edit in
         let number = Terminal.padded("", width - String(edit.line).count) + String(edit.line)
+        let safetyNote = edit.isUnsafe ? " (unsafe)" : ""
         return terminal.fitted(
-          isPreview
-            ? edit.imperative + (edit.isUnsafe ? " (unsafe)" : "") : pastTense(edit.imperative),
+          isPreview ? edit.imperative + safetyNote : pastTense(edit.imperative),
           first: "  \(terminal.theme.paint(number, .place))  ",
           rest: Terminal.padded("", width + 4))
       }

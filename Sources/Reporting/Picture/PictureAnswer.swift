@@ -47,12 +47,12 @@ extension PictureModel.Band {
   ) -> Double {
     let step = min(17, room / (Double(count.total) + 0.5))
     let size = step - 4
+    let upStyle = isOnAlarm ? "hp-onbad" : "hp-up"
+    let downStyle = isOnAlarm ? "hp-ongone" : "hp-gone"
     for index in 0..<count.total {
       // Leave room for the bar.
       let place = x + Double(index) * step + (index >= count.needed ? 5 : 0)
-      let style =
-        index < count.left
-        ? isOnAlarm ? "hp-onbad" : "hp-up" : isOnAlarm ? "hp-ongone" : "hp-gone"
+      let style = index < count.left ? upStyle : downStyle
       canvas.box(place + 0.5, y + 0.5, size, size, style, radius: 2)
     }
     canvas.path(

@@ -180,7 +180,8 @@ struct PictureDrawing {
     let height =
       frame.isWide
       ? max(body, said, tab.height) + 2 * frame.padding : strip + 10 + body + frame.padding
-    let style = band.isFatal ? "hp-fatal" : band.name == nil ? "hp-open" : "hp-band"
+    let nonfatalStyle = band.name == nil ? "hp-open" : "hp-band"
+    let style = band.isFatal ? "hp-fatal" : nonfatalStyle
     bands.box(frame.left, y, frame.right - frame.left, height, style, radius: 6)
     // The content of an unknown domain is top-aligned.
     let isCentred = frame.isWide && band.name != nil

@@ -60,10 +60,18 @@ struct PictureModel {
     init(_ member: ClusterModel.Member, of cluster: Cluster) {
       let machine = member.node.map { cluster.nodes[$0].name } ?? member.name
       title = member.name == machine || !member.isNameStated ? "etcd" : member.name
-      remark =
-        member.isLearner
-        ? "learner" : member.isMachineGone ? "down" : member.isStarted ? nil : "never started"
-      style = member.isLearner ? "hp-learn" : member.canVote ? "hp-up" : "hp-gone"
+      if member.isLearner {
+        remark = "learner"
+        style = "hp-learn"
+        return
+      }
+
+      if member.isMachineGone {
+        remark = "down"
+      } else {
+        remark = member.isStarted ? nil : "never started"
+      }
+      style = member.canVote ? "hp-up" : "hp-gone"
     }
   }
 

@@ -62,10 +62,13 @@ extension Damage {
         + ([.k3s, .rke2, .talos].contains(tool) ? "" : ", then join it again")
     case .noQuorum(let silent, let needed):
       let some =
-        needed >= silent.count
-        ? Words.listed(silent)
-        : needed == 1 && silent.count == 2
-          ? silent.joined(separator: " or ") : "\(needed) of \(Words.listed(silent))"
+        if needed >= silent.count {
+          Words.listed(silent)
+        } else if needed == 1, silent.count == 2 {
+          silent.joined(separator: " or ")
+        } else {
+          "\(needed) of \(Words.listed(silent))"
+        }
       let method = tool?.recoveryMethod.map { ", which uses \($0)" } ?? ""
       return
         "bring \(some) back, which restores quorum; only if \(silent.count == 1 ? "it is" : "they are") gone for good, "
@@ -75,11 +78,10 @@ extension Damage {
         outages.map { $0.subject(among: outages) }.uniqued + stale.map { "etcd member \($0)" }
       let back = "bring \(Words.few(subjects)) back"
       guard !replaceable.isEmpty else { return back }
-      let isAll = subjects.count == replaceable.count
-      let gone =
-        (isAll ? replaceable.count == 1 ? "it" : "they" : Words.listed(replaceable))
-        + (replaceable.count == 1 ? " is" : " are")
-      return "\(back); if \(gone) gone for good, \(migrate(dead(replaceable)))"
+      let (pronoun, verb) = replaceable.count == 1 ? ("it", "is") : ("they", "are")
+      let areAllReplaceable = subjects.count == replaceable.count
+      let subject = areAllReplaceable ? pronoun : Words.listed(replaceable)
+      return "\(back); if \(subject) \(verb) gone for good, \(migrate(dead(replaceable)))"
     }
   }
 }

@@ -55,10 +55,14 @@ package struct FailureSweep {
     if !list.base.isEmpty, !list.isDown {
       lines.insert(line(list.capitalized(base), list.baseline), at: 0)
     }
-    let condition =
-      list.awaitsStart ? "Once it starts" : isHypothetical ? summary.hypothetical?.label : nil
-    return ReviewGrid(
-      kind: .failures, headings: ["Failure", condition ?? "Result", "Why"], rows: lines)
+    return ReviewGrid(kind: .failures, headings: ["Failure", resultHeading, "Why"], rows: lines)
+  }
+
+  /// The heading of the result column, which names the condition if the results have one.
+  private var resultHeading: String {
+    if list.awaitsStart { return "Once it starts" }
+    if isHypothetical, let label = summary.hypothetical?.label { return label }
+    return "Result"
   }
 
   private func phrase(for failure: ReviewedFailure) -> String {
@@ -70,7 +74,14 @@ package struct FailureSweep {
 
   private func line(_ title: String, _ row: FailureList.Row) -> ReviewGrid.Row {
     let (effect, tone) = (row.effect, list.tone(of: row))
-    let result = effect.lostServices.isEmpty ? effect.result == .unknown ? "unknown" : "up" : "down"
+    let result =
+      if !effect.lostServices.isEmpty {
+        "down"
+      } else if effect.result == .unknown {
+        "unknown"
+      } else {
+        "up"
+      }
     let loss = effect.partialLoss.map { effect.result == .down ? "\($0): " : "\($0) already; " }
     return ReviewGrid.Row(
       cells: [.init(title), .init(result, tone), .init((loss ?? "") + list.reason(for: row))],

@@ -5,10 +5,10 @@ extension Takeover {
   var spoken: String? {
     if isUnbounded { return "no limit" }
     guard let earliestSeconds, let latestSeconds else { return nil }
-    let (from, to) = (
-      Self.whole(earliestSeconds.rounded(.down)), Self.whole(latestSeconds.rounded(.up))
-    )
-    return from == 0 ? "up to \(to) s" : from == to ? "\(to) s" : "\(from)–\(to) s"
+    let from = Self.whole(earliestSeconds.rounded(.down))
+    let to = Self.whole(latestSeconds.rounded(.up))
+    if from == 0 { return "up to \(to) s" }
+    return from == to ? "\(to) s" : "\(from)–\(to) s"
   }
 
   private static func whole(_ seconds: Double) -> Int { Int(min(max(0, seconds), 1e12)) }

@@ -293,6 +293,8 @@ private struct HCLParser {
   /// Returns the change in bracket depth that a token causes.
   private static func depthChange(_ token: HCLTokenizer.Token) -> Int {
     guard case .punctuation(let byte) = token.kind else { return 0 }
-    return "{[(".utf8.contains(byte) ? 1 : "}])".utf8.contains(byte) ? -1 : 0
+    if "{[(".utf8.contains(byte) { return 1 }
+    if "}])".utf8.contains(byte) { return -1 }
+    return 0
   }
 }

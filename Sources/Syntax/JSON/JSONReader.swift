@@ -153,11 +153,9 @@ struct JSONReader {
   }
 
   private func missingKey(_ byte: UInt8) -> Failure {
-    byte == UInt8(ascii: "}")
-      ? failure("JSON does not allow a trailing comma")
-      : failure(
-        position < end
-          ? "expected a key in double quotes" : "unexpected end of input; expected a key")
+    if byte == UInt8(ascii: "}") { return failure("JSON does not allow a trailing comma") }
+    guard position < end else { return failure("unexpected end of input; expected a key") }
+    return failure("expected a key in double quotes")
   }
 
   private func failure(_ message: String) -> Failure {

@@ -47,7 +47,8 @@ package enum PathName {
     for other in steps {
       shared = shared.prefix(zip(shared, other).prefix { $0 == $1 }.count)
     }
-    return shared.isEmpty ? "." : shared == [""] ? "/" : shared.joined(separator: "/")
+    if shared.isEmpty { return "." }
+    return shared == [""] ? "/" : shared.joined(separator: "/")
   }
 
   /// Returns a directory and its ancestors, ending with `.` or `/`.

@@ -114,10 +114,15 @@ public struct EndpointURL: Hashable, Sendable {
       end += 1
     }
     guard let hostPort = HostPort.parse(bytes[start..<end]) else { return nil }
-    let standard = scheme == "https" ? 443 : scheme == "http" ? 80 : StandardPort.etcd
+    let defaultPort =
+      switch scheme {
+      case "https": 443
+      case "http": 80
+      default: StandardPort.etcd
+      }
     return EndpointURL(
       scheme: scheme, host: hostPort.host.inLowercase,
-      port: hostPort.port ?? standard)
+      port: hostPort.port ?? defaultPort)
   }
 
   private static func endsAuthority(_ byte: UInt8) -> Bool {

@@ -96,11 +96,15 @@ struct Migrate: ClusterCommand {
     let request = input.request(live)
     var run = MigrationRun(from: from, to: [to].compactMap(\.self), live: members, request: request)
     run.migrator = migration.migrator
-    let isRepair = to == nil || to == inputs.first && !migration.dead.isEmpty
+    let isRepair = to == nil || (to == inputs.first && !migration.dead.isEmpty)
     let report =
-      !survive.isEmpty
-      ? try run.report(surviving: survive)
-      : isRepair ? try run.repair(recovers: recover) : try run.report()
+      if !survive.isEmpty {
+        try run.report(surviving: survive)
+      } else if isRepair {
+        try run.repair(recovers: recover)
+      } else {
+        try run.report()
+      }
     let bytes =
       switch output {
       case .text: MigrationText.render(report, on: request.terminal)

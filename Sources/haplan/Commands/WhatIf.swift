@@ -75,7 +75,11 @@ struct WhatIf: ClusterCommand {
     question.failures = fail
     question.maintained = maintain
     question.partition = partition
-    question.requestedSweep = allSingle ? .singles : allPairs ? .pairs : nil
+    if allSingle {
+      question.requestedSweep = .singles
+    } else if allPairs {
+      question.requestedSweep = .pairs
+    }
     question.groupsFailures = output != .json
     let report: WhatIfReport
     do {

@@ -46,7 +46,8 @@ package enum AnsibleInventoryFormat: Format {
       || input.matches(.any(sections, sectionEnds)) && isINI(input.file)
     if hasDistributionMarkers || hasSections {
       if input.looksLikeScript { return .none }
-      return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
+      if hasClusterSection(input.file) { return .certain }
+      return hasDistributionMarkers ? .possible : .none
     }
     guard
       input.outline.contains(where: { $0.keys.contains { topGroups.contains($0.inLowercase) } })

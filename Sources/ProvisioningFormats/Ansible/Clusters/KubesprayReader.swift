@@ -115,9 +115,12 @@ struct KubesprayReader {
       ("rke2_version", .rke2), ("rke2_type", .rke2), ("k3s_version", .k3s),
       ("k3s_release_version", .k3s), ("k0s_version", .k0s),
     ]
-    return signs.firstResult { name, tool in
-      clusterVariable(name).map { Located(tool, $0.nameSpan) }
-    } ?? (groups.tool == .k3s ? Located(groups.isRKE2 ? .rke2 : .k3s, part.anchor) : nil)
+    for (name, tool) in signs {
+      if let variable = clusterVariable(name) { return Located(tool, variable.nameSpan) }
+    }
+
+    guard groups.tool == .k3s else { return nil }
+    return Located(groups.isRKE2 ? .rke2 : .k3s, part.anchor)
   }
 
   /// Adds the hosts of load balancer groups, which are detected by name. A single host is not

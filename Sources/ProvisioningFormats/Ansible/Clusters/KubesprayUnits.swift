@@ -59,8 +59,10 @@ extension KubesprayReader {
     if part.members.count != members.count { part.memberList = .complete(place) }
     part.members = members
     part.etcdHosts = machines.filter { !controlPlaneNames.contains($0.value) }.map(node)
-    part.topology =
-      machines.count < members.count
-      ? nil : Located(part.etcdHosts.isEmpty ? .stacked : .external, place)
+    if machines.count < members.count {
+      part.topology = nil
+    } else {
+      part.topology = Located(part.etcdHosts.isEmpty ? .stacked : .external, place)
+    }
   }
 }

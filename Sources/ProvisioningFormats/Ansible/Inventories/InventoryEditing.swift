@@ -94,9 +94,13 @@ package struct InventoryEditing {
       }
       let others = peers.compactMap { entry.parent[$0] }
       let value =
-        isNew && entry.value.kind == .mapping
-        ? copy.item(like: entry, others: others, adding: extra.map { NewChild(key: $0, value: $1) })
-        : entry.parent.style == .block && extra.isEmpty ? "" : text.mapping(extra)
+        if isNew, entry.value.kind == .mapping {
+          copy.item(like: entry, others: others, adding: extra.map { NewChild(key: $0, value: $1) })
+        } else if entry.parent.style == .block, extra.isEmpty {
+          ""
+        } else {
+          text.mapping(extra)
+        }
       let model = isNew || entry.value.kind != .mapping ? entry : nil
       return text.addition(
         ofSiblings: [NewChild(key: newName, value: value, model: model)], after: entry)

@@ -37,7 +37,15 @@ struct PlaybookAccess {
   }
 
   /// The kinds of config that the rules check. If hosts get different ones, the last case wins.
-  private enum Purpose: Comparable { case other, unit, server, balancer }
+  private enum Purpose: Comparable {
+    case other, unit, server, balancer
+
+    static func of(_ config: RenderedConfig, isServer: Bool) -> Purpose {
+      if !config.balancers.isEmpty { return .balancer }
+      if isServer, config.serverConfig != nil { return .server }
+      return config.unit != nil ? .unit : .other
+    }
+  }
 
   private var purposes: [Sample: Purpose] = [:]
   private let input: FormatInput
@@ -68,10 +76,7 @@ struct PlaybookAccess {
       let key = Sample(template: step.span, text: rendering.origin.text.bytes, isServer: isServer)
       if purposes[key] == nil {
         let config = config(rendering, of: step, for: host, id: step.file.id)
-        purposes[key] =
-          !config.balancers.isEmpty
-          ? .balancer
-          : isServer && config.serverConfig != nil ? .server : config.unit != nil ? .unit : .other
+        purposes[key] = Purpose.of(config, isServer: isServer)
         addAddresses(of: config, step, isServer: isServer)
       }
       purpose = max(purpose, purposes[key] ?? .other)
@@ -80,8 +85,13 @@ struct PlaybookAccess {
       limit = Located(.hosts, step.span)
     }
     // The rules need a file of its own for each host, as they would get from the machines.
-    for host in purpose == .other ? [] : purpose == .server ? servers.filter(step.runs) : step.hosts
-    {
+    let hosts: [String] =
+      switch purpose {
+      case .other: []
+      case .server: servers.filter(step.runs)
+      case .unit, .balancer: step.hosts
+      }
+    for host in hosts {
       guard let rendering = render(step, for: host),
         let id = input.add(rendering.origin, of: step.file)
       else { continue }

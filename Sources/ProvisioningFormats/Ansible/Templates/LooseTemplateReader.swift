@@ -123,10 +123,14 @@ package final class LooseTemplateReader {
     let others = variableFiles.filter { file in
       file.id != standard?.nameSpan.file && PlaybookFiles.mayDefine(name, in: file)
     }.map(withoutComments).filter { PlaybookFiles.mayDefine(name, in: $0) }
-    let found =
-      variables.variable(name, of: PlainVariables.anyHost)
-      ?? (others.count == 1
-        ? definition(in: files.root(others[0].path)) : others.isEmpty ? standard : nil)
+    func unambiguousDefinition() -> InventoryVariable? {
+      switch others.count {
+      case 0: standard
+      case 1: definition(in: files.root(others[0].path))
+      default: nil
+      }
+    }
+    let found = variables.variable(name, of: PlainVariables.anyHost) ?? unambiguousDefinition()
     sharedVariables[[role, name]] = .some(found)
     return found
   }
