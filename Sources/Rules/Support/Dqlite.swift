@@ -22,8 +22,10 @@ extension Violation {
         .joined(separator: " ")
     }
     var copy = self
-    (copy.message, copy.componentTitle) = (renamed(message), componentTitle.map(renamed))
-    (copy.label, copy.help) = (label.map(renamed), help.map(renamed))
+    copy.message = renamed(message)
+    copy.componentTitle = componentTitle.map(renamed)
+    copy.label = label.map(renamed)
+    copy.help = help.map(renamed)
     copy.notes = notes.map(renamed)
     return copy
   }

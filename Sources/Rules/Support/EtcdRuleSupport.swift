@@ -9,10 +9,10 @@ extension EtcdCluster {
   /// Returns whether both clusters have their voters on exactly the same machines. A problem with
   /// their number or placement then affects both and has one fix.
   func sharesMachines(_ other: EtcdCluster) -> Bool {
-    let places = voters.compactMap(\.node)
-    return !places.isEmpty && places.count == voters.count
-      && places.sorted() == other.voters.compactMap(\.node).sorted()
-      && other.voters.count == voters.count
+    let nodes = voters.compactMap(\.node)
+    let areAllMachinesKnown = !nodes.isEmpty && nodes.count == voters.count
+    guard areAllMachinesKnown, other.voters.count == voters.count else { return false }
+    return nodes.sorted() == other.voters.compactMap(\.node).sorted()
   }
 
   /// A phrase that follows a member count if the count was inferred from etcd endpoints, else empty.
@@ -29,33 +29,34 @@ extension ClusterView {
   /// Runs a check on each etcd cluster of known size. Clusters on the same machines fail together
   /// and have the same fix, so their violations are merged.
   func checkEachEtcdCluster(_ evaluate: (EtcdCluster) -> [Violation]) -> [Violation] {
-    var all: [Violation] = []
-    var told: [(etcd: EtcdCluster, places: Range<Int>)] = []
+    var results: [(etcd: EtcdCluster, violations: [Violation])] = []
     for etcd in countedEtcdClusters {
-      let violations = evaluate(etcd)
-      if let places = told.first(where: { etcd.sharesMachines($0.etcd) })?.places,
-        places.count == violations.count
-      {
-        for place in places {
-          all[place].related.append(
+      var violations = evaluate(etcd)
+
+      // If an earlier cluster has the same faults, mention this cluster in its violations.
+      let earlier = results.firstIndex { etcd.sharesMachines($0.etcd) }
+      if let earlier, results[earlier].violations.count == violations.count {
+        for index in violations.indices {
+          results[earlier].violations[index].related.append(
             .init("\(etcd.title) runs on the same machines", at: etcd.statedAt))
-          all[place].additionalSubjects.append(etcd.subject)
+          results[earlier].violations[index].additionalSubjects.append(etcd.subject)
         }
         continue
       }
-      told.append((etcd, all.count..<all.count + violations.count))
-      for var violation in violations {
-        (violation.basis, violation.subject) = (etcd.basis, etcd.subject)
-        all.append(violation)
+
+      for index in violations.indices {
+        violations[index].basis = etcd.basis
+        violations[index].subject = etcd.subject
       }
+      results.append((etcd, violations))
     }
-    return all
+    return results.flatMap(\.violations)
   }
 
   /// Describes the writes that fail when this etcd cluster loses quorum.
   func writes(of etcd: EtcdCluster) -> String {
-    let isNeeded = etcd.name == nil || cluster.needsOverrides
-    return isNeeded ? "all writes" : "writes to \(etcd.resourceNames)"
+    let affectsAllWrites = etcd.name == nil || cluster.needsOverrides
+    return affectsAllWrites ? "all writes" : "writes to \(etcd.resourceNames)"
   }
 
   /// Returns a qualifier such as " for writes to events" if an outage of the cluster affects only

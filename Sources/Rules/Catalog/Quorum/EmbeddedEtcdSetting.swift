@@ -43,9 +43,9 @@ struct EmbeddedEtcdSetting: Rule {
     func spans(_ setting: ServerSetting) -> [Span] {
       settings.filter { $0.setting == setting }.map(\.span).uniqued
     }
+
     return settings.uniqued(by: \.setting).compactMap { setting, span in
       var violation: Violation
-      var others = (label: "also set here", spans: spans(setting).dropFirst())
       switch setting {
       case .vpnWithoutNodeIP:
         violation = Violation(
@@ -61,17 +61,30 @@ struct EmbeddedEtcdSetting: Rule {
           "a server with disable-agent has no Node object, so its etcd member is not managed",
           at: span)
         violation.help = "remove disable-agent, and use node-taint to keep workloads off the server"
-      case .serviceLB(let isOn):
-        others = ("enabled on this server", spans(.serviceLB(isOn: true))[...])
-        guard !isOn, !others.spans.isEmpty else { return nil }
-        violation = Violation(
-          "servicelb is disabled on only some servers, so a failover can turn it on or off",
-          at: span)
-        violation.grade = Self.driftGrade
-        violation.help = "add servicelb to `disable` on all servers, or on none"
+      case .serviceLB(isOn: true):
+        return nil
+      case .serviceLB(isOn: false):
+        return serviceLBViolation(disabledAt: span, enabledAt: spans(.serviceLB(isOn: true)))
       }
-      violation.related = others.spans.prefix(4).map { .init(others.label, at: $0) }
+
+      let repeats = spans(setting).dropFirst()
+      violation.related = repeats.prefix(4).map { .init("also set here", at: $0) }
       return violation
     }
+  }
+
+  /// Reports a server that disables servicelb, if other servers have it enabled.
+  private func serviceLBViolation(disabledAt span: Span, enabledAt enabledSpans: [Span])
+    -> Violation?
+  {
+    guard !enabledSpans.isEmpty else { return nil }
+
+    var violation = Violation(
+      "servicelb is disabled on only some servers, so a failover can turn it on or off",
+      at: span)
+    violation.grade = Self.driftGrade
+    violation.help = "add servicelb to `disable` on all servers, or on none"
+    violation.related = enabledSpans.prefix(4).map { .init("enabled on this server", at: $0) }
+    return violation
   }
 }

@@ -27,10 +27,9 @@ struct EtcdAutoScalingGroup: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.machineGroups.compactMap { group in
-      guard group.format == .kops, group.role == .controlPlane,
-        let size = [group.maximumSize, group.minimumSize].compactMap(\.self)
-          .first(where: { $0.value > 1 })
+      guard group.format == .kops, group.role == .controlPlane, let size = sizeAboveOne(of: group)
       else { return nil }
+
       var violation = Violation(
         "instance group \(group.name.value) allows \(size.value) machines, but kOps requires "
           + "exactly 1 per etcd member", at: size.span)
@@ -39,5 +38,12 @@ struct EtcdAutoScalingGroup: Rule {
       violation.help = "set minSize and maxSize to 1, and create one instance group per etcd member"
       return violation
     }
+  }
+
+  /// Returns the group's maximum size, or else its minimum size, if it allows several machines.
+  private func sizeAboveOne(of group: MachineGroup) -> Located<Int>? {
+    if let maximum = group.maximumSize, maximum.value > 1 { return maximum }
+    if let minimum = group.minimumSize, minimum.value > 1 { return minimum }
+    return nil
   }
 }

@@ -56,6 +56,7 @@ struct EtcdBootstrapStateWrong: Rule {
     guard let (flag, set) = invocation.flag(Self.stateFlag), let text = flag.text,
       !Self.validStates.contains(text)
     else { return nil }
+
     var violation = Violation(
       "invalid value `\(text)` for --\(Self.stateFlag), so etcd will not start",
       of: view.title(ofFlagSet: set), at: flag.valueSpan)
@@ -63,33 +64,44 @@ struct EtcdBootstrapStateWrong: Rule {
     violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
     violation.subject = ElectingComponent.subject(of: invocation)
     violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
-    let meant = text.lowercased().filter { !$0.isWhitespace }
-    if Self.validStates.contains(meant) {
+
+    // A value such as `New` is valid except for its case or whitespace.
+    let normalized = text.lowercased().filter { !$0.isWhitespace }
+    if Self.validStates.contains(normalized) {
       violation.setFix(
-        "set --\(Self.stateFlag) to \(meant)", safety: .safe,
-        [.setFlag(flagSet: set, name: Self.stateFlag, value: meant)])
+        "set --\(Self.stateFlag) to \(normalized)", safety: .safe,
+        [.setFlag(flagSet: set, name: Self.stateFlag, value: normalized)])
     }
     return violation
   }
 
+  /// Reports a member that has several ways to find its peers, or that joins through discovery.
   private func conflictingBootstrapViolation(_ invocation: Invocation, _ view: ClusterView)
     -> Violation?
   {
-    let given = Self.bootstrapFlags.compactMap { name -> Flag? in
-      invocation.flag(name).flatMap { $0.flag.text.map(\.isEmpty) == false ? $0.flag : nil }
+    let statedFlags = Self.bootstrapFlags.compactMap { name -> Flag? in
+      guard let flag = invocation.flag(name)?.flag, let text = flag.text, !text.isEmpty else {
+        return nil
+      }
+      return flag
     }
-    let joins = invocation.flag(Self.stateFlag)?.flag.text == "existing"
-    guard let last = given.last, let set = invocation.flag(last.name)?.flagSet else { return nil }
+    guard let last = statedFlags.last, let set = invocation.flag(last.name)?.flagSet else {
+      return nil
+    }
+
+    let joinsExistingCluster = invocation.flag(Self.stateFlag)?.flag.text == "existing"
     let title = view.title(ofFlagSet: set)
-    let names = given.map { "--\($0.name)" }.joined(separator: " and ")
+    let names = statedFlags.map { "--\($0.name)" }.joined(separator: " and ")
     var violation: Violation
-    if given.count > 1 {
+    if statedFlags.count > 1 {
       violation = Violation(
         "\(names) are mutually exclusive, so etcd will not start", of: title,
         at: last.valueSpan)
-      violation.related = given.dropLast().map { .init("--\($0.name) set here", at: $0.valueSpan) }
+      violation.related = statedFlags.dropLast().map {
+        .init("--\($0.name) set here", at: $0.valueSpan)
+      }
       violation.help = "keep only one of these flags"
-    } else if joins, Self.discoveryFlags.contains(last.name) {
+    } else if joinsExistingCluster, Self.discoveryFlags.contains(last.name) {
       violation = Violation(
         "\(names) cannot be used to join an existing cluster, so etcd will not start", of: title,
         at: last.valueSpan)

@@ -30,18 +30,24 @@ struct EtcdDuplicateMemberName: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.etcdClusters.flatMap { etcd -> [Violation] in
-      var first: [String: Member] = [:]
-      return etcd.members.compactMap { member in
-        guard member.isNameStated else { return nil }
-        if case .namedByEndpoints = etcd.membership { return nil }
-        guard let other = first.updateValue(member, forKey: member.name) else {
-          return etcd.members.count > 1 && member.name == "default"
-            ? defaultName(etcd, member) : nil
-        }
-        return duplicateNameViolation(etcd, member, other)
+    view.cluster.etcdClusters.flatMap { violations(of: $0) }
+  }
+
+  private func violations(of etcd: EtcdCluster) -> [Violation] {
+    // An endpoint list does not give the members' real names.
+    if case .namedByEndpoints = etcd.membership { return [] }
+
+    var violations: [Violation] = []
+    var membersByName: [String: Member] = [:]
+    for member in etcd.members where member.isNameStated {
+      if let earlier = membersByName[member.name] {
+        violations.append(duplicateNameViolation(etcd, member, earlier))
+      } else if etcd.members.count > 1, member.name == "default" {
+        violations.append(defaultNameViolation(etcd, member))
       }
+      membersByName[member.name] = member
     }
+    return violations
   }
 
   private func duplicateNameViolation(_ etcd: EtcdCluster, _ member: Member, _ other: Member)
@@ -52,6 +58,8 @@ struct EtcdDuplicateMemberName: Rule {
       of: etcd.title, at: member.span)
     violation.related = [.init("first used here", at: other.span)]
     violation.help = "give each member a unique name"
+
+    // Members with IDs come from a running cluster.
     if let first = other.id, let second = member.id {
       violation.help =
         "if the machine was replaced, remove the old member (\(first) or \(second)) with "
@@ -61,7 +69,7 @@ struct EtcdDuplicateMemberName: Rule {
     return violation
   }
 
-  private func defaultName(_ etcd: EtcdCluster, _ member: Member) -> Violation {
+  private func defaultNameViolation(_ etcd: EtcdCluster, _ member: Member) -> Violation {
     var violation = Violation(
       "a member has the default name `default`, which every unnamed member shares", of: etcd.title,
       at: member.span)

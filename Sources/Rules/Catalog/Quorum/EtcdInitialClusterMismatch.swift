@@ -88,7 +88,7 @@ struct EtcdInitialClusterMismatch: Rule {
     var subject: String { FlagKind.subject(flagSet: flagSet, name: InitialCluster.flag) }
 
     /// The member's own entry in the list.
-    var own: InitialCluster.Entry? {
+    var ownEntry: InitialCluster.Entry? {
       list.entries.first { $0.name.value == name.value }
     }
   }
@@ -103,26 +103,43 @@ struct EtcdInitialClusterMismatch: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let configured = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
       .compactMap { ConfiguredMember($0, view) }
-    let own = configured.map { member in
-      var violation =
-        missingOwnEntryViolation(member, view) ?? copiedNameViolation(member, view)
-        ?? peerURLMismatchViolation(member, view)
-        ?? omittedMembers(member, view)
-      violation?.subject = ElectingComponent.subject(of: member.invocation)
-      if violation?.grade == nil {
-        violation?.additionalSubjects += [member.subject, Self.listComparisonSubject]
+
+    var violations: [Violation] = []
+    var validMembers: [ConfiguredMember] = []
+    for member in configured {
+      if let violation = firstViolation(of: member, view) {
+        violations.append(violation)
+      } else {
+        validMembers.append(member)
       }
-      return violation
     }
+
     // A member with a fault in its own entry would otherwise be reported again as differing.
-    let others = zip(configured, own).filter { $1 == nil }.map(\.0)
-    return own.compactMap(\.self) + (differingListsViolation(others).map { [$0] } ?? [])
+    if let violation = differingListsViolation(validMembers) { violations.append(violation) }
+    return violations
+  }
+
+  /// Returns the first fault in one member's flags, without comparing its list with the others.
+  private func firstViolation(of member: ConfiguredMember, _ view: ClusterView) -> Violation? {
+    let firstFault =
+      missingOwnEntryViolation(member, view) ?? copiedNameViolation(member, view)
+      ?? peerURLMismatchViolation(member, view)
+      ?? omittedMembersViolation(member, view)
+    guard var violation = firstFault else { return nil }
+
+    violation.subject = ElectingComponent.subject(of: member.invocation)
+    // Only an error, which is the default grade, supersedes other rules' findings on the list.
+    if violation.grade == nil {
+      violation.additionalSubjects += [member.subject, Self.listComparisonSubject]
+    }
+    return violation
   }
 
   private func missingOwnEntryViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
-    guard let name = configured.name.value, configured.own == nil else { return nil }
+    guard let name = configured.name.value, configured.ownEntry == nil else { return nil }
+
     let names = configured.list.entries.map(\.name.value).joined(separator: ", ")
     var violation = Violation(
       "member name \(name) is not in --initial-cluster (\(names)), so etcd will not start",
@@ -139,12 +156,13 @@ struct EtcdInitialClusterMismatch: Rule {
   private func copiedNameViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
-    func hosts(_ entry: InitialCluster.Entry) -> Int {
+    func hostCount(of entry: InitialCluster.Entry) -> Int {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
     }
-    guard let copied = configured.list.entries.first(where: { hosts($0) > 1 }),
-      configured.list.entries.contains(where: { hosts($0) == 1 })
+    guard let copied = configured.list.entries.first(where: { hostCount(of: $0) > 1 }),
+      configured.list.entries.contains(where: { hostCount(of: $0) == 1 })
     else { return nil }
+
     var violation = Violation(
       "--initial-cluster uses the name \(copied.name.value) twice, so etcd merges the two members",
       of: configured.title, at: copied.span)
@@ -160,74 +178,88 @@ struct EtcdInitialClusterMismatch: Rule {
   private func peerURLMismatchViolation(_ configured: ConfiguredMember, _ view: ClusterView)
     -> Violation?
   {
-    guard let own = configured.own, own.urls.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
-      let (flag, urlSet) = configured.invocation.flag("initial-advertise-peer-urls"),
-      case let advertised = view.items(of: flag), !advertised.isEmpty,
-      advertised.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
-      (advertised + own.urls).allSatisfy({ hasIPAddress($0.value) }),
-      Set(advertised.map { HostName.urlKey($0.value) })
-        != Set(own.urls.map { HostName.urlKey($0.value) })
+    guard let entry = configured.ownEntry, entry.urls.allSatisfy(isComparable),
+      let (flag, set) = configured.invocation.flag("initial-advertise-peer-urls")
     else { return nil }
+
+    let advertised = view.items(of: flag)
+    guard !advertised.isEmpty, advertised.allSatisfy(isComparable) else { return nil }
+
+    let advertisedKeys = urlKeys(advertised)
+    guard advertisedKeys != urlKeys(entry.urls) else { return nil }
+
     var violation = Violation(
-      "\(own.name.value)'s advertised peer URL differs from --initial-cluster, so it "
+      "\(entry.name.value)'s advertised peer URL differs from --initial-cluster, so it "
         + (configured.bootstrapsNewCluster ? "will not start" : "cannot join or be reached"),
       of: configured.title, at: flag.valueSpan)
     violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
-    violation.related = own.urls.map { .init("peer URL of \(own.name.value)", at: $0.span) }
+    violation.related = entry.urls.map { .init("peer URL of \(entry.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
-    violation.additionalSubjects = own.urls.map { HostName.urlKey($0.value) }
-    let keys = Set(advertised.map { HostName.urlKey($0.value) })
-    guard let right = configured.list.members.first(where: { $0.value == keys })?.key,
-      let (name, set) = configured.invocation.flag("name")
+    violation.additionalSubjects = entry.urls.map { HostName.urlKey($0.value) }
+
+    // If another entry has the advertised URLs, either the name or the URLs were copied.
+    guard let urlOwner = configured.list.members.first(where: { $0.value == advertisedKeys })?.key,
+      let nameFlag = configured.invocation.flag("name")
     else { return violation }
-    let isTaken = view.cluster.invocations(of: .etcd).contains { other in
-      other !== configured.invocation && other.flag("name")?.flag.text == right
+
+    let isOwnerNameInUse = view.cluster.invocations(of: .etcd).contains { other in
+      other !== configured.invocation && other.flag("name")?.flag.text == urlOwner
     }
-    if isTaken {
-      let urls = own.urls.map(\.value).joined(separator: ",")
-      violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(right)"
-      if !view.isShared(flagSet: urlSet) {
-        violation.setFix(
-          "set --\(flag.name) to \(urls)", safety: .safe,
-          [.setFlag(flagSet: urlSet, name: flag.name, value: urls)])
-      }
-      return violation
+    guard isOwnerNameInUse else {
+      var wrongName = wrongNameViolation(
+        configured, nameFlag, from: entry.name.value, to: urlOwner, view)
+      wrongName.related = [.init("peer URL of \(urlOwner)", at: flag.valueSpan)]
+      return wrongName
     }
-    // The URLs belong to an entry that no other member uses, so the name is what was copied.
-    var named = Violation(
-      "the member is named \(own.name.value) but has the peer URL of \(right), so it "
+
+    let urls = entry.urls.map(\.value).joined(separator: ",")
+    violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(urlOwner)"
+    if !view.isShared(flagSet: set) {
+      violation.setFix(
+        "set --\(flag.name) to \(urls)", safety: .safe,
+        [.setFlag(flagSet: set, name: flag.name, value: urls)])
+    }
+    return violation
+  }
+
+  /// Reports a member that advertises the URLs of the entry `correctName`, which no member uses.
+  private func wrongNameViolation(
+    _ configured: ConfiguredMember, _ nameFlag: (flag: Flag, flagSet: Int),
+    from currentName: String, to correctName: String, _ view: ClusterView
+  ) -> Violation {
+    var violation = Violation(
+      "the member is named \(currentName) but has the peer URL of \(correctName), so it "
         + (configured.bootstrapsNewCluster ? "will not start" : "cannot join"),
-      of: configured.title,
-      at: name.valueSpan)
-    named.related = [.init("peer URL of \(right)", at: flag.valueSpan)]
-    named.grade = violation.grade
-    named.help = "set --name to \(right)"
-    if configured.bootstrapsNewCluster, !view.isShared(flagSet: set) {
-      named.setFix(
-        "set --name to \(right)", safety: .safe,
-        [.setFlag(flagSet: set, name: "name", value: right)])
+      of: configured.title, at: nameFlag.flag.valueSpan)
+    violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
+    violation.help = "set --name to \(correctName)"
+    if configured.bootstrapsNewCluster, !view.isShared(flagSet: nameFlag.flagSet) {
+      violation.setFix(
+        "set --name to \(correctName)", safety: .safe,
+        [.setFlag(flagSet: nameFlag.flagSet, name: "name", value: correctName)])
     }
-    return named
+    return violation
   }
 
   /// Reports a member that was added but never started, and whose list omits existing members.
-  private func omittedMembers(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+  private func omittedMembersViolation(_ configured: ConfiguredMember, _ view: ClusterView)
+    -> Violation?
+  {
     let members = view.cluster.etcd.members
-    guard !configured.bootstrapsNewCluster, let own = configured.own,
+    // Only the member list of a running cluster has IDs, and shows which members have started.
+    guard !configured.bootstrapsNewCluster, let ownEntry = configured.ownEntry,
       members.allSatisfy({ $0.id != nil })
-    else {
-      return nil
+    else { return nil }
+
+    func hasPeerURL(_ member: Member, in keys: Set<String>) -> Bool {
+      member.peerURLs.contains { keys.contains(HostName.urlKey($0.value)) }
     }
-    let listed = Set(configured.list.members.values.joined())
-    func isListed(_ member: Member) -> Bool {
-      member.peerURLs.contains { listed.contains(HostName.urlKey($0.value)) }
-    }
-    let keys = own.urls.map { HostName.urlKey($0.value) }
-    let isWaiting = members.contains { member in
-      !member.isStarted && member.peerURLs.contains { keys.contains(HostName.urlKey($0.value)) }
-    }
-    let missing = members.filter { !isListed($0) }
-    guard isWaiting, let first = missing.first else { return nil }
+    let ownKeys = urlKeys(ownEntry.urls)
+    let isWaitingToJoin = members.contains { !$0.isStarted && hasPeerURL($0, in: ownKeys) }
+    let listedKeys = Set(configured.list.members.values.joined())
+    let missing = members.filter { !hasPeerURL($0, in: listedKeys) }
+    guard isWaitingToJoin, let first = missing.first else { return nil }
+
     let names = missing.map(\.name).joined(separator: ", ")
     var violation = Violation(
       "--initial-cluster omits existing \(Words.noun("member", for: missing.count)) \(names), so "
@@ -238,26 +270,42 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  private func hasIPAddress(_ url: String) -> Bool {
-    EndpointURL.parse(url).map { IPAddress.parse($0.host) != nil } ?? false
+  /// Returns whether a peer URL is valid and has an IP address as its host.
+  private func isComparable(_ url: Located<String>) -> Bool {
+    guard FlagKind.isEtcdURL(url.value), let parsed = EndpointURL.parse(url.value) else {
+      return false
+    }
+    return IPAddress.parse(parsed.host) != nil
+  }
+
+  /// Returns the URLs in a normalized form for comparison.
+  private func urlKeys(_ urls: [Located<String>]) -> Set<String> {
+    Set(urls.map { HostName.urlKey($0.value) })
   }
 
   /// Reports members of a new cluster whose lists differ. Single-entry lists are skipped, because
   /// the first member of a growing cluster has one.
   private func differingListsViolation(_ configured: [ConfiguredMember]) -> Violation? {
-    let new = configured.filter { $0.bootstrapsNewCluster && $0.list.entries.count > 1 }
-    let right = own(new)
-    let wanted = right.mapValues { Set($0.urls.map { HostName.urlKey($0.value) }) }
-    guard let first = new.first(where: { $0.list.members == wanted }) ?? new.first,
-      let other = new.first(where: { $0.list.members != first.list.members })
-    else { return tokenMismatchViolation(new) }
+    let members = configured.filter { $0.bootstrapsNewCluster && $0.list.entries.count > 1 }
+
+    // Each member is assumed to be right about itself, so the own entries form the expected list.
+    let ownEntries = ownEntriesByName(of: members)
+    let expected = ownEntries.mapValues { urlKeys($0.urls) }
+    guard let reference = members.first(where: { $0.list.members == expected }) ?? members.first,
+      let other = members.first(where: { $0.list.members != reference.list.members })
+    else {
+      // The lists agree, but different tokens have the same effect.
+      return tokenMismatchViolation(members)
+    }
+
+    let referenceName = reference.invocation.machine ?? "another member"
     var violation = Violation(
-      "--initial-cluster differs from the list on \(first.invocation.machine ?? "another member"), "
+      "--initial-cluster differs from the list on \(referenceName), "
         + "so the members reject each other at bootstrap", of: other.title, at: other.list.span)
-    violation.related = [.init("the other list", at: first.list.span)]
-    violation.notes = difference(first.list.members, other.list.members)
+    violation.related = [.init("the other list", at: reference.list.span)]
+    violation.notes = differences(of: other.list.members, from: reference.list.members)
     violation.help = "set the same --initial-cluster on all members"
-    violation.fix = fix(new, right, wanted)
+    violation.fix = fix(members, ownEntries: ownEntries, expected: expected)
     violation.subject = Self.listComparisonSubject
     violation.additionalSubjects = [other.subject]
     return violation
@@ -265,14 +313,15 @@ struct EtcdInitialClusterMismatch: Rule {
 
   /// Reports a member whose token differs from the majority's. The cluster ID derives from the
   /// token.
-  private func tokenMismatchViolation(_ new: [ConfiguredMember]) -> Violation? {
-    let tokens = new.map { member in
+  private func tokenMismatchViolation(_ members: [ConfiguredMember]) -> Violation? {
+    let tokens = members.map { member in
       ReplicaFlag(
         name: member.invocation.machine ?? "etcd", invocation: member.invocation,
         flag: "initial-cluster-token",
         fact: member.invocation.text("initial-cluster-token", default: "etcd-cluster"))
     }
     guard let drift = ReplicaDrift(tokens) else { return nil }
+
     var violation = Violation(
       "etcd's cluster token is `\(drift.other.text)` on \(drift.other.name) but "
         + "`\(drift.usual.text)` on \(drift.usual.name), so the members reject each other at bootstrap",
@@ -285,48 +334,55 @@ struct EtcdInitialClusterMismatch: Rule {
 
   /// Returns each member's own entry by name, or nothing if an entry is missing or a name is
   /// reused.
-  private func own(_ configured: [ConfiguredMember]) -> [String: InitialCluster.Entry] {
-    let entries = configured.compactMap(\.own)
-    let own = Dictionary(entries.map { ($0.name.value, $0) }) { first, _ in first }
-    return own.count == configured.count ? own : [:]
+  private func ownEntriesByName(of members: [ConfiguredMember]) -> [String: InitialCluster.Entry] {
+    let entries = members.compactMap(\.ownEntry)
+    let entriesByName = Dictionary(entries.map { ($0.name.value, $0) }) { first, _ in first }
+    return entriesByName.count == members.count ? entriesByName : [:]
   }
 
   /// Returns a fix that gives all members the list built from their own entries. Requires that
   /// every listed member is in the input, so that the membership does not change, and that no wrong
   /// list already has a working quorum.
   private func fix(
-    _ configured: [ConfiguredMember], _ own: [String: InitialCluster.Entry],
-    _ wanted: [String: Set<String>]
+    _ configured: [ConfiguredMember], ownEntries: [String: InitialCluster.Entry],
+    expected: [String: Set<String>]
   ) -> Fix? {
-    let named = configured.flatMap { $0.list.entries.map(\.name.value) }
-    guard Set(named) == Set(own.keys) else { return nil }
-    let text = named.uniqued.flatMap { name in
-      own[name].map { entry in entry.urls.map { "\(name)=\($0.value)" } } ?? []
-    }.joined(separator: ",")
+    let listedNames = configured.flatMap { $0.list.entries.map(\.name.value) }
+    guard Set(listedNames) == Set(ownEntries.keys) else { return nil }
+
+    let items = listedNames.uniqued.flatMap { name -> [String] in
+      let urls = ownEntries[name]?.urls ?? []
+      return urls.map { "\(name)=\($0.value)" }
+    }
+    let text = items.joined(separator: ",")
+
     var changes: [Change] = []
-    for member in configured where member.list.members != wanted {
-      let alike = configured.count { $0.list.members == member.list.members }
-      guard alike < EtcdCluster.quorum(of: member.list.members.count) || alike < 2 else {
-        return nil
-      }
+    for member in configured where member.list.members != expected {
+      let agreeingCount = configured.count { $0.list.members == member.list.members }
+      let quorum = EtcdCluster.quorum(of: member.list.members.count)
+      if agreeingCount >= quorum, agreeingCount > 1 { return nil }
+
       let change = Change.setFlag(
         flagSet: member.flagSet, name: InitialCluster.flag, value: text)
       if !changes.contains(change) { changes.append(change) }
     }
-    return changes.isEmpty
-      ? nil
-      : Fix("list each member's own name and peer URL in --initial-cluster", safety: .safe, changes)
+    guard !changes.isEmpty else { return nil }
+    return Fix(
+      "list each member's own name and peer URL in --initial-cluster", safety: .safe, changes)
   }
 
-  private func difference(_ first: [String: Set<String>], _ other: [String: Set<String>])
+  /// Returns notes such as "missing from this list: e3". Both lists map member names to peer URLs.
+  private func differences(of list: [String: Set<String>], from reference: [String: Set<String>])
     -> [String]
   {
-    let missing = first.keys.filter { other[$0] == nil }.sorted()
-    let more = other.keys.filter { first[$0] == nil }.sorted()
-    let moved = first.keys.filter { other[$0] != nil && other[$0] != first[$0] }.sorted()
-    return [
-      ("missing from this list", missing), ("only in this list", more), ("URLs differ", moved),
+    let missing = reference.keys.filter { list[$0] == nil }.sorted()
+    let extra = list.keys.filter { reference[$0] == nil }.sorted()
+    let moved = reference.keys.filter { list[$0] != nil && list[$0] != reference[$0] }.sorted()
+
+    let groups: [(label: String, names: [String])] = [
+      ("missing from this list", missing), ("only in this list", extra), ("URLs differ", moved),
     ]
-    .filter { !$0.1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
+    return groups.filter { !$0.names.isEmpty }
+      .map { "\($0.label): \($0.names.joined(separator: ", "))" }
   }
 }

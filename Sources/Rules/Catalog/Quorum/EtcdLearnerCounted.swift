@@ -37,24 +37,33 @@ struct EtcdLearnerCounted: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.countedEtcdClusters.flatMap { etcd in
-      [counted(etcd, in: view.cluster), tooManyLearnersViolation(etcd, view)].compactMap(\.self)
+    var violations: [Violation] = []
+    for etcd in view.countedEtcdClusters {
+      if let unpromoted = unpromotedViolation(etcd, in: view.cluster) {
+        violations.append(unpromoted)
+      }
+      if let tooMany = tooManyLearnersViolation(etcd, view) { violations.append(tooMany) }
     }
+    return violations
   }
 
-  private func counted(_ etcd: EtcdCluster, in cluster: Cluster) -> Violation? {
+  /// Reports a learner if promotion would add fault tolerance, or if only one member votes.
+  private func unpromotedViolation(_ etcd: EtcdCluster, in cluster: Cluster) -> Violation? {
     guard let learner = etcd.members.first(where: \.isLearner), !etcd.voters.isEmpty else {
       return nil
     }
+
     let voters = etcd.voters.count
-    // The tolerance after promotion. A member that never started raises the quorum but cannot vote.
-    let after = etcd.members.count(where: \.canVote) - EtcdCluster.quorum(of: etcd.members.count)
-    guard after > etcd.tolerance || voters == 1 else { return nil }
+    // A member that never started raises the quorum but cannot vote.
+    let promotedTolerance =
+      etcd.members.count(where: \.canVote) - EtcdCluster.quorum(of: etcd.members.count)
+    guard promotedTolerance > etcd.tolerance || voters == 1 else { return nil }
+
     let message =
       voters == 1
       ? "\(learner.name) is still a learner, so no other member can join"
       : "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
-        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(after)"
+        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(promotedTolerance)"
     var violation = Violation(message, of: etcd.title, at: learner.span)
     violation.label = "learners do not vote"
     violation.grade = etcd.tolerance == 0 && voters > 1 ? Self.noToleranceGrade : nil
@@ -70,18 +79,20 @@ struct EtcdLearnerCounted: Rule {
   /// system/services/etcd.go, promoteMember; k3s pkg/etcd/etcd.go, manageLearners).
   private func promotionHelp(for learner: Member, in cluster: Cluster) -> String? {
     // k3s and RKE2 share a config format.
-    let byFormat: [FormatName: [ManagingTool]] = [
+    let toolsByFormat: [FormatName: [ManagingTool]] = [
       .talos: [.talos], .k3s: [.k3s, .rke2], .openShift: [.openShift],
     ]
     let distributions =
       cluster.stated.presence.learnerPromoter.map { [$0] }
-      ?? cluster.formats.compactMap { byFormat[$0] }.first
-    let logs: [[ManagingTool]: String] = [
+      ?? cluster.formats.compactMap { toolsByFormat[$0] }.first
+
+    let logCommands: [[ManagingTool]: String] = [
       [.talos]: "talosctl logs etcd", [.k3s]: "journalctl -u k3s",
       [.rke2]: "journalctl -u rke2-server", [.k3s, .rke2]: "journalctl -u k3s -u rke2-server",
       [.openShift]: "oc logs -n openshift-etcd-operator deploy/etcd-operator",
     ]
-    guard let distributions, let command = logs[distributions] else { return nil }
+    guard let distributions, let command = logCommands[distributions] else { return nil }
+
     let installer = distributions.map(\.rawValue).joined(separator: "/")
     return "check that \(learner.name) is running and can reach the other members (`\(command)`); "
       + "\(installer) promotes a learner automatically once it has caught up"
@@ -89,11 +100,13 @@ struct EtcdLearnerCounted: Rule {
 
   private func tooManyLearnersViolation(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {
     let learners = etcd.members.filter(\.isLearner)
-    let limits = view.cluster.invocations(of: .etcd).map {
+    let memberLimits = view.cluster.invocations(of: .etcd).map {
       $0.value("max-learners", default: Self.defaultMaxLearners) { GoInt.parse($0) }
     }
-    let limit = limits.isEmpty ? Self.defaultMaxLearners : limits.compactMap(\.value).max()
+    let limit =
+      memberLimits.isEmpty ? Self.defaultMaxLearners : memberLimits.compactMap(\.value).max()
     guard let limit, learners.count > limit, learners.count > 1 else { return nil }
+
     var violation = Violation(
       "\(learners.count) learners exceed the limit of \(limit)", of: etcd.title,
       at: learners[learners.count - 1].span)

@@ -43,11 +43,13 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
     let cluster = view.cluster
     let main = cluster.etcd
     guard main.isComplete else { return [] }
-    let isRefused = cluster.formats.contains(.kops)
-    // etcd-single-member reports a cluster with one voter.
-    let others = cluster.overrides.filter { $0.isComplete && ($0.voters.count > 1 || isRefused) }
+
+    let isKops = cluster.formats.contains(.kops)
+    // etcd-single-member reports a cluster with one voter, but kOps rejects any difference.
+    let others = cluster.overrides.filter { $0.isComplete && ($0.voters.count > 1 || isKops) }
     return others.compactMap { other in
       guard let difference = difference(main, other, cluster) else { return nil }
+
       let effect =
         cluster.needsOverrides
         ? "the API servers are only as fault tolerant as the weaker etcd cluster"
@@ -61,12 +63,13 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
       ]
       violation.help =
         "run both etcd clusters on the same machines, with the same number of members"
-      if isRefused { violation.grade = Self.refused }
+      if isKops { violation.grade = Self.refused }
       violation.subject = other.subject
       return violation
     }
   }
 
+  /// Describes how `other` differs from the main cluster in size or machines, if it does.
   private func difference(_ main: EtcdCluster, _ other: EtcdCluster, _ cluster: Cluster) -> String?
   {
     guard main.voters.count == other.voters.count else {
@@ -74,9 +77,11 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
         + "\(main.voters.count)"
     }
     guard main.topology?.value == .stacked, other.topology?.value == .stacked else { return nil }
-    let strangers = Set(other.voters.compactMap(\.node))
-      .subtracting(main.voters.compactMap(\.node)).map { cluster.nodes[$0].name }.sorted()
-    guard !strangers.isEmpty else { return nil }
-    return "runs on \(Words.listed(strangers)), where the main cluster has no member"
+
+    let mainNodes = main.voters.compactMap(\.node)
+    let extraNodes = Set(other.voters.compactMap(\.node)).subtracting(mainNodes)
+    let extraMachines = extraNodes.map { cluster.nodes[$0].name }.sorted()
+    guard !extraMachines.isEmpty else { return nil }
+    return "runs on \(Words.listed(extraMachines)), where the main cluster has no member"
   }
 }

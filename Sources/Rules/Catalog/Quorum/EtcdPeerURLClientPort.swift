@@ -32,25 +32,31 @@ struct EtcdPeerURLClientPort: Rule {
     }
   }
 
+  /// Returns the first fault in a member's peer URLs: it advertises a client port, it advertises a
+  /// local address, or its --initial-cluster has a client port.
   private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
-    let clients = view.urls(of: "listen-client-urls", invocation).map(\.value.port)
-    let peers = view.urls(of: "listen-peer-urls", invocation).map(\.value.port)
+    let clientPorts = view.urls(of: "listen-client-urls", invocation).map(\.value.port)
+    let peerPorts = view.urls(of: "listen-peer-urls", invocation).map(\.value.port)
     /// Returns whether the URL has a port that the member uses for clients but not for peers.
     func isForClients(_ url: Located<EndpointURL>) -> Bool {
-      clients.contains(url.value.port) && !peers.contains(url.value.port)
+      clientPorts.contains(url.value.port) && !peerPorts.contains(url.value.port)
     }
-    let own = view.urls(of: "initial-advertise-peer-urls", invocation)
-    let listed = entries(invocation, view)
-    if let peer = peers.first, let wrong = own.first(where: isForClients) {
+    let advertised = view.urls(of: "initial-advertise-peer-urls", invocation)
+    let listed = initialClusterURLs(invocation, view)
+
+    if let peerPort = peerPorts.first, let wrong = advertised.first(where: isForClients) {
       var violation = Violation(
         "the peer URL uses client port \(wrong.value.port), so other members cannot reach this one",
         of: "etcd", at: wrong.span)
       violation.label = "client port"
-      violation.help = "use peer port \(peer) in --initial-advertise-peer-urls"
+      violation.help = "use peer port \(peerPort) in --initial-advertise-peer-urls"
       return violation
     }
+
     // A peer that connects to a loopback or wildcard address reaches itself.
-    if let wrong = own.first(where: isOwn), listed.contains(where: { !isOwn($0) }) {
+    if let wrong = advertised.first(where: isLoopbackOrWildcard),
+      listed.contains(where: { !isLoopbackOrWildcard($0) })
+    {
       var violation = Violation(
         "the peer URL uses the local address \(wrong.value.host), so other members cannot reach "
           + "this one",
@@ -58,26 +64,32 @@ struct EtcdPeerURLClientPort: Rule {
       violation.help = "use the machine's routable address in --initial-advertise-peer-urls"
       return violation
     }
-    let others = listed.filter { isForClients($0) && !$0.value.isLoopback }
-    guard let first = others.first, let peer = peers.first else { return nil }
+
+    let wrongEntries = listed.filter { isForClients($0) && !$0.value.isLoopback }
+    guard let first = wrongEntries.first, let peerPort = peerPorts.first else { return nil }
+
     var violation = Violation(
       "--initial-cluster uses client port \(first.value.port), where members cannot reach each other",
       of: "etcd", at: first.span)
-    violation.related = others.dropFirst().map { .init("also here", at: $0.span) }
-    violation.help = "use peer port \(peer) in --initial-cluster"
+    violation.related = wrongEntries.dropFirst().map { .init("also here", at: $0.span) }
+    violation.help = "use peer port \(peerPort) in --initial-cluster"
     return violation
   }
 
-  private func isOwn(_ url: Located<EndpointURL>) -> Bool {
+  private func isLoopbackOrWildcard(_ url: Located<EndpointURL>) -> Bool {
     url.value.isLoopback || IPAddress.parse(url.value.host)?.isUnspecified == true
   }
 
   /// Returns the peer URLs in --initial-cluster.
-  private func entries(_ invocation: Invocation, _ view: ClusterView) -> [Located<EndpointURL>] {
-    invocation.flag(InitialCluster.flag).flatMap { flag, _ in
-      InitialCluster(flag, in: view.file(flag.valueSpan.file))
-    }?.entries.flatMap(\.urls).compactMap { text in
+  private func initialClusterURLs(_ invocation: Invocation, _ view: ClusterView)
+    -> [Located<EndpointURL>]
+  {
+    guard let flag = invocation.flag(InitialCluster.flag)?.flag,
+      let list = InitialCluster(flag, in: view.file(flag.valueSpan.file))
+    else { return [] }
+
+    return list.entries.flatMap(\.urls).compactMap { text in
       EndpointURL.parse(text.value).map { Located($0, text.span) }
-    } ?? []
+    }
   }
 }

@@ -36,32 +36,46 @@ struct EtcdSingleMember: Rule {
 
   /// Single-member etcd clusters on the same machine fail together, so they share one finding.
   func violations(in view: ClusterView) -> [Violation] {
-    let alone = view.cluster.etcdClusters.filter { $0.isComplete && $0.voters.count == 1 }
-    guard let first = alone.first else { return [] }
-    let machine = first.voters.first?.node
-    let falls = { (etcd: EtcdCluster) in machine != nil && etcd.voters.first?.node == machine }
-    var violation = violation(first, in: view)
-    violation.related = alone.dropFirst().filter(falls).map {
-      Violation.Related("\($0.title) also has its only member on this machine", at: $0.statedAt)
+    let singleMemberClusters = view.cluster.etcdClusters.filter {
+      $0.isComplete && $0.voters.count == 1
     }
-    return [violation]
-      + alone.dropFirst().filter { !falls($0) }.map { self.violation($0, in: view) }
+    guard let first = singleMemberClusters.first else { return [] }
+
+    let firstMachine = first.voters.first?.node
+    var firstViolation = violation(first, in: view)
+    var otherViolations: [Violation] = []
+    for etcd in singleMemberClusters.dropFirst() {
+      if let firstMachine, etcd.voters.first?.node == firstMachine {
+        firstViolation.related.append(
+          .init("\(etcd.title) also has its only member on this machine", at: etcd.statedAt))
+      } else {
+        otherViolations.append(violation(etcd, in: view))
+      }
+    }
+    return [firstViolation] + otherViolations
   }
 
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
-    let servers = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
-    let sharing = servers > 1 ? " for the \(servers) API servers" : ""
+    // The count is 0 if the input may not show every API server.
+    let serverCount = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
+    let sharing = serverCount > 1 ? " for the \(serverCount) API servers" : ""
+    let scope = view.outageScope(of: etcd) ?? sharing
+    let hasLearners = etcd.members.count > 1
+
     var violation = Violation(
-      "the only \(etcd.memberNoun) is a single point of failure\(view.outageScope(of: etcd) ?? sharing)",
-      of: etcd.title,
-      at: etcd.members.count > 1 ? etcd.voters[0].span : etcd.statedAt)
+      "the only \(etcd.memberNoun) is a single point of failure\(scope)",
+      of: etcd.title, at: hasLearners ? etcd.voters[0].span : etcd.statedAt)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
-    if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
+    if serverCount == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     violation.help = view.cluster.helpToGrow(etcd: "run 3 etcd members to tolerate 1 failure")
     violation.concernsTopology = !view.cluster.usesDqlite
-    // Installers default to one machine, but a spec shows that the team intends to run just one.
-    let single = view.cluster.formats.contains(.haplan) ? Self.inSpecGrade : nil
-    violation.grade = servers > 1 ? Self.sharedMemberGrade : single
+
+    if serverCount > 1 {
+      violation.grade = Self.sharedMemberGrade
+    } else if view.cluster.formats.contains(.haplan) {
+      // Installers default to one machine, but a spec shows that the team intends to run just one.
+      violation.grade = Self.inSpecGrade
+    }
     violation.basis = etcd.basis
     violation.subject = etcd.subject
     return violation

@@ -45,15 +45,20 @@ struct EtcdStaleMember: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
+    // Only a running cluster's member list has IDs, or shows that a machine is gone.
     guard case .stated = etcd.membership,
       etcd.members.contains(where: { $0.id != nil || $0.isMachineGone })
     else { return [] }
-    let stale = etcd.members.filter { !$0.canVote }
-    return stale.map { member in
-      var violation = violation(member, stale.count { !$0.isLearner }, etcd)
+
+    let staleMembers = etcd.members.filter { !$0.canVote }
+    let staleVoters = staleMembers.count { !$0.isLearner }
+    return staleMembers.map { member in
+      var violation = violation(member, staleVoters: staleVoters, in: etcd)
       guard let moved = view.cluster.movedNodes.first(where: { $0.member == member.name }) else {
         return violation
       }
+
+      // The machine still exists, but its address has changed.
       violation.message =
         "etcd member \(member.name) is listed at \(moved.oldAddress), but node \(moved.node) is now at \(moved.newAddress)"
       violation.help =
@@ -62,30 +67,24 @@ struct EtcdStaleMember: Rule {
     }
   }
 
-  private func violation(_ member: Member, _ staleVoters: Int, _ etcd: EtcdCluster) -> Violation {
-    let number = member.id.map { " (\($0))" } ?? ""
+  private func violation(_ member: Member, staleVoters: Int, in etcd: EtcdCluster) -> Violation {
     let role = member.isLearner ? "learner" : "member"
-    let who = member.isNameStated ? "etcd \(role) \(member.name)" : "an etcd \(role)"
-    let what =
-      member.isStarted
-      ? "is not on any known machine" : "was added but never started"
-    let voters = etcd.voters.count
-    let left = voters - staleVoters - etcd.quorum
-    var violation = Violation(
-      member.isLearner
-        ? "\(who)\(number) \(what), and blocks new learners"
-        : "\(who)\(number) \(what), and still counts toward quorum", at: member.span)
+    let title = member.isNameStated ? "etcd \(role) \(member.name)" : "an etcd \(role)"
+    let idSuffix = member.id.map { " (\($0))" } ?? ""
+    let fault = member.isStarted ? "is not on any known machine" : "was added but never started"
+    let effect = member.isLearner ? "blocks new learners" : "still counts toward quorum"
+    var violation = Violation("\(title)\(idSuffix) \(fault), and \(effect)", at: member.span)
+
     if !member.isLearner {
+      let voters = etcd.voters.count
+      let runningVoters = voters - staleVoters
       violation.notes = [
-        "quorum needs \(etcd.quorum) of the \(voters) members, and only \(max(0, voters - staleVoters)) can be running"
+        "quorum needs \(etcd.quorum) of the \(voters) members, and only \(max(0, runningVoters)) can be running"
       ]
+      if runningVoters <= etcd.quorum { violation.grade = Self.noToleranceGrade }
     }
-    violation.grade = !member.isLearner && left <= 0 ? Self.noToleranceGrade : nil
-    // k0s does not report member IDs.
-    let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
-    let removal =
-      member.id.map { "etcdctl member remove \(ShellWord.quoted($0))" }
-      ?? "k0s etcd leave --peer-address \(ShellWord.quoted(host))"
+
+    let removal = removalCommand(for: member)
     violation.help =
       member.isStarted
       ? "if the machine is gone, remove the member with `\(removal)`"
@@ -94,5 +93,13 @@ struct EtcdStaleMember: Rule {
     // Other member lists lack this member, which needs no second finding.
     if member.isMachineGone { violation.additionalSubjects = ["etcd members"] }
     return violation
+  }
+
+  private func removalCommand(for member: Member) -> String {
+    if let id = member.id { return "etcdctl member remove \(ShellWord.quoted(id))" }
+
+    // k0s does not report member IDs.
+    let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
+    return "k0s etcd leave --peer-address \(ShellWord.quoted(host))"
   }
 }

@@ -52,6 +52,7 @@ struct ServersJoinNobody: Rule {
       .compactMap { server in
         guard let address = HostPort.parse(server.value), address.port == StandardPort.apiServer
         else { return nil }
+
         var violation = Violation(
           "this node cannot join: RKE2 registers nodes on port 9345, not on the API port",
           at: server.span)
@@ -62,42 +63,67 @@ struct ServersJoinNobody: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let members = view.cluster.invocations(of: .etcd)
-    if !view.cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.hasNoPeers) {
-      var violation = separateClusters(
-        members.compactMap { member in
-          member.machine.flatMap { machine in member.anchor.map { (machine, $0) } }
-        }, "no --initial-cluster lists the other members")
-      violation?.grade = Self.etcdMembersGrade
-      violation?.help =
-        "list all members in --initial-cluster on each member that has no data yet"
-      return [violation].compactMap(\.self)
+    let cluster = view.cluster
+    let members = cluster.invocations(of: .etcd)
+    if !cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.hasNoPeers) {
+      return peerlessMemberViolations(members)
     }
-    if view.cluster.stated.otherDatastore?.value == "SQLite" {
-      let nodes = view.cluster.controlPlaneNodes.map { ($0.name, $0.span) }
-      return [separateClusters(nodes, "SQLite cannot be shared between machines")].compactMap(
-        \.self)
+
+    if cluster.stated.otherDatastore?.value == "SQLite" {
+      let nodes = cluster.controlPlaneNodes.map { ($0.name, $0.span) }
+      let reason = "SQLite cannot be shared between machines"
+      guard let violation = separateClusters(nodes, reason: reason) else { return [] }
+      return [violation]
     }
-    let servers = view.cluster.stated.separate
-    let bootstrapping = servers.filter { $0.start == .startsNewCluster }.map {
-      ($0.machine, $0.place)
+
+    let servers = cluster.stated.separate
+    var violations = repeatedBootstrapViolations(servers, cluster)
+    violations += mismatches(servers)
+    violations += agentsOnAPIPort(cluster)
+    violations += servers.compactMap { unjoinedMember($0, cluster) ?? violation($0) }
+    return violations
+  }
+
+  /// Reports etcd members that are all configured without peers.
+  private func peerlessMemberViolations(_ members: [Invocation]) -> [Violation] {
+    let machines = members.compactMap { member -> (machine: String, place: Span)? in
+      guard let machine = member.machine, let anchor = member.anchor else { return nil }
+      return (machine, anchor)
     }
-    var together = separateClusters(bootstrapping, "none is configured to join another")
-    together?.help =
-      view.cluster.formats.contains(.k3s)
+    let reason = "no --initial-cluster lists the other members"
+    guard var violation = separateClusters(machines, reason: reason) else { return [] }
+
+    violation.grade = Self.etcdMembersGrade
+    violation.help = "list all members in --initial-cluster on each member that has no data yet"
+    return [violation]
+  }
+
+  /// Reports the servers that start a new cluster, if there are several.
+  private func repeatedBootstrapViolations(_ servers: [SeparateServer], _ cluster: Cluster)
+    -> [Violation]
+  {
+    let machines = servers.filter { $0.start == .startsNewCluster }.map { ($0.machine, $0.place) }
+    let reason = "none is configured to join another"
+    guard var violation = separateClusters(machines, reason: reason) else { return [] }
+
+    violation.help =
+      cluster.formats.contains(.k3s)
       ? "set `server: https://…` on every server except the first"
       : "initialize the cluster on the first server only, and join the others to it"
-    return [together].compactMap(\.self) + mismatches(servers) + agentsOnAPIPort(view.cluster)
-      + servers.compactMap { unjoinedMember($0, view.cluster) ?? violation($0) }
+    return [violation]
   }
 
   /// Returns a violation for a server of an existing cluster that would start a new one on an empty
   /// disk. `cluster-init` would not change that.
   private func unjoinedMember(_ server: SeparateServer, _ cluster: Cluster) -> Violation? {
-    let others = cluster.etcd.members.filter { $0.id != nil || cluster.formats.contains(.nodeDump) }
-      .compactMap { $0.node.map { cluster.nodes[$0] } }.filter { $0.name != server.machine }
-    guard case .lacks = server.start, cluster.formats.contains(.k3s), let other = others.first
-    else { return nil }
+    guard case .lacks = server.start, cluster.formats.contains(.k3s) else { return nil }
+
+    // A member ID or a node dump shows that the cluster already exists.
+    let hasNodeDump = cluster.formats.contains(.nodeDump)
+    let existingMembers = cluster.etcd.members.filter { $0.id != nil || hasNodeDump }
+    let memberNodes = existingMembers.compactMap(\.node).map { cluster.nodes[$0] }
+    guard let other = memberNodes.first(where: { $0.name != server.machine }) else { return nil }
+
     var violation = Violation(
       "\(server.machine) has no `server` setting, so on an empty disk it starts a separate cluster",
       at: server.place)
@@ -107,41 +133,60 @@ struct ServersJoinNobody: Rule {
     return violation
   }
 
+  /// A setting in which a server differs from the first server.
+  private struct Difference {
+    let machine: String
+    /// A description whose first word is the setting's key, such as `token`.
+    let text: String
+    let span: Span
+
+    var key: String { String(text.prefix { $0 != " " }) }
+  }
+
   /// Returns one violation for each group of servers that differ from the first server in the same
   /// way.
   private func mismatches(_ servers: [SeparateServer]) -> [Violation] {
-    let all = servers.compactMap { server -> (machine: String, text: String, place: Span)? in
+    let differences = servers.compactMap { server -> Difference? in
       guard case .differs(let text) = server.start else { return nil }
-      return (server.machine, text, server.place)
+      return Difference(machine: server.machine, text: text, span: server.place)
     }
-    let differences = all.grouped(by: \.machine)
-    return differences.grouped { $0.map(\.text) }.map { group in
-      let texts = group[0].map(\.text)
-      let firsts = group.map { $0[0] }
-      let first = firsts[0]
-      let names = Words.listed(firsts.map(\.machine))
-      let keys = Words.listed(texts.map { String($0.prefix { $0 != " " }) })
-      var violation = Violation(
-        "\(names) cannot join the cluster: \(keys) must match the first server", at: first.place)
-      violation.notes = texts.map { "\($0) on \(names)" }
-      violation.related = firsts.dropFirst().filter { $0.place != first.place }.prefix(4)
-        .map { .init("also differs", at: $0.place) }
-      violation.help = "set the same \(Words.noun("value", for: texts.count)) on all servers"
-      return violation
-    }
+    let differencesByServer = differences.grouped(by: \.machine)
+    let serverGroups = differencesByServer.grouped { $0.map(\.text) }
+    return serverGroups.map(mismatchViolation)
+  }
+
+  /// Returns one violation for servers that all have the same differences.
+  private func mismatchViolation(_ differencesByServer: [[Difference]]) -> Violation {
+    let sharedDifferences = differencesByServer[0]
+    let keys = Words.listed(sharedDifferences.map(\.key))
+
+    // Each server is shown at its first difference.
+    let servers = differencesByServer.map { $0[0] }
+    let names = Words.listed(servers.map(\.machine))
+    let span = servers[0].span
+
+    var violation = Violation(
+      "\(names) cannot join the cluster: \(keys) must match the first server", at: span)
+    violation.notes = sharedDifferences.map { "\($0.text) on \(names)" }
+    violation.related = servers.dropFirst().filter { $0.span != span }.prefix(4)
+      .map { .init("also differs", at: $0.span) }
+    violation.help =
+      "set the same \(Words.noun("value", for: sharedDifferences.count)) on all servers"
+    return violation
   }
 
   /// Returns a violation if several machines each bootstrap their own cluster.
-  private func separateClusters(_ all: [(machine: String, place: Span)], _ why: String)
+  private func separateClusters(_ servers: [(machine: String, place: Span)], reason: String)
     -> Violation?
   {
-    guard all.count > 1 else { return nil }
-    let machines = all.map(\.machine)
-    let names = all.count > 2 ? Words.truncated(machines, after: 2) : Words.listed(machines)
+    guard servers.count > 1 else { return nil }
+
+    let machines = servers.map(\.machine)
+    let names = servers.count > 2 ? Words.truncated(machines, after: 2) : Words.listed(machines)
     var violation = Violation(
-      "\(names) each start a separate cluster: \(why)",
-      at: all[0].place)
-    violation.related = all.dropFirst().filter { $0.place != all[0].place }.prefix(4)
+      "\(names) each start a separate cluster: \(reason)",
+      at: servers[0].place)
+    violation.related = servers.dropFirst().filter { $0.place != servers[0].place }.prefix(4)
       .map { .init("also starts a cluster", at: $0.place) }
     return violation
   }
@@ -161,17 +206,19 @@ struct ServersJoinNobody: Rule {
       violation = Violation(
         "no server can join \(server.machine) because it starts with \(option)", at: server.place)
       violation.help = "remove \(option)"
-    case .joinAddressUnreachable(let right):
+    case .joinAddressUnreachable(let correctAddress):
       violation = Violation(
         "\(server.machine) cannot join the cluster: "
-          + (right == nil
+          + (correctAddress == nil
             ? "the join address is its own address" : "no server accepts joins at this address"),
         at: server.place)
       violation.grade = Self.wrongJoinAddressGrade
-      violation.help = "set the join address to \(right ?? "the address of the first server")"
-      if let right {
+      violation.help =
+        "set the join address to \(correctAddress ?? "the address of the first server")"
+      if let correctAddress {
         violation.setFix(
-          "replace with \(right)", safety: .unsafe, [.replaceText(server.place, right)])
+          "replace with \(correctAddress)", safety: .unsafe,
+          [.replaceText(server.place, correctAddress)])
       }
     }
     return violation
