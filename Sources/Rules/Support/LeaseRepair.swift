@@ -5,16 +5,17 @@ enum LeaseRepair {
   /// Returns a lease duration of at least 1.5 times the renew deadline, with room for one retry and
   /// a second of clock drift, or `nil` on overflow. A Lease stores only whole seconds.
   static func lease(renewDeadline: Int64, retryPeriod: Int64) -> Int64? {
-    let half = renewDeadline / 2 + renewDeadline % 2
-    let least = max(
-      renewDeadline.saturatingAdd(half),
+    let halfRoundedUp = renewDeadline / 2 + renewDeadline % 2
+    let minimum = max(
+      renewDeadline.saturatingAdd(halfRoundedUp),
       renewDeadline.saturatingAdd(retryPeriod).saturatingAdd(LeaseTimings.second))
-    return wholeSeconds(least)
+    return wholeSeconds(minimum)
   }
 
   /// Returns two thirds of the lease in whole seconds, the ratio of the upstream defaults.
   static func renewDeadline(lease: Int64) -> Int64 {
-    lease / 3 * 2 / LeaseTimings.second * LeaseTimings.second
+    let twoThirds = lease / 3 * 2
+    return twoThirds - twoThirds % LeaseTimings.second
   }
 
   /// Returns a fifth of the renew deadline in whole milliseconds, the ratio of the upstream

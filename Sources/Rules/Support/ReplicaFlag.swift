@@ -43,23 +43,26 @@ extension ClusterView {
   ) -> Fix? {
     let others = cluster.invocations(of: invocation.component).filter { $0 !== invocation }
     guard !others.isEmpty, others.allSatisfy(cluster.starts) else { return nil }
-    var words: [String] = []
+
+    var settings: [String] = []
     var changes: [Change] = []
     for (name, standard) in flags {
-      let texts = Set(others.map { $0.text(name, default: standard).value })
-      guard texts.count == 1, let text = texts.first ?? nil else { return nil }
+      let otherValues = Set(others.map { $0.text(name, default: standard).value })
+      guard otherValues.count == 1, let sharedValue = otherValues.first, let text = sharedValue
+      else { return nil }
       if invocation.text(name, default: standard).value == text { continue }
+
       guard let change = invocation.setting(name, to: text, beside: flags.map(\.name)) else {
         return nil
       }
-      words.append("--\(name)=\(text)")
+      settings.append("--\(name)=\(text)")
       changes.append(change)
     }
-    return changes.isEmpty
-      ? nil
-      : Fix(
-        "set \(words.joined(separator: " and ")) to match the other replicas", safety: .safe,
-        changes)
+    guard !changes.isEmpty else { return nil }
+
+    return Fix(
+      "set \(settings.joined(separator: " and ")) to match the other replicas", safety: .safe,
+      changes)
   }
 }
 
@@ -73,7 +76,10 @@ extension Array where Element: Hashable {
 
   /// The element that makes up more than half of the array, if any.
   var majority: Element? {
-    mostFrequent.flatMap { most in 2 * count { $0 == most } > count ? most : nil }
+    guard let candidate = mostFrequent else { return nil }
+
+    let occurrences = count { $0 == candidate }
+    return 2 * occurrences > count ? candidate : nil
   }
 }
 
@@ -92,13 +98,15 @@ struct ReplicaDrift {
   init?(_ known: [ReplicaFlag?], preferring standard: String? = nil) {
     let replicas = known.compactMap(\.self)
     guard replicas.contains(where: { $0.text != replicas[0].text }) else { return nil }
+
     let counts = Dictionary(grouping: replicas, by: \.text).mapValues(\.count)
-    func weight(_ replica: ReplicaFlag) -> (Int, Int) {
+    func weight(_ replica: ReplicaFlag) -> (count: Int, tieBreaker: Int) {
       (counts[replica.text, default: 0], replica.text == standard ? 1 : 0)
     }
-    guard let most = replicas.map(weight).max(by: <),
-      let usual = replicas.first(where: { weight($0) == most })
+    guard let highestWeight = replicas.map(weight).max(by: <),
+      let usual = replicas.first(where: { weight($0) == highestWeight })
     else { return nil }
+
     let others = replicas.filter { $0.text != usual.text }
     guard let other = others.first(where: { $0.span != nil }) ?? others.first,
       let span = other.span ?? replicas.firstResult(\.span)
@@ -111,10 +119,9 @@ struct ReplicaDrift {
 
   /// Returns the other explicit values as related locations.
   func related(_ message: (String) -> String) -> [Violation.Related] {
-    var seen: Set<Span> = [span]
-    return replicas.compactMap { replica in
-      guard let place = replica.span, seen.insert(place).inserted else { return nil }
-      return Violation.Related("\(message(replica.text)) on \(replica.name)", at: place)
+    replicas.uniqued(by: \.span).compactMap { replica in
+      guard let valueSpan = replica.span, valueSpan != span else { return nil }
+      return Violation.Related("\(message(replica.text)) on \(replica.name)", at: valueSpan)
     }
   }
 

@@ -39,6 +39,7 @@ struct LeaderElectDisabled: Rule {
 
   private func violations(of electors: [ControllerInstance], in view: ClusterView) -> [Violation] {
     guard electors.count >= 2 || needsStandby(view.cluster) else { return [] }
+
     let isOffEverywhere = electors.allSatisfy {
       view.election(of: $0.invocation).elect.value == false
     }
@@ -47,14 +48,18 @@ struct LeaderElectDisabled: Rule {
       guard case .stated(false, let span) = view.election(of: invocation).elect,
         let (_, set) = invocation.flag(LeaderElection.electFlag)
       else { return nil }
+
       let program = invocation.component.program
       let all = electors.count == 2 ? "both" : "all \(electors.count)"
       let effect =
-        electors.count == 1
-        ? "no second replica can be added"
-        : view.isShared(flagSet: set) || isOffEverywhere
-          ? "\(all) replicas are active at once"
-          : "the replica on \(elector.name) is active alongside the elected leader"
+        if electors.count == 1 {
+          "no second replica can be added"
+        } else if view.isShared(flagSet: set) || isOffEverywhere {
+          "\(all) replicas are active at once"
+        } else {
+          "the replica on \(elector.name) is active alongside the elected leader"
+        }
+
       var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
       violation.grade = electors.count == 1 ? Self.singleReplicaGrade : nil
       violation.subject = ElectingComponent.subject(of: invocation)

@@ -38,23 +38,27 @@ struct LeaderElectDurationsDiffer: Rule {
   private static let flag = LeaderElection.Timing.lease.flag
 
   private func violation(of electors: [ControllerInstance], _ view: ClusterView) -> Violation? {
+    // Replicas that take their flags from the same flag sets cannot differ.
     guard electors.contains(where: { $0.invocation.layers != electors[0].invocation.layers }) else {
       return nil
     }
+
     // Compare only the replicas that start and have a known lease duration.
     let replicas = electors.filter { elector in
       let election = view.election(of: elector.invocation)
       return view.cluster.starts(elector.invocation) && election.elect.value == true
-        && election.lease.value ?? 0 > 0
+        && (election.lease.value ?? 0) > 0
     }
     let leases = replicas.map { view.election(of: $0.invocation).lease }
     guard leases.contains(where: { $0.value != leases[0].value }) else { return nil }
+
     let flags = zip(replicas, leases).map { replica, lease in
       ReplicaFlag(
         name: replica.name, invocation: replica.invocation, flag: Self.flag,
         fact: lease.map(GoDuration.format))
     }
     guard let drift = ReplicaDrift(flags) else { return nil }
+
     var violation = Violation(
       "lease duration is \(drift.other.text) on \(drift.other.name) but \(drift.usual.text) on "
         + "\(drift.usual.name), so failover time depends on the leader",
@@ -70,14 +74,16 @@ struct LeaderElectDurationsDiffer: Rule {
   private func fix(_ elections: [LeaderElection]) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
     guard let lease = leases.majority ?? leases.max(),
-      let usual = elections.first(where: { $0.lease.value == lease })
+      let reference = elections.first(where: { $0.lease.value == lease })
     else { return nil }
-    let written = usual.invocation.flag(Self.flag)?.flag.text
+
+    let written = reference.invocation.flag(Self.flag)?.flag.text
     let text = written ?? GoDuration.format(lease)
+
     var changes: [Change] = []
     for election in elections where election.lease.value != lease {
       guard let (_, set) = election.invocation.flag(Self.flag),
-        election.renewDeadline.value ?? .max < lease
+        let renewDeadline = election.renewDeadline.value, renewDeadline < lease
       else { return nil }
       changes.append(.setFlag(flagSet: set, name: Self.flag, value: text))
     }

@@ -36,17 +36,21 @@ struct LeaderElectFractionalLease: Rule {
     guard case .stated(let lease, let span) = elector.election.lease,
       lease > 0, lease % LeaseTimings.second != 0
     else { return nil }
-    let stored = lease / LeaseTimings.second
+
+    let storedSeconds = lease / LeaseTimings.second
     // Only a Lease rejects 0s. Other lock types store it, and standbys then take over at once.
     let isRefused =
-      stored == 0
+      storedSeconds == 0
       && ElectionLock.fact(ElectionLock.kindFlag, elector.invocation).value == "leases"
     let effect =
-      stored == 0
-      ? isRefused
-        ? "truncated to 0s, which the API server rejects, so no replica becomes leader"
-        : "truncated to 0s, so standbys treat the lease as already expired"
-      : "truncated to \(stored)s, so standbys can take over early"
+      if isRefused {
+        "truncated to 0s, which the API server rejects, so no replica becomes leader"
+      } else if storedSeconds == 0 {
+        "truncated to 0s, so standbys treat the lease as already expired"
+      } else {
+        "truncated to \(storedSeconds)s, so standbys can take over early"
+      }
+
     var violation = Violation(
       "\(elector.describe(.lease)) is \(effect)", of: elector.title([.lease]), at: span)
     violation.label = "not a whole number of seconds"

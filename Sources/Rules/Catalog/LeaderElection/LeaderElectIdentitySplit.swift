@@ -39,11 +39,13 @@ struct LeaderElectIdentitySplit: Rule {
     }
   }
 
+  /// Reports replicas that take part in the election but differ in `flag`, one of the lock's flags.
   private func violation(
     _ flag: String, _ electors: [ControllerInstance], _ view: ClusterView
   ) -> Violation? {
     let isSet = electors.contains { $0.invocation.flag(flag) != nil }
     guard isSet, let component = electors.first?.invocation.component else { return nil }
+
     let standard = ElectionLock.standard(flag, component)
     let replicas = electors.map { elector -> ReplicaFlag? in
       guard view.election(of: elector.invocation).elect.value == true else { return nil }
@@ -52,6 +54,7 @@ struct LeaderElectIdentitySplit: Rule {
         fact: ElectionLock.fact(flag, elector.invocation))
     }
     guard let drift = ReplicaDrift(replicas, preferring: standard) else { return nil }
+
     var violation = Violation(
       "\(ElectionLock.title(flag)) is \(drift.other.text) on \(drift.other.name) but "
         + "\(drift.usual.text) on \(drift.usual.name), so two leaders are active at once",

@@ -72,13 +72,18 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     else { return nil }
     violation.failingInvocations = [elector.invocation]
 
-    let values = Self.correction(lease: lease, renewDeadline: renewDeadline, of: elector.election)
-    // The second fix also applies if the file has no place for the flags that the first one adds.
-    let choices = [elector.valuesKeepingLease, values].compactMap(\.self)
+    // Prefer a fix that keeps the user's lease. The correction is a fallback, which also applies
+    // if the file has no place for the flags that the preferred fix adds.
+    var choices: [[LeaderElection.Timing: Int64]] = []
+    if let values = elector.valuesKeepingLease { choices.append(values) }
+    choices.append(
+      Self.correction(lease: lease, renewDeadline: renewDeadline, of: elector.election))
     violation.fixes = choices.compactMap { elector.fix(to: $0, safety: .safe) }
     violation.help =
       violation.fix?.title
       ?? "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
+
+    // If the other replicas agree on their durations, copying those replaces both fixes.
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
   }
@@ -90,23 +95,25 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     let standardLease = LeaderElection.Timing.lease.standard
     let retryPeriod = election.retryPeriod.value
 
+    // Swap a 10s lease and a 15s renew deadline, if one retry fits between the two.
     let areDefaultsTransposed =
       lease == LeaderElection.Timing.renewDeadline.standard && renewDeadline == standardLease
     if areDefaultsTransposed, let retryPeriod, retryPeriod < renewDeadline - lease {
       return [.lease: renewDeadline, .renewDeadline: lease]
     }
 
-    // A renew deadline of more than twice a normal lease is the likelier typo.
-    let shorter = LeaseRepair.renewDeadline(lease: lease)
+    // A renew deadline of more than twice a normal lease is the likelier typo. Shorten it if five
+    // retries still fit, as they do with the defaults.
+    let shorterDeadline = LeaseRepair.renewDeadline(lease: lease)
     let isDeadlineTypo =
       election.lease.isStated && lease >= standardLease
       && renewDeadline > lease.saturatingMultiply(2)
-    if isDeadlineTypo, let retryPeriod, retryPeriod <= shorter / 5 {
-      return [.renewDeadline: shorter]
+    if isDeadlineTypo, let retryPeriod, retryPeriod <= shorterDeadline / 5 {
+      return [.renewDeadline: shorterDeadline]
     }
 
-    return LeaseRepair.lease(renewDeadline: renewDeadline, retryPeriod: retryPeriod ?? 0).map {
-      [.lease: $0]
-    } ?? [:]
+    let longerLease = LeaseRepair.lease(renewDeadline: renewDeadline, retryPeriod: retryPeriod ?? 0)
+    guard let longerLease else { return [:] }
+    return [.lease: longerLease]
   }
 }

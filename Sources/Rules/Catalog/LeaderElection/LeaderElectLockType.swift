@@ -35,7 +35,7 @@ struct LeaderElectLockType: Rule {
 
   /// The first Kubernetes minor version that rejects each lock type. Up to 1.19, these types are
   /// not reported because there was no better one.
-  private static let gone = [
+  private static let removalVersions = [
     "endpoints": 24, "configmaps": 24, "endpointsleases": 27, "configmapsleases": 27,
   ]
 
@@ -47,30 +47,36 @@ struct LeaderElectLockType: Rule {
     guard let (flag, set) = invocation.flag(ElectionLock.kindFlag), let text = flag.text,
       text != "leases", view.election(of: invocation).elect.value != false
     else { return nil }
-    let (version, gone) = (view.cluster.version, Self.gone[text])
-    let title = view.title(ofFlagSet: set)
-    var isRefused = gone == nil
-    if let gone, let version {
+
+    // An unknown type is always rejected. For a removed type, that depends on the version.
+    let version = view.cluster.version
+    let removedIn = Self.removalVersions[text]
+    var isRefused = removedIn == nil
+    if let removedIn, let version {
       if version <= KubernetesVersion(major: 1, minor: 19, patch: nil) { return nil }
-      isRefused = version >= KubernetesVersion(major: 1, minor: gone, patch: nil)
+      isRefused = version >= KubernetesVersion(major: 1, minor: removedIn, patch: nil)
     }
+
+    let title = view.title(ofFlagSet: set)
     let effect =
-      gone.map { "prevents startup on Kubernetes 1.\($0) and later" }
+      removedIn.map { "prevents startup on Kubernetes 1.\($0) and later" }
       ?? "is invalid and prevents startup"
     var violation = Violation(
       "leader election lock type `\(text)` \(effect)", of: title, at: flag.valueSpan)
     violation.grade = isRefused ? nil : Self.deprecatedGrade
-    // Switching directly to `leases` would let an old and a new replica both lead.
-    let isSingle = !isRefused && gone == 24
-    let next = isSingle && version != nil ? "\(text)leases" : "leases"
+
+    // Switching directly from `endpoints` or `configmaps` (removed in 1.24) to `leases` would let an
+    // old and a new replica both lead.
+    let needsTwoSteps = !isRefused && removedIn == 24
+    let nextType = needsTwoSteps && version != nil ? "\(text)leases" : "leases"
     violation.help =
-      isSingle
+      needsTwoSteps
       ? "switch all replicas to `\(text)leases` first, then to `leases`, to avoid having two leaders"
       : "set --\(ElectionLock.kindFlag) to `leases`"
     violation.failingInvocations = isRefused ? [invocation] : []
     violation.setFix(
-      "set the lock type to \(next)", safety: isRefused ? .safe : .unsafe,
-      [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: next)])
+      "set the lock type to \(nextType)", safety: isRefused ? .safe : .unsafe,
+      [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: nextType)])
     return violation
   }
 }

@@ -35,14 +35,16 @@ struct LeaderElectNonpositive: Rule {
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {
-    let bad = LeaderElection.Timing.allCases.filter { timing in
-      elector.election.duration(timing).value.map(LeaseTimings.isTooShort) ?? false
+    let nonpositive = LeaderElection.Timing.allCases.filter { timing in
+      guard let duration = elector.election.duration(timing).value else { return false }
+      return LeaseTimings.isTooShort(duration)
     }
-    if bad.isEmpty { return nil }
-    let described = Words.listed(bad.map(elector.describe))
+    if nonpositive.isEmpty { return nil }
+    let described = Words.listed(nonpositive.map(elector.describe))
     guard
       var violation = elector.violation(
-        bad, "\(described) \(bad.count == 1 ? "is" : "are") not positive, so it will not start")
+        nonpositive,
+        "\(described) \(nonpositive.count == 1 ? "is" : "are") not positive, so it will not start")
     else { return nil }
     violation.label = "must be greater than 0"
     violation.help = "set a positive duration, or remove the flag to use the default"

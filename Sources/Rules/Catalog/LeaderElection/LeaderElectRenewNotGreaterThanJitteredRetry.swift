@@ -41,37 +41,56 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {
+    guard let renewDeadline = elector.election.renewDeadline.value,
+      let retryPeriod = elector.election.retryPeriod.value,
+      LeaseTimings.isTooShort(renewDeadline: renewDeadline, forRetryPeriod: retryPeriod)
+    else { return nil }
+
     // kube-apiserver's own validation allows no jitter, and client-go runs only behind a feature gate.
     let isAPIServer = elector.invocation.component == .apiServer
+    if isAPIServer, renewDeadline > retryPeriod { return nil }
+
     let fault =
       isAPIServer
       ? "\(elector.describe(.retryPeriod)), so it will not start"
       : "1.2 times \(elector.describe(.retryPeriod)), so it exits when leader election begins"
-    guard let renewDeadline = elector.election.renewDeadline.value,
-      let retryPeriod = elector.election.retryPeriod.value,
-      LeaseTimings.isTooShort(renewDeadline: renewDeadline, forRetryPeriod: retryPeriod),
-      !isAPIServer || renewDeadline <= retryPeriod,
-      var violation = elector.violation(
-        [.retryPeriod, .renewDeadline],
-        "\(elector.describe(.renewDeadline)) is not greater than \(fault)")
-    else { return nil }
-    let least = GoDuration.format(LeaseTimings.jittered(retryPeriod))
-    violation.notes = ["with this retry period, client-go requires a renew deadline above \(least)"]
-    violation.failingInvocations = [elector.invocation]
-    // A subsecond retry period would make leadership fragile, so treat the deadline as the typo.
-    let longer = elector.election.lease.value.map(LeaseRepair.renewDeadline) ?? 0
-    if renewDeadline < 5 * LeaseTimings.second, longer > renewDeadline,
-      longer / 5 >= retryPeriod
-    {
-      elector.setFix(&violation, .renewDeadline, to: longer, safety: .safe)
-    } else {
-      elector.setFix(
-        &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),
-        safety: .safe)
+    let message = "\(elector.describe(.renewDeadline)) is not greater than \(fault)"
+    guard var violation = elector.violation([.retryPeriod, .renewDeadline], message) else {
+      return nil
     }
+
+    let lowerBound = GoDuration.format(LeaseTimings.jittered(retryPeriod))
+    violation.notes = [
+      "with this retry period, client-go requires a renew deadline above \(lowerBound)"
+    ]
+    violation.failingInvocations = [elector.invocation]
+
+    let values = Self.correction(
+      renewDeadline: renewDeadline, retryPeriod: retryPeriod, lease: elector.election.lease.value)
+    elector.setFix(&violation, to: values, safety: .safe)
     violation.help =
-      violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(least)"
+      violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(lowerBound)"
+
+    // If the other replicas agree on their durations, copying those replaces the fix above.
     violation.setFix(by: elector.fixCopyingReplicas)
     return violation
+  }
+
+  /// Returns a longer renew deadline or a shorter retry period, so that five retries fit, as they do
+  /// with the defaults.
+  private static func correction(renewDeadline: Int64, retryPeriod: Int64, lease: Int64?)
+    -> [LeaderElection.Timing: Int64]
+  {
+    // A subsecond retry period would make leadership fragile, so treat the deadline as the typo.
+    let needsSubsecondRetry = renewDeadline < 5 * LeaseTimings.second
+    let deadlineForLease = lease.map(LeaseRepair.renewDeadline) ?? 0
+    if needsSubsecondRetry, deadlineForLease > renewDeadline, deadlineForLease / 5 >= retryPeriod {
+      return [.renewDeadline: deadlineForLease]
+    }
+
+    guard let shorterPeriod = LeaseRepair.retryPeriod(renewDeadline: renewDeadline) else {
+      return [:]
+    }
+    return [.retryPeriod: shorterPeriod]
   }
 }

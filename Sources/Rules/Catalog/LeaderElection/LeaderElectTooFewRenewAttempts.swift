@@ -32,18 +32,21 @@ struct LeaderElectTooFewRenewAttempts: Rule {
   }
 
   private func violation(of elector: ElectingComponent) -> Violation? {
+    // The defaults allow five attempts: a renew deadline of 10s with a retry period of 2s.
     guard let renewDeadline = elector.election.renewDeadline.value,
       let retryPeriod = elector.election.retryPeriod.value, renewDeadline > 0, retryPeriod > 0,
       renewDeadline < retryPeriod.saturatingMultiply(5)
     else { return nil }
-    let tries = renewDeadline / retryPeriod
-    let room = Words.counted(Int(tries), "retry period")
+
+    let attempts = renewDeadline / retryPeriod
+    let periods = Words.counted(Int(attempts), "retry period")
     guard
       var violation = elector.violation(
         [.retryPeriod, .renewDeadline],
-        "\(elector.describe(.renewDeadline)) allows only \(room) of "
+        "\(elector.describe(.renewDeadline)) allows only \(periods) of "
           + "\(GoDuration.format(retryPeriod)), so a brief stall can lose the lease")
     else { return nil }
+
     let isBelowThree = renewDeadline < retryPeriod.saturatingMultiply(3)
     violation.grade = isBelowThree ? nil : Self.fewAttemptsGrade
     violation.notes = [

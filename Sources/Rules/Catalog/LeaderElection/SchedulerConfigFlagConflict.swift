@@ -30,24 +30,27 @@ struct SchedulerConfigFlagConflict: Rule {
     view.cluster.invocations(of: .scheduler).flatMap { violations(of: $0, in: view) }
   }
 
+  /// Reports each field of the scheduler's config files that a flag overrides with another value.
   private func violations(of invocation: Invocation, in view: ClusterView) -> [Violation] {
     let sets = view.cluster.flagSets
-    let files = invocation.layers.filter { sets[$0].style == .configurationFields }
-    return files.flatMap { file in
+    let configFiles = invocation.layers.filter { sets[$0].style == .configurationFields }
+    return configFiles.flatMap { file in
       sets[file].flags.compactMap { field -> Violation? in
         // Two config files belong to two schedulers or two revisions, so neither overrides the
         // other.
-        guard let (flag, set) = invocation.flag(field.name), !files.contains(set),
-          let text = flag.text, let other = field.text, !areEquivalent(field.name, text, other)
+        guard let (flag, set) = invocation.flag(field.name), !configFiles.contains(set),
+          let flagValue = flag.text, let fieldValue = field.text,
+          !areEquivalent(field.name, flagValue, fieldValue)
         else { return nil }
+
         var violation = Violation(
-          "--\(field.name)=\(text) overrides the value \(other) in the config file",
+          "--\(field.name)=\(flagValue) overrides the value \(fieldValue) in the config file",
           of: "kube-scheduler", at: field.valueSpan)
-        violation.related = [.init("flag set to \(text) here", at: flag.valueSpan)]
+        violation.related = [.init("flag set to \(flagValue) here", at: flag.valueSpan)]
         violation.help = "remove either --\(field.name) or this field"
         violation.setFix(
-          "set the field to \(text) to match the flag", safety: .safe,
-          [.setFlag(flagSet: file, name: field.name, value: text)])
+          "set the field to \(flagValue) to match the flag", safety: .safe,
+          [.setFlag(flagSet: file, name: field.name, value: flagValue)])
         return violation
       }
     }
@@ -56,10 +59,16 @@ struct SchedulerConfigFlagConflict: Rule {
   /// Returns whether two values of a flag are equivalent, such as `1m` and `60s`.
   private func areEquivalent(_ flag: String, _ first: String, _ second: String) -> Bool {
     if first == second { return true }
-    if LeaderElection.Timing(rawValue: flag) != nil {
-      let values = [first, second].map { try? GoDuration.parse($0).get() }
-      return values[0] != nil && values[0] == values[1]
+
+    let isDuration = LeaderElection.Timing(rawValue: flag) != nil
+    if isDuration {
+      guard case .success(let firstDuration) = GoDuration.parse(first),
+        case .success(let secondDuration) = GoDuration.parse(second)
+      else { return false }
+      return firstDuration == secondDuration
     }
-    return GoBool.parse(first) != nil && GoBool.parse(first) == GoBool.parse(second)
+
+    guard let firstBool = GoBool.parse(first) else { return false }
+    return firstBool == GoBool.parse(second)
   }
 }
