@@ -11,15 +11,17 @@ struct EtcdListFix {
   /// The spec or description that has the flag; `nil` if an API server runs from its file.
   private var spec: MachineDocument? { cluster.spec(stating: server.servers.span) }
 
-  /// Sets the fix, if the input gives the URL of each missing member or they may be made up. `names` is
-  /// the phrase for these members.
+  /// Sets a fix that adds the members at the indices `missing`, unless one of them has neither a known
+  /// URL nor a placeholder. `names` is their phrase in the fix's title, such as "e2 and e3".
   func add(to violation: inout Violation, missing: [Int], names: String) {
     guard case .flag(let set) = server.servers.source else { return }
 
     let writer = EtcdServersWriter(endpoints(adding: missing), like: server.servers, in: cluster)
     let addresses = placeholders(writer.membersWithoutURL.count)
-    var unused = addresses[...]
-    guard let listed = writer.urls(placeholder: { _ in unused.popFirst() })?.uniqued else { return }
+    var unusedAddresses = addresses[...]
+    guard let listed = writer.urls(placeholder: { _ in unusedAddresses.popFirst() })?.uniqued else {
+      return
+    }
 
     let isCertain = writer.isCertain && server.servers.strayNames.isEmpty
     setFix(
@@ -32,10 +34,10 @@ struct EtcdListFix {
     let listed = server.servers.endpoints.map(\.text.value).uniqued
     let addresses = placeholders(count)
     guard case .flag(let set) = server.servers.source, !addresses.isEmpty,
-      let model = listed.first.flatMap({ EndpointURL.parse($0) })
+      let template = listed.first.flatMap({ EndpointURL.parse($0) })
     else { return }
 
-    let added = addresses.map { "\(model.scheme ?? "https")://\($0):\(model.port)" }
+    let added = addresses.map { "\(template.scheme ?? "https")://\($0):\(template.port)" }
     setFix(
       of: &violation, titled: "add the missing members to \(view.endpointsSetting(of: server))",
       to: listed + added, in: set, isCertain: false, madeUp: addresses)
@@ -48,12 +50,22 @@ struct EtcdListFix {
     return MadeUpValue.addresses(count, besides: file.bytes[spec.anchor.range])
   }
 
+  /// Sets a fix that writes `urls` to the flag. `madeUp` has the placeholder addresses among them.
   private func setFix(
     of violation: inout Violation, titled title: String, to urls: [String], in set: Int,
     isCertain: Bool, madeUp: [String]
   ) {
+    let safety: Fix.Safety =
+      if view.isManagedByKubeadm(server) {
+        .suggestion
+      } else if isCertain {
+        .safe
+      } else {
+        .unsafe
+      }
+
     var fix = Fix(
-      title, safety: view.isManagedByKubeadm(server) ? .suggestion : isCertain ? .safe : .unsafe,
+      title, safety: safety,
       [.setFlag(flagSet: set, name: "etcd-servers", value: urls.joined(separator: ","))])
     fix.madeUp = madeUp.map(MadeUpValue.init(address:))
     violation.setFix(by: fix)
@@ -63,24 +75,18 @@ struct EtcdListFix {
 
   /// Returns the endpoints of the completed list. Those of the `added` members have no text yet.
   private func endpoints(adding added: [Int]) -> [EtcdEndpoint] {
-    // An unknown endpoint is a typo to replace if the list has no spare entry or no member, or if
-    // another API server lists exactly the voting members.
-    let count = cluster.etcd.members.count(where: \.isPresentVoter)
-    let isTypo =
-      server.servers.endpoints.count <= count || added.count == count
-      || view.serversWithStatedLists.contains { other in
-        view.voters(listedBy: other).count == count
-          && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
-      }
+    let replacesUnknown = areUnknownEndpointsTypos(missingCount: added.count)
+    var unlisted = ArraySlice(
+      added.map { EtcdEndpoint(text: Located("", cluster.anchor), member: $0) })
 
-    var unlisted = added.map { EtcdEndpoint(text: Located("", cluster.anchor), member: $0) }[...]
     var listed: [EtcdEndpoint] = []
     for endpoint in server.servers.endpoints {
       let isUnknown = endpoint.member == nil && !endpoint.isUnresolved
-      if !(isTypo && isUnknown) {
+      if isUnknown, replacesUnknown {
+        // A missing member takes the position of the typo, which is dropped if none is left.
+        if let replacement = unlisted.popFirst() { listed.append(replacement) }
+      } else {
         listed.append(endpoint)
-      } else if let replacement = unlisted.popFirst() {
-        listed.append(replacement)
       }
     }
 
@@ -88,6 +94,21 @@ struct EtcdListFix {
     return listed
   }
 
+  /// Returns whether the endpoints that match no member should be replaced rather than kept.
+  private func areUnknownEndpointsTypos(missingCount: Int) -> Bool {
+    let voterCount = cluster.etcd.members.count(where: \.isPresentVoter)
+    let hasNoSpareEntry = server.servers.endpoints.count <= voterCount
+    let listsNoVoter = missingCount == voterCount
+    if hasNoSpareEntry || listsNoVoter { return true }
+
+    // Another API server that lists exactly the voting members shows the intended list.
+    return view.serversWithStatedLists.contains { other in
+      view.voters(listedBy: other).count == voterCount
+        && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
+    }
+  }
+
+  /// Returns the title of a fix that adds `count` members and leaves the URLs `result` in the list.
   private func title(adding names: String, count: Int, result: [String]) -> String {
     let setting = view.endpointsSetting(of: server)
     let replaced = server.servers.endpoints.map(\.text.value).filter { !result.contains($0) }

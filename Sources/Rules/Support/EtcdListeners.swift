@@ -25,16 +25,22 @@ struct EtcdListeners {
     urls = all.map(\.value)
   }
 
+  /// Returns the result of connecting to this member at `url`.
   func answer(to url: EndpointURL) -> Answer {
-    let same = urls.filter { $0.port == url.port }
-    if same.isEmpty, url.isLoopback, urls.contains(where: { Self.isTypo(url.port, of: $0.port) }) {
-      return .nobody
+    let listenersOnPort = urls.filter { $0.port == url.port }
+    if listenersOnPort.isEmpty {
+      // A proxy may serve a port that etcd does not listen on.
+      let isMistyped = url.isLoopback && urls.contains { Self.isTypo(url.port, of: $0.port) }
+      return isMistyped ? .nobody : .unknown
     }
-    if same.isEmpty || IPAddress.parse(url.host)?.isUnspecified == true { return .unknown }
-    let reached = same.filter { Self.canReach($0, url) }
-    guard let first = reached.first?.scheme else { return .nobody }
+
+    let isWildcard = IPAddress.parse(url.host)?.isUnspecified == true
+    if isWildcard { return .unknown }
+
+    let reached = listenersOnPort.filter { Self.canReach($0, url) }
+    guard let servedScheme = reached.first?.scheme else { return .nobody }
     let isServed = url.scheme == nil || reached.contains { $0.scheme == url.scheme }
-    return isServed ? .served : .scheme(first)
+    return isServed ? .served : .scheme(servedScheme)
   }
 
   /// Returns whether `port` is `other` with a wrong or swapped digit, which makes a proxy on that
@@ -75,9 +81,17 @@ extension ClusterView {
     // If the cluster's live state is known, it takes precedence over what the flags suggest.
     let commands = cluster.stated.outages == nil ? cluster.invocations(of: .etcd) : []
     return cluster.etcd.members.map { member in
-      let names = [member.node.map { cluster.nodes[$0].name }, member.name]
-      let own = commands.first { $0.machine != nil && names.contains($0.machine) }
-      return (own ?? commands.first { $0.machine == nil }).flatMap { EtcdListeners($0, in: self) }
+      let nodeName = member.node.map { cluster.nodes[$0].name }
+      let memberCommand = commands.first { command in
+        guard let machine = command.machine else { return false }
+        return machine == nodeName || machine == member.name
+      }
+
+      // A command without a machine applies to all members.
+      guard let command = memberCommand ?? commands.first(where: { $0.machine == nil }) else {
+        return nil
+      }
+      return EtcdListeners(command, in: self)
     }
   }
 

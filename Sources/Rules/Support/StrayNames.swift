@@ -3,23 +3,28 @@ import Syntax
 
 /// Words for the host names in a list that match no machine.
 enum StrayNames {
-  /// Returns the note that a name may still work, and how to say so.
+  /// Returns a note such as "if db1 is a DNS alias, give it as the member's address".
   static func note(_ hosts: [String], owner: String) -> String {
     let subject = hosts.count == 1 ? "is a DNS alias, give it" : "are DNS aliases, give each"
     return "if \(Words.few(hosts)) \(subject) as the \(owner)'s address"
   }
 
-  /// Returns each stray name with the unlisted name that it most resembles, as help.
+  /// Returns help such as "replace ectd2 with etcd2", which pairs each stray host with the unlisted
+  /// name that it most resembles. Each name is used once.
   static func replacements(of hosts: [String], by unlisted: [String]) -> String? {
-    var left = unlisted
-    let pairs = hosts.compactMap { host -> (String, String)? in
-      let distances = left.map {
+    var candidates = unlisted
+    var pairs: [(host: String, name: String)] = []
+    for host in hosts {
+      let distances = candidates.map {
         Spelling.distance(HostName.shortName($0), HostName.shortName(host))
       }
-      return distances.min().flatMap(distances.firstIndex).map { (host, left.remove(at: $0)) }
+      guard let shortest = distances.min(), let closest = distances.firstIndex(of: shortest) else {
+        break
+      }
+      pairs.append((host, candidates.remove(at: closest)))
     }
     guard !pairs.isEmpty else { return nil }
-    return "replace \(Words.listed(pairs.map(\.0))) with \(Words.listed(pairs.map(\.1)))"
+    return "replace \(Words.listed(pairs.map(\.host))) with \(Words.listed(pairs.map(\.name)))"
   }
 }
 

@@ -40,7 +40,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    missingURLViolations(in: view) + unservedURL(in: view) + unreachablePeerURLs(in: view)
+    missingURLViolations(in: view) + unservedClientURLs(in: view) + unreachablePeerURLs(in: view)
       + peerSchemeViolations(in: view)
   }
 
@@ -48,25 +48,29 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
   /// end is enough for two members to communicate, so etcd is down only if every member has this
   /// fault.
   private func peerSchemeViolations(in view: ClusterView) -> [Violation] {
-    let all = view.cluster.invocations(of: .etcd)
-    let found = all.compactMap {
-      invocation -> (Invocation, url: Located<EndpointURL>, served: String)? in
-      let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"])
-      let urls = view.urls(of: "initial-advertise-peer-urls", invocation)
-      let answers = urls.map { listeners?.answer(to: $0.value) }
-      guard !answers.contains(.served), case .scheme(let served)?? = answers.first else {
+    let members = view.cluster.invocations(of: .etcd)
+    let faulty = members.compactMap {
+      invocation -> (invocation: Invocation, url: Located<EndpointURL>, served: String)? in
+      guard let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"]) else {
         return nil
       }
+
+      let urls = view.urls(of: "initial-advertise-peer-urls", invocation)
+      let answers = urls.map { listeners.answer(to: $0.value) }
+      guard !answers.contains(.served), case .scheme(let served) = answers.first else { return nil }
       return (invocation, urls[0], served)
     }
-    guard let (_, url, served) = found.first, let told = url.value.scheme else { return [] }
+    guard let (_, url, served) = faulty.first, let advertised = url.value.scheme else { return [] }
+
     var violation = Violation(
-      "etcd advertises its peer URL as \(told) but serves \(served) on that port, so other members "
+      "etcd advertises its peer URL as \(advertised) but serves \(served) on that port, so other members "
         + "cannot connect", at: url.span)
-    violation.related = found.dropFirst().map { .init("also here", at: $0.url.span) }
-    violation.help = "use \(told):// in --listen-peer-urls"
-    if found.count == all.count, all.count > 1, view.cluster.stated.outages == nil {
-      violation.failingInvocations = found.map(\.0)
+    violation.related = faulty.dropFirst().map { .init("also here", at: $0.url.span) }
+    violation.help = "use \(advertised):// in --listen-peer-urls"
+
+    // If the cluster's live state is known, it takes precedence over what the flags suggest.
+    if faulty.count == members.count, members.count > 1, view.cluster.stated.outages == nil {
+      violation.failingInvocations = faulty.map(\.invocation)
     } else {
       violation.grade = Self.unservedURL
     }
@@ -76,23 +80,24 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
   /// Finds members that advertise a peer URL but listen only on loopback. If all members do, etcd
   /// never elects a leader.
   private func unreachablePeerURLs(in view: ClusterView) -> [Violation] {
-    let all = view.cluster.invocations(of: .etcd)
-    let found = all.compactMap { invocation -> (Invocation, Span)? in
+    let members = view.cluster.invocations(of: .etcd)
+    let faulty = members.compactMap { invocation -> (invocation: Invocation, span: Span)? in
       let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"])
-      return view.urls(of: "initial-advertise-peer-urls", invocation)
-        .first { !$0.value.isLoopback && listeners?.answer(to: $0.value) == .nobody }.map {
-          (invocation, $0.span)
-        }
+      let unreachable = view.urls(of: "initial-advertise-peer-urls", invocation)
+        .first { !$0.value.isLoopback && listeners?.answer(to: $0.value) == .nobody }
+      guard let unreachable else { return nil }
+      return (invocation, unreachable.span)
     }
-    guard let place = found.first?.1 else { return [] }
-    let text = view.file(place.file)?.text(place) ?? ""
+    guard let span = faulty.first?.span else { return [] }
+
+    let text = view.file(span.file)?.text(span) ?? ""
     var violation = Violation(
       "etcd advertises peer URL \(text) but does not listen on it, so other members cannot connect",
-      at: place)
-    violation.related = found.dropFirst().map { .init("also here", at: $0.1) }
+      at: span)
+    violation.related = faulty.dropFirst().map { .init("also here", at: $0.span) }
     violation.help = "add the address to --listen-peer-urls"
-    if found.count == all.count, all.count > 1 {
-      violation.failingInvocations = found.map(\.0)
+    if faulty.count == members.count, members.count > 1 {
+      violation.failingInvocations = faulty.map(\.invocation)
     } else {
       violation.grade = Self.unservedURL
     }
@@ -100,48 +105,56 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
   }
 
   /// Finds client URLs that a member advertises but does not serve.
-  private func unservedURL(in view: ClusterView) -> [Violation] {
+  private func unservedClientURLs(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists
-    let asked = Set(servers.flatMap(\.servers.endpoints).compactMap(\.url))
+    let urlsInUse = Set(servers.flatMap(\.servers.endpoints).compactMap(\.url))
     return view.cluster.invocations(of: .etcd).flatMap { invocation -> [Violation] in
       guard let listeners = EtcdListeners(invocation, in: view) else { return [] }
       return view.urls(of: "advertise-client-urls", invocation).compactMap { url in
         let answer = listeners.answer(to: url.value)
         guard answer != .served, answer != .unknown else { return nil }
-        var violation = unservedURL(url, answer, isAsked: asked.contains(url.value), view)
+
+        var violation = unservedURLViolation(
+          url, answer, isInUse: urlsInUse.contains(url.value), view)
         violation.failingInvocations = view.invocationsWithoutEtcd(servers)
         return violation
       }
     }
   }
 
-  private func unservedURL(
-    _ url: Located<EndpointURL>, _ answer: EtcdListeners.Answer, isAsked: Bool, _ view: ClusterView
+  /// Returns the violation for a client URL whose address or scheme the member does not serve.
+  /// `isInUse` is whether an API server lists the URL, in which case the listener must change.
+  private func unservedURLViolation(
+    _ url: Located<EndpointURL>, _ answer: EtcdListeners.Answer, isInUse: Bool, _ view: ClusterView
   ) -> Violation {
     let text = view.file(url.span.file)?.text(url.span) ?? ""
-    guard case .scheme(let scheme) = answer, let told = url.value.scheme else {
+    guard case .scheme(let scheme) = answer, let advertised = url.value.scheme else {
       var violation = Violation(
         "etcd advertises client URL \(text) but does not listen on it", at: url.span)
       violation.help = "add the address to --listen-client-urls"
-      violation.grade = isAsked ? nil : Self.unservedURL
+      violation.grade = isInUse ? nil : Self.unservedURL
       violation.cause = "address"
       return violation
     }
+
     var violation = Violation(
       "etcd advertises client URL \(text) but serves \(scheme) on that port", at: url.span)
-    violation.cause = "\(isAsked) \(told) \(scheme)"
-    guard !isAsked else {
-      violation.help = "use \(told):// in --listen-client-urls to match the API servers"
+    // Violations with the same cause are merged into one finding.
+    violation.cause = "\(isInUse) \(advertised) \(scheme)"
+    if isInUse {
+      violation.help = "use \(advertised):// in --listen-client-urls to match the API servers"
       return violation
     }
+
     violation.grade = Self.unservedURL
     violation.help = "use \(scheme):// in --advertise-client-urls"
-    if let change = view.change(told, at: url.span, to: scheme) {
+    if let change = view.change(advertised, at: url.span, to: scheme) {
       violation.setFix("change the scheme to \(scheme)://", safety: .safe, [change])
     }
     return violation
   }
 
+  /// Finds members whose command line has --listen-client-urls but no --advertise-client-urls.
   private func missingURLViolations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
       // With a config file, etcd applies a default instead of failing.
@@ -150,6 +163,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
         invocation.incompletenessReason == nil,
         invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isCommandLine })
       else { return nil }
+
       var violation = Violation(
         "--listen-client-urls is set without --advertise-client-urls, so etcd will not start",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)

@@ -38,15 +38,17 @@ struct EtcdPeerURLNotOwn: Rule {
     return cluster.etcdClusters.flatMap { etcd in
       etcd.members.compactMap { member -> Violation? in
         guard let url = member.peerURLs.first else { return nil }
+
         let roles = view.addressRoles
         if member.peerURLs.allSatisfy({ roles[$0.value] == .loopback }) {
-          return loopback(url, of: member, in: etcd, view)
+          return loopbackViolation(url, of: member, in: etcd, view)
         }
         // A dedicated load balancer machine may also run a member, so only shared addresses count.
         let role = roles[url.value]
         guard case .shared = role, let (noun, related) = role.balancerOwner(in: cluster) else {
           return nil
         }
+
         var violation = Violation(
           "\(member.name)'s peer URL uses the \(noun) \(HostName.addressKey(url.value)), so its peers "
             + "can reach the wrong machine", of: etcd.title, at: url.span)
@@ -58,24 +60,31 @@ struct EtcdPeerURLNotOwn: Rule {
     }
   }
 
-  private func loopback(
+  /// Reports a member whose peer URLs are all on loopback.
+  private func loopbackViolation(
     _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ view: ClusterView
   ) -> Violation? {
-    let isAlone = etcd.members.count == 1
-    let remote = (isAlone ? member.clientURLs : etcd.members.flatMap(\.peerURLs)).contains {
-      view.addressRoles[$0.value] != .loopback
-        && IPAddress.parse(HostName.addressKey($0.value))?.isUnspecified != true
+    func isRoutable(_ url: Located<String>) -> Bool {
+      view.addressRoles[url.value] != .loopback
+        && IPAddress.parse(HostName.addressKey(url.value))?.isUnspecified != true
     }
-    // An etcd that is entirely on loopback is a local test setup.
-    guard remote || isAlone && member.id != nil,
-      view.violations(of: EtcdPeerURLClientPort.self).isEmpty
-    else { return nil }
+
+    // An etcd that is entirely on loopback is a local test setup. The exception is the only member of
+    // a running cluster, which has an ID.
+    let isOnlyMember = etcd.members.count == 1
+    let otherURLs = isOnlyMember ? member.clientURLs : etcd.members.flatMap(\.peerURLs)
+    let isRunningAlone = isOnlyMember && member.id != nil
+    guard otherURLs.contains(where: isRoutable) || isRunningAlone else { return nil }
+
+    // Avoid a second finding: etcd-peer-url-client-port also reports loopback peer URLs.
+    guard view.violations(of: EtcdPeerURLClientPort.self).isEmpty else { return nil }
+
     var violation = Violation(
       "\(member.name)'s peer URL is a loopback address, so "
-        + (isAlone ? "no other member can join" : "its peers cannot connect to it"),
+        + (isOnlyMember ? "no other member can join" : "its peers cannot connect to it"),
       of: etcd.title, at: url.span)
-    violation.help = (isAlone ? "before adding members, " : "") + help(member, view.cluster)
-    violation.grade = isAlone ? Self.singleMemberGrade : nil
+    violation.help = (isOnlyMember ? "before adding members, " : "") + help(member, view.cluster)
+    violation.grade = isOnlyMember ? Self.singleMemberGrade : nil
     violation.subject = HostName.urlKey(url.value)
     return violation
   }

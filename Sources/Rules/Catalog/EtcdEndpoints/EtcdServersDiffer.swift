@@ -34,24 +34,29 @@ struct EtcdServersDiffer: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     guard view.serversWithStatedLists.count > 1 else { return [] }
+
     // A list without any member has a finding of its own.
     let servers = view.serversWithStatedLists.filter {
       !staysOnOwnNode($0, view.cluster) && !$0.servers.hasUnresolvedHost
         && !endpointKeys($0, view).isEmpty
     }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
+
     let expected = endpointKeys(first, view)
     guard let other = servers.first(where: { endpointKeys($0, view) != expected }),
       let span = other.servers.span
     else { return [] }
+
+    let actual = endpointKeys(other, view)
     var violation = Violation(
       "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
-        + difference(endpointKeys(other, view), expected), at: span)
+        + difference(of: actual, from: expected), at: span)
     violation.related = [.init("list on \(first.name)", at: firstSpan)]
     violation.help =
       "list every voting member in \(view.cluster.etcdEndpointsSetting) on every API server"
-    violation.subject = EtcdServersUnknownEndpoint.subject(
-      of: endpointKeys(other, view).isSuperset(of: expected) ? first : other)
+
+    let serverMissingMembers = actual.isSuperset(of: expected) ? first : other
+    violation.subject = EtcdServersUnknownEndpoint.subject(of: serverMissingMembers)
     return [violation]
   }
 
@@ -67,15 +72,21 @@ struct EtcdServersDiffer: Rule {
   /// Returns a key for each endpoint: its member if known, or else its URL. Skips the endpoints
   /// that etcd-servers-unknown-endpoint reports.
   private func endpointKeys(_ server: APIServer, _ view: ClusterView) -> Set<String> {
-    let named = EtcdServersUnknownEndpoint.endpoints(of: server, view).map(\.text.span)
-    return Set(
-      server.servers.endpoints.filter { !named.contains($0.text.span) }.map { endpoint in
-        (endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, view.cluster))
-          .map { "member \($0)" } ?? endpoint.text.value
-      })
+    let unknownSpans = EtcdServersUnknownEndpoint.endpoints(of: server, view).map(\.text.span)
+
+    var keys: Set<String> = []
+    for endpoint in server.servers.endpoints where !unknownSpans.contains(endpoint.text.span) {
+      let member = endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, view.cluster)
+      if let member {
+        keys.insert("member \(member)")
+      } else {
+        keys.insert(endpoint.text.value)
+      }
+    }
+    return keys
   }
 
-  private func difference(_ other: Set<String>, _ expected: Set<String>) -> String {
+  private func difference(of other: Set<String>, from expected: Set<String>) -> String {
     let missing = expected.subtracting(other).count
     let extra = other.subtracting(expected).count
     if extra == 0 { return "\(missing) fewer" }

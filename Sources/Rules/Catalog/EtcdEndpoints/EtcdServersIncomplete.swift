@@ -71,111 +71,185 @@ struct EtcdServersIncomplete: Rule {
     """
   }
 
+  /// An API server's endpoint list that has some of the voting members, but not all.
+  private struct PartialList {
+    let server: APIServer
+    let span: Span
+    /// The listed voting members, as indices into the etcd cluster's `members`.
+    let listed: Set<Int>
+    /// Whether the list has only the member on the API server's own node, as kubeadm's lists do.
+    let isLocalByDesign: Bool
+  }
+
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
     guard etcd.isComplete, !etcd.voters.isEmpty else { return [] }
+
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
-    let lists = servers.map(view.voters)
+    let votersByServer = servers.map { view.voters(listedBy: $0) }
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
-    if case .namedByEndpoints = etcd.membership, Set(lists).count > 1 { return [] }
-    // Members that never started, or no longer exist, should not be listed.
-    let there = etcd.voters.count(where: \.canVote)
-    let partial = zip(servers, lists).filter { !$1.isEmpty && $1.count < there }
-    let isJoint =
+    if case .namedByEndpoints = etcd.membership, Set(votersByServer).count > 1 { return [] }
+
+    // If all lists together have no more members than etcd can lose, then losing those members
+    // takes every API server down while etcd keeps its quorum.
+    let areAllListsKnown =
       view.cluster.isControlPlaneComplete && servers.count == view.cluster.apiServers.count
-      && Set(lists.joined()).count <= etcd.tolerance
-    var spans: Set<Span> = []
-    // A shared list can be local for one API server and remote for the others, so check those
-    // first.
-    let ordered =
-      partial.filter { !view.cluster.isLocalByDesign($0, listed: $1) }
-      + partial.filter { view.cluster.isLocalByDesign($0, listed: $1) }
-    return ordered.compactMap { server, listed in
-      guard let span = server.servers.span, spans.insert(span).inserted else { return nil }
-      return violation(server, listed, isJoint, at: span, view)
-    } + unmatchedListViolations(view)
+    let affectsAllServers = areAllListsKnown && Set(votersByServer.joined()).count <= etcd.tolerance
+
+    let lists = partialLists(of: servers, votersByServer: votersByServer, in: view.cluster)
+    let violations = lists.map { list in
+      if list.isLocalByDesign, !affectsAllServers { return localMemberViolation(list, view) }
+      return missingMembersViolation(list, affectsAllServers: affectsAllServers, view)
+    }
+    return violations + unmatchedListViolations(view)
+  }
+
+  /// Returns the lists that lack a voting member. A list that API servers share is returned once.
+  private func partialLists(
+    of servers: [APIServer], votersByServer: [Set<Int>], in cluster: Cluster
+  ) -> [PartialList] {
+    // Members that never started, or no longer exist, should not be listed.
+    let expectedCount = cluster.etcd.voters.count(where: \.canVote)
+    let lists = zip(servers, votersByServer).compactMap { server, listed -> PartialList? in
+      guard !listed.isEmpty, listed.count < expectedCount, let span = server.servers.span else {
+        return nil
+      }
+      return PartialList(
+        server: server, span: span, listed: listed,
+        isLocalByDesign: cluster.isLocalByDesign(server, listed: listed))
+    }
+
+    // A shared list can be local for one API server and remote for the others. The remote case is
+    // more severe, so it comes first and is the one that is kept.
+    let remoteLists = lists.filter { !$0.isLocalByDesign }
+    let localLists = lists.filter(\.isLocalByDesign)
+    return (remoteLists + localLists).uniqued(by: \.span)
   }
 
   /// Returns a violation for each list that is too short, although its endpoints cannot be matched
   /// to members. A single such endpoint may be a load balancer in front of all of them.
   private func unmatchedListViolations(_ view: ClusterView) -> [Violation] {
-    let (cluster, etcd) = (view.cluster, view.cluster.etcd)
-    guard etcd.basis == .stated else { return [] }
-    let voters = etcd.voters.count(where: \.canVote)
-    let servers = cluster.commonAPIServer.map { [$0] } ?? cluster.apiServers
-    return servers.filter(\.servers.hasUnresolvedHost).uniqued(by: \.servers.span).compactMap {
-      server in
-      let count = server.servers.endpoints.map(\.text.value).uniqued.count
-      guard server.servers.endpoints.count(where: \.isUnresolved) > 1, count < voters,
-        let span = server.servers.span
-      else { return nil }
+    let cluster = view.cluster
+    guard cluster.etcd.basis == .stated else { return [] }
+
+    let voters = cluster.etcd.voters.count(where: \.canVote)
+    let servers = if let common = cluster.commonAPIServer { [common] } else { cluster.apiServers }
+    let unmatchedServers = servers.filter(\.servers.hasUnresolvedHost).uniqued(by: \.servers.span)
+
+    return unmatchedServers.compactMap { server in
+      let endpoints = server.servers.endpoints
+      let count = endpoints.map(\.text.value).uniqued.count
+      let mayBeLoadBalancer = endpoints.count(where: \.isUnresolved) <= 1
+      guard !mayBeLoadBalancer, count < voters, let span = server.servers.span else { return nil }
+
+      let missingCount = voters - count
       var violation = Violation(
         "only \(count) endpoints are listed for \(voters) etcd members, so the API server cannot "
           + "fail over to the rest", of: view.title(of: server), at: span)
-      violation.label = "missing \(Words.counted(voters - count, "member"))"
-      violation.risk = Risk(extent: voters - count)
+      violation.label = "missing \(Words.counted(missingCount, "member"))"
+      violation.risk = Risk(extent: missingCount)
       violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
       violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
-      EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: voters - count)
+      EtcdListFix(server: server, view: view).addPlaceholders(to: &violation, count: missingCount)
       violation.grade = Self.partialListGrade
       return violation
     }
   }
 
-  private func violation(
-    _ server: APIServer, _ listed: Set<Int>, _ isJoint: Bool, at span: Span, _ view: ClusterView
+  private func localMemberViolation(_ list: PartialList, _ view: ClusterView) -> Violation {
+    var violation = Violation(
+      "only the local etcd member is listed, so the API server goes down with it",
+      of: view.title(of: list.server), at: list.span)
+    violation.grade = Self.localMemberOnlyGrade
+    return violation
+  }
+
+  /// Returns the violation for a partial list, with a fix that completes it. `affectsAllServers` is
+  /// whether one failure that etcd tolerates can take every API server down.
+  private func missingMembersViolation(
+    _ list: PartialList, affectsAllServers: Bool, _ view: ClusterView
   ) -> Violation {
     let etcd = view.cluster.etcd
-    let missing = etcd.members.indices.filter {
-      etcd.members[$0].isPresentVoter && !listed.contains($0)
+    let server = list.server
+    let missing = etcd.members.indices.filter { index in
+      etcd.members[index].isPresentVoter && !list.listed.contains(index)
     }
-    if !isJoint, view.cluster.isLocalByDesign(server, listed: listed) {
-      var violation = Violation(
-        "only the local etcd member is listed, so the API server goes down with it",
-        of: view.title(of: server),
-        at: span)
-      violation.grade = Self.localMemberOnlyGrade
-      return violation
-    }
-    // A stray name may be a DNS alias of a missing member, so the outage is not certain.
-    let strayNames = server.servers.strayNames
-    let isFatal = strayNames.isEmpty && (isJoint || listed.count <= etcd.tolerance)
-    let voters = listed.count + missing.count
-    let count = "\(listed.count) of \(voters) etcd members \(listed.count == 1 ? "is" : "are")"
-    let effect =
-      isFatal
-      ? "losing \(listed.count == 1 ? "that member" : "those members") takes "
-        + (isJoint ? "every API server down" : "this API server down")
-      : "the API server cannot fail over to the rest"
-    let strays = EtcdServersUnknownEndpoint.endpoints(of: server, view)
-    let strayHosts = strays.compactMap { EndpointURL.parse($0.text.value)?.host }.uniqued
-    let verb = strayHosts.count == 1 ? "matches" : "match"
-    let aside = strayHosts.isEmpty ? "" : " (\(Words.few(strayHosts)) \(verb) no member)"
-    var violation = Violation(
-      "only \(count) listed\(aside), so \(effect)", of: view.title(of: server), at: span)
-    // If an endpoint was paired with its member by position, any member may be the missing one.
-    let names = missing.compactMap { view.cluster.statedName(of: etcd.members[$0]) }
-    let areKnown =
-      names.count == missing.count && !listed.contains { etcd.members[$0].hasGuessedURL }
-    violation.label =
-      "missing \(areKnown ? names.joined(separator: ", ") : Words.counted(missing.count, "member"))"
-    violation.risk = Risk(names: areKnown ? names : [], extent: missing.count)
+    let unknownEndpoints = EtcdServersUnknownEndpoint.endpoints(of: server, view)
+
+    let fault = describeList(
+      listedCount: list.listed.count, missingCount: missing.count,
+      unknownEndpoints: unknownEndpoints)
+    let (effect, grade) = consequence(of: list, affectsAllServers: affectsAllServers, in: etcd)
+    var violation = Violation("\(fault), so \(effect)", of: view.title(of: server), at: list.span)
+    violation.grade = grade
+
     // A mistyped address is both an unknown endpoint and a missing member; report it once.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
-    violation.related += strays.map {
-      .init("not an etcd member", at: $0.text.span)
+    violation.related += unknownEndpoints.map { .init("not an etcd member", at: $0.text.span) }
+
+    addAdvice(to: &violation, for: list, missing: missing, view)
+    return violation
+  }
+
+  /// Returns a phrase such as "only 2 of 3 etcd members are listed (10.0.0.9 matches no member)".
+  private func describeList(listedCount: Int, missingCount: Int, unknownEndpoints: [EtcdEndpoint])
+    -> String
+  {
+    let total = listedCount + missingCount
+    let phrase =
+      "only \(listedCount) of \(total) etcd members \(listedCount == 1 ? "is" : "are") listed"
+
+    let unknownHosts = unknownEndpoints.compactMap(\.url?.host).uniqued
+    if unknownHosts.isEmpty { return phrase }
+
+    let verb = unknownHosts.count == 1 ? "matches" : "match"
+    return "\(phrase) (\(Words.few(unknownHosts)) \(verb) no member)"
+  }
+
+  /// Returns the effect of a partial list and its grade, which is higher if the API server goes down
+  /// in a failure that etcd survives.
+  private func consequence(of list: PartialList, affectsAllServers: Bool, in etcd: EtcdCluster)
+    -> (effect: String, grade: Grade)
+  {
+    let etcdSurvivesLosingListed = affectsAllServers || list.listed.count <= etcd.tolerance
+    // A host name that matches no machine may be a DNS alias of a missing member.
+    let isOutageCertain = list.server.servers.strayNames.isEmpty
+    guard etcdSurvivesLosingListed, isOutageCertain else {
+      return ("the API server cannot fail over to the rest", Self.partialListGrade)
     }
-    violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
-    let additions = areKnown ? Words.listed(names) : "the missing members"
+
+    let members = list.listed.count == 1 ? "that member" : "those members"
+    let servers = affectsAllServers ? "every API server" : "this API server"
+    return ("losing \(members) takes \(servers) down", Self.outageRiskGrade)
+  }
+
+  /// Adds the label, risk, help and fix for the members at the indices `missing`.
+  private func addAdvice(
+    to violation: inout Violation, for list: PartialList, missing: [Int], _ view: ClusterView
+  ) {
+    let members = view.cluster.etcd.members
+    let server = list.server
+    let names = missing.compactMap { view.cluster.statedName(of: members[$0]) }
+    // If an endpoint was paired with its member by position, any member may be the missing one.
+    let areNamesKnown =
+      names.count == missing.count && !list.listed.contains { members[$0].hasGuessedURL }
+
+    let missingText =
+      areNamesKnown ? names.joined(separator: ", ") : Words.counted(missing.count, "member")
+    violation.label = "missing \(missingText)"
+    violation.risk = Risk(names: areNamesKnown ? names : [], extent: missing.count)
+
+    let additions = areNamesKnown ? Words.listed(names) : "the missing members"
     violation.help = "add \(additions) to \(view.endpointsSetting(of: server))"
     EtcdListFix(server: server, view: view).add(to: &violation, missing: missing, names: additions)
-    if !strayNames.isEmpty {
-      violation.notes.append(StrayNames.note(strayNames, owner: "member"))
-      violation.fixRisk = "a replaced name may be a DNS alias of a member"
-      if violation.fix == nil, let help = StrayNames.replacements(of: strayNames, by: names) {
-        violation.help = "\(help) in \(view.endpointsSetting(of: server))"
-      }
+
+    // A host name that matches no machine is either a typo or a DNS alias.
+    let strayNames = server.servers.strayNames
+    guard !strayNames.isEmpty else { return }
+    violation.notes.append(StrayNames.note(strayNames, owner: "member"))
+    violation.fixRisk = "a replaced name may be a DNS alias of a member"
+    if violation.fix == nil, let help = StrayNames.replacements(of: strayNames, by: names) {
+      violation.help = "\(help) in \(view.endpointsSetting(of: server))"
     }
-    return violation
   }
 }

@@ -21,47 +21,61 @@ struct EtcdServersLocalhostNoMember: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let cluster = view.cluster
-    let deaf = cluster.apiServers.flatMap { server in
+    if let violation = notListeningViolation(in: view) { return [violation] }
+    return noLocalMemberViolations(in: view)
+  }
+
+  /// Returns one violation for all loopback endpoints on which the local member does not listen.
+  private func notListeningViolation(in view: ClusterView) -> Violation? {
+    let violations = view.cluster.apiServers.flatMap { server in
       server.servers.endpoints.compactMap { endpoint -> Violation? in
         guard endpoint.url?.isLoopback == true,
           view.answer(to: endpoint) == .nobody
         else { return nil }
-        return violation(endpoint, server, "the local member does not listen there", view)
+        return violation(endpoint, server, reason: "the local member does not listen there", view)
       }
     }
-    if var first = deaf.first {
-      first.basis = .stated
-      first.related += deaf.dropFirst().map { .init("also here", at: $0.span) }
-      first.failingInvocations = deaf.flatMap(\.failingInvocations)
-      return [first]
-    }
+    guard var merged = violations.first else { return nil }
+
+    merged.basis = .stated
+    merged.related += violations.dropFirst().map { .init("also here", at: $0.span) }
+    merged.failingInvocations = violations.flatMap(\.failingInvocations)
+    return merged
+  }
+
+  /// Reports the loopback endpoints of API servers on nodes that run no etcd member.
+  private func noLocalMemberViolations(in view: ClusterView) -> [Violation] {
+    let cluster = view.cluster
     guard !view.serversWithStatedLists.isEmpty, cluster.etcd.isComplete,
       cluster.etcd.members.allSatisfy({ $0.node != nil })
     else { return [] }
+
     // If the member list is inferred, require that the same URL reaches a member on another node.
-    let isStated = cluster.etcd.basis == .stated
-    let found = cluster.apiServers.flatMap(\.servers.endpoints).filter { $0.member != nil }
-    let told = Set(found.map(\.text.value))
-    let hosts = Set(cluster.etcd.members.compactMap(\.node))
+    let isMembershipStated = cluster.etcd.basis == .stated
+    let memberEndpoints = cluster.apiServers.flatMap(\.servers.endpoints).filter {
+      $0.member != nil
+    }
+    let urlsReachingMembers = Set(memberEndpoints.map(\.text.value))
+    let etcdNodes = Set(cluster.etcd.members.compactMap(\.node))
+
     return view.serversWithStatedLists.flatMap { server -> [Violation] in
-      guard let node = server.node, !hosts.contains(node) else { return [] }
+      guard let node = server.node, !etcdNodes.contains(node) else { return [] }
       return server.servers.endpoints.compactMap { endpoint in
         guard endpoint.member == nil, endpoint.url?.isLoopback == true,
-          isStated || told.contains(endpoint.text.value)
+          isMembershipStated || urlsReachingMembers.contains(endpoint.text.value)
         else { return nil }
-        return violation(endpoint, server, "no member runs on that node", view)
+        return violation(endpoint, server, reason: "no member runs on that node", view)
       }
     }.uniqued(by: \.span)
   }
 
   private func violation(
-    _ endpoint: EtcdEndpoint, _ server: APIServer, _ what: String, _ view: ClusterView
+    _ endpoint: EtcdEndpoint, _ server: APIServer, reason: String, _ view: ClusterView
   ) -> Violation {
     let etcd = view.cluster.etcd
     var violation = Violation(
       "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
-        + "\(endpoint.text.value): \(what)", at: endpoint.text.span)
+        + "\(endpoint.text.value): \(reason)", at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
     violation.basis = etcd.basis
     violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"

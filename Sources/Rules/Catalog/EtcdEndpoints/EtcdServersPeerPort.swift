@@ -29,10 +29,14 @@ struct EtcdServersPeerPort: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.serversWithStatedLists.flatMap { server in
       server.servers.endpoints.compactMap { endpoint -> Violation? in
-        // Skip URLs without a port, which another rule reports, and those on the client port.
-        guard let url = endpoint.url, endpoint.member == nil || url.port != StandardPort.etcd,
-          endpoint.text.value.hasSubstring(":\(url.port)"), Self.isPeerPort(url, view.cluster)
-        else { return nil }
+        guard let url = endpoint.url else { return nil }
+
+        let reachesClientPort = endpoint.member != nil && url.port == StandardPort.etcd
+        if reachesClientPort { return nil }
+
+        // Another rule reports a URL without a port.
+        let hasPort = endpoint.text.value.hasSubstring(":\(url.port)")
+        guard hasPort, Self.isPeerPort(url, view.cluster) else { return nil }
         return violation(endpoint, url, server, view)
       }
     }
@@ -41,72 +45,90 @@ struct EtcdServersPeerPort: Rule {
   /// Returns whether a URL has a port that serves no clients: a member's peer port, the standard
   /// peer port, or a port that the member is not known to listen on.
   static func isPeerPort(_ url: EndpointURL, _ cluster: Cluster) -> Bool {
-    func same(_ texts: [Located<String>]) -> Bool {
+    func isURL(in texts: [Located<String>]) -> Bool {
       texts.contains { text in
-        EndpointURL.parse(text.value).map { $0.host == url.host && $0.port == url.port } ?? false
+        guard let other = EndpointURL.parse(text.value) else { return false }
+        return other.host == url.host && other.port == url.port
       }
     }
+
+    // A stated client URL serves clients, whatever its port.
     let members = cluster.etcd.members
-    if case .stated = cluster.etcd.membership, members.contains(where: { same($0.clientURLs) }) {
+    if case .stated = cluster.etcd.membership, members.contains(where: { isURL(in: $0.clientURLs) })
+    {
       return false
     }
-    return url.port == StandardPort.etcdPeer
-      || members.contains { same($0.peerURLs) }
-      || members.contains { $0.listensOnOtherPort(than: url) }
-        && !members.contains { same($0.clientURLs + $0.listenURLs) }
+
+    if url.port == StandardPort.etcdPeer { return true }
+    if members.contains(where: { isURL(in: $0.peerURLs) }) { return true }
+
+    // Several members can share a host, so another one may serve this port.
+    let hostServesOtherPort = members.contains { $0.listensOnOtherPort(than: url) }
+    return hostServesOtherPort && !members.contains { isURL(in: $0.clientURLs + $0.listenURLs) }
   }
 
   /// Returns the index of the member that an endpoint with a peer port was meant to reach.
   static func member(meantBy endpoint: EtcdEndpoint, _ cluster: Cluster) -> Int? {
     guard let url = endpoint.url, isPeerPort(url, cluster) else { return nil }
     return cluster.etcd.members.firstIndex { member in
-      (member.clientURLs + member.peerURLs).contains {
-        EndpointURL.parse($0.value)?.host == url.host
+      let memberURLs = member.clientURLs + member.peerURLs
+      if memberURLs.contains(where: { EndpointURL.parse($0.value)?.host == url.host }) {
+        return true
       }
-        || member.node.map { cluster.nodes[$0].addresses.contains { $0.value == url.host } }
-          ?? false
+
+      guard let node = member.node else { return false }
+      return cluster.nodes[node].addresses.contains { $0.value == url.host }
     }
   }
 
+  /// Returns the violation for an endpoint that has the peer port, or another wrong port such as 2397.
   private func violation(
     _ endpoint: EtcdEndpoint, _ url: EndpointURL, _ server: APIServer, _ view: ClusterView
   ) -> Violation {
     let port = clientPort(url.host, view.cluster)
-    let isElsewhere =
+    let isOtherPort =
       url.port != StandardPort.etcdPeer
       && view.cluster.etcd.members.contains { $0.listensOnOtherPort(than: url) }
     var violation = Violation(
       "port \(url.port) "
-        + (isElsewhere
+        + (isOtherPort
           ? "is not the client port of this etcd member"
           : "is etcd's peer port, not its client port"),
       of: view.title(of: server), at: endpoint.text.span)
-    violation.label = isElsewhere ? "wrong port" : "peer port"
+    violation.label = isOtherPort ? "wrong port" : "peer port"
+
+    // If all other members use the endpoint's port, this member's own port is the likelier typo.
     let others = view.cluster.etcd.members.filter { !$0.listensOnOtherPort(than: url) }
-    let areAtPort = others.allSatisfy { member in
+    let othersUseListedPort = others.allSatisfy { member in
       member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
     }
-    if isElsewhere, others.count > 1, areAtPort {
+    if isOtherPort, others.count > 1, othersUseListedPort {
       violation.help =
         "check whether the member's port \(port) is a typo; the other members use \(url.port)"
       return violation
     }
+
     violation.help = "use client port \(port) in \(view.endpointsSetting(of: server))"
-    let text = endpoint.text.value
-    let old = ":\(url.port)"
-    if endpoint.text.span.range.count == text.utf8.count,
-      let place = text.ranges(of: old).last
-    {
-      let start =
-        Int(endpoint.text.span.start)
-        + text.utf8.distance(from: text.startIndex, to: place.lowerBound)
-      let span = Span(endpoint.text.span.file, start, start + old.utf8.count)
+    if let span = span(ofPort: url.port, in: endpoint.text) {
       violation.setFix(
         "change the port to \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
     }
     return violation
   }
 
+  /// Returns the location of `:port` in a URL, or `nil` if the file does not have the URL verbatim.
+  private func span(ofPort port: Int, in url: Located<String>) -> Span? {
+    let text = url.value
+    let portText = ":\(port)"
+    let isVerbatim = url.span.range.count == text.utf8.count
+    guard isVerbatim, let portRange = text.ranges(of: portText).last else { return nil }
+
+    let offset = text.utf8.distance(from: text.startIndex, to: portRange.lowerBound)
+    let start = Int(url.span.start) + offset
+    return Span(url.span.file, start, start + portText.utf8.count)
+  }
+
+  /// Returns the client port of the member on `host`, or the standard one if it is unknown.
   private func clientPort(_ host: String, _ cluster: Cluster) -> Int {
     let urls = cluster.etcd.members.flatMap(\.clientURLs).compactMap { EndpointURL.parse($0.value) }
     return urls.first { $0.host == host && $0.port != StandardPort.etcdPeer }?.port

@@ -30,17 +30,22 @@ struct EtcdServersSchemeMismatch: Rule {
       .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
+  /// An endpoint with the wrong scheme, and the correct scheme if it is known.
+  private typealias Mismatch = (endpoint: EtcdEndpoint, expected: String?)
+
   func violations(in view: ClusterView) -> [Violation] {
     view.serversWithStatedLists.compactMap { server in
       hasTLSFiles(server, view.cluster)
-        ? refused(server, view) : violation(mismatchedEndpoints(server, view), server, view)
+        ? kubeadmViolation(server, view)
+        : violation(mismatchedEndpoints(server, view), server, view)
     }.uniqued(by: \.span)
   }
 
   /// Reports `http` endpoints in a kubeadm config that also sets TLS files, which kubeadm rejects.
-  private func refused(_ server: APIServer, _ view: ClusterView) -> Violation? {
+  private func kubeadmViolation(_ server: APIServer, _ view: ClusterView) -> Violation? {
     let plain = server.servers.endpoints.filter { $0.url?.scheme == "http" }
     guard let first = plain.first else { return nil }
+
     var violation = Violation(
       "\(first.text.value) uses http but TLS files are set, so kubeadm rejects the config",
       of: view.title(of: server), at: first.text.span)
@@ -52,17 +57,26 @@ struct EtcdServersSchemeMismatch: Rule {
   /// Returns the endpoints with the wrong scheme, each with the correct one if it is known.
   private func mismatchedEndpoints(
     _ server: APIServer, _ view: ClusterView
-  ) -> [(EtcdEndpoint, expected: String?)] {
-    let endpoints = server.servers.endpoints.compactMap { endpoint in
-      endpoint.url.flatMap { Self.hasKnownScheme($0) ? (endpoint, $0) : nil }
+  ) -> [Mismatch] {
+    let endpoints = server.servers.endpoints.compactMap {
+      endpoint -> (endpoint: EtcdEndpoint, url: EndpointURL)? in
+      guard let url = endpoint.url, Self.hasKnownScheme(url) else { return nil }
+      return (endpoint, url)
     }
-    let known = endpoints.compactMap { endpoint, url -> (EtcdEndpoint, expected: String?)? in
-      scheme(of: endpoint, url, view).map { (endpoint, $0) }
+
+    let confirmed = endpoints.compactMap { endpoint, url -> Mismatch? in
+      guard let expected = scheme(of: endpoint, url, view) else { return nil }
+      return (endpoint, expected)
     }
-    if !known.isEmpty { return known }
-    let plain = endpoints.filter { $0.1.scheme == "http" }
-    guard !plain.isEmpty, plain.count < endpoints.count else { return [] }
-    return plain.filter { view.answer(to: $0.0) != .served }.map { ($0.0, nil) }
+    if !confirmed.isEmpty { return confirmed }
+
+    // Only one scheme can work in a list that has both. Assume that http is the wrong one.
+    let httpEndpoints = endpoints.filter { $0.url.scheme == "http" }.map(\.endpoint)
+    let hasBothSchemes = !httpEndpoints.isEmpty && httpEndpoints.count < endpoints.count
+    guard hasBothSchemes else { return [] }
+    return httpEndpoints.filter { view.answer(to: $0) != .served }.map {
+      (endpoint: $0, expected: nil)
+    }
   }
 
   /// Returns whether a kubeadm config sets TLS files for its external etcd endpoints.
@@ -70,9 +84,9 @@ struct EtcdServersSchemeMismatch: Rule {
     guard server.servers.source == .list else { return false }
     return ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].contains { name in
       guard let (flag, set) = server.invocation.flag(name), flag.text != "" else { return false }
-      let found = cluster.flagSets[set]
-      guard case .namedFields = found.style else { return false }
-      return found.format == .kubeadm
+      let flagSet = cluster.flagSets[set]
+      guard case .namedFields = flagSet.style else { return false }
+      return flagSet.format == .kubeadm
     }
   }
 
@@ -83,22 +97,24 @@ struct EtcdServersSchemeMismatch: Rule {
     of endpoint: EtcdEndpoint, _ url: EndpointURL, _ view: ClusterView
   ) -> String? {
     guard let member = endpoint.member.map({ view.cluster.etcd.members[$0] }) else { return nil }
-    let told = clientScheme(member, url)
+
+    let advertised = advertisedScheme(of: member, at: url)
     switch view.answer(to: endpoint) {
     case .served, .nobody: return nil
-    case .scheme(let scheme): return told == url.scheme ? nil : scheme
+    case .scheme(let scheme): return advertised == url.scheme ? nil : scheme
     case .unknown:
       // If the members are inferred from endpoint lists, no list is more reliable than another.
       guard case .stated = view.cluster.etcd.membership else { return nil }
-      return told == url.scheme ? nil : told
+      return advertised == url.scheme ? nil : advertised
     }
   }
 
-  private func clientScheme(_ member: Member, _ url: EndpointURL) -> String? {
+  /// Returns the scheme of the member's client URLs with this host and port, if they all agree.
+  private func advertisedScheme(of member: Member, at url: EndpointURL) -> String? {
     let urls = member.clientURLs.compactMap { EndpointURL.parse($0.value) }
-    let same = urls.filter { $0.host == url.host && $0.port == url.port }
-    guard let scheme = same.first(where: Self.hasKnownScheme)?.scheme,
-      same.allSatisfy({ $0.scheme == scheme })
+    let matching = urls.filter { $0.host == url.host && $0.port == url.port }
+    guard let scheme = matching.first(where: Self.hasKnownScheme)?.scheme,
+      matching.allSatisfy({ $0.scheme == scheme })
     else { return nil }
     return scheme
   }
@@ -109,10 +125,11 @@ struct EtcdServersSchemeMismatch: Rule {
 
   /// Returns one violation, with one fix, for all wrong endpoints in a list.
   private func violation(
-    _ mismatchedEndpoints: [(EtcdEndpoint, expected: String?)], _ server: APIServer,
+    _ mismatchedEndpoints: [Mismatch], _ server: APIServer,
     _ view: ClusterView
   ) -> Violation? {
     guard let (endpoint, expected) = mismatchedEndpoints.first else { return nil }
+
     let text = endpoint.text.value
     let actual = endpoint.url?.scheme ?? ""
     let name = endpoint.member.map { view.cluster.etcd.members[$0].name } ?? "the member"
@@ -120,6 +137,7 @@ struct EtcdServersSchemeMismatch: Rule {
       expected.map { "\(text) uses \(actual), but \(name) serves \($0)" }
         ?? "\(text) uses http but other etcd endpoints use https, and only one scheme can work",
       of: view.title(of: server), at: endpoint.text.span)
+
     if let member = endpoint.member, expected != nil,
       let url = view.cluster.etcd.members[member].clientURLs.first,
       EndpointURL.parse(url.value)?.scheme == expected
@@ -127,30 +145,39 @@ struct EtcdServersSchemeMismatch: Rule {
       violation.related = [.init("\(name)'s client URL", at: url.span)]
     }
     violation.related += mismatchedEndpoints.dropFirst().map {
-      .init("also has the wrong scheme", at: $0.0.text.span)
+      .init("also has the wrong scheme", at: $0.endpoint.text.span)
     }
     violation.failingInvocations = view.invocationsWithoutEtcd([server])
     violation.help = "use \(expected ?? "https"):// in \(view.endpointsSetting(of: server))"
-    if expected != "http", view.isOnCommandLine(server.invocation),
-      server.invocation.incompletenessReason == nil, server.invocation.flag("etcd-cafile") == nil
-    {
+
+    if expected != "http", lacksCAFile(server.invocation, view) {
       // Switching to https without the TLS files would fail too, so offer no fix.
       violation.help =
         "use https://, and set --etcd-cafile, --etcd-certfile and --etcd-keyfile"
-      return violation
-    }
-    if expected == "http", server.invocation.flag("etcd-certfile") != nil {
+    } else if expected == "http", server.invocation.flag("etcd-certfile") != nil {
+      // The API server has a client certificate, so the member may be the side to change.
       violation.help = "configure \(name) to serve https, or use http:// in this endpoint"
-      return violation
-    }
-    let changes = mismatchedEndpoints.compactMap { endpoint, expected in
-      expected.flatMap { new in
-        endpoint.url?.scheme.flatMap { view.change($0, at: endpoint.text.span, to: new) }
-      }
-    }
-    if let expected, changes.count == mismatchedEndpoints.count {
+    } else if let expected, let changes = changes(correcting: mismatchedEndpoints, view) {
       violation.setFix("change the scheme to \(expected)://", safety: .safe, changes)
     }
     return violation
+  }
+
+  /// Returns whether the API server's whole command line is known and has no --etcd-cafile.
+  private func lacksCAFile(_ invocation: Invocation, _ view: ClusterView) -> Bool {
+    view.isOnCommandLine(invocation) && invocation.incompletenessReason == nil
+      && invocation.flag("etcd-cafile") == nil
+  }
+
+  /// Returns a change for each wrong scheme, or `nil` if one of them cannot be corrected.
+  private func changes(correcting mismatches: [Mismatch], _ view: ClusterView) -> [Change]? {
+    var changes: [Change] = []
+    for (endpoint, expected) in mismatches {
+      guard let expected, let actual = endpoint.url?.scheme,
+        let change = view.change(actual, at: endpoint.text.span, to: expected)
+      else { return nil }
+      changes.append(change)
+    }
+    return changes
   }
 }

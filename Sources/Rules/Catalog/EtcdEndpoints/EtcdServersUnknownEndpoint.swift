@@ -29,11 +29,14 @@ struct EtcdServersUnknownEndpoint: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard case .stated(let members) = view.cluster.etcd.membership else { return [] }
-    var spans: Set<Span> = []
-    return view.serversWithStatedLists.flatMap { server in
-      Self.endpoints(of: server, view).filter { spans.insert($0.text.span).inserted }
-        .map { violation($0, server, members, view) }
+    guard case .stated(let membersSpan) = view.cluster.etcd.membership else { return [] }
+
+    let unknown = view.serversWithStatedLists.flatMap { server in
+      Self.endpoints(of: server, view).map { (server: server, endpoint: $0) }
+    }
+    // API servers can share a list, whose endpoints are reported once.
+    return unknown.uniqued(by: \.endpoint.text.span).map { server, endpoint in
+      violation(endpoint, server, membersSpan: membersSpan, view)
     }
   }
 
@@ -53,37 +56,46 @@ struct EtcdServersUnknownEndpoint: Rule {
     }
   }
 
+  /// Returns whether an endpoint matches no member. Other rules report wrong ports and loopback URLs.
   private static func isUnknown(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
     let cluster = view.cluster
     guard endpoint.member == nil, !endpoint.isUnresolved, let url = endpoint.url,
       !EtcdServersPeerPort.isPeerPort(url, cluster), !url.isLoopback
     else { return false }
-    // An etcd process serves this URL, so the member list is at fault, not the endpoint.
-    let told = cluster.invocations(of: .etcd).flatMap { view.urls(of: "advertise-client-urls", $0) }
-    return !told.contains { $0.value.host == url.host && $0.value.port == url.port }
+    // If an etcd process advertises this URL, the member list is at fault, not the endpoint.
+    let advertised = cluster.invocations(of: .etcd).flatMap {
+      view.urls(of: "advertise-client-urls", $0)
+    }
+    return !advertised.contains { $0.value.host == url.host && $0.value.port == url.port }
   }
 
   private func violation(
-    _ endpoint: EtcdEndpoint, _ server: APIServer, _ members: Span, _ view: ClusterView
+    _ endpoint: EtcdEndpoint, _ server: APIServer, membersSpan: Span, _ view: ClusterView
   ) -> Violation {
+    // A stray name matches no machine, but may still reach a member as a DNS alias.
     let strayNames = server.servers.strayNames
-    let isAlone = server.servers.members.isEmpty && strayNames.isEmpty
+    let reachesNoMember = server.servers.members.isEmpty && strayNames.isEmpty
     var violation = Violation(
       "\(endpoint.text.value) is not an etcd member"
-        + (isAlone ? ", and the API server lists no other member to connect to" : ""),
+        + (reachesNoMember ? ", and the API server lists no other member to connect to" : ""),
       of: view.title(of: server), at: endpoint.text.span)
-    violation.related = [.init("etcd members defined here", at: members)]
+    violation.related = [.init("etcd members defined here", at: membersSpan)]
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
-    violation.grade = isAlone ? Self.allUnknownGrade : nil
+    violation.grade = reachesNoMember ? Self.allUnknownGrade : nil
     violation.subject = Self.subject(of: server)
+
     if endpoint.doubt == .strayName {
       let members = view.cluster.etcd.members
       let unlisted = members.indices.filter { !server.servers.members.contains($0) }
-      let names = unlisted.compactMap { view.cluster.statedName(of: members[$0]) }
-      violation.help = StrayNames.replacements(of: strayNames, by: names) ?? violation.help
+      let unlistedNames = unlisted.compactMap { view.cluster.statedName(of: members[$0]) }
+      if let help = StrayNames.replacements(of: strayNames, by: unlistedNames) {
+        violation.help = help
+      }
       violation.notes = [StrayNames.note(strayNames, owner: "member")]
     }
-    if isAlone, view.voters(listedBy: server).isEmpty {
+
+    // Rewrite a list that has no member. If it has one, removing this endpoint is enough.
+    if reachesNoMember, view.voters(listedBy: server).isEmpty {
       setFixForStaleList(of: server, in: &violation, view)
     } else if !server.servers.members.isEmpty, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")
@@ -96,7 +108,7 @@ struct EtcdServersUnknownEndpoint: Rule {
     return violation
   }
 
-  /// A list without any member needs all of them, which is one fix for all of its endpoints.
+  /// Sets a fix that replaces a list without any member by the URLs of all voting members.
   private func setFixForStaleList(
     of server: APIServer, in violation: inout Violation, _ view: ClusterView
   ) {
@@ -104,6 +116,7 @@ struct EtcdServersUnknownEndpoint: Rule {
     let voters = members.indices.filter { members[$0].isPresentVoter }
     let names = Words.listed(voters.compactMap { view.cluster.statedName(of: members[$0]) })
 
+    // The shared cause merges the violations of all endpoints in the list into one.
     violation.cause = violation.subject
     violation.help = "list the client URLs of \(names) in \(view.endpointsSetting(of: server))"
     EtcdListFix(server: server, view: view).add(to: &violation, missing: voters, names: names)
