@@ -11,7 +11,8 @@ package enum ProfileChoice {
   /// Returns `standard` if the cluster is meant to be highly available, and `lab` otherwise.
   package static func automatic(for cluster: Cluster) -> Profile {
     // All nodes of a kind cluster are containers on one machine.
-    cluster.formats.contains(.kind) ? .lab : intendsHighAvailability(cluster) ? .standard : .lab
+    if cluster.formats.contains(.kind) { return .lab }
+    return intendsHighAvailability(cluster) ? .standard : .lab
   }
 
   /// Returns whether the config shows that the cluster is meant to be highly available: it has

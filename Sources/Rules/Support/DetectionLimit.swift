@@ -47,7 +47,8 @@ struct DetectionLimit {
     let known = stated.compactMap(\.self).min()
     // Kubelets that connect to every API server directly do not depend on the load balancer.
     let isWaitedFor = cluster.stated.kubeletPath?.value != .everyServer
-    grace = isWaitedFor ? (managers.isEmpty ? standard : known).map { $0 / 1_000_000 } : nil
+    let graceNanoseconds = managers.isEmpty ? standard : known
+    grace = isWaitedFor ? graceNanoseconds.map { $0 / 1_000_000 } : nil
     let electors = cluster.controllerManagers + cluster.schedulers
     renewDeadline = electors.filter { $0.path == .endpoint }.compactMap { elector in
       view.election(of: elector.invocation).renewDeadline.value.map { $0 / 1_000_000 }

@@ -4,7 +4,7 @@ import Syntax
 
 extension Cluster {
   /// Returns where a machine, component or failure domain is defined.
-  func place(of element: Element) -> Span? {
+  func definitionSpan(of element: Element) -> Span? {
     let name = element.name
     return switch element.failureClass {
     case .etcdMember: etcd.members.first { $0.name == name }?.span
@@ -21,21 +21,30 @@ extension ClusterView {
   /// Returns the lines that make the loss of these elements an outage: those that put the etcd
   /// members, a dependency, the load balancers or the nodes into the lost failure domains.
   func causes(ofLosing lost: [Element]) -> [Span] {
-    func spans(_ places: [FailureDomain]) -> [Span] {
-      places.filter { place in
-        place.names.contains { lost.contains(Element(.domain(place.level), $0)) }
+    func lostSpans(in domains: [FailureDomain]) -> [Span] {
+      domains.filter { domain in
+        domain.names.contains { lost.contains(Element(.domain(domain.level), $0)) }
       }.map(\.span).uniqued
     }
+
     let dependencies = assessment.dependencies(stopping: .controlPlane, afterFailing: lost)
     if !dependencies.isEmpty {
-      return dependencies.flatMap { [$0.span] + spans($0.replicas.flatMap(\.domains)) }
+      return dependencies.flatMap { [$0.span] + lostSpans(in: $0.replicas.flatMap(\.domains)) }
     }
-    let balancers = cluster.balancers.map { spans(cluster.places($0.domains, on: $0.node)) }
-    let hasAllBalancers = !balancers.isEmpty && !balancers.contains(where: \.isEmpty)
-    let members = cluster.etcd.voters.flatMap { cluster.places($0.domains, on: $0.node) }
-    let hasQuorum = assessment.afterFailing(lost)[.etcdQuorum] != .down
-    let found =
-      (hasQuorum ? [] : spans(members)) + (hasAllBalancers ? balancers.flatMap(\.self) : [])
-    return found.isEmpty ? spans(cluster.places) : found.uniqued
+
+    var causes: [Span] = []
+    let losesQuorum = assessment.afterFailing(lost)[.etcdQuorum] == .down
+    if losesQuorum {
+      let voterDomains = cluster.etcd.voters.flatMap { cluster.places($0.domains, on: $0.node) }
+      causes += lostSpans(in: voterDomains)
+    }
+
+    let spansByBalancer = cluster.balancers.map {
+      lostSpans(in: cluster.places($0.domains, on: $0.node))
+    }
+    let losesAllBalancers = spansByBalancer.allSatisfy { !$0.isEmpty }
+    if losesAllBalancers { causes += spansByBalancer.joined() }
+
+    return causes.isEmpty ? lostSpans(in: cluster.places) : causes.uniqued
   }
 }

@@ -72,7 +72,11 @@ extension ClusterView {
     guard set.format == .kubeadm || set.format == .staticPod, version.major == 1,
       version.minor >= 22
     else { return nil }
-    return Release(major: 3, minor: version.minor < 34 ? 5 : version.minor < 37 ? 6 : 7)
+    return switch version.minor {
+    case ..<34: Release(major: 3, minor: 5)
+    case ..<37: Release(major: 3, minor: 6)
+    default: Release(major: 3, minor: 7)
+    }
   }
 
   /// The etcd that Talos bundles, if that is known to be 3.7, as it is since Talos 1.14.

@@ -149,7 +149,9 @@ struct APIServerFleetFlagsDiffer: Rule {
 
   private func describe(_ text: String, _ kind: Kind) -> String {
     if text.isEmpty { return "not set" }
-    return kind == .presence ? "set" : kind == .count ? "set to \(text)" : "`\(text.prefix(60))`"
+    if kind == .presence { return "set" }
+    if kind == .count { return "set to \(text)" }
+    return "`\(text.prefix(60))`"
   }
 }
 

@@ -64,8 +64,13 @@ struct EtcdElectionTimeoutRange: Rule {
     let ratio = EtcdTiming.recommendedHeartbeatRatio
     let keepsElection = election >= ratio && election <= EtcdTiming.maximumElectionTimeout
     let newHeartbeat =
-      heartbeat > 0
-      ? heartbeat : keepsElection ? election / ratio : EtcdTiming.defaultHeartbeat
+      if heartbeat > 0 {
+        heartbeat
+      } else if keepsElection {
+        election / ratio
+      } else {
+        EtcdTiming.defaultHeartbeat
+      }
     let newElection = keepsElection ? election : newHeartbeat.saturatingMultiply(ratio)
     guard newElection <= EtcdTiming.maximumElectionTimeout else { return nil }
 

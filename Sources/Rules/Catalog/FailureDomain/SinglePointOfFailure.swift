@@ -108,7 +108,13 @@ struct SinglePointOfFailure: Rule {
     let names = open.map(\.name)
     let few = Words.few(names, limit: 3)
     let subject =
-      isMachine ? few : open.count == 1 ? Words.named(noun, names) : "\(Words.plural(noun)) \(few)"
+      if isMachine {
+        few
+      } else if open.count == 1 {
+        Words.named(noun, names)
+      } else {
+        "\(Words.plural(noun)) \(few)"
+      }
     let balancers = openForEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
     let unnamed = isMachine ? view.cluster.unnamedSubject(for: names) : nil
     let claim =
@@ -116,7 +122,7 @@ struct SinglePointOfFailure: Rule {
       ?? "\(subject) \(open.count == 1 ? "is" : "are each")"
     var violation = Violation(
       "\(claim) a single point of failure",
-      at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
+      at: balancers ?? view.cluster.definitionSpan(of: first) ?? view.cluster.anchor)
     violation.risk = Risk(failureClass.name, names: unnamed == nil ? names : [], extent: open.count)
     let effect =
       balancers == nil ? effect(ofLosing: first, assessment) : "makes the API unavailable"

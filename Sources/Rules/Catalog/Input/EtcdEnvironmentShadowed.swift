@@ -131,11 +131,13 @@ struct EtcdEnvironmentShadowed: Rule {
     }
     guard changes.count == duplicates.count, let first = duplicates.first else { return nil }
     let title =
-      duplicates.count > 1
-      ? "remove the duplicate settings"
-      : first.variable.text?.isEmpty == true
-        ? "remove the empty variable"
-        : "remove --\(first.flag.name), which has the same value as the variable"
+      if duplicates.count > 1 {
+        "remove the duplicate settings"
+      } else if first.variable.text?.isEmpty == true {
+        "remove the empty variable"
+      } else {
+        "remove --\(first.flag.name), which has the same value as the variable"
+      }
     return Fix(title, safety: .safe, changes)
   }
 }

@@ -63,9 +63,11 @@ struct PlaceholderLeft: Rule {
     let values = marks.compactMap(\.madeUpValue).uniqued
     let names = values.filter { $0.placedMachines == nil }.map(\.text).uniqued
     let fault =
-      names.isEmpty
-      ? "a fix guessed \(Words.listed(values.map(\.note)))"
-      : "\(Words.few(names)) \(names.count == 1 ? "is a placeholder" : "are placeholders") from a fix"
+      switch names.count {
+      case 0: "a fix guessed \(Words.listed(values.map(\.note)))"
+      case 1: "\(Words.few(names)) is a placeholder from a fix"
+      default: "\(Words.few(names)) are placeholders from a fix"
+      }
     var violation = Violation(
       "\(fault), so the verdict may not hold for the real cluster", at: first.span)
     func noun(_ mark: TextMark) -> String {
@@ -76,10 +78,13 @@ struct PlaceholderLeft: Rule {
       .init(noun($0) == noun(first) ? "another \(noun($0))" : noun($0), at: $0.span)
     }
     let cleanup =
-      values.contains { $0.placedMachines != nil }
-      ? ", then delete the \(Words.noun("comment", for: marks.count))"
-      : names.allSatisfy { $0.hasPrefix(MadeUpValue.prefix) }
-        ? "" : "; if a value is already right, delete its `# replace:` comment"
+      if values.contains(where: { $0.placedMachines != nil }) {
+        ", then delete the \(Words.noun("comment", for: marks.count))"
+      } else if names.allSatisfy({ $0.hasPrefix(MadeUpValue.prefix) }) {
+        ""
+      } else {
+        "; if a value is already right, delete its `# replace:` comment"
+      }
     violation.help = MadeUpValue.instruction(for: values) { Words.few($0) } + cleanup
     violation.grade = Self.madeUpGrade
     return violation

@@ -66,7 +66,11 @@ struct ControlPlaneEndpointIsANode: Rule {
     // Without a load balancer, kubespray writes the first node's address into the kubeadm config.
     let isDefault =
       cluster.installer == .kubespray && cluster.formats.contains(.kubeadm) && index == 0
-    violation.grade = !isBesides ? own : isDefault ? Self.kubesprayDefault : Self.nodeLocal
+    if isBesides {
+      violation.grade = isDefault ? Self.kubesprayDefault : Self.nodeLocal
+    } else {
+      violation.grade = own
+    }
     return [violation]
   }
 }

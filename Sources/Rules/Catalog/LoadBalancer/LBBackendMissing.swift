@@ -111,9 +111,10 @@ struct LBBackendMissing: Rule {
       ? Words.counted(missing.count, "API server")
       : Words.listed(missing.map { cluster.apiServers[$0].name })
     let total = Words.counted(cluster.apiServers.count, "API server")
+    let verb = missing.count == 1 ? "is" : "are"
     var violation = Violation(
       "\(balancer.name) routes to \(left == 0 ? "0" : "only \(left)") of \(total)"
-        + (isInferred ? "" : ": \(names) \(missing.count == 1 ? "is" : "are") missing"), at: list)
+        + (isInferred ? "" : ": \(names) \(verb) missing"), at: list)
     violation.label = "does not route to \(names)"
     violation.subject = balancer.name
     violation.risk = Risk(
@@ -140,10 +141,13 @@ struct LBBackendMissing: Rule {
       !mistypedBackends.contains { $0.backend.text.span == stranger.text.span }
     }.map { .init("not an API server", at: $0.text.span) }
     violation.help =
-      disabled.count == missing.count
-      ? "enable the \(Words.noun("backend", for: missing.count)) for \(names)"
-      : mistypedBackends.count == missing.count
-        ? "correct the backend address for \(names)" : "add \(names) to the backends"
+      if disabled.count == missing.count {
+        "enable the \(Words.noun("backend", for: missing.count)) for \(names)"
+      } else if mistypedBackends.count == missing.count {
+        "correct the backend address for \(names)"
+      } else {
+        "add \(names) to the backends"
+      }
     return violation
   }
 

@@ -71,9 +71,13 @@ struct LBHealthCheckPlainHTTP: Rule {
       if checks.failOpen { violation.grade = .failsOpen }
       let changes = checks.map { Self.change($0, view.cluster) }
       let help =
-        changes.contains(.probeReadyz)
-        ? "probe /readyz over HTTPS"
-        : changes.contains(.probeTCP) ? "use a TCP health check" : "probe over HTTPS"
+        if changes.contains(.probeReadyz) {
+          "probe /readyz over HTTPS"
+        } else if changes.contains(.probeTCP) {
+          "use a TCP health check"
+        } else {
+          "probe over HTTPS"
+        }
       violation.help =
         changes.contains(.probeTCP)
         ? help : help + checks.haproxyHint("check-ssl", in: view.cluster)

@@ -165,7 +165,11 @@ struct LBHealthCheckRefused: Rule {
     guard item.alwaysFails, let statuses = item.answer.statuses else { return nil }
     let check = item.check
     if check.canNeverPass {
-      return check.kind.value == .tls ? .greeting : check.kind.value == .tcp ? .text : .silence
+      return switch check.kind.value {
+      case .tls: .greeting
+      case .tcp: .text
+      default: .silence
+      }
     }
     guard check.kind.value == .https else { return nil }
     let path = check.path?.value ?? "/"

@@ -55,8 +55,11 @@ struct LBHealthCheckWrongPath: Rule {
       violation.label = "expected /readyz"
       violation.help = "probe /readyz instead"
       violation.grade =
-        path == "/healthz"
-        ? Self.healthzGrade : path == "/livez" ? Self.livezGrade : Self.otherPathGrade
+        switch path {
+        case "/healthz": Self.healthzGrade
+        case "/livez": Self.livezGrade
+        default: Self.otherPathGrade
+        }
       violation.concernsDefaultValue = checks[0].check.path?.isStated == false
       let places = Set(checks.compactMap { $0.check.path?.span })
       if !places.isEmpty, checks.allSatisfy({ Self.canProbeReadyz($0, view.cluster) }) {

@@ -50,8 +50,11 @@ struct LBNoHealthCheck: Rule {
       if balancer.hasAllBackends, balancer.listedBackends.count == 1 { return nil }
       let count = item.backends.count
       let backends =
-        item.backends.isEmpty
-        ? "its backends" : count == 1 ? item.backends[0].text.value : "\(count) backends"
+        switch count {
+        case 0: "its backends"
+        case 1: item.backends[0].text.value
+        default: "\(count) backends"
+        }
       var violation = Violation(
         "\(item.name) has no health check for \(backends), so it keeps routing to "
           + "\(count == 1 ? "that backend" : "them") after a failure", at: span)
@@ -63,10 +66,13 @@ struct LBNoHealthCheck: Rule {
       // nginx has no active health checks; it only counts failed connections.
       let isNginx = balancer.format == .nginx
       let help =
-        isNginx
-        ? "set max_fails above 0"
-        : balancer.format == .haproxy
-          ? "add `check` to every `server` line" : "enable a health check for every backend"
+        if isNginx {
+          "set max_fails above 0"
+        } else if balancer.format == .haproxy {
+          "add `check` to every `server` line"
+        } else {
+          "enable a health check for every backend"
+        }
       violation.help = help
       violation.subject = item.subject
       if Self.wouldPass(item, view.cluster) {

@@ -205,11 +205,13 @@ struct LBOutOfReach: Rule {
       // If all backends use the same port, the API server is the one to change.
       let isOdd = isSome && Set(all.map { HostPort.parse($0.text.value)?.port }).count == 1
       violation.help =
-        listener.address != nil
-        ? "set --bind-address=0.0.0.0 on kube-apiserver"
-        : isOdd
-          ? "set --secure-port to the port that the other API servers use"
-          : "change the backend port to \(listener.port)"
+        if listener.address != nil {
+          "set --bind-address=0.0.0.0 on kube-apiserver"
+        } else if isOdd {
+          "set --secure-port to the port that the other API servers use"
+        } else {
+          "change the backend port to \(listener.port)"
+        }
       let places = same.compactMap { _, backend, _ in
         HostPort.parse(backend.text.value)?.port
           .flatMap { view.place(ofPort: $0, at: backend.text.span) }

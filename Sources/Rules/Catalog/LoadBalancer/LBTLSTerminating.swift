@@ -93,9 +93,13 @@ struct LBTLSTerminating: Rule {
       let announces = balancer.mismatch?.value == .announces
       let awaits = balancer.mismatch?.value == .awaitsHeader
       violation.label =
-        announces
-        ? "sent before the TLS handshake"
-        : awaits ? "requires a PROXY header" : "prevents TLS passthrough"
+        if announces {
+          "sent before the TLS handshake"
+        } else if awaits {
+          "requires a PROXY header"
+        } else {
+          "prevents TLS passthrough"
+        }
       violation.help =
         awaits || announces
         ? "disable the PROXY protocol" : "use TLS passthrough" + Self.passthroughHint(balancer)
@@ -103,9 +107,13 @@ struct LBTLSTerminating: Rule {
       let isDoubled = balancer.mismatch?.value == .wrapsTwice
       if isDoubled || announces || balancer.endsTLS?.value == "http" {
         let title =
-          isDoubled
-          ? "use TLS only for health checks"
-          : announces ? "disable the PROXY protocol" : "use `mode tcp`"
+          if isDoubled {
+            "use TLS only for health checks"
+          } else if announces {
+            "disable the PROXY protocol"
+          } else {
+            "use `mode tcp`"
+          }
         violation.setFix(
           title, safety: isDoubled || announces ? .safe : .unsafe,
           [.changeBalancer(index, .passThroughTLS)]

@@ -144,7 +144,9 @@ struct RequirementUnmet: Rule {
     let label =
       witness.count == 1
       ? "\(view.cluster.loss(of: witness)) is a single point of failure" : "lost together"
-    violation.related += witness.compactMap(view.cluster.place).uniqued.map { .init(label, at: $0) }
+    violation.related += witness.compactMap(view.cluster.definitionSpan).uniqued.map {
+      .init(label, at: $0)
+    }
     violation.notes += [Self.incompleteInputNote(view)].compactMap { witness.isEmpty ? nil : $0 }
     guard view.offersAdvice else { return }
     violation.causes = witness.isEmpty ? [] : view.causes(ofLosing: witness)
@@ -191,7 +193,8 @@ struct RequirementUnmet: Rule {
     let hundredths = Int64(clamping: Int((value * 100).rounded()))
     let text = "\(hundredths / 100)"
     let rest = hundredths % 100
-    return rest == 0 ? text : "\(text).\(rest < 10 ? "0" : "")\(rest)"
+    if rest == 0 { return text }
+    return "\(text).\(rest < 10 ? "0" : "")\(rest)"
   }
 
   private func seconds(_ value: Double) -> String {

@@ -79,12 +79,14 @@ struct FlagNotInVersion: Rule {
   ) -> Violation? {
     let state = lifetime.state(in: release)
     guard state != .known else { return nil }
-    let text =
-      state == .notYet
-      ? "does not support --\(stated.name) yet"
-        + (lifetime.first.map { " (added in \($0))" } ?? "")
-      : "no longer supports --\(stated.name)"
-        + (lifetime.gone.map { $0 == release ? "" : " (removed in \($0))" } ?? "")
+    var text: String
+    if state == .notYet {
+      text = "does not support --\(stated.name) yet"
+      if let first = lifetime.first { text += " (added in \(first))" }
+    } else {
+      text = "no longer supports --\(stated.name)"
+      if let gone = lifetime.gone, gone != release { text += " (removed in \(gone))" }
+    }
     var violation = Violation(
       "\(stated.program) \(text), so it will not start", at: stated.first.nameSpan)
     violation.related = stated.related
