@@ -28,19 +28,22 @@ struct ClusterSpecReader {
   /// The keys of `spec` that list or count machines.
   static let machineKeys = ["controlPlane", "etcd", "loadBalancers"]
 
+  /// Reads the version, the control-plane nodes, etcd and the number of workers.
   mutating func readTopology(of spec: DataNode) {
     part.kubernetesVersion = spec.located("kubernetesVersion")
     if let controlPlane = spec["controlPlane"], controlPlane.kind == .mapping {
-      readControlPlane(controlPlane, key: spec.entry("controlPlane")?.key)
+      readControlPlane(controlPlane)
     }
     if let etcd = spec.entry("etcd") { readEtcd(etcd.value, key: etcd.key) }
     readMaintenance(spec)
-    if let workers = spec["workers"] {
-      let count = workers.kind == .mapping ? workers["count"] : workers
-      part.stated.workers = count.flatMap { node in
-        node.int().flatMap { $0 < 0 ? nil : Located($0, node.span) }
-      }
-    }
+    if let workers = spec["workers"] { part.stated.workers = Self.workerCount(in: workers) }
+  }
+
+  /// Reads `workers: 5` or `workers: {count: 5}`.
+  private static func workerCount(in workers: DataNode) -> Located<Int>? {
+    let countNode = workers.kind == .mapping ? workers["count"] : workers
+    guard let countNode, let count = countNode.int(), count >= 0 else { return nil }
+    return Located(count, countNode.span)
   }
 
   /// Reads the remaining keys of `spec`, whose values `section` returns.
@@ -48,38 +51,55 @@ struct ClusterSpecReader {
     if let profile = section("profile")?.located {
       part.stated.profile = Located(Profile(rawValue: profile.value), profile.span)
     }
-    part.stated.levels = (section("failureDomains")?.texts ?? []).filter(checkDomainType)
-      .map(\.value)
+    part.stated.levels = readDomainTypes(section("failureDomains"))
     part.stated.otherDatastore = section("datastore")?.located?.map(DatastoreName.of)
     if let tool = section("managedBy").flatMap({ ManagingTool(option: $0.text) }) {
       part.stated.management = Management(tool, evidence: .declaration)
     }
+
     if let balancers = section("loadBalancers") { readBalancers(balancers) }
-    for source in section("sources")?.children ?? [] {
-      guard let path = source.located("path") ?? source.located else { continue }
-      part.sources.append(SourceFact(path: path, node: source.located("node")))
-    }
+    readSources(section("sources"))
     readDependencies(in: section)
+
     var requirementsReader = RequirementsReader()
     part.stated.requirements = requirementsReader.requirements(section("requirements"))
     part.stated.assumptions = requirementsReader.assumptions(section("assumptions"))
     facts.add(requirementsReader.problems)
     checkAssumptions(section("assumptions"))
-    let partial = (section("partial")?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }
-    markPartial(Set(partial))
-    let seen = Set((section("seen")?.texts ?? []).compactMap { SeenList(rawValue: $0.value) })
-    if seen.contains(.nodes) { part.nodesStatedAt = nil }
-    if seen.contains(.members) { part.memberList = .partial }
+
+    // These two come last, because they qualify the lists that have been read.
+    markPartial(section("partial"))
+    markSeen(section("seen"))
+  }
+
+  /// Reads `failureDomains: [zone, rack]`. Reserved names are reported and skipped.
+  private func readDomainTypes(_ list: DataNode?) -> [String] {
+    var types: [String] = []
+    for name in list?.texts ?? [] {
+      guard checkDomainType(name) else { continue }
+      types.append(name.value)
+    }
+    return types
+  }
+
+  /// Reads `sources: [haproxy.cfg, {path: etcd.yaml, node: cp1}]`.
+  private mutating func readSources(_ list: DataNode?) {
+    for source in list?.children ?? [] {
+      guard let path = source.located("path") ?? source.located else { continue }
+      part.sources.append(SourceFact(path: path, node: source.located("node")))
+    }
   }
 
   /// Reports likely typos in component types, which would otherwise be silently ignored. Other
   /// unknown names are allowed, because another file may define that failure-domain type.
   private mutating func checkAssumptions(_ node: DataNode?) {
     guard let node, node.kind == .mapping else { return }
-    let places =
+
+    let domains =
       part.nodes.flatMap(\.domains) + part.members.flatMap(\.domains)
       + part.balancers.flatMap(\.domains)
-    let known = FailureClass.names + part.stated.levels + places.map(\.level)
+    let known = FailureClass.names + part.stated.levels + domains.map(\.level)
+
     for entry in node.entries where !known.contains(entry.key.text) {
       guard let guess = Spelling.nearest(to: entry.key.text, among: known) else { continue }
       facts.report(
@@ -89,7 +109,8 @@ struct ClusterSpecReader {
   }
 
   /// Marks the lists named in `partial` as incomplete.
-  private mutating func markPartial(_ partial: Set<PartialList>) {
+  private mutating func markPartial(_ names: DataNode?) {
+    let partial = (names?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }
     if partial.contains(.nodes) {
       part.nodesStatedAt = nil
       part.stated.isPartialView = true
@@ -98,11 +119,21 @@ struct ClusterSpecReader {
     if partial.contains(.loadBalancers) { part.stated.balancersStatedAt = nil }
   }
 
-  private mutating func readControlPlane(_ node: DataNode, key: DataNode?) {
+  /// Marks the lists named in `seen` as inferred from other files, so that their length is not a
+  /// stated count.
+  private mutating func markSeen(_ names: DataNode?) {
+    let seen = (names?.texts ?? []).compactMap { SeenList(rawValue: $0.value) }
+    if seen.contains(.nodes) { part.nodesStatedAt = nil }
+    if seen.contains(.members) { part.memberList = .partial }
+  }
+
+  /// Reads `controlPlane`: the endpoint, the nodes, and the component settings that all nodes share.
+  private mutating func readControlPlane(_ node: DataNode) {
     part.endpoint = node.located("endpoint").flatMap(endpoint)
     part.stated.managedProvider = node.located("runBy")
     part.endpointPolicy = node.choice("etcdEndpoints")
-    readNodes(node, key: key)
+    readNodes(node)
+
     for (name, component) in Component.sectionKeys {
       guard let settings = node[name] else { continue }
       readFlags(of: settings, component: component, machines: .all)
@@ -117,42 +148,50 @@ struct ClusterSpecReader {
       facts.report("endpoint must be a host, host:port or URL, such as 10.0.0.9:6443", text.span)
       return nil
     }
-    return text.map {
-      url.scheme == nil
-        ? String($0.prefix { $0 != "/" }) : HostPort(host: url.host, port: url.port).text
+
+    if url.scheme == nil {
+      let withoutPath = text.value.prefix { $0 != "/" }
+      return Located(String(withoutPath), text.span)
     }
+    return Located(HostPort(host: url.host, port: url.port).text, text.span)
   }
 
-  private mutating func readNodes(_ node: DataNode, key: DataNode?) {
+  /// Reads the nodes of `controlPlane` from its `nodes` list, or generates them from `count` or `zones`.
+  private mutating func readNodes(_ node: DataNode) {
     if let list = node.entry("nodes"), list.value.kind == .sequence {
       part.nodesStatedAt =
         list.value.count == 0 ? list.key.span.union(list.value.span) : list.key.span
       for item in list.value.items { readNode(item) }
       // If no item could be read, the number of nodes is unknown rather than zero.
       if part.nodes.isEmpty, list.value.count > 0 { part.nodesStatedAt = nil }
+
       checkCountsMatchList(
         in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
       checkUnique(part.nodes.map { Located($0.name, $0.span) }, "node")
-    } else if let (slots, place) = counted(node, "controlPlane") {
+    } else if let (slots, statedAt) = counted(node, "controlPlane") {
       part.nodes = slots.enumerated().map { index, slot in
         var fact = NodeFact(name: "master-\(index + 1)", span: slot.span)
         fact.domains = slot.domains
-        (fact.hasGeneratedName, fact.hasPlaceholderName) = (true, true)
+        fact.hasGeneratedName = true
+        fact.hasPlaceholderName = true
         return fact
       }
-      part.nodesStatedAt = place
+      part.nodesStatedAt = statedAt
     }
   }
 
+  /// Reads one item of `nodes`: a name, an IP address, or a mapping such as `{name: cp1, address: …}`.
   private mutating func readNode(_ item: DataNode) {
     guard part.nodes.count < ClusterSchema.maxListCount else { return }
     guard item.kind == .mapping else {
       guard let name = item.located else { return }
       var fact = NodeFact(name: name.value, span: name.span)
       if IPAddress.parse(name.value) != nil { fact.address = name }
-      return part.nodes.append(fact)
+      part.nodes.append(fact)
+      return
     }
     guard let name = item.located("name") else { return }
+
     var fact = NodeFact(name: name.value, span: name.span)
     fact.address = item.located("address")
     fact.otherAddresses = item["otherAddresses"]?.texts ?? []
@@ -162,6 +201,7 @@ struct ClusterSpecReader {
     }
     fact.endpointPolicy = item.choice("etcdEndpoints")
     part.nodes.append(fact)
+
     for (key, component) in Component.sectionKeys {
       if let settings = item[key] {
         readFlags(of: settings, component: component, machines: .named(name.value))
@@ -169,6 +209,7 @@ struct ClusterSpecReader {
     }
   }
 
+  /// Reads `loadBalancers`, which is a list or a shorthand mapping.
   mutating func readBalancers(_ node: DataNode) {
     part.stated.balancersStatedAt = node.span
     if node.kind == .sequence {
@@ -179,11 +220,14 @@ struct ClusterSpecReader {
     }
   }
 
+  /// Generates the load balancers for a shorthand such as `{kind: haproxy, count: 2, vip: 10.0.0.9}`.
   private mutating func expandBalancers(_ node: DataNode) {
     let kind = node["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
     var slots = counted(node, "loadBalancers")?.slots ?? []
-    if node["count"] == nil, node["zones"] == nil, let detail = node["kind"] ?? node["vip"] {
-      slots = [(detail.span, [])]
+
+    let isUncounted = node["count"] == nil && node["zones"] == nil
+    if isUncounted, let detail = node["kind"] ?? node["vip"] {
+      slots = [(span: detail.span, domains: [])]
       // One entry stands for every instance of kube-vip or a managed service. Otherwise the number is unknown.
       if kind.isSelfHosted, kind != .kubeVIP { part.stated.balancersStatedAt = nil }
     }
@@ -198,9 +242,11 @@ struct ClusterSpecReader {
     }
   }
 
+  /// Reads one item of `loadBalancers`: a name or a mapping.
   private mutating func readBalancer(_ item: DataNode) {
     guard part.balancers.count < ClusterSchema.maxListCount else { return }
     guard let name = item.located ?? item.located("name") else { return }
+
     var fact = LoadBalancerFact(name: name.value, span: name.span)
     fact.kind = item["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
     fact.node = item.located("node")
@@ -211,6 +257,7 @@ struct ClusterSpecReader {
     if let list = item["backends"], list.kind == .sequence {
       fact.backends = Located(list.texts.map { BackendFact(text: $0, entry: $0.span) }, list.span)
     }
+
     if let node = fact.node, part.isWhole, !part.nodes.contains(where: { $0.name == node.value }) {
       facts.report(
         "load balancer \(fact.name) is on node `\(node.value)`, which is not listed in "

@@ -19,16 +19,21 @@ package enum HaplanFormat: Format {
   /// Returns whether a document is a spec or a plan request, rather than a description.
   static func isSpec(_ root: DataNode) -> Bool {
     guard root["apiVersion"]?.text.hasPrefix("haplan.dev/") == true else { return false }
-    guard root["spec"] == nil, root["kind"]?.text != planRequest else { return true }
+    if root["spec"] != nil || root["kind"]?.text == planRequest { return true }
     guard root["kind"] != nil, case .object(let spec) = ClusterSchema.spec else { return false }
+
     // A document with a kind is a faulty spec, unless it has a key that only a description can have.
-    let keys = ["apiVersion", "kind", "metadata"] + spec.keys.map(\.name)
-    return !root.entries.contains { key, _ in
-      !keys.contains(key.text) && KeyTerms(key.text) != nil
-        && Spelling.nearest(to: key.text, among: ["spec"]) == nil
+    let specKeys = ["apiVersion", "kind", "metadata"] + spec.keys.map(\.name)
+    func isDescriptionOnly(_ key: String) -> Bool {
+      guard !specKeys.contains(key), KeyTerms(key) != nil else { return false }
+      let isTypoOfSpec = Spelling.nearest(to: key, among: ["spec"]) != nil
+      return !isTypoOfSpec
     }
+    return !root.entries.contains { isDescriptionOnly($0.key.text) }
   }
 
+  /// Reads each `Cluster` document of a file, and reports its problems. The closure returns `nil` for a
+  /// document of another format, and no fragment for a spec that is too faulty to evaluate.
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(input, detect: .certain) { root, facts in
       guard let version = root["apiVersion"], isSpec(root) else {
@@ -41,30 +46,35 @@ package enum HaplanFormat: Format {
         return []
       }
       guard kind != planRequest else { return nil }
+
       let problems = ShapeCheck.problems(of: root, shape: ClusterSchema.document, name: "")
       facts.add(problems)
       let part = ClusterSpecReader.read(root, facts)
       guard kind == ClusterSchema.kind, let spec = root["spec"], spec.kind == .mapping else {
         return []
       }
+
       // A spec with sources is kept, so that those files remain one cluster.
-      return part.sources.isEmpty && affectTopology(problems, spec) ? [] : [part]
+      if !part.sources.isEmpty { return [part] }
+      return affectTopology(problems, spec) ? [] : [part]
     }
   }
 
   /// Returns whether the problems leave the topology in doubt, so that any summary could be wrong.
   private static func affectTopology(_ problems: [InputProblem], _ spec: DataNode) -> Bool {
     if problems.isEmpty { return false }
+
+    // A problem counts if it is inside a section of machines, or at a misspelling of its key.
     let sections = ClusterSpecReader.machineKeys
-    let places = spec.entries.compactMap { entry -> Span? in
+    let topologySpans = spec.entries.compactMap { entry -> Span? in
       let key = entry.key.text
       if sections.contains(key) { return entry.key.span.union(entry.value.span) }
-      let meant =
+      let intendedSection =
         SpecSynonyms.match(key, among: sections) ?? Spelling.nearest(to: key, among: sections)
-      return meant == nil ? nil : entry.key.span
+      return intendedSection == nil ? nil : entry.key.span
     }
     return problems.compactMap(\.span).contains { problem in
-      places.contains { $0.overlaps(problem) }
+      topologySpans.contains { $0.overlaps(problem) }
     }
   }
 

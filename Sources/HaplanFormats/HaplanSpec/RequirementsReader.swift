@@ -49,32 +49,41 @@ package struct RequirementsReader {
       }
       return survive(failures, service: nil, node)
     }
+
     guard node.kind == .mapping else { return nil }
-    let failures = node.entries.compactMap { entry in failure(entry.key, entry.value) }
+    let failures = readFailures(in: node)
     return survive(failures, service: node.located("of"), node)
   }
 
+  /// Returns the requirement for a service, which is the whole control plane by default. Reports an
+  /// unknown service.
   private mutating func survive(
     _ failures: [Requirements.Failures], service: Located<String>?, _ node: DataNode
   ) -> Requirements.Survive? {
-    let known = service.map { Service(rawValue: $0.value) } ?? .controlPlane
-    if let service, known == nil {
+    guard let service else {
+      return Requirements.Survive(failures: failures, service: .controlPlane, span: node.span)
+    }
+    guard let knownService = Service(rawValue: service.value) else {
       let guess = Spelling.nearest(to: service.value, among: Service.allCases.map(\.rawValue))
       let hint = Spelling.hint(guess)
       problems.append(InputProblem("unknown service `\(service.value)`\(hint)", service.span))
       return nil
     }
-    return known.map { Requirements.Survive(failures: failures, service: $0, span: node.span) }
+    return Requirements.Survive(failures: failures, service: knownService, span: node.span)
   }
 
-  private mutating func failure(_ key: DataNode, _ value: DataNode) -> Requirements.Failures? {
-    guard key.text != "of" else { return nil }
-    guard let count = value.int(), (0...ClusterSchema.maxListCount).contains(count) else {
-      problems.report(
-        "\(key.text) must be an integer from 0 to \(ClusterSchema.maxListCount)", value.span)
-      return nil
+  /// Reads the counts in `{zone: 1, node: 1, of: api-write}`, and reports invalid ones.
+  private mutating func readFailures(in mapping: DataNode) -> [Requirements.Failures] {
+    var failures: [Requirements.Failures] = []
+    for (key, value) in mapping.entries where key.text != "of" {
+      guard let count = value.int(), (0...ClusterSchema.maxListCount).contains(count) else {
+        problems.report(
+          "\(key.text) must be an integer from 0 to \(ClusterSchema.maxListCount)", value.span)
+        continue
+      }
+      failures.append(Requirements.Failures(className: key.text, count: count))
     }
-    return Requirements.Failures(className: key.text, count: count)
+    return failures
   }
 
   /// Parses `1 zone + 2 etcd members` or `any zone and one master`, allowing plurals. Returns `nil` for
@@ -84,7 +93,9 @@ package struct RequirementsReader {
     let sum = text.hasSubstring(" and ") ? text.replacing(" and ", with: "+") : text
     for term in sum.fields(at: "+", keepsEmpty: true) {
       var words = term.fields(at: " ").map(String.init)
+      // In `any 2 zones`, "any" is a filler. In `any zone`, it is the count.
       if words.count > 2, words[0] == "any", count(in: words[1]) != nil { words.removeFirst() }
+
       guard words.count > 1, let count = count(in: words[0]),
         (0...ClusterSchema.maxListCount).contains(count),
         let name = className(of: words.dropFirst(), count: count)
@@ -102,6 +113,7 @@ package struct RequirementsReader {
     let name = words.joined(separator: "-")
     let singular = name.hasSuffix("s") ? String(name.dropLast()) : name
     if let known = informalClassNames[singular] { return known.name }
+    // After a count of 1, a final `s` is part of the name, as in `1 chassis`.
     guard words.count > 1 else { return count == 1 ? name : singular }
 
     let lowercase = singular.inLowercase
@@ -120,7 +132,7 @@ package struct RequirementsReader {
 
   private mutating func readMaintenance(_ node: DataNode?) -> Located<[Requirements.Failures]>? {
     guard let node, node.kind == .mapping else { return nil }
-    return Located(node.entries.compactMap { failure($0.key, $0.value) }, node.span)
+    return Located(readFailures(in: node), node.span)
   }
 
   /// Returns the maximum unavailability that `99.95%` or `{minutesPerYear: 260}` allows.
@@ -135,6 +147,7 @@ package struct RequirementsReader {
       }
       return Located(value / Requirements.minutesPerYear, minutes.span)
     }
+
     guard let value = Self.unavailability(ofPercentage: node.text) else {
       problems.report(
         "availability must be a percentage such as 99.95%, not `\(node.text.prefix(60))`",
@@ -156,9 +169,12 @@ package struct RequirementsReader {
     guard fraction.utf8.count <= 15, fraction.utf8.allSatisfy(\.isDigit) else {
       return nil
     }
+
+    // For 99.95%, the scale is 100, and the remainder is 5 hundredths of a percent.
     let scale = fraction.utf8.reduce(1) { scale, _ in scale * 10 }
-    let rest = (100 - integer) * scale - (Int(fraction) ?? 0)
-    return rest < 0 ? nil : Double(rest) / Double(scale) / 100
+    let remainder = (100 - integer) * scale - (Int(fraction) ?? 0)
+    guard remainder >= 0 else { return nil }
+    return Double(remainder) / Double(scale) / 100
   }
 
   private mutating func readFailoverTime(_ node: DataNode?) -> Located<Int64>? {
@@ -174,50 +190,53 @@ package struct RequirementsReader {
 
   /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
   static func duration(_ text: String) -> Int64? {
-    guard let d = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
-    guard let days = Double(text[..<d]), days >= 0, days < 100_000 else { return nil }
-    let rest = text[text.index(after: d)...]
-    guard let tail = rest.isEmpty ? 0 : (try? GoDuration.parse(String(rest)).get()), tail >= 0
-    else { return nil }
-    let (sum, isLong) = Int64(days * 86_400_000_000_000).addingReportingOverflow(tail)
-    return isLong ? nil : sum
+    guard let dayUnit = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
+    guard let days = Double(text[..<dayUnit]), days >= 0, days < 100_000 else { return nil }
+
+    let nanosecondsPerDay = 86_400_000_000_000.0
+    let dayPart = Int64(days * nanosecondsPerDay)
+    let rest = text[text.index(after: dayUnit)...]
+    if rest.isEmpty { return dayPart }
+
+    guard let timePart = try? GoDuration.parse(String(rest)).get(), timePart >= 0 else {
+      return nil
+    }
+    let (sum, overflow) = dayPart.addingReportingOverflow(timePart)
+    return overflow ? nil : sum
   }
 
-  /// Reads `assumptions`, or returns `nil` if it is not a mapping.
+  /// Reads the failure rate of each class, and of single elements under its `events`:
+  /// `zone: {unavailability: 0.001, events: {a: {unavailability: 0.01}}}`. Returns `nil` if
+  /// `assumptions` is not a mapping, or has an invalid rate.
   package mutating func assumptions(_ node: DataNode?) -> Assumptions? {
     guard let node, node.kind == .mapping else { return nil }
+
     var classes: [String: Assumptions.FailureRate] = [:]
     var elements: [String: [String: Assumptions.FailureRate]] = [:]
     for entry in node.entries where entry.value.kind == .mapping {
       let name = entry.key.text
-      if let failing = readFailureRate(entry.value, name) { classes[name] = failing }
+      if let rate = readFailureRate(entry.value, name) { classes[name] = rate }
+
       guard let events = entry.value["events"], events.kind == .mapping else { continue }
       for event in events.entries where event.value.kind == .mapping {
-        if let failing = readFailureRate(event.value, "\(name).\(event.key.text)") {
-          elements[name, default: [:]][event.key.text] = failing
+        if let rate = readFailureRate(event.value, "\(name).\(event.key.text)") {
+          elements[name, default: [:]][event.key.text] = rate
         }
       }
     }
-    // Without a rejected rate, the others would overstate the availability.
+
+    // If a rejected rate were just skipped, the other rates would overstate the availability.
     return hasRejectedRate ? nil : Assumptions(classes: classes, elements: elements)
   }
 
   /// Reads `{unavailability: 0.001}` or `{mtbf: 180d, mttr: 1h}`. An explicit unavailability takes
   /// precedence. Otherwise it is mttr / (mtbf + mttr), where mtbf is the mean uptime.
-  private mutating func readFailureRate(_ node: DataNode, _ name: String) -> Assumptions
-    .FailureRate?
-  {
-    let nanosecondsPerHour = 3_600_000_000_000.0
-    let repair = node["mttr"].flatMap { Self.duration($0.text) }.map {
-      Double($0) / nanosecondsPerHour
-    }
-    let up = node["mtbf"].flatMap { Self.duration($0.text) }.map { Double($0) / nanosecondsPerHour }
-    for key in ["mttr", "mtbf"] {
-      if let value = node[key], value.isNonEmptyScalar, Self.duration(value.text) ?? -1 < 0 {
-        problems.report("\(name).\(key) must be a duration such as 180d or 1h", value.span)
-        hasRejectedRate = true
-      }
-    }
+  private mutating func readFailureRate(
+    _ node: DataNode, _ name: String
+  ) -> Assumptions.FailureRate? {
+    let repair = readHours("mttr", in: node, rateName: name)
+    let uptime = readHours("mtbf", in: node, rateName: name)
+
     if let given = node["unavailability"] {
       // The schema check reports any other value.
       guard let value = Double(given.text), (0...1).contains(value) else {
@@ -226,13 +245,29 @@ package struct RequirementsReader {
       }
       return Assumptions.FailureRate(unavailability: value, repairHours: repair)
     }
-    guard let up, let repair, up + repair > 0 else {
+
+    guard let uptime, let repair, uptime + repair > 0 else {
       if node["mtbf"] != nil || node["mttr"] != nil {
         problems.report("\(name) needs both mtbf and mttr, or unavailability", node.span)
         hasRejectedRate = true
       }
       return nil
     }
-    return Assumptions.FailureRate(unavailability: repair / (up + repair), repairHours: repair)
+    return Assumptions.FailureRate(unavailability: repair / (uptime + repair), repairHours: repair)
+  }
+
+  /// Returns the duration under a key in hours, and reports one that is malformed or negative.
+  private mutating func readHours(_ key: String, in rate: DataNode, rateName: String) -> Double? {
+    guard let value = rate[key] else { return nil }
+
+    let nanoseconds = Self.duration(value.text)
+    let isValid = nanoseconds.map { $0 >= 0 } ?? false
+    if value.isNonEmptyScalar, !isValid {
+      problems.report("\(rateName).\(key) must be a duration such as 180d or 1h", value.span)
+      hasRejectedRate = true
+    }
+
+    let nanosecondsPerHour = 3_600_000_000_000.0
+    return nanoseconds.map { Double($0) / nanosecondsPerHour }
   }
 }

@@ -5,43 +5,57 @@ internal import Syntax
 extension ClusterSpecReader {
   /// Reads `webhooks` and `dependencies`.
   mutating func readDependencies(in section: (String) -> DataNode?) {
-    for item in (section("webhooks")?.children ?? []).prefix(ClusterSchema.maxListCount) {
-      guard let name = item.located("name") else { continue }
-      var webhook = Webhook(name: name.value, at: name.span)
-      let blocks = (item["blocks"]?.texts ?? []).map(\.value)
-      webhook.blocks = Webhook.Block.allCases.filter { blocks.contains($0.rawValue) }
-      webhook.failsClosed = item["failurePolicy"]?.text != "Ignore"
-      webhook.isMutating = item["mutating"]?.bool() ?? false
-      webhook.timeoutSeconds = min(
-        max(item["timeoutSeconds"]?.int() ?? Webhook.defaultTimeout, 1), 30)
-      webhook.replicas = readReplicas(of: item)
-      part.stated.webhooks.append(webhook)
-    }
+    let webhooks = (section("webhooks")?.children ?? []).prefix(ClusterSchema.maxListCount)
+    for item in webhooks { readWebhook(item) }
     checkUnique(part.stated.webhooks.map { Located($0.name, $0.span) }, "webhook")
-    let items = (section("dependencies")?.children ?? []).prefix(ClusterSchema.maxListCount)
-    for item in items { readDependency(item) }
-    checkUnique(items.compactMap { $0.located("name") }, "dependency")
-    let placed =
-      part.stated.webhooks.filter { $0.failsClosed && !$0.blocks.isEmpty }.map {
-        ($0.span, $0.replicas ?? [])
-      }
-      + part.stated.dependencies.map { ($0.span, $0.replicas) }
-    let most = ClusterObjects.maxBlockingWebhooks
-    let redundant = placed.filter { $0.1.count { $0.machine != nil } > 1 }
-    guard redundant.count > most else { return }
+
+    let dependencies = (section("dependencies")?.children ?? []).prefix(ClusterSchema.maxListCount)
+    for item in dependencies { readDependency(item) }
+    checkUnique(dependencies.compactMap { $0.located("name") }, "dependency")
+
+    checkReplicatedDependencyLimit()
+  }
+
+  /// Reports if more dependencies and blocking webhooks are replicated than the analysis can handle.
+  private func checkReplicatedDependencyLimit() {
+    func areOnSeveralMachines(_ replicas: [Dependency.Replica]) -> Bool {
+      replicas.count { $0.machine != nil } > 1
+    }
+    let blockingWebhooks = part.stated.webhooks.filter { $0.failsClosed && !$0.blocks.isEmpty }
+    let webhooks = blockingWebhooks.filter { areOnSeveralMachines($0.replicas ?? []) }
+    let dependencies = part.stated.dependencies.filter { areOnSeveralMachines($0.replicas) }
+
+    let spans = webhooks.map(\.span) + dependencies.map(\.span)
+    let limit = ClusterObjects.maxBlockingWebhooks
+    guard let firstExcess = spans.dropFirst(limit).first else { return }
     facts.report(
-      "more than \(most) dependencies and webhooks run on several machines, which is too many "
-        + "for an exact answer", redundant[most].0)
+      "more than \(limit) dependencies and webhooks run on several machines, which is too many "
+        + "for an exact answer", firstExcess)
+  }
+
+  private mutating func readWebhook(_ item: DataNode) {
+    guard let name = item.located("name") else { return }
+
+    var webhook = Webhook(name: name.value, at: name.span)
+    let blocks = (item["blocks"]?.texts ?? []).map(\.value)
+    webhook.blocks = Webhook.Block.allCases.filter { blocks.contains($0.rawValue) }
+    webhook.failsClosed = item["failurePolicy"]?.text != "Ignore"
+    webhook.isMutating = item["mutating"]?.bool() ?? false
+
+    // Kubernetes allows a timeout of 1 to 30 seconds.
+    let timeout = item["timeoutSeconds"]?.int() ?? Webhook.defaultTimeout
+    webhook.timeoutSeconds = min(max(timeout, 1), 30)
+    webhook.replicas = readReplicas(of: item)
+    part.stated.webhooks.append(webhook)
   }
 
   private mutating func readDependency(_ item: DataNode) {
     guard let name = item.located("name") else { return }
+
     var dependency = Dependency(.external, name: name.value, at: name.span)
     let kind = item["kind"].flatMap { ExternalKind(rawValue: $0.text) } ?? .other
-    let needs = item["neededBy"].map {
-      $0.texts.compactMap { Dependency.Dependent(name: $0.value) }
-    }
-    dependency.dependents = needs ?? kind.dependents
+    let neededBy = item["neededBy"]?.texts.compactMap { Dependency.Dependent(name: $0.value) }
+    dependency.dependents = neededBy ?? kind.dependents
     dependency.replicas = readReplicas(of: item) ?? []
     dependency.recovery = item.located("recovery")?.value
     part.stated.dependencies.append(dependency)
@@ -53,12 +67,16 @@ extension ClusterSpecReader {
     guard let nodes = item["nodes"], nodes.kind == .sequence else {
       return shared.isEmpty ? nil : [Dependency.Replica(machine: nil, domains: shared)]
     }
-    return nodes.children.prefix(ClusterSchema.maxListCount).map { node in
-      let own = node.kind == .mapping ? readDomains(node["domains"]) : []
-      return Dependency.Replica(
-        machine: (node.located ?? node.located("name"))?.value,
-        domains: own + shared.filter { place in !own.contains { $0.level == place.level } })
+
+    var replicas: [Dependency.Replica] = []
+    for node in nodes.children.prefix(ClusterSchema.maxListCount) {
+      let name = node.located ?? node.located("name")
+      // A node's failure domain overrides the shared one of the same type.
+      let nodeDomains = node.kind == .mapping ? readDomains(node["domains"]) : []
+      let inherited = shared.filter { domain in !nodeDomains.contains { $0.level == domain.level } }
+      replicas.append(Dependency.Replica(machine: name?.value, domains: nodeDomains + inherited))
     }
+    return replicas
   }
 }
 

@@ -13,68 +13,82 @@ extension ClusterSpecReader {
       return
     }
     guard node.kind == .mapping else { return }
+
     part.topology = node.choice("topology")
-    let read = readMembers(node, prefix: "etcd", topology: part.topology?.value)
-    part.members = read.members
-    part.memberList =
-      read.statedAt.map { .complete($0) }
-      ?? (part.topology?.value == .stacked ? .onEachNode : .partial)
+    let (members, statedAt) = readMembers(node, prefix: "etcd", topology: part.topology?.value)
+    part.members = members
+    if let statedAt {
+      part.memberList = .complete(statedAt)
+    } else {
+      part.memberList = part.topology?.value == .stacked ? .onEachNode : .partial
+    }
+
     readFlags(of: node, component: .etcd, machines: .all)
     for item in node["overrides"]?.children ?? [] { readOverride(item) }
     checkUnique(part.overrides.map { Located($0.name, $0.span) }, "etcd override")
   }
 
+  /// Reads one item of `overrides`: a separate etcd cluster for some resources, such as events.
   private mutating func readOverride(_ item: DataNode) {
     guard let name = item.located("name") else { return }
     var fact = OverrideFact(name: name.value, span: name.span)
     fact.resources = item["resources"]?.texts ?? []
     fact.topology = item.choice("topology")
-    let read = readMembers(item, prefix: name.value, topology: fact.topology?.value)
-    fact.members = read.members
-    if let span = read.statedAt { fact.memberList = .complete(span) }
+    let (members, statedAt) = readMembers(item, prefix: name.value, topology: fact.topology?.value)
+    fact.members = members
+    if let statedAt { fact.memberList = .complete(statedAt) }
     part.overrides.append(fact)
   }
 
   /// Reads members given as a list, a count or counts per zone. `statedAt` is `nil` if there is
-  /// none of these.
+  /// none of these. `prefix` is `etcd` or the name of an override, for use in messages.
   private mutating func readMembers(
     _ node: DataNode, prefix: String, topology: EtcdCluster.Topology?
   ) -> (members: [MemberFact], statedAt: Span?) {
     let key = prefix == "etcd" ? "etcd" : "etcd override \(prefix)"
     if let list = node.entry("members"), list.value.kind == .sequence {
-      let members = list.value.items.prefix(ClusterSchema.maxListCount).compactMap {
-        readMember($0, topology: topology)
-      }.distinguishedByPort
+      var members: [MemberFact] = []
+      for item in list.value.items.prefix(ClusterSchema.maxListCount) {
+        if let member = readMember(item, topology: topology) { members.append(member) }
+      }
+      members = members.distinguishedByPort
+
       checkCountsMatchList(in: node, key, beside: ("members", members.count, list.key.span))
       checkExternalNames(members, topology: topology)
       if topology == .stacked { checkStackedMemberCount(members.count, list.key.span) }
       return (members, list.key.span)
     }
-    guard let (slots, place) = counted(node, key) else { return ([], nil) }
-    if topology == .stacked { checkStackedMemberCount(slots.count, place) }
+
+    guard let (slots, statedAt) = counted(node, key) else { return ([], nil) }
+    if topology == .stacked { checkStackedMemberCount(slots.count, statedAt) }
     let members = slots.map { slot in
       var fact = MemberFact(span: slot.span)
       fact.domains = slot.domains
       return fact
     }
-    return (members, place)
+    return (members, statedAt)
   }
 
+  /// Reads one item of `members`: a name, an address, a URL or a mapping.
   private mutating func readMember(
     _ item: DataNode, topology: EtcdCluster.Topology?
   ) -> MemberFact? {
     guard item.kind == .mapping else {
       return item.located.map { HostReference($0).member }
     }
+
     let name = item.located("name")
     var fact = MemberFact(name: name, at: name?.span ?? item.span)
     fact.clientURLs = item["clientURL"]?.oneOrMore ?? []
     fact.peerURLs = item["peerURL"]?.oneOrMore ?? []
+
+    // `address` is a shorthand, so it does not override an explicit name or URL.
     if let address = item.located("address").map(HostReference.init) {
       fact.name = fact.name ?? address.name
       if address.isPeerURL, fact.peerURLs.isEmpty { fact.peerURLs = [address.text] }
       if !address.isPeerURL, fact.clientURLs.isEmpty { fact.clientURLs = [address.text] }
     }
+
     fact.node = item.located("node")
     fact.isLearner = item["learner"]?.bool() ?? false
     fact.isStarted = item["started"]?.bool() ?? true
@@ -82,14 +96,18 @@ extension ClusterSpecReader {
       readFlags(of: item, component: .etcd, machines: .named(machine.value))
     }
     fact.domains = readDomains(item["domains"])
-    if topology == .stacked, let node = fact.node,
-      !part.nodes.isEmpty, !part.nodes.contains(where: { $0.name == node.value })
-    {
-      facts.report(
-        "the stacked member is on node `\(node.value)`, which is not listed in controlPlane",
-        node.span)
-    }
+
+    if topology == .stacked, let node = fact.node { checkStackedMemberNode(node) }
     return fact
+  }
+
+  /// Reports the `node` of a stacked member if it is not among the known control-plane nodes.
+  private func checkStackedMemberNode(_ node: Located<String>) {
+    let isListed = part.nodes.contains { $0.name == node.value }
+    if isListed || part.nodes.isEmpty { return }
+    facts.report(
+      "the stacked member is on node `\(node.value)`, which is not listed in controlPlane",
+      node.span)
   }
 
   /// Reports more stacked members than control-plane nodes.

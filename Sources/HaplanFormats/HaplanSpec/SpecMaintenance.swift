@@ -49,20 +49,28 @@ extension RequirementsReader {
 extension ClusterSpecReader {
   /// Reads the `certificates` of each node, and `etcd.backup`.
   mutating func readMaintenance(_ spec: DataNode) {
-    for node in spec["controlPlane"]?["nodes"]?.children ?? [] {
-      guard let certificates = node["certificates"] else { continue }
-      for role in Certificate.Role.allCases {
-        guard let date = certificates.located(role.rawValue) else { continue }
-        guard let expires = Timestamp.seconds(ofDate: date.value) ?? Timestamp.seconds(date.value)
-        else {
-          facts.report("\(role.rawValue) must be a date such as 2027-03-04", date.span)
-          continue
-        }
-        part.stated.maintenance.certificates.append(
-          Certificate(role, expires: expires, at: date.span, machine: node["name"]?.text))
+    for node in spec["controlPlane"]?["nodes"]?.children ?? [] { readCertificates(of: node) }
+    if let backup = spec["etcd"]?["backup"] { readBackup(backup) }
+  }
+
+  /// Reads a node's `certificates: {etcd-peer: 2099-03-04}`.
+  private mutating func readCertificates(of node: DataNode) {
+    guard let certificates = node["certificates"] else { return }
+
+    for role in Certificate.Role.allCases {
+      guard let date = certificates.located(role.rawValue) else { continue }
+      guard let expires = Timestamp.seconds(ofDate: date.value) ?? Timestamp.seconds(date.value)
+      else {
+        facts.report("\(role.rawValue) must be a date such as 2027-03-04", date.span)
+        continue
       }
+      part.stated.maintenance.certificates.append(
+        Certificate(role, expires: expires, at: date.span, machine: node["name"]?.text))
     }
-    guard let node = spec["etcd"]?["backup"] else { return }
+  }
+
+  /// Reads `none` or `{every: 12h, keptOn: elsewhere}`.
+  private mutating func readBackup(_ node: DataNode) {
     var problems: [InputProblem] = []
     var backup = Backup(at: node.span)
     backup.isOff = node.kind == .scalar && node.text == "none"

@@ -7,6 +7,7 @@ extension ClusterSpecReader {
   /// Reads a component's flags from a mapping or a list of `--flag=value` strings.
   mutating func readFlags(of settings: DataNode, component: Component, machines: FlagSet.Machines) {
     guard let entry = settings.entry("flags") else { return }
+
     var flags: [Flag] = []
     let style: FlagSet.Style
     if entry.value.kind == .mapping {
@@ -14,14 +15,18 @@ extension ClusterSpecReader {
       flags = entry.value.entries.map(Self.flag)
     } else if entry.value.kind == .sequence {
       style = .argumentList
-      flags = entry.value.items.compactMap { argument($0) }
+      for item in entry.value.items {
+        if let flag = argument(item) { flags.append(flag) }
+      }
     } else {
       return
     }
+
     part.add(flags, of: component, style, at: entry.key.span, machines: machines)
-    mark(flags)
+    markPlaceholders(in: flags)
   }
 
+  /// Reads an entry of the form `name: value` or `name: [a, b]`.
   private static func flag(_ entry: (key: DataNode, value: DataNode)) -> Flag {
     let name = FlagName.normalize(entry.key.text)
     if let list = Flag(name, listedIn: entry, value: value) { return list }
@@ -32,6 +37,7 @@ extension ClusterSpecReader {
       entrySpan: entry.key.span.union(entry.value.span))
   }
 
+  /// Returns a flag's value, which is not usable text if it is too long a list, withheld or a placeholder.
   private static func value(_ text: String) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text) { return limited }
     if Flag.Value.isWithheld(text) { return .withheld }
@@ -46,20 +52,26 @@ extension ClusterSpecReader {
       facts.report("flags must be written as `--flag=value`, not `\(text.prefix(60))`", item.span)
       return nil
     }
+
     let start = Int(item.valueSpan.start)
     let name = text.prefix { $0 != "=" }
-    let isBare = name.utf8.count == text.utf8.count
     let nameSpan = Span(item.span.file, start, start + name.utf8.count)
-    let rest = String(text.dropFirst(name.count + 1))
+    let isBare = name.utf8.count == text.utf8.count
+    if isBare {
+      return Flag(
+        name: FlagName.normalize(name), value: .text("true"), nameSpan: nameSpan,
+        valueSpan: nameSpan, entrySpan: item.span, isBare: true)
+    }
+
+    let valueText = String(text.dropFirst(name.count + 1))
+    let valueSpan = Span(item.span.file, Int(nameSpan.end) + 1, Int(item.valueSpan.end))
     return Flag(
-      name: FlagName.normalize(name), value: isBare ? .text("true") : Self.value(rest),
-      nameSpan: nameSpan,
-      valueSpan: isBare
-        ? nameSpan : Span(item.span.file, Int(nameSpan.end) + 1, Int(item.valueSpan.end)),
-      entrySpan: item.span, isBare: isBare)
+      name: FlagName.normalize(name), value: Self.value(valueText), nameSpan: nameSpan,
+      valueSpan: valueSpan, entrySpan: item.span, isBare: false)
   }
 
-  private mutating func mark(_ flags: [Flag]) {
+  /// Marks each unknown flag value as a placeholder, unless it was withheld on purpose.
+  private mutating func markPlaceholders(in flags: [Flag]) {
     for flag in flags where flag.value != .withheld {
       guard case .unknown(let text) = flag.value else { continue }
       part.stated.marks.append(
@@ -70,13 +82,15 @@ extension ClusterSpecReader {
   /// Reads `domains: {zone: a, feed: [a1, a2]}`.
   mutating func readDomains(_ node: DataNode?) -> [FailureDomain] {
     guard let node, node.kind == .mapping else { return [] }
-    return node.entries.compactMap { entry in
-      guard checkDomainType(Located(entry.key.text, entry.key.span)) else { return nil }
-      let names = entry.value.oneOrMore.map(\.value)
-      guard !names.isEmpty else { return nil }
-      return FailureDomain(
-        level: entry.key.text, names: names, span: entry.value.span, isExact: true)
+
+    var domains: [FailureDomain] = []
+    for (key, value) in node.entries {
+      guard checkDomainType(Located(key.text, key.span)) else { continue }
+      let names = value.oneOrMore.map(\.value)
+      guard !names.isEmpty else { continue }
+      domains.append(FailureDomain(level: key.text, names: names, span: value.span, isExact: true))
     }
+    return domains
   }
 
   /// Returns whether the name is a valid failure-domain type, and reports it otherwise.
@@ -89,45 +103,52 @@ extension ClusterSpecReader {
   }
 
   /// Expands `zones: {a: 2, b: 1}` or `count: 3` into one slot per machine, and returns them with
-  /// the span of the setting.
+  /// the span of the setting. `key` names the section in messages.
   mutating func counted(
     _ node: DataNode, _ key: String
   ) -> (slots: [(span: Span, domains: [FailureDomain])], statedAt: Span)? {
     let count = node["count"]
     if let zones = node["zones"], zones.kind == .mapping {
-      let slots = expand(zones: zones)
+      let slots = expand(zones: zones).map { zone in (span: zone.span, domains: [zone]) }
       if let count { compareCount(count, slots.count, "\(key).zones", zones.span) }
-      return (slots.map { ($0.span, [$0]) }, zones.span)
+      return (slots, zones.span)
     }
+
     guard let count, let number = boundedCount(count) else { return nil }
-    return (Array(repeating: (count.span, []), count: number), count.span)
+    return (Array(repeating: (span: count.span, domains: []), count: number), count.span)
   }
 
   /// Returns one zone per machine, in the order written.
   private mutating func expand(zones: DataNode) -> [FailureDomain] {
-    let total = zones.entries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
+    let total = zones.entries.compactMap { boundedCount($0.value) }.reduce(0, +)
     if total > ClusterSchema.maxListCount {
       facts.report(
         "the zone counts add up to \(total), which exceeds the limit of "
           + "\(ClusterSchema.maxListCount)",
         zones.span)
     }
-    var places: [FailureDomain] = []
+
+    var machineZones: [FailureDomain] = []
     for entry in zones.entries {
       guard let number = boundedCount(entry.value) else { continue }
       let span = entry.key.span.union(entry.value.span)
-      for _ in 0..<number where places.count < ClusterSchema.maxListCount {
-        places.append(
+      for _ in 0..<number where machineZones.count < ClusterSchema.maxListCount {
+        machineZones.append(
           FailureDomain(level: "zone", names: [entry.key.text], span: span, isExact: true))
       }
     }
-    return places
+    return machineZones
   }
 
+  /// Returns a number of machines, or `nil` if it is not an integer in the allowed range.
   func boundedCount(_ node: DataNode) -> Int? {
-    node.int().flatMap { (1...ClusterSchema.maxListCount).contains($0) ? $0 : nil }
+    guard let count = node.int(), (1...ClusterSchema.maxListCount).contains(count) else {
+      return nil
+    }
+    return count
   }
 
+  /// Reports a `count` that differs from the `actual` number of machines under `key`, which is at `span`.
   mutating func compareCount(_ count: DataNode, _ actual: Int, _ key: String, _ span: Span) {
     guard let number = boundedCount(count), number != actual else { return }
     facts.report(
@@ -147,13 +168,16 @@ extension ClusterSpecReader {
       related: [.init("\(name) is set here", list.span)])
   }
 
-  mutating func checkUnique(_ names: [Located<String>], _ what: String) {
-    guard names.map(\.value).uniqued.count < names.count else { return }
+  /// Reports each repeated name. `noun` is the kind of thing that has the names, such as "node".
+  mutating func checkUnique(_ names: [Located<String>], _ noun: String) {
+    let hasDuplicates = names.map(\.value).uniqued.count < names.count
+    guard hasDuplicates else { return }
+
     var seen: [String: Span] = [:]
     for name in names {
       if let first = seen[name.value] {
         facts.report(
-          "duplicate \(what) name `\(name.value)`", name.span,
+          "duplicate \(noun) name `\(name.value)`", name.span,
           related: [.init("first defined here", first)])
       } else {
         seen[name.value] = name.span
@@ -166,30 +190,40 @@ extension ClusterSpecReader {
   mutating func markDocumentationAddresses() {
     let members = part.members + part.overrides.flatMap(\.members)
     let urls = members.flatMap { $0.clientURLs + $0.peerURLs }
-    for url in urls where !["http", "https", nil].contains(EndpointURL.parse(url.value)?.scheme) {
-      facts.report("`\(url.value.prefix(60))` must start with https:// or http://", url.span)
-    }
+    for url in urls { checkScheme(of: url) }
+
+    // Skip the search unless the file has the prefix of a reserved range.
     guard facts.input.contains(oneOf: "192.0.2.", "198.51.100.", "203.0.113.", "2001:") else {
       return
     }
-    var open: [Located<String>] = []
-    func add(_ text: Located<String>?) {
-      guard let text, Placeholder.find(in: text.value).contains(where: { !$0.kind.hidesValue })
-      else { return }
-      open.append(text)
+
+    let placeholders = (endpointAndMachineAddresses + urls).filter { address in
+      Placeholder.find(in: address.value).contains { !$0.kind.hidesValue }
     }
-    add(part.endpoint)
-    for address in part.nodes.flatMap(\.addresses) { add(address) }
-    for balancer in part.balancers {
-      add(balancer.address)
-      add(balancer.vip)
-      for backend in balancer.backends?.value ?? [] { add(backend.text) }
-    }
-    for url in urls { add(url) }
-    if open.isEmpty { return }
-    part.stated.marks += open.uniqued(by: \.span).map {
+    if placeholders.isEmpty { return }
+    part.stated.marks += placeholders.uniqued(by: \.span).map {
       TextMark(kind: .placeholder, span: $0.span, text: $0.value, isInUnitOrManifest: false)
     }
+  }
+
+  /// Reports a URL that has a scheme other than HTTP or HTTPS.
+  private func checkScheme(of url: Located<String>) {
+    guard let scheme = EndpointURL.parse(url.value)?.scheme, scheme != "http", scheme != "https"
+    else { return }
+    facts.report("`\(url.value.prefix(60))` must start with https:// or http://", url.span)
+  }
+
+  /// The endpoint, and every address of the nodes and load balancers.
+  private var endpointAndMachineAddresses: [Located<String>] {
+    var addresses: [Located<String>] = []
+    if let endpoint = part.endpoint { addresses.append(endpoint) }
+    addresses += part.nodes.flatMap(\.addresses)
+    for balancer in part.balancers {
+      if let address = balancer.address { addresses.append(address) }
+      if let vip = balancer.vip { addresses.append(vip) }
+      for backend in balancer.backends?.value ?? [] { addresses.append(backend.text) }
+    }
+    return addresses
   }
 }
 

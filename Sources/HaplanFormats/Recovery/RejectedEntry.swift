@@ -20,8 +20,12 @@ struct RejectedEntry {
     concern.isRequirement = isRequirement
     concern.value = value.tree.file.text(value.valueSpan)
 
-    let isAtValue = path.last == key.text && value.style != .block && !value.isNull
-    let name = (path.dropLast().suffix(2) + [key.text]).map { String($0.prefix(60)) }
+    let hasCorrectKey = path.last == key.text
+    let isAtValue = hasCorrectKey && value.style != .block && !value.isNull
+
+    // The name is the key as written, after at most two parents: `etcd.backup.evry`.
+    let parents = path.dropLast().suffix(2)
+    let name = (parents + [key.text]).map { String($0.prefix(60)) }
     return TextMark(
       kind: .unreadKey(concern), span: isAtValue ? value.valueSpan : key.span,
       text: name.joined(separator: "."), isInUnitOrManifest: false)
@@ -31,7 +35,8 @@ struct RejectedEntry {
     entry.key.span.contains(span) || entry.value.span.contains(span)
   }
 
-  /// Whether the entry is about workers or backups, of which only the interval can decide a requirement.
+  /// Whether the entry is about a topic that cannot change the verdict, such as workers or backups. The
+  /// backup interval, `every`, is an exception, because it decides the `dataLoss` requirement.
   var isHarmless: Bool {
     path.last != "every" && path.contains(where: HarmlessKeys.contains(word:))
   }
@@ -41,9 +46,13 @@ struct RejectedEntry {
       && entry.value.entries.allSatisfy { Section(key: $0.key.text) == .foreign }
   }
 
-  /// Returns whether the entry could change the verdict. Outside a spec, most keys may mean something else.
+  /// Returns whether the entry could change the verdict, and so deserves a warning. Unless the file follows
+  /// the spec's notation (`inSpec`), most keys may only share their name with a spec key.
   func matters(inSpec: Bool) -> Bool {
-    guard !isHarmless, entry.value.isNonEmptyScalar || entry.value.count > 0 else { return false }
+    if isHarmless { return false }
+    let hasValue = entry.value.isNonEmptyScalar || entry.value.count > 0
+    guard hasValue else { return false }
+
     return switch path[0] {
     case "name", "managedBy": false
     case "profile", "assumptions", "webhooks", "dependencies": inSpec || !listsOtherProducts

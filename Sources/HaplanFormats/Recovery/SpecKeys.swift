@@ -32,14 +32,21 @@ struct SpecKeys {
 
   /// Returns `nil` unless the whole mapping is a valid spec.
   init?(whole root: DataNode) {
-    guard root["name"] != nil, root.count > 1, ShapeCheck.isValid(root, shape: ClusterSchema.body),
-      root["requirements"].map(RequirementsReader.canRead) ?? true
+    guard root["name"] != nil, root.count > 1, ShapeCheck.isValid(root, shape: ClusterSchema.body)
     else { return nil }
+    if let requirements = root["requirements"], !RequirementsReader.canRead(requirements) {
+      return nil
+    }
     sections = root
   }
 
-  /// Takes the valid keys of a mapping. Unless `takesMachines` is set, the sections that a cluster can
-  /// inherit in parts are left to the description.
+  /// Keeps the valid keys of a corrected mapping, and collects the invalid ones for warnings.
+  ///
+  /// - Parameters:
+  ///   - recovery: The mapping with its slips corrected.
+  ///   - takesMachines: Whether to keep every valid section. Otherwise, those that the reader of
+  ///     descriptions also reads, such as `etcd`, are left to it, because a cluster can inherit them in parts.
+  ///   - isInDescription: Whether to skip the values that make sense only in a description.
   init(_ recovery: SpecRecovery, takesMachines: Bool, isInDescription: Bool) {
     let root = recovery.root
     let part = ValidPart(of: root, shape: ClusterSchema.body, isInDescription: isInDescription)
@@ -69,50 +76,77 @@ struct SpecKeys {
     ["count", "zones", "nodes", "runBy"].contains { self["controlPlane"]?[$0] != nil }
   }
 
-  var statesEtcd: Bool { self["etcd"].map { $0.kind == .scalar || $0["topology"] != nil } ?? false }
+  /// Whether the etcd topology is given, as `etcd: stacked` or `etcd: {topology: stacked}`.
+  var statesEtcd: Bool {
+    guard let etcd = self["etcd"] else { return false }
+    return etcd.kind == .scalar || etcd["topology"] != nil
+  }
 
   /// Whether the load balancers are a valid list, to which a description adds no machine.
   var listsBalancers: Bool {
-    sections?.entry("loadBalancers").map { hiddenKeys.contains($0.key.span) } ?? false
+    guard let balancers = sections?.entry("loadBalancers") else { return false }
+    return hiddenKeys.contains(balancers.key.span)
   }
 
   /// The text of the valid keys and their values.
   var text: TextRanges { TextRanges(sections?.scalarSpans ?? []) }
 
-  /// Adds the sections that only another mapping has, and returns the values that are overridden.
+  /// Fills in the sections that this cluster lacks from `outer`, such as the defaults that all clusters of
+  /// a file share. A section that both have is not inherited, except that `requirements` merge key by key.
+  /// The sections named in `skipped` are never inherited.
+  ///
+  /// - Returns: The locations of the values in `outer` that were not inherited.
   @discardableResult
   mutating func inherit(_ outer: SpecKeys, except skipped: [String] = []) -> [Span] {
-    func isInherited(_ entry: Entry) -> Bool {
-      self[entry.key.text] == nil && !skipped.contains(entry.key.text)
+    var inherited: [Entry] = []
+    var overridden: [Entry] = []
+    for section in outer.sections.entries {
+      let name = section.key.text
+      if self[name] == nil, !skipped.contains(name) {
+        inherited.append(section)
+      } else if name == "requirements" {
+        overridden += inheritRequirements(section.value)
+      } else {
+        overridden.append(section)
+      }
     }
-    let added = outer.sections.entries.filter(isInherited)
-    let overridden = outer.sections.entries.filter { !isInherited($0) }.flatMap { entry in
-      entry.key.textEquals("requirements") ? inheritRequirements(entry.value) : [entry]
+
+    if !inherited.isEmpty {
+      // A new mapping can only be derived from an existing node.
+      let base = sections ?? outer.sections
+      sections = base?.withEntries(sections.entries + inherited)
     }
-    if !added.isEmpty {
-      sections = (sections ?? outer.sections)?.withEntries(sections.entries + added)
+
+    // A topology that is spread over two mappings is put together by the reader of descriptions.
+    let inheritsTopology = inherited.contains {
+      ClusterSpecReader.topologyKeys.contains($0.key.text)
     }
-    if added.contains(where: { ClusterSpecReader.topologyKeys.contains($0.key.text) }) {
-      needsDescription = true
-    }
+    if inheritsTopology { needsDescription = true }
 
     rejected += outer.rejected
     marks += outer.marks
-    hiddenKeys.formUnion(outer.hiddenKeys.subtracting(overridden.map(\.key.span)))
+    let overriddenKeys = overridden.map(\.key.span)
+    hiddenKeys.formUnion(outer.hiddenKeys.subtracting(overriddenKeys))
     return overridden.flatMap(\.value.valueSpans)
   }
 
-  /// Adds the shared requirements that the cluster does not state itself, and returns the others.
+  /// Adds the shared requirements that the cluster does not state itself, and returns the overridden ones.
   private mutating func inheritRequirements(_ shared: DataNode) -> [Entry] {
-    guard let own = self["requirements"] else { return [] }
+    guard let stated = self["requirements"] else { return [] }
 
-    let inherited = shared.entries.filter { own[$0.key.text] == nil }
-    let merged = own.withEntries(Array(own.entries) + inherited)
-    sections = sections?.withEntries(
-      sections.entries.map { $0.key.textEquals("requirements") ? ($0.key, merged) : $0 })
-    return shared.entries.filter { own[$0.key.text] != nil }
+    let inherited = shared.entries.filter { stated[$0.key.text] == nil }
+    let overridden = shared.entries.filter { stated[$0.key.text] != nil }
+
+    let merged = stated.withEntries(Array(stated.entries) + inherited)
+    let updatedSections: [Entry] = sections.entries.map { key, value in
+      (key, key.textEquals("requirements") ? merged : value)
+    }
+    sections = sections?.withEntries(updatedSections)
+    return overridden
   }
 
+  /// Adds to `hiddenKeys` the keys of a valid section that only the spec's reader should read. `written` is
+  /// the section's value before its invalid parts were removed.
   private mutating func hide(_ section: Entry, written: DataNode?) {
     switch section.key.text {
     case "name", "kubernetesVersion", "workers": break
@@ -128,18 +162,23 @@ struct SpecKeys {
     }
   }
 
-  /// A count or a list of names may go with a VIP or zones under other keys, but a list of mappings
-  /// stands by itself.
+  /// Returns whether `loadBalancers` is entirely valid and needs no other key. A count or a list of names
+  /// may go with a VIP or zones under other keys, but a list of mappings is self-contained.
   private static func isFullList(_ valid: DataNode, written: DataNode?) -> Bool {
     let hasDetails = valid.count == 0 || valid.items.contains { $0.kind == .mapping }
-    return hasDetails && valid.valueSpans == written?.valueSpans
+    guard hasDetails else { return false }
+
+    let isEntirelyValid = valid.valueSpans == written?.valueSpans
+    return isEntirelyValid
   }
 
   /// Returns the locations of the keys that only the spec's reader understands, at any depth.
   static func exclusiveKeys(below node: DataNode) -> [Span] {
-    node.items.flatMap(exclusiveKeys)
-      + node.entries.flatMap { key, value in
-        key.firstIndex(in: exclusiveNames) == nil ? exclusiveKeys(below: value) : [key.span]
-      }
+    var spans = node.items.flatMap(exclusiveKeys)
+    for (key, value) in node.entries {
+      let isExclusive = key.firstIndex(in: exclusiveNames) != nil
+      spans += isExclusive ? [key.span] : exclusiveKeys(below: value)
+    }
+    return spans
   }
 }

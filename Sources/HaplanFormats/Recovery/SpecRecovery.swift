@@ -4,6 +4,10 @@ internal import Syntax
 
 /// Corrects the slips in a spec without its header, from the schema alone and before any key is read:
 /// misspelled keys, misplaced keys, missing brackets and stray dashes.
+///
+/// A file without a header may also be a description: a cluster in the user's own words, which
+/// `DescriptionReader` reads with the vocabulary of `KeyTerms`. Text that makes sense as a description
+/// is not a slip.
 struct SpecRecovery {
   typealias Entry = DescriptionReader.Entry
 
@@ -23,12 +27,16 @@ struct SpecRecovery {
   init(_ root: DataNode, isUnderstood: @escaping (Span) -> Bool) {
     self.root = root
     self.isUnderstood = isUnderstood
-    followsSpec = root.entries.contains { key, value in
-      (value.kind != .scalar || value.isNull)
-        && Self.nearMiss(key.text, among: ["controlPlane"]) != nil
-        && key.text.allSatisfy(\.isLetter)
-    }
+    followsSpec = root.entries.contains(where: Self.isSpecStyleControlPlane)
     self.root = recover(root, as: ClusterSchema.body, path: [])
+  }
+
+  /// Returns whether an entry is a `controlPlane` section, perhaps misspelled. `controlPlane: 3` and
+  /// `control_plane:` do not count.
+  private static func isSpecStyleControlPlane(_ entry: Entry) -> Bool {
+    let isSection = entry.value.kind != .scalar || entry.value.isNull
+    return isSection && nearMiss(entry.key.text, among: ["controlPlane"]) != nil
+      && entry.key.text.allSatisfy(\.isLetter)
   }
 
   /// Returns a value with its slips corrected. `path` has the keys that lead to it.
@@ -67,6 +75,7 @@ struct SpecRecovery {
     return ValidPart(of: recovered, shape: shape, key: path.last)
   }
 
+  /// Records how a key was corrected, so that the correction can be reported.
   mutating func mark(_ key: DataNode, as recovery: TextMark.Recovery, isIncidental: Bool = false) {
     var mark = TextMark(
       kind: .recoveredKey(recovery), span: key.valueSpan, text: String(key.text.prefix(60)),
@@ -75,8 +84,9 @@ struct SpecRecovery {
     marks.append(mark)
   }
 
+  /// Sets `restructuresMachines` if the value at `path` is in a section of machines.
   mutating func noteRestructuring(of path: [String]) {
-    if path.prefix(1).contains(where: ClusterSpecReader.machineKeys.contains) {
+    if let section = path.first, ClusterSpecReader.machineKeys.contains(section) {
       restructuresMachines = true
     }
   }
@@ -88,6 +98,8 @@ struct SpecRecovery {
 
   // MARK: Spelling
 
+  /// Renames each unknown key that is close to a key of the schema, as `contolPlane` is, if its value
+  /// suits that key.
   private mutating func correctSpelling(
     of entries: inout [Entry], in object: ObjectShape, path: [String]
   ) {
@@ -100,19 +112,24 @@ struct SpecRecovery {
       let part = trial(of: entry.value, as: key.shape, path: path + [key.name])
 
       // A description may write `dataLoss` as `data_loss`, or `nodes` as `node`, without a warning.
-      if Self.isInVocabulary(written) || Words.normalized(written) == key.name.inLowercase {
-        // A description's single `loadBalancer` needs no count.
+      let isAcceptedSpelling =
+        Self.isInVocabulary(written) || Words.normalized(written) == key.name.inLowercase
+      if isAcceptedSpelling {
+        let expectsSpecKeys = followsSpec || path == ["requirements"]
+        // `loadBalancer: {…}` is one load balancer, but `loadBalancers: {…}` would need a count.
         let isOneBalancer = key.name == "loadBalancers" && entry.value.kind == .mapping
-        guard followsSpec || path == ["requirements"], !isTaken, part.isComplete, !isOneBalancer
-        else { continue }
-        entries[index].key = entry.key.withPlainText(key.name)
+        if expectsSpecKeys, !isTaken, part.isComplete, !isOneBalancer {
+          entries[index].key = entry.key.withPlainText(key.name)
+        }
         continue
       }
 
-      let hasKnownKeys =
+      // Anything else is a typo, which is reported.
+      let isSectionWithKnownKeys =
         followsSpec && key.shape.objectShape != nil
         && entry.value.entries.contains { KeyTerms($0.key.text) != nil }
-      if !isTaken, part.value != nil || hasKnownKeys {
+      let valueSuitsKey = part.value != nil || isSectionWithKnownKeys
+      if !isTaken, valueSuitsKey {
         entries[index].key = entry.key.withPlainText(key.name)
         mark(entry.key, as: .renamed(to: key.name))
       } else if followsSpec, !Self.isVariant(written, of: key.name) {
@@ -124,10 +141,12 @@ struct SpecRecovery {
   /// Returns the only key that a word is a misspelling of.
   static func nearMiss(_ word: String, among keys: [String]) -> String? {
     guard (2...32).contains(word.utf8.count), !word.hasPrefix("x-") else { return nil }
+
     let lowercase = word.inLowercase
     let close = keys.filter { key in
-      abs(key.utf8.count - word.utf8.count) <= 2
-        && Spelling.isWithin(key.utf8.count > 8 ? 2 : 1, lowercase, key.inLowercase)
+      guard abs(key.utf8.count - word.utf8.count) <= 2 else { return false }
+      let maxEdits = key.utf8.count > 8 ? 2 : 1
+      return Spelling.isWithin(maxEdits, lowercase, key.inLowercase)
     }
     if let variant = close.first(where: { isVariant(word, of: $0) }) { return variant }
     guard close.count == 1, let key = close.first else { return nil }
@@ -136,51 +155,69 @@ struct SpecRecovery {
     let isRealWord =
       KeyTerms(word)?.terms.count == 1 || HarmlessKeys.contains(word: lowercase)
       || word.last?.isNumber == true
-    // A short word with another initial is another word, as `mount` and `bind` are.
+    // A short word with another initial is another word: `mount` is not `count`, and `bind` is not `kind`.
     let hasOtherInitial = key.count <= 5 && !key.prefix(2).contains { $0 == lowercase.first }
     return isRealWord || hasOtherInitial ? nil : key
   }
 
   /// Returns whether a word differs from a key only in letter case, separators or a plural `s`.
   private static func isVariant(_ word: String, of key: String) -> Bool {
-    let (word, key) = (Words.normalized(word), Words.normalized(key))
+    let word = Words.normalized(word)
+    let key = Words.normalized(key)
     return word == key || word + "s" == key || word == key + "s"
   }
 
   // MARK: Brackets and dashes
 
-  /// Returns the mapping that was written with a dash before its keys.
+  /// Returns the mapping that was written with a dash before its keys: `{a: 2, b: 1}` for
+  /// `[{a: 2}, {b: 1}]`. The result is `nil` if the node is not such a slip.
   private func withoutDashes(_ node: DataNode, _ shape: Shape, path: [String]) -> DataNode? {
     guard let mapping = shape.form(for: .mapping), let first = node.item(0),
       node.items.allSatisfy({ $0.kind == .mapping })
     else { return nil }
+
     let entries = node.items.flatMap(\.entries)
-    guard Set(entries.map(\.key.text)).count == entries.count else { return nil }
+    let hasUniqueKeys = Set(entries.map(\.key.text)).count == entries.count
+    guard hasUniqueKeys else { return nil }
 
     let merged = node.count == 1 ? first : node.withEntries(entries)
     guard trial(of: merged, as: mapping, path: path).isComplete else { return nil }
+
+    // If a list is allowed here too, and makes sense as a description, the dashes are intended.
     let isDescribedList = shape.itemShape != nil && node.valueSpans.allSatisfy(isUnderstood)
     return isDescribedList ? nil : merged
   }
 
-  /// Returns the list that was written as its only item, or as items between commas.
+  /// Returns the list that was written without brackets: `[cp1, cp2]` for `cp1, cp2`, or `[1 zone]` for
+  /// `1 zone`. The result is `nil` if the node is not such a slip.
   private func withBrackets(_ node: DataNode, _ shape: Shape, path: [String]) -> DataNode? {
     guard node.kind != .sequence, let item = shape.itemShape else { return nil }
     let list = node.withItems(node.kind == .mapping ? [node] : Self.items(in: node))
     let part = ValidPart(of: list, shape: shape, key: path.last)
     guard list.count > 0, part.value != nil else { return nil }
+
+    // Words from a fixed set of choices cannot mean anything else.
     if case .choice = item { return list }
 
-    let isItem =
-      node.kind == .mapping
-      ? part.isComplete : path.last == "survive" || list.items.allSatisfy(Self.mayBeItem)
+    let looksLikeItems =
+      if node.kind == .mapping {
+        part.isComplete
+      } else {
+        path.last == "survive" || list.items.allSatisfy(Self.mayBeItem)
+      }
+    guard looksLikeItems else { return nil }
+
     // In a description, a top-level key such as `sources` may mean anything.
-    guard isItem, followsSpec || path.count > 1 else { return nil }
+    guard followsSpec || path.count > 1 else { return nil }
+
+    // A value that makes sense as a description stays as it is, unless it has a key that needs the spec's
+    // reader, such as `runs` in a named node or `of` in a requirement.
     let hasSpecOnlyKey = !SpecKeys.exclusiveKeys(below: node).isEmpty && node["name"] != nil
     let isDescribed = node.valueSpans.contains(where: isUnderstood) && node["of"] == nil
     return isDescribed && !hasSpecOnlyKey ? nil : list
   }
 
+  /// Splits a scalar such as `cp1, cp2` at its commas. Each item keeps its location in the file.
   private static func items(in scalar: DataNode) -> [DataNode] {
     // The commas in a flag belong to its value.
     guard scalar.text.hasSubstring(","), !scalar.text.hasPrefix("--") else { return [scalar] }
@@ -194,9 +231,11 @@ struct SpecRecovery {
   /// Returns `false` for a scalar that counts or describes the items, such as `three` or `none`.
   private static func mayBeItem(_ scalar: DataNode) -> Bool {
     let text = scalar.text
-    if text.hasSubstring(" ") { return false }
-    let isWord = KeyTerms(text).map { $0.level == nil } ?? false
-    return Double(text) == nil && scalar.boolean == nil && !isWord && !Placeholder.isUnfilled(text)
-      && !UnreadPart.numberWords.contains(text.inLowercase)
+    if text.hasSubstring(" ") || Placeholder.isUnfilled(text) { return false }
+
+    let isNumber = Double(text) != nil || UnreadPart.numberWords.contains(text.inLowercase)
+    // A failure-domain type such as `zone` is in the vocabulary too, but can be an item.
+    let isDescriptiveWord = KeyTerms(text).map { $0.level == nil } ?? false
+    return !isNumber && scalar.boolean == nil && !isDescriptiveWord
   }
 }

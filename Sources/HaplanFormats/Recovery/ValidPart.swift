@@ -25,6 +25,7 @@ struct ValidPart {
     value != nil && rejected.isEmpty && unknown.allSatisfy { KeyTerms($0.key.text) == nil }
   }
 
+  /// Returns the valid part of a node, or `nil` if there is none. `key` is the key that the node is under.
   private mutating func filter(_ node: DataNode, _ shape: Shape, key: DataNode, path: [String])
     -> DataNode?
   {
@@ -32,16 +33,18 @@ struct ValidPart {
     case .object(let object): return filterObject(node, object, path: path)
     case .map(let value, _): return filterMap(node, value, path: path)
     case .list(let item, let least, let most):
-      return (least...most).contains(node.count)
-        ? filterList(node, item, key: key, path: path) : nil
+      guard (least...most).contains(node.count) else { return nil }
+      return filterList(node, item, key: key, path: path)
     case nil: return nil
     default:
       if ShapeCheck.isValid(node, shape: shape) { return node }
+      // Accept a quoted number or Boolean, such as `count: "3"`.
       let unquoted = node.withPlainText(node.text)
       return ShapeCheck.isValid(unquoted, shape: shape) ? unquoted : nil
     }
   }
 
+  /// Returns the valid entries of a mapping with fixed keys; `nil` if it loses all or a required one.
   private mutating func filterObject(_ node: DataNode, _ object: ObjectShape, path: [String])
     -> DataNode?
   {
@@ -59,29 +62,33 @@ struct ValidPart {
     // A description can give the cluster's name and the etcd topology under other keys.
     let required = path.isEmpty || path == ["etcd"] ? [] : object.requiredKeys
     let hasRequired = required.allSatisfy { key in kept.contains { $0.key.textEquals(key.name) } }
-    guard hasRequired, !kept.isEmpty || node.count == 0 else { return nil }
+    let lostEveryEntry = kept.isEmpty && node.count > 0
+    guard hasRequired, !lostEveryEntry else { return nil }
     return node.replacingEntries(kept)
   }
 
+  /// Returns the valid part of the value under a known key. If there is none, the entry is rejected.
   private mutating func filterEntry(_ entry: Entry, _ key: ObjectShape.Key, path outer: [String])
     -> DataNode?
   {
     let path = outer + [key.name]
     if isInDescription, Self.isFreeForm(entry) { return nil }
 
-    let earlier = rejected.count
+    let rejectedBefore = rejected.count
     let value = filter(entry.value, key.shape, key: entry.key, path: path)
     if let value, Self.isReadable(value, as: key.name) { return value }
 
     // The keys of a section are reported one by one.
     let isSection = entry.value.kind == .mapping && key.shape.objectShape?.requiredKeys.count == 0
-    if rejected.count == earlier, !isSection {
+    let isAlreadyReported = rejected.count > rejectedBefore
+    if !isAlreadyReported, !isSection {
       rejected.append(.init(entry: entry, path: path, hint: key.exampleEntry.map { .form($0) }))
     }
     return nil
   }
 
-  /// A mapping of zones, flags or failure rates would be misleading without one of its entries.
+  /// Returns a mapping with arbitrary keys, or `nil` if an entry that matters is invalid. A mapping of
+  /// zones, flags or failure rates would be misleading without one of its entries.
   private mutating func filterMap(_ node: DataNode, _ shape: Shape, path: [String]) -> DataNode? {
     var kept: [Entry] = []
     for entry in node.entries {
@@ -94,29 +101,37 @@ struct ValidPart {
     return node.replacingEntries(kept)
   }
 
+  /// Returns a list with only the items that match `shape`, and rejects the others.
   private mutating func filterList(_ node: DataNode, _ shape: Shape, key: DataNode, path: [String])
     -> DataNode?
   {
+    func isReadableItem(_ item: DataNode) -> Bool {
+      guard path.last == "survive" else { return true }
+      return Self.isReadable(node.withItems([item]), as: "survive")
+    }
+
     var kept: [DataNode] = []
-    let isSurvive = path.last == "survive"
     for item in node.items {
-      let earlier = rejected.count
-      if let value = filter(item, shape, key: key, path: path),
-        !isSurvive || Self.isReadable(node.withItems([value]), as: "survive")
-      {
+      let rejectedBefore = rejected.count
+      if let value = filter(item, shape, key: key, path: path), isReadableItem(value) {
         kept.append(value)
         continue
       }
 
-      // A list of words, such as `runs`, is a single value.
+      // A list of words, such as `runs`, is a single value, so one bad word invalidates all of it.
       guard shape.form(for: .mapping) != nil else { return nil }
-      guard rejected.count == earlier else { continue }
+
+      let isAlreadyReported = rejected.count > rejectedBefore
+      if isAlreadyReported { continue }
       let hint = shape.example.map { TextMark.Hint.form("\(key.text): [\($0)]") }
       rejected.append(.init(entry: (key, item), path: path, hint: hint))
     }
-    return kept.isEmpty && node.count > 0 ? nil : node.replacingItems(kept)
+
+    let lostEveryItem = kept.isEmpty && node.count > 0
+    return lostEveryItem ? nil : node.replacingItems(kept)
   }
 
+  /// Records a key that the schema lacks. A synonym of a valid key is also rejected, with that key as a hint.
   private mutating func noteUnknown(_ entry: Entry, in object: ObjectShape, path: [String]) {
     guard !HarmlessKeys.contains(entry) else { return }
     unknown.append(entry)
@@ -132,8 +147,12 @@ struct ValidPart {
   /// Returns `false` for a requirement or a backup interval that has the right type, but cannot be parsed.
   static func isReadable(_ value: DataNode, as key: String) -> Bool {
     if key == "every" { return RequirementsReader.duration(value.text) != nil }
-    guard ClusterSchema.requirements.valueShape(of: key) != nil else { return true }
-    return RequirementsReader.canRead(value.withEntries([(value.withPlainText(key), value)]))
+    let isRequirement = ClusterSchema.requirements.valueShape(of: key) != nil
+    guard isRequirement else { return true }
+
+    // The reader takes a whole `requirements` mapping, so build `{key: value}`.
+    let requirements = value.withEntries([(value.withPlainText(key), value)])
+    return RequirementsReader.canRead(requirements)
   }
 
   /// Returns whether a value has the type that the schema asks for, but makes sense only in a
@@ -154,9 +173,12 @@ struct ValidPart {
     }
   }
 
+  /// Returns whether a key is spelled like a real flag: `leader-elect-lease-duration`, but neither
+  /// `leaseDuration` nor `lease-duration`.
   private static func isFlagName(_ key: String) -> Bool {
     if key.contains(where: { $0.isUppercase || $0 == "_" }) { return false }
-    return LeaderElection.Timing(spelled: key).map { key.hasSuffix($0.flag) } ?? true
+    guard let timing = LeaderElection.Timing(spelled: key) else { return true }
+    return key.hasSuffix(timing.flag)
   }
 }
 

@@ -52,6 +52,7 @@ package struct ShapeCheck {
     return check.problems.isEmpty
   }
 
+  /// Compares a child of the current node, which `step` leads to.
   private mutating func compare(
     _ node: DataNode, _ shape: Shape, at step: @autoclosure () -> Step, depth: Int
   ) {
@@ -83,29 +84,35 @@ package struct ShapeCheck {
     }
   }
 
+  /// Compares a mapping with fixed keys, and reports its unknown and missing keys.
   private mutating func compareObject(
     _ node: DataNode, _ object: ObjectShape, _ depth: Int
   ) {
     guard node.kind == .mapping else { return report(node, .object(object)) }
-    var intended: Set<String?> = []
     if tracksPath { enclosing.append((object, path.count)) }
     defer { if tracksPath { enclosing.removeLast() } }
-    // Merged entries come last. Their mapping may be shared, so it may have other keys too.
-    lazy var ownCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
+
+    // Entries merged with `<<` come last. Their mapping may be shared, so its unknown keys are allowed.
+    lazy var unmergedCount = node.writtenEntries.count { !$0.key.textEquals("<<") }
+    var misspelledKeys: Set<String> = []
     for (index, entry) in node.entries.enumerated() {
       if let position = entry.key.firstIndex(in: object.names) {
         let known = object.keys[position]
         compare(entry.value, known.shape, at: .key(known), depth: depth)
-      } else if index < ownCount, !entry.key.text.hasPrefix("x-") {
+      } else if index < unmergedCount, !entry.key.text.hasPrefix("x-") {
         guard tracksPath else { return problems.report("unknown key", entry.key.span) }
-        intended.insert(reportUnknown(entry.key, value: entry.value, object))
+        if let intended = reportUnknown(entry.key, value: entry.value, object) {
+          misspelledKeys.insert(intended)
+        }
       }
     }
+
     // A misspelled key is one mistake, not also a missing key.
-    for key in object.requiredKeys where node[key.name] == nil && !intended.contains(key.name) {
-      let place = name.isEmpty ? key.name : "\(name).\(key.name)"
+    for key in object.requiredKeys where node[key.name] == nil && !misspelledKeys.contains(key.name)
+    {
+      let keyPath = name.isEmpty ? key.name : "\(name).\(key.name)"
       problems.report(
-        "\(place) is missing: it must be \(key.shape.description)" + Self.example(of: key),
+        "\(keyPath) is missing: it must be \(key.shape.description)" + Self.example(of: key),
         node.span)
     }
   }
@@ -126,6 +133,8 @@ package struct ShapeCheck {
     }
   }
 
+  /// Compares a node with the alternative `shapes` of `shape`. If only one is of the node's kind (scalar,
+  /// list or mapping), the node is compared with that one, which gives a more specific message.
   private mutating func compareEither(
     _ node: DataNode, _ shape: Shape, _ shapes: [Shape], _ depth: Int
   ) {
@@ -133,9 +142,12 @@ package struct ShapeCheck {
     if shapes.count(where: isCandidate) == 1, let only = shapes.first(where: isCandidate) {
       return compare(node, only, depth: depth + 1)
     }
-    if !shapes.contains(where: { isCandidate($0) && matches(node, $0) }) { report(node, shape) }
+
+    let matchesAny = shapes.contains { isCandidate($0) && matches(node, $0) }
+    if !matchesAny { report(node, shape) }
   }
 
+  /// Returns whether a node is a scalar that the shape accepts.
   private func matches(_ node: DataNode, _ shape: Shape) -> Bool {
     guard node.kind == .scalar, !node.isNull else { return false }
     return switch shape {
@@ -192,52 +204,70 @@ package struct ShapeCheck {
   private mutating func reportUnknown(_ key: DataNode, value: DataNode, _ object: ObjectShape)
     -> String?
   {
-    let place = name.isEmpty ? "the document" : name
+    let mappingName = name.isEmpty ? "the document" : name
     let names = object.names
     let guess =
       SpecSynonyms.match(key.text, among: names) ?? Spelling.nearest(to: key.text, among: names)
-    let identity = place.filter { !$0.isNumber } + ".\(key.text)"
-    if let first = unknownKeys[identity] {
-      let known = problems[first]
-      problems[first] = InputProblem(
-        known.message, known.span,
-        related: (known.related + [.init("also here", key.span)]).prefix(9).map(\.self))
+
+    // Without its digits, a path is the same for every item of a list: `nodes[].zone`.
+    let identity = mappingName.filter { !$0.isNumber } + ".\(key.text)"
+    if let index = unknownKeys[identity] {
+      let first = problems[index]
+      let related = first.related + [.init("also here", key.span)]
+      problems[index] = InputProblem(first.message, first.span, related: Array(related.prefix(9)))
       return guess
     }
+
     unknownKeys[identity] = problems.count
-    let hint: String
-    if let level = levels(of: key.text, value, isGuessed: guess != nil) {
-      hint = "; this belongs \(level)"
-    } else if guess == "domains", SpecSynonyms.domainTypes.contains(key.text),
-      matches(value, .text(example: ""))
-    {
-      hint = "; did you mean `domains: {\(key.text): \(value.text.prefix(60))}`?"
-    } else if let guess {
-      let example = object.key(guess)?.exampleEntry.map { " For example, `\($0)`" } ?? ""
-      hint = "; did you mean `\(guess)`?\(example)"
-    } else if let flag = SpecSynonyms.flag(for: key.text),
-      enclosing.first?.shape.paths(to: flag.component, accepts: { _ in true }).isEmpty == false
-    {
-      hint = "; set `\(flag.name)` under `controlPlane.\(flag.component).flags`"
-    } else {
-      let free = name == "metadata" ? ", and your own keys if they start with `x-`" : ""
-      hint = "; valid keys: \(names.joined(separator: ", "))\(free)"
-    }
-    problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
+    let hint = hint(forUnknownKey: key.text, value: value, in: object, guess: guess)
+    problems.append(InputProblem("unknown key `\(key.text)` in \(mappingName)\(hint)", key.span))
     return guess
   }
 
-  /// Returns the levels at which a misplaced entry would be valid. Levels outside the current
-  /// mapping count only if no key of that mapping was probably meant.
-  private func levels(of key: String, _ value: DataNode, isGuessed: Bool) -> String? {
-    for (index, outer) in enclosing.reversed().prefix(isGuessed ? 1 : .max).enumerated() {
-      let paths = outer.shape.paths(to: key) { Self.isValid(value, shape: $0) }
-      let base = name(of: path[..<outer.depth])
+  /// Returns the most specific advice for an unknown key. `guess` is the valid key that it resembles.
+  private func hint(
+    forUnknownKey key: String, value: DataNode, in object: ObjectShape, guess: String?
+  ) -> String {
+    if let location = validLocation(of: key, value: value, searchesOutward: guess == nil) {
+      return "; this belongs \(location)"
+    }
+
+    if guess == "domains", SpecSynonyms.domainTypes.contains(key),
+      matches(value, .text(example: ""))
+    {
+      return "; did you mean `domains: {\(key): \(value.text.prefix(60))}`?"
+    }
+    if let guess {
+      let example = object.key(guess)?.exampleEntry.map { " For example, `\($0)`" } ?? ""
+      return "; did you mean `\(guess)`?\(example)"
+    }
+
+    if let flag = SpecSynonyms.flag(for: key), let root = enclosing.first?.shape {
+      let schemaHasComponent = !root.paths(to: flag.component, accepts: { _ in true }).isEmpty
+      if schemaHasComponent {
+        return "; set `\(flag.name)` under `controlPlane.\(flag.component).flags`"
+      }
+    }
+
+    let customKeys = name == "metadata" ? ", and your own keys if they start with `x-`" : ""
+    return "; valid keys: \(object.names.joined(separator: ", "))\(customKeys)"
+  }
+
+  /// Returns where a misplaced entry would be valid, such as "under `spec.etcd`". The search starts below
+  /// the current mapping. With `searchesOutward`, it continues below each enclosing mapping.
+  private func validLocation(of key: String, value: DataNode, searchesOutward: Bool) -> String? {
+    let searched = enclosing.reversed().prefix(searchesOutward ? .max : 1)
+    for (levelsUp, mapping) in searched.enumerated() {
+      let relativePaths = mapping.shape.paths(to: key) { Self.isValid(value, shape: $0) }
+      if relativePaths.isEmpty { continue }
+
       // Below the current mapping, a relative path is enough.
-      let names = paths.map { ((index == 0 ? [] : [base]) + $0).filter { !$0.isEmpty } }
-      if names.contains(where: \.isEmpty) { return "at the top level" }
-      guard !names.isEmpty else { continue }
-      return "under " + Words.listed(names.map { "`\($0.joined(separator: "."))`" }, "or")
+      let base = levelsUp == 0 ? "" : name(of: path[..<mapping.depth])
+      let locations = relativePaths.map { keys in
+        ([base] + keys).filter { !$0.isEmpty }.joined(separator: ".")
+      }
+      if locations.contains("") { return "at the top level" }
+      return "under " + Words.listed(locations.map { "`\($0)`" }, "or")
     }
     return nil
   }
@@ -261,10 +291,16 @@ extension ObjectShape {
       default: []
       }
     }
+
+    // Search breadth first, so that the first matches are the nearest.
     var level: [(path: [String], object: ObjectShape)] = [([], self)]
     while !level.isEmpty {
-      let found = level.filter { $0.object.key(name).map { accepts($0.shape) } == true }
-      if !found.isEmpty { return found.map(\.path) }
+      let matches = level.filter { _, object in
+        guard let key = object.key(name) else { return false }
+        return accepts(key.shape)
+      }
+      if !matches.isEmpty { return matches.map(\.path) }
+
       level = level.flatMap { path, object in
         object.keys.flatMap { key in objects(in: key.shape).map { (path + [key.name], $0) } }
       }

@@ -121,8 +121,11 @@ extension DescriptionEditing {
         return .value(own.value)
       }
       let field = adapt(entry, for: step)
+      if isPool { return field }
+
       let isMachines = entry.key.flatMap { KeyTerms($0.text)?.subject } != nil
-      return isMachines && !isPool ? .omitted : field ?? (isPool ? nil : .omitted)
+      if isMachines { return .omitted }
+      return field ?? .omitted
     }
     let missing = machines.filter { model.child.value[$0.key ?? ""] == nil }
     let others = peers(of: model).map(\.value).filter { $0 != model.child.value }

@@ -66,8 +66,8 @@ extension DescriptionEditing {
 
   /// Returns the key that an item's scalar gets when the item becomes a mapping.
   private func scalarKey(of child: WrittenChild, _ step: Step) -> String {
-    step.machine.address?.span == child.value.valueSpan
-      ? "address" : child.key == nil ? "name" : "role"
+    if step.machine.address?.span == child.value.valueSpan { return "address" }
+    return child.key == nil ? "name" : "role"
   }
 
   // MARK: Roles
