@@ -36,7 +36,8 @@ package final class Assessment {
   package private(set) lazy var supposed = cluster.supposed().map {
     Assessment($0, without: gone, rules: rules)
   }
-  /// The tolerance of `supposed`, if clusters of this shape share it. Otherwise ask `supposed` itself.
+  /// The machine tolerance of `supposed`, from a cache that similar clusters share. If this is `nil`, use
+  /// `supposed` itself.
   package private(set) lazy var typicalTolerance = findTypicalTolerance()
   /// Whether the rules report an error for an outage, before any is suppressed. If they do not, the
   /// evidence is too weak for the verdict too. Ask only about a cluster that is down.
@@ -134,12 +135,19 @@ package final class Assessment {
       return toleranceCache(for: events).cachedTolerance(to: formula)
     }
 
-    // Events outside the formula have no effect, so they only add to the best case.
+    // There are too many events for one query, so drop those that the formula does not use. Their failure
+    // has no effect, so each only adds one to the best case.
     let support = Set(model.formulas.events(under: formula))
     let relevant = events.filter(support.contains)
     guard relevant.count <= Self.maxQueryElements else { return nil }
-    var tolerance = toleranceCache(for: relevant).cachedTolerance(to: formula)
-    tolerance?.bestCase? += events.count - relevant.count
+    guard var tolerance = toleranceCache(for: relevant).cachedTolerance(to: formula) else {
+      return nil
+    }
+
+    if let bestCase = tolerance.bestCase {
+      let irrelevantCount = events.count - relevant.count
+      tolerance.bestCase = bestCase + irrelevantCount
+    }
     return tolerance
   }
 

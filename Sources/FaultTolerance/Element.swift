@@ -21,31 +21,37 @@ package struct Element: Hashable, Sendable {
 }
 
 extension Cluster {
-  /// Returns the plain name of a load balancer or of its dedicated machine; `nil` if that is the element's own.
+  /// Returns the display name of a load balancer or of its dedicated machine. The result is `nil` for any
+  /// other element, and if it would just repeat the element's name.
   package func title(of element: Element) -> String? {
-    let balancer = balancers.first {
-      $0.name == element.name
-        && (element.failureClass == .loadBalancer
-          || element.failureClass == .machine && $0.node == nil)
+    let balancer = balancers.first { balancer in
+      guard balancer.name == element.name else { return false }
+      let isDedicatedMachine = element.failureClass == .machine && balancer.node == nil
+      return element.failureClass == .loadBalancer || isDedicatedMachine
     }
-    return balancer.map(title(of:)).flatMap { $0 == element.name ? nil : $0 }
+    guard let balancer else { return nil }
+
+    let displayName = title(of: balancer)
+    return displayName == element.name ? nil : displayName
   }
 
   /// Returns simultaneous failures in the input's own names: `zone a plus cp1`. Control-plane nodes that the
   /// input only counts are counted here too.
   package func loss(of elements: [Element]) -> String {
-    let isMachine = { (element: Element) in [.node, .machine].contains(element.failureClass) }
+    func isMachine(_ element: Element) -> Bool { [.node, .machine].contains(element.failureClass) }
+    func name(of element: Element) -> String {
+      if let title = title(of: element) { return title }
+      if isMachine(element) { return element.name }
+      return Words.named(Words.noun(of: element.failureClass), [element.name])
+    }
+
     let unnamed = elements.filter { element in
       isMachine(element)
         && nodes.contains { $0.isUnnamed && $0.isControlPlane && $0.name == element.name }
     }
-    let named = elements.filter { !unnamed.contains($0) }.map { element in
-      title(of: element)
-        ?? (isMachine(element)
-          ? element.name : Words.named(Words.noun(of: element.failureClass), [element.name]))
-    }
-    let counted = unnamed.isEmpty ? [] : [Words.counted(unnamed.count, "control-plane node")]
-    return (named + counted).joined(separator: " plus ")
+    var phrases = elements.filter { !unnamed.contains($0) }.map(name(of:))
+    if !unnamed.isEmpty { phrases.append(Words.counted(unnamed.count, "control-plane node")) }
+    return phrases.joined(separator: " plus ")
   }
 }
 

@@ -29,7 +29,8 @@ package struct ToleranceRow: Sendable, Hashable {
   /// The number of failures that are survived in the worst case, with its certainty.
   package var tolerance: FailureTolerance { tolerance(of: figures) }
 
-  /// Returns the tolerance in the figures for some elements of this class, which are as certain as the row.
+  /// Returns the tolerance for figures of this class, or of a subset of its elements. It is an upper bound
+  /// if the row is one.
   func tolerance(of figures: Figures?) -> FailureTolerance {
     guard let count = figures?.guaranteed else { return .unknown }
     return isUpperBound ? .atMost(count) : .exact(count)

@@ -63,7 +63,8 @@ extension ImprovementWording {
       guard case .add(let machine, _) = change else { return false }
       return machine.kind == .controlPlaneNode && hosts.contains(machine.name)
     }
-    return count == 0 ? nil : "add a load balancer on \(count == 1 ? "the" : "each") new node"
+    guard count > 0 else { return nil }
+    return "add a load balancer on \(count == 1 ? "the" : "each") new node"
   }
 
   /// Returns `listingClause`, if some changes need it and no change of the option says so itself.
@@ -95,8 +96,11 @@ extension ImprovementWording {
   private var setting: String { improvement.original.etcdEndpointsSetting }
 
   private var allMembers: String {
-    let count = option.cluster.etcd.voters.count
-    return count == 1 ? "the member" : count == 2 ? "both members" : "all \(count) members"
+    switch option.cluster.etcd.voters.count {
+    case 1: "the member"
+    case 2: "both members"
+    case let count: "all \(count) members"
+    }
   }
 
   private var extendsLists: Bool {

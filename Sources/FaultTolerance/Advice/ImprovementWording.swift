@@ -345,14 +345,13 @@ package struct ImprovementWording {
       .filter { $0.className == improvement.level }.map(\.count).max() ?? 1
     let count = improvement.domains
     let domains =
-      count == 1
-      ? "one \(level)"
-      : count == 2
-        ? "two \(Words.plural(level))"
-        : Words.counted(count, level)
-    let claim =
-      fallen == 1
-      ? "\(count == 1 ? "is" : "are") not enough" : "cannot survive the loss of \(fallen)"
+      switch count {
+      case 1: "one \(level)"
+      case 2: "two \(Words.plural(level))"
+      default: Words.counted(count, level)
+      }
+    let verb = count == 1 ? "is" : "are"
+    let claim = fallen == 1 ? "\(verb) not enough" : "cannot survive the loss of \(fallen)"
     return "\(domains) \(claim), however many etcd members \(count == 1 ? "it has" : "they have")"
   }
 }

@@ -227,10 +227,18 @@ struct MachineLayout {
     let hasStandardWiring =
       servers.allSatisfy(hasStandardWiring(server:))
       && balancers.allSatisfy(hasStandardWiring(balancer:))
+    let kind: TopologyChange.Kind =
+      if node.isControlPlane {
+        .controlPlaneNode
+      } else if members.isEmpty {
+        .balancer
+      } else {
+        .etcdMember
+      }
     machines.append(
       Machine(
         type: MachineType(
-          kind: node.isControlPlane ? .controlPlaneNode : members.isEmpty ? .balancer : .etcdMember,
+          kind: kind,
           runsVotingMember: members.contains { !cluster.etcd.members[$0].isLearner },
           runsAPIServer: !servers.isEmpty, runsLoadBalancer: !balancers.isEmpty,
           wiring: hasStandardWiring ? 0 : index + 1),

@@ -5,10 +5,12 @@ internal import Syntax
 extension Assessment {
   /// Whether the only server found keeps its state in a local file, so that no other can join it.
   package var isStandaloneServer: Bool {
-    guard cluster.stated.start != nil, cluster.etcd.members.isEmpty else { return false }
-    return cluster.isControlPlaneComplete
-      ? cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
-      : cluster.controlPlaneNodes.count == 1
+    let acceptsNoOtherServer = cluster.stated.start != nil
+    guard acceptsNoOtherServer, cluster.etcd.members.isEmpty else { return false }
+    guard cluster.isControlPlaneComplete else { return cluster.controlPlaneNodes.count == 1 }
+
+    // A node count from the user does not change what the only file shows.
+    return cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
   }
 
   /// Whether the input describes etcd and no other part of the control plane.
@@ -23,36 +25,46 @@ extension Assessment {
     func witness(_ failures: [Requirements.Failures], _ service: Service) -> [Element]? {
       if case .fails(let witness) = survives(failures, service: service) { witness } else { nil }
     }
-    func losses(of failureClass: FailureClass, in containers: [FailureClass])
-      -> Requirements.Failures
-    {
-      let counted = failures.filter {
-        containers.contains($0.failureClass) || $0.failureClass.containsEveryMachine
-      }
-      let count = counted.reduce(0) { $0 + min($1.count, 1_000_000) }
-      return Requirements.Failures(className: failureClass.name, count: count)
-    }
 
     if isStandaloneServer, let server = cluster.controlPlaneNodes.first {
-      let isLost = losses(of: .machine, in: [.machine, .node, .apiServer]).count > 0
+      let isLost = failures.losses(of: .machine, through: [.machine, .node, .apiServer]).count > 0
       return isLost ? [Element(.machine, server.name)] : nil
     }
-    let members = losses(of: .etcdMember, in: [.machine, .node, .etcdMember])
-    if isEtcdOnly { return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum) }
-    if failures.contains(where: \.failureClass.containsEveryMachine),
-      let machines = witness([losses(of: .machine, in: [.machine])], service)
-    {
-      return machines
+
+    if isEtcdOnly {
+      let members = failures.losses(of: .etcdMember, through: [.machine, .node, .etcdMember])
+      return witness(failures, .etcdQuorum) ?? witness([members], .etcdQuorum)
+    }
+
+    if failures.contains(where: \.failureClass.containsEveryMachine) {
+      let machines = failures.losses(of: .machine, through: [.machine])
+      if let outage = witness([machines], service) { return outage }
     }
 
     // Every service needs a quorum, and all but etcd need an API server, however they are connected.
     guard [.stated, .assumed].contains(cluster.controlPlaneBasis) else { return nil }
     let nodes = cluster.controlPlaneNodes
-    let lostNodes = losses(of: .machine, in: [.machine, .node]).count
+    let lostNodes = failures.losses(of: .machine, through: [.machine, .node]).count
     if service != .etcdQuorum, !nodes.isEmpty, nodes.count <= lostNodes {
       return nodes.map { Element(.machine, $0.name) }
     }
+
+    // If no file states the member count, there may be more members than were found.
     return cluster.etcd.basis == .seen ? nil : witness(failures, .etcdQuorum)
+  }
+}
+
+extension [Requirements.Failures] {
+  /// Returns how many elements of a class these failures can take down, wherever the elements are. Each
+  /// failure of one of the `causes` counts as one, and so does each lost zone, rack or the like. For
+  /// example, `1 zone + 1 machine` can take down any 2 machines.
+  fileprivate func losses(
+    of failureClass: FailureClass, through causes: [FailureClass]
+  ) -> Requirements.Failures {
+    let relevant = filter {
+      causes.contains($0.failureClass) || $0.failureClass.containsEveryMachine
+    }
+    return Requirements.Failures(className: failureClass.name, count: relevant.totalCount)
   }
 }
 

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The assumptions that the assessment adds to those of the readers.
 extension Cluster {
-  /// The number of control-plane nodes, if no file states it.
+  /// The assumption about the number of control-plane nodes; `nil` if a file states it, or it is unknown.
   package var assumedNodeCount: Assumption? {
     let count = nodes.count(where: \.isControlPlane)
     let isDeclared =
@@ -20,28 +20,43 @@ extension Cluster {
   package var assumedMemberCount: Assumption? {
     guard etcd.basis == .seen, stated.otherDatastore == nil else { return nil }
 
-    let areOnNodes = etcd.members.allSatisfy { $0.node.map { nodes[$0].isControlPlane } == true }
-    return controlPlaneBasis == .seen && areOnNodes ? nil : .membersFound(etcd.members.count)
+    let areOnControlPlaneNodes = etcd.members.allSatisfy { member in
+      guard let node = member.node else { return false }
+      return nodes[node].isControlPlane
+    }
+    let followsFromNodeCount = controlPlaneBasis == .seen && areOnControlPlaneNodes
+    return followsFromNodeCount ? nil : .membersFound(etcd.members.count)
   }
 
   /// The assumptions about the datastore, and about how the API servers reach it.
   package var datastoreAssumptions: [Assumption] {
     if let datastoreName { return [.datastoreStaysUp(datastoreName)] }
 
-    let topology: [Assumption] =
-      stated.declaration?.assumesStackedEtcd == true ? [.stackedEtcd] : []
-    // With stacked etcd, assuming only the local member is the cautious choice.
-    let isAssumed = apiServers.contains {
-      $0.servers.source == .assumed && ($0.servers.members.count != 1 || etcd.members.count == 1)
-    }
-    guard isAssumed, etcd.topology?.value != .stacked else { return topology }
+    var assumptions: [Assumption] = []
+    if stated.declaration?.assumesStackedEtcd == true { assumptions.append(.stackedEtcd) }
+    if let assumedEtcdServers { assumptions.append(assumedEtcdServers) }
+    return assumptions
+  }
 
-    let partial = apiServers.filter {
-      $0.servers.isStated && (1..<max(1, etcd.voters.count)).contains($0.servers.members.count)
+  /// The assumption that the API servers without `--etcd-servers` list every member, if it is made.
+  private var assumedEtcdServers: Assumption? {
+    // With stacked etcd, only the local member is assumed, which cannot overstate the tolerance.
+    guard etcd.topology?.value != .stacked else { return nil }
+
+    let assumesEveryMember = apiServers.contains { apiServer in
+      guard apiServer.servers.source == .assumed else { return false }
+      let usesOneOfSeveral = apiServer.servers.members.count == 1 && etcd.members.count != 1
+      return !usesOneOfSeveral
     }
-    return topology + [
-      partial.isEmpty ? .allEtcdEndpoints : .otherEtcdServers(unlike: partial.map(\.name))
-    ]
+    guard assumesEveryMember else { return nil }
+
+    // The assumption names the API servers that are known to list only some members.
+    let withPartialList = apiServers.filter { apiServer in
+      let listedCount = apiServer.servers.members.count
+      return apiServer.servers.isStated && listedCount > 0 && listedCount < etcd.voters.count
+    }
+    if withPartialList.isEmpty { return .allEtcdEndpoints }
+    return .otherEtcdServers(unlike: withPartialList.map(\.name))
   }
 }
 
@@ -56,11 +71,11 @@ extension Assessment {
 
   /// Every assumption on which the result of a requirement may rest.
   var premises: [Assumption] {
-    let own = [
-      cluster.assumedNodeCount, cluster.assumedMemberCount, assumedLeaseTimings,
-      assumedSharedAddress,
-    ]
-    return own.compactMap(\.self) + cluster.stated.guesses.map(\.value)
-      + cluster.datastoreAssumptions
+    var premises: [Assumption] = []
+    if let nodeCount = cluster.assumedNodeCount { premises.append(nodeCount) }
+    if let memberCount = cluster.assumedMemberCount { premises.append(memberCount) }
+    if let assumedLeaseTimings { premises.append(assumedLeaseTimings) }
+    if let assumedSharedAddress { premises.append(assumedSharedAddress) }
+    return premises + cluster.stated.guesses.map(\.value) + cluster.datastoreAssumptions
   }
 }

@@ -14,6 +14,7 @@ extension Assessment {
   package func availability(of service: Service) -> Availability? {
     guard status(of: service) == .works, let weighed = weighed(service) else { return nil }
     if let known = weighed.details { return known }
+
     let details = details(of: weighed)
     weighed.details = .some(details)
     return details
@@ -22,42 +23,57 @@ extension Assessment {
   /// Returns the classes that can take a service down, but have no failure rate.
   package func classesWithoutFailureRate(by service: Service) -> [FailureClass] {
     guard let chances, case .when(let formula)? = model.failing[service] else { return [] }
-    let support = Set(model.formulas.events(under: formula))
-    return model.classes.filter { elements in
-      !support.isDisjoint(with: elements.events) && elements.events.allSatisfy { chances[$0] == 0 }
-    }.map(\.failureClass)
+
+    let relevantEvents = Set(model.formulas.events(under: formula))
+    let unrated = model.classes.filter { elementClass in
+      let affectsService = !relevantEvents.isDisjoint(with: elementClass.events)
+      return affectsService && elementClass.events.allSatisfy { chances[$0] == 0 }
+    }
+    return unrated.map(\.failureClass)
   }
 
+  /// Returns the probability model of a service's outage, or `nil` if that cannot be computed.
   private func weighed(_ service: Service) -> FormulaProbability? {
     guard case .when(let formula)? = model.failing[service], let chances = chances(for: service)
     else { return nil }
     return weighed(formula, chances)
   }
 
+  /// Computes the cut sets, importance measures and outage frequency; `nil` if they exceed the budget.
   private func details(of weighed: FormulaProbability) -> Availability? {
-    let (diagram, unavailability) = (weighed.diagram, weighed.unavailability)
+    let diagram = weighed.diagram
+    let unavailability = weighed.unavailability
     let labels = model.events.map(\.label)
     let byName = labels.indices.sorted { Element.precedes(labels[$0], labels[$1]) }
     guard let cuts = try? diagram.minimalCutSets(),
       let smallest = try? cuts.smallest(limit: 20, inOrder: byName),
       let birnbaum = try? diagram.birnbaum(of: weighed.chances)
     else { return nil }
-    let frequency = weighed.frequency(birnbaum) { failing(of: model.events[$0])?.repairHours }
-    let isMoving = (frequency ?? 0) > 0
+
+    let frequency = weighed.frequency(birnbaum) { event in
+      failureRate(of: model.events[event])?.repairHours
+    }
+    var meanHoursUp: Double?
+    var meanHoursDown: Double?
+    if let frequency, frequency > 0 {
+      meanHoursUp = (1 - unavailability) / frequency
+      meanHoursDown = unavailability / frequency
+    }
+
     return Availability(
       unavailability: unavailability, cutSets: cuts.count.description,
       cutSetsByOrder: cuts.countByOrder().mapValues(\.description),
-      smallestCutSets: smallest.map { $0.map { labels[$0] } },
+      smallestCutSets: smallest.map { cut in cut.map { labels[$0] } },
       importance: weighed.importance(birnbaum, named: labels),
       frequencyPerHour: frequency,
-      meanHoursBetweenFailures: frequency.flatMap { isMoving ? (1 - unavailability) / $0 : nil },
-      meanHoursDown: frequency.flatMap { isMoving ? unavailability / $0 : nil })
+      meanHoursBetweenFailures: meanHoursUp, meanHoursDown: meanHoursDown)
   }
 
   /// Returns the probability of each event, with 0 for those without a rate. The result is `nil` if
   /// there are no rates, or if machines have one but their etcd members are unknown.
   func chances(for service: Service) -> [Double]? {
     guard let chances else { return nil }
+
     let machines = model.elementClass(.machine)?.events ?? []
     if model.unknownMachinesReasons[service] != nil, machines.contains(where: { chances[$0] > 0 }) {
       return nil
@@ -70,22 +86,30 @@ extension Assessment {
     guard let assumptions = cluster.stated.assumptions,
       !assumptions.classes.isEmpty || !assumptions.elements.isEmpty
     else { return nil }
-    let assumed = model.events.map { failing(of: $0)?.unavailability }
-    return assumed.allSatisfy { $0 == nil } ? nil : assumed.map { $0 ?? 0 }
+
+    let probabilities = model.events.map { failureRate(of: $0)?.unavailability }
+    guard probabilities.contains(where: { $0 != nil }) else { return nil }
+    return probabilities.map { $0 ?? 0 }
   }
 
-  /// The failure rates that apply, each with the elements that have it.
+  /// The elements that have a failure rate, grouped by class and rate.
   package var failureRates: [(rate: Assumptions.FailureRate, elements: [Element])] {
-    let rated = model.events.compactMap { element in failing(of: element).map { (element, $0) } }
-    return rated.uniqued { "\($0.0.failureClass.name) \($0.1)" }.map { first, rate in
-      (rate, rated.filter { $0.0.failureClass == first.failureClass && $0.1 == rate }.map(\.0))
+    let rated = model.events.compactMap { element in
+      failureRate(of: element).map { (element: element, rate: $0) }
+    }
+    let firstOfEachGroup = rated.uniqued { "\($0.element.failureClass.name) \($0.rate)" }
+    return firstOfEachGroup.map { first, rate in
+      let group = rated.filter { $0.element.failureClass == first.failureClass && $0.rate == rate }
+      return (rate, group.map(\.element))
     }
   }
 
   /// Returns an element's failure rate. For a node, the `node` rate overrides the `machine` rate.
-  private func failing(of element: Element) -> Assumptions.FailureRate? {
-    let found = cluster.stated.assumptions?.failing(of: element.failureClass.name, element.name)
-    guard found == nil, element.failureClass == .node else { return found }
-    return cluster.stated.assumptions?.failing(of: FailureClass.machine.name, element.name)
+  private func failureRate(of element: Element) -> Assumptions.FailureRate? {
+    guard let assumptions = cluster.stated.assumptions else { return nil }
+    if let rate = assumptions.failing(of: element.failureClass.name, element.name) { return rate }
+
+    guard element.failureClass == .node else { return nil }
+    return assumptions.failing(of: FailureClass.machine.name, element.name)
   }
 }

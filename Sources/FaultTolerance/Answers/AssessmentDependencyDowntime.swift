@@ -6,17 +6,25 @@ extension Assessment {
   /// of them is down. More control-plane nodes cannot reduce that. The result is `nil` if it is zero.
   package func dependencyDowntime() -> (causes: [Dependency], unavailability: Double)? {
     guard let chances else { return nil }
-    let needs: [Dependency.Dependent] = [
+
+    let neededForWrites: [Dependency.Dependent] = [
       .service(.apiWrite), .component(.apiServer, machine: nil), .component(.etcd, machine: nil),
     ]
-    let causes = zip(cluster.dependencies, model.dependenciesDown).filter { dependency, down in
-      dependency.dependents.contains(where: needs.contains)
-        && (weighed(down, chances)?.unavailability ?? 0) > 0
+    var causes: [Dependency] = []
+    var downConditions: [Formula] = []
+    for (dependency, isDown) in zip(cluster.dependencies, model.dependenciesDown) {
+      guard dependency.dependents.contains(where: neededForWrites.contains),
+        let probability = weighed(isDown, chances), probability.unavailability > 0
+      else { continue }
+      causes.append(dependency)
+      downConditions.append(isDown)
     }
     guard !causes.isEmpty else { return nil }
+
     // A new formula would outdate the cached states of this model, so it goes into a copy.
     let copy = Assessment(cluster, without: gone)
-    let anyDown = copy.model.formulas.any(of: causes.map(\.1))
-    return copy.weighed(anyDown, chances).map { (causes.map(\.0), $0.unavailability) }
+    let anyDown = copy.model.formulas.any(of: downConditions)
+    guard let probability = copy.weighed(anyDown, chances) else { return nil }
+    return (causes, probability.unavailability)
   }
 }

@@ -15,14 +15,17 @@ extension Assessment {
 
   /// The outages that expiring certificates cause, earliest first. They do not depend on the clock.
   package var expiryOutages: [ExpiryOutage] {
+    // Start from a cluster in which no certificate has expired yet.
     var stated = cluster.stated
     for index in stated.dependencies.indices where stated.dependencies[index].expires != nil {
       stated.dependencies[index].hasFailed = false
     }
-    let byDate = Dictionary(grouping: stated.dependencies.filter { $0.expires != nil }) {
-      Timestamp.date($0.expires ?? 0)
-    }
+
+    let expiring = stated.dependencies.filter { $0.expires != nil }
+    let byDate = Dictionary(grouping: expiring) { Timestamp.date($0.expires ?? 0) }
     guard !byDate.isEmpty else { return [] }
+
+    // Let the certificates expire day by day, and note when each service first goes down.
     let renewed = Assessment(cluster.with(stated: stated))
     var up = Service.allCases.filter { $0 != .controlPlane && renewed.status(of: $0) != .down }
     var expired: [Element] = []

@@ -25,22 +25,28 @@ extension Assessment {
     case .unknown(let reason): return .unknown(reason)
     case .works: break
     }
+
+    // An outage among the known elements is certain, even if other facts are missing.
     guard let witness = witness(failures, service, in: model) else {
       return .unknown(Self.budgetReason)
     }
     if !witness.isEmpty { return .fails(witness: witness) }
+
     for failure in failures {
-      if let reason = missing(failure.failureClass, for: service) { return .unknown(reason) }
+      if let reason = unknownReason(of: service, against: failure.failureClass) {
+        return .unknown(reason)
+      }
     }
     if model.unplaced.isEmpty { return .survives }
+
+    // A machine without a failure domain may be in the one that fails, so that case must be survived too.
     let classes = failures.compactMap { model.elementClass($0.failureClass) }
     let levels = Set(classes.map(\.failureClass.name)).intersection(model.unplaced.keys)
-    if !levels.isEmpty {
-      guard let worst = self.witness(failures, service, in: model(suspecting: levels)),
-        worst.isEmpty
-      else { return .unknown(reason(unplacedAt: levels)) }
-    }
-    return .survives
+    if levels.isEmpty { return .survives }
+
+    let worstCaseWitness = self.witness(failures, service, in: model(suspecting: levels))
+    let survivesWorstCase = worstCaseWitness?.isEmpty == true
+    return survivesWorstCase ? .survives : .unknown(reason(unplacedAt: levels))
   }
 
   /// Returns whether a service survives these failures while any one node is drained.
@@ -53,20 +59,27 @@ extension Assessment {
   /// Returns whether these failures can take down every load balancer of a list that may be incomplete.
   func canLoseFoundBalancers(to failures: [Requirements.Failures]) -> Bool {
     guard hasOpenListOfBalancers else { return false }
-    return witness(failures, causing: model.knownBalancersLost, in: model)?.isEmpty != true
+    let isSurvived =
+      witness(failures, causing: model.knownBalancersLost, in: model)?.isEmpty == true
+    return !isSurvived
   }
 
   /// Returns whether a service survives these failures even if the named nodes do not exist.
   func survives(_ failures: [Requirements.Failures], service: Service, without names: [String])
     -> Bool
   {
-    let gone = zip(cluster.nodes, model.inventory.nodes).filter { names.contains($0.0.name) }
-    let worst = SystemModel(cluster, gone: Set(gone.map { model.events[$0.1] }))
+    var gone: Set<Element> = []
+    for (node, event) in zip(cluster.nodes, model.inventory.nodes) where names.contains(node.name) {
+      gone.insert(model.events[event])
+    }
+
+    let worst = SystemModel(cluster, gone: gone)
     return worst.status(of: service, in: worst.initialStates) == .works
       && witness(failures, service, in: worst)?.isEmpty == true
   }
 
-  /// Returns the missing placement, if all load balancers of such a list may be in the lost failure domains.
+  /// Returns a reason such as "lb-1 has no zone", if the list of load balancers may be incomplete and all
+  /// that were found may be in the lost failure domains.
   func unplacedFoundBalancersReason(for failures: [Requirements.Failures]) -> String? {
     let levels = Set(failures.map(\.className)).intersection(model.unplaced.keys)
     guard hasOpenListOfBalancers, !levels.isEmpty else { return nil }
@@ -92,6 +105,8 @@ extension Assessment {
     return witness(failures, causing: formula, in: model)
   }
 
+  /// Returns a smallest set of failures that makes a formula true. The result is empty if there is none,
+  /// and `nil` if the search exceeds the budget.
   private func witness(
     _ failures: [Requirements.Failures], causing formula: Formula, in model: SystemModel
   ) -> [Element]? {
@@ -108,22 +123,31 @@ extension Assessment {
         return nil
       }
     }
+
     let cut =
-      model.sharedAnswers.map { $0.witness(of: formula, within: limits, compute: search) }
-      ?? search()
-    return cut.map { $0.isEmpty ? [] : elements(of: $0, failures) }
+      if let sharedAnswers = model.sharedAnswers {
+        sharedAnswers.witness(of: formula, within: limits, compute: search)
+      } else {
+        search()
+      }
+    guard let cut else { return nil }
+    return cut.isEmpty ? [] : elements(of: cut, failures)
   }
 
   /// Returns the elements of a cut set, each under the first requested class that contains it.
-  private func elements(of stop: [Int], _ failures: [Requirements.Failures]) -> [Element] {
-    var left = Set(stop)
-    return failures.compactMap { model.elementClass($0.failureClass) }.flatMap { elements in
-      defer { left.subtract(elements.events) }
-      return elements.elements(of: left)
+  private func elements(of cut: [Int], _ failures: [Requirements.Failures]) -> [Element] {
+    var remainingEvents = Set(cut)
+    var elements: [Element] = []
+    for failure in failures {
+      guard let elementClass = model.elementClass(failure.failureClass) else { continue }
+      elements += elementClass.elements(of: remainingEvents)
+      remainingEvents.subtract(elementClass.events)
     }
+    return elements
   }
 
-  private func missing(_ failureClass: FailureClass, for service: Service) -> String? {
+  /// Returns the missing fact that keeps failures of a class from being evaluated, if there is one.
+  private func unknownReason(of service: Service, against failureClass: FailureClass) -> String? {
     if let reason = uncountableReason(of: service, against: failureClass) { return reason }
     guard model.elementClass(failureClass) == nil else { return nil }
     switch failureClass {
@@ -133,6 +157,7 @@ extension Assessment {
     }
   }
 
+  /// Returns a clause such as "cp1 and cp2 have no zone" for the first of these failure-domain types.
   private func reason(unplacedAt levels: Set<String>) -> String {
     let level = cluster.levels.first(where: levels.contains) ?? ""
     let names = (model.unplaced[level] ?? []).map(\.element.name)
@@ -144,10 +169,13 @@ extension Assessment {
 extension [Requirements.Failures] {
   /// The failures with one more node, which is down for maintenance.
   var withDrainedNode: Self {
-    let nodes = filter { $0.failureClass == .node }.reduce(1) {
-      $0 + Swift.min($1.count, 1_000_000)
-    }
-    return [.init(className: FailureClass.node.name, count: nodes)]
-      + filter { $0.failureClass != .node }
+    let nodeCount = filter { $0.failureClass == .node }.totalCount
+    let otherFailures = filter { $0.failureClass != .node }
+    return [.init(className: FailureClass.node.name, count: nodeCount + 1)] + otherFailures
+  }
+
+  /// The sum of the counts. Each is capped, so that the sum cannot overflow.
+  var totalCount: Int {
+    reduce(0) { total, failure in total + Swift.min(failure.count, 1_000_000) }
   }
 }

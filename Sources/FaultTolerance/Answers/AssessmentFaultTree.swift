@@ -32,14 +32,22 @@ extension Assessment {
   package func faultTree(of service: Service) -> ServiceFaultTree? {
     guard case .when(let formula)? = model.failing[service], let chances = chances(for: service)
     else { return nil }
+
     let possible = Set(chances.indices.filter { chances[$0] > 0 })
     let gates = model.formulas.gates(under: formula, events: possible)
+
+    // The tree lists only the events that its gates use, so they get new indices.
     let used = Set(gates.flatMap(\.events)).sorted()
-    let places = Dictionary(uniqueKeysWithValues: zip(used, used.indices))
+    let indexInTree = Dictionary(uniqueKeysWithValues: zip(used, used.indices))
+    let renumberedGates = gates.map { gate in
+      let parts: [ServiceFaultTree.Part] = gate.parts.map { part in
+        part.isGate ? .gate(part.index) : .event(indexInTree[part.index] ?? 0)
+      }
+      return (need: gate.need, parts: parts)
+    }
+
     return ServiceFaultTree(
-      gates: gates.map { gate in
-        (gate.need, gate.parts.map { $0.isGate ? .gate($0.index) : .event(places[$0.index] ?? 0) })
-      },
+      gates: renumberedGates,
       isAlwaysDown: gates.isEmpty && model.formulas.isDown(formula, failed: []),
       events: used.map { .init(label: model.events[$0].label, unavailability: chances[$0]) })
   }

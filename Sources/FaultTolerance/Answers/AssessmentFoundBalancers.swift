@@ -10,8 +10,9 @@ extension Assessment {
       || foundBalancersSuffice(against: [.machine] + cluster.levels.map(FailureClass.domain))
   }
 
-  /// The assumption under which the headline includes client access although the figures do not, and
-  /// the number of machines that can then fail.
+  /// If the figures do not cover client access, the assumption under which the headline can still claim it:
+  /// that nodes use local proxies, or that the load balancers found are all. `machines` is the number of
+  /// machines that can then fail.
   package var assumedClientAccess: (assumption: Assumption, machines: Int)? {
     guard !coversClientAccess, let machines = tolerance(against: .machine).proven else {
       return nil
@@ -19,12 +20,15 @@ extension Assessment {
     if entryPoint.kind == .nodeLocal { return (.localProxies, machines) }
 
     guard foundBalancersSuffice(against: cluster.levels.map(FailureClass.domain)),
-      let spare = knownBalancersTolerance(against: .machine), spare > 0
+      let balancerTolerance = knownBalancersTolerance(against: .machine), balancerTolerance > 0
     else { return nil }
-    let count = Set(entryPoint.balancers.map(\.machineName)).count
-    return (.balancersFound(count), min(machines, spare))
+
+    let hostCount = Set(entryPoint.balancers.map(\.machineName)).count
+    return (.balancersFound(hostCount), min(machines, balancerTolerance))
   }
 
+  /// Returns whether, for each class, the load balancers that were found survive at least as many failures
+  /// as the rest of the control plane.
   private func foundBalancersSuffice(against classes: [FailureClass]) -> Bool {
     guard model.hasRedundantKnownBalancers else { return false }
     return classes.allSatisfy { failureClass in
@@ -32,6 +36,7 @@ extension Assessment {
         let events = model.elementClass(failureClass)?.events
       else { return true }
       guard let limit = row.tolerance.limit else { return false }
+
       // A load balancer without a failure domain may be in whichever one fails.
       let isPlaced = model.unplaced[failureClass.name] == nil
       let worst = isPlaced ? model : model(suspecting: [failureClass.name])
@@ -39,7 +44,11 @@ extension Assessment {
         let diagram = try? DecisionDiagram(
           worst.formulas, root: worst.knownBalancersLost, order: worst.inOrder(events))
       else { return false }
-      return row.tolerance.isInDoubt || diagram.smallestCut().map { $0 > limit } ?? true
+
+      // A tolerance that is only an upper bound claims no survival that the load balancers could refute.
+      if row.tolerance.isInDoubt { return true }
+      guard let failuresToLoseAll = diagram.smallestCut() else { return true }
+      return failuresToLoseAll > limit
     }
   }
 
@@ -47,7 +56,8 @@ extension Assessment {
   /// balancers could only raise it.
   package var foundBalancerTolerance: Int? {
     guard model.hasRedundantKnownBalancers else { return nil }
-    return knownBalancersTolerance(against: .loadBalancer).flatMap { $0 == .max ? nil : $0 }
+    let tolerance = knownBalancersTolerance(against: .loadBalancer)
+    return tolerance == Int.max ? nil : tolerance
   }
 
   /// Returns whether the load balancers that were found survive as much as those of an earlier version.
@@ -57,8 +67,8 @@ extension Assessment {
       model.hasRedundantKnownBalancers, earlier.model.hasRedundantKnownBalancers
     else { return false }
 
-    return ([.machine] + earlier.cluster.levels.map(FailureClass.domain)).allSatisfy {
-      failureClass in
+    let classes = [.machine] + earlier.cluster.levels.map(FailureClass.domain)
+    return classes.allSatisfy { failureClass in
       guard let old = earlier.knownBalancersTolerance(against: failureClass),
         let new = knownBalancersTolerance(against: failureClass)
       else { return false }
@@ -75,7 +85,9 @@ extension Assessment {
       let diagram = try? DecisionDiagram(
         model.formulas, root: model.knownBalancersLost, order: model.inOrder(events))
     else { return nil }
-    return diagram.smallestCut().map { $0 - 1 } ?? .max
+
+    guard let failuresToLoseAll = diagram.smallestCut() else { return .max }
+    return failuresToLoseAll - 1
   }
 }
 

@@ -21,12 +21,14 @@ extension Assessment {
     }
   }
 
-  /// Returns the same reason, unless a single point of failure makes the missing facts irrelevant.
+  /// Returns the reason why failures of a class cannot be counted, unless `answer` shows that one machine
+  /// is a single point of failure. No missing fact can lower a tolerance of 0.
   func uncountableReason(
     of service: Service, against failureClass: FailureClass, _ answer: ClassTolerance
   ) -> String? {
     let isMachine = failureClass == .node || failureClass == .machine
-    return isMachine && answer.weakestCut?.count == 1
-      ? nil : uncountableReason(of: service, against: failureClass)
+    let hasSinglePointOfFailure = answer.weakestCut?.count == 1
+    if isMachine, hasSinglePointOfFailure { return nil }
+    return uncountableReason(of: service, against: failureClass)
   }
 }

@@ -8,8 +8,11 @@ extension Assessment {
   /// leader election. The mean requires a known number of replicas with identical timings.
   package func takeover(of component: Component) -> Takeover {
     let invocations = cluster.invocations(of: component)
-    let replicas = cluster.isControlPlaneComplete ? invocations.count : nil
-    guard component.electsLeader, !invocations.isEmpty, replicas ?? 2 > 1 else { return .unknown }
+    guard component.electsLeader, !invocations.isEmpty else { return .unknown }
+
+    let standbys = cluster.isControlPlaneComplete ? invocations.count - 1 : nil
+    if standbys == 0 { return .unknown }
+
     var timings: [TakeoverTimes] = []
     for invocation in representativeInvocations(of: component) ?? invocations {
       let election = LeaderElection(invocation)
@@ -17,8 +20,10 @@ extension Assessment {
       else { return .unknown }
       timings.append(timing)
     }
+
     let isUniform = Set(timings).count == 1
-    let mean = isUniform ? replicas.flatMap { timings.first?.meanSeconds(standbys: $0 - 1) } : nil
+    var mean: Double?
+    if isUniform, let standbys { mean = timings.first?.meanSeconds(standbys: standbys) }
     return Takeover(
       earliestSeconds: timings.map(\.earliestSeconds).min(), meanSeconds: mean,
       latestSeconds: latest(timings), marginSeconds: timings.map(\.marginSeconds).min())
@@ -28,17 +33,22 @@ extension Assessment {
   /// the flags of only some. Otherwise returns `nil`.
   package func representativeInvocations(of component: Component) -> [Invocation]? {
     guard cluster.controlPlaneBasis == .assumed else { return nil }
+
     let all = cluster.invocations(of: component)
     let seen = all.filter { $0.hasKnownFlags || $0.incompletenessReason == nil }
-    return seen.count < all.count && seen.contains(where: \.hasKnownFlags) ? seen : nil
+    let areSomeMissing = seen.count < all.count
+    guard areSomeMissing, seen.contains(where: \.hasKnownFlags) else { return nil }
+    return seen
   }
 
   /// Returns the worst case over all possible leaders, in which the fastest standby takes over.
   private func latest(_ timings: [TakeoverTimes]) -> Double? {
-    timings.indices.map { holder in
-      let others = timings.indices.filter { $0 != holder }.map { timings[$0].retrySeconds }
-      return timings[holder].latestSeconds(
-        standbyRetry: others.min() ?? timings[holder].retrySeconds)
-    }.max()
+    let latestByLeader = timings.indices.map { leader in
+      let standbyRetries = timings.indices.filter { $0 != leader }.map { timings[$0].retrySeconds }
+      // If only one replica is known, its standbys are assumed to have the same timings.
+      let fastestRetry = standbyRetries.min() ?? timings[leader].retrySeconds
+      return timings[leader].latestSeconds(standbyRetry: fastestRetry)
+    }
+    return latestByLeader.max()
   }
 }

@@ -25,18 +25,23 @@ extension Assessment {
         failureClass: elements.failureClass, total: elements.elements.count, figures: figures,
         reason: reason, isUpperBound: isUpperBound)
     }
+
     guard status(of: service) == .works else { return row(nil) }
-    let known = uncountableReason(of: service, against: elements.failureClass)
+
+    let missingFact = uncountableReason(of: service, against: elements.failureClass)
     guard case .when(let formula)? = model.failing[service],
       let answer = classTolerance(to: formula, failing: elements.events)
-    else { return row(nil, reason: known ?? Self.budgetReason) }
+    else { return row(nil, reason: missingFact ?? Self.budgetReason) }
+
+    // Despite a missing fact, there are figures if the answer shows a single point of failure.
     if let reason = uncountableReason(of: service, against: elements.failureClass, answer) {
       return row(nil, reason: reason)
     }
+
     let figures = answer.figures(of: elements.elements.count) { elements.elements(of: $0) }
-    return row(
-      figures,
-      isUpperBound: known != nil || couldBeLess(than: figures, of: service, against: elements))
+    let isUpperBound =
+      missingFact != nil || couldBeLess(than: figures, of: service, against: elements)
+    return row(figures, isUpperBound: isUpperBound)
   }
 
   /// Returns whether missing failure domains could lower the figures. The worst case is that every
@@ -46,8 +51,12 @@ extension Assessment {
   ) -> Bool {
     guard model.unplaced[elements.failureClass.name] != nil else { return false }
     guard let diagram = worstCaseDiagram(of: service, against: elements) else { return true }
-    let least = diagram.smallestCut().map { $0 - 1 } ?? elements.elements.count
-    return least < figures.guaranteed || (diagram.largestSurvived() ?? 0) < figures.bestCase
+
+    let guaranteed = diagram.smallestCut().map { cutSize in cutSize - 1 } ?? elements.elements.count
+    if guaranteed < figures.guaranteed { return true }
+
+    let bestCase = diagram.largestSurvived() ?? 0
+    return bestCase < figures.bestCase
   }
 
   /// Returns how many of `elements` can still fail after `others` have failed. The result is `nil`
@@ -59,6 +68,7 @@ extension Assessment {
       uncountableReason(of: service, against: failureClass) == nil,
       case .when(let formula)? = model.failing[service]
     else { return nil }
+
     let failed = events(of: others)
     let events = Set(elements.compactMap { eventsByElement[$0] }).subtracting(failed)
     guard
@@ -66,7 +76,9 @@ extension Assessment {
         model.formulas, root: formula, order: model.inOrder(events), failed: failed),
       !diagram.isAlwaysDown
     else { return nil }
-    return diagram.smallestCut().map { $0 - 1 }
+
+    guard let failuresToOutage = diagram.smallestCut() else { return nil }
+    return failuresToOutage - 1
   }
 
   /// Returns a service's tolerance for failures among some elements of one class, or `nil` if the
@@ -78,6 +90,7 @@ extension Assessment {
         to: formula, failing: elements.compactMap { eventsByElement[$0] }),
       uncountableReason(of: service, against: failureClass, answer) == nil
     else { return nil }
+
     return answer.figures(of: elements.count) { cut in
       elements.filter { eventsByElement[$0].map(cut.contains) ?? false }
     }
@@ -85,15 +98,17 @@ extension Assessment {
 }
 
 extension ClassTolerance {
-  /// Returns the figures for `total` elements. `stopping` maps base events to elements.
+  /// Returns the figures for `total` elements. `elementsOfCut` maps base events to elements.
   fileprivate func figures(
-    of total: Int, stopping: (Set<Int>) -> [Element]
+    of total: Int, elementsOfCut: (Set<Int>) -> [Element]
   ) -> ToleranceRow.Figures {
     guard let weakestCut, let bestCase else {
+      // Without a cut set, even the loss of every element is survived.
       return .init(guaranteed: total, bestCase: total, weakestCut: nil, cuts: "0")
     }
     return .init(
-      guaranteed: weakestCut.count - 1, bestCase: bestCase, weakestCut: stopping(Set(weakestCut)),
+      guaranteed: weakestCut.count - 1, bestCase: bestCase,
+      weakestCut: elementsOfCut(Set(weakestCut)),
       cuts: cuts)
   }
 }

@@ -11,20 +11,32 @@ extension Assessment {
     var missingFacts = cluster.missingFacts
       .filter { $0.evaluation == nil || cluster.unevaluated.contains($0) }
       .uniqued { "\($0.about) \($0.message)" }
+
+    // A managed control plane has no topology for the user to provide.
     if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return missingFacts }
+
     var seen = Set(missingFacts.map { "\($0.about) \($0.fact)" })
-    let found =
-      missingCountFacts
-      + [missingEndpointFact, missingClientAccessFact, missingVIPReleaseFact, missingVersionFact]
-      .compactMap(\.self)
-      + (unknownMachinesReason.map { [gap(.machines, $0, at: cluster.etcd.anchor)] } ?? [])
-      + missingDomainFacts + guessFacts
-    for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted {
-      missingFacts.append(gap)
+    for fact in factsMissingFromModel {
+      let isNew = seen.insert("\(fact.about) \(fact.fact)").inserted
+      if isNew { missingFacts.append(fact) }
     }
     return missingFacts
   }
 
+  /// The facts that the model lacks or has to assume, in the order of reports.
+  private var factsMissingFromModel: [MissingFact] {
+    var facts = missingCountFacts
+    if let missingEndpointFact { facts.append(missingEndpointFact) }
+    if let missingClientAccessFact { facts.append(missingClientAccessFact) }
+    if let missingVIPReleaseFact { facts.append(missingVIPReleaseFact) }
+    if let missingVersionFact { facts.append(missingVersionFact) }
+    if let unknownMachinesReason {
+      facts.append(gap(.machines, unknownMachinesReason, at: cluster.etcd.anchor))
+    }
+    return facts + missingDomainFacts + guessFacts
+  }
+
+  /// Creates a missing fact, which by default is about the whole cluster and located at its anchor.
   private func gap(
     _ fact: String, _ message: String, about: String = "cluster", at span: Span? = nil
   ) -> MissingFact {
@@ -37,9 +49,11 @@ extension Assessment {
     gap(topic.rawValue, message, at: span)
   }
 
+  /// The readers' guesses. They are numbered, because facts with the same name count as duplicates.
   private var guessFacts: [MissingFact] {
-    cluster.stated.guesses.enumerated().map {
-      gap($0 == 0 ? "guess" : "guess \($0 + 1)", "assumed that \($1.value.text)", at: $1.span)
+    cluster.stated.guesses.enumerated().map { index, guess in
+      let name = index == 0 ? "guess" : "guess \(index + 1)"
+      return gap(name, "assumed that \(guess.value.text)", at: guess.span)
     }
   }
 
@@ -48,15 +62,17 @@ extension Assessment {
     if !cluster.isControlPlaneComplete {
       missingFacts.append(gap(.nodeCount, "the number of control-plane nodes is unknown"))
     }
-    let counted = cluster.stated.otherDatastore == nil ? cluster.etcdClusters : []
-    for etcd in counted where !etcd.isComplete {
-      let title = etcd.name.map { " of etcd cluster \($0)" } ?? ""
-      missingFacts.append(
-        gap(
-          etcd.name.map { "members of \($0)" } ?? MissingFact.Topic.members.rawValue,
-          "the number of \(title.isEmpty ? "etcd " : "")members\(title) is unknown", at: etcd.anchor
-        ))
+
+    let etcdClusters = cluster.stated.otherDatastore == nil ? cluster.etcdClusters : []
+    for etcd in etcdClusters where !etcd.isComplete {
+      if let name = etcd.name {
+        let message = "the number of members of etcd cluster \(name) is unknown"
+        missingFacts.append(gap("members of \(name)", message, at: etcd.anchor))
+      } else {
+        missingFacts.append(gap(.members, "the number of etcd members is unknown", at: etcd.anchor))
+      }
     }
+
     // If the input describes only etcd, its member count matters most.
     let isEtcdAlone = cluster.controlPlaneNodes.isEmpty && !cluster.etcd.members.isEmpty
     return isEtcdAlone ? missingFacts.reversed() : missingFacts
@@ -65,6 +81,7 @@ extension Assessment {
   /// The missing fact about the API servers' etcd endpoints, if they are assumed or unknown.
   private var missingEndpointFact: MissingFact? {
     if cluster.datastoreName != nil { return nil }
+
     for server in cluster.apiServers {
       if let reason = server.servers.unknownReason {
         return gap(
@@ -104,14 +121,15 @@ extension Assessment {
     case .open where entryPoint.isUncounted:
       return gap(
         .clientAccess, "the load balancer's redundancy is unknown, so client access is not covered")
-    case .open(let known):
+    case .open where cluster.balancers.isEmpty:
       return gap(
-        .clientAccess,
-        cluster.balancers.isEmpty
-          ? "no load balancer or VIP was found, so client access is not covered"
-          : known.count < cluster.apiServers.count
-            ? "there may be more load balancers; assumed that they route to the same API servers"
-            : "there may be more load balancers; assumed that clients reach every API server")
+        .clientAccess, "no load balancer or VIP was found, so client access is not covered")
+    case .open(let knownServers):
+      let message =
+        knownServers.count < cluster.apiServers.count
+        ? "there may be more load balancers; assumed that they route to the same API servers"
+        : "there may be more load balancers; assumed that clients reach every API server"
+      return gap(.clientAccess, message)
     case .balancers:
       return assumedSharedAddress.map {
         gap(.vip, "assumed that \($0.text)", at: entryPoint.balancers[0].span)
@@ -127,13 +145,14 @@ extension Assessment {
       entryPoint.kind == .managed && entryPoint.isComplete && balancers.count > 1
       && !balancers.contains { $0.spansItsDomains || $0.vip != nil }
     guard entryPoint.kind == .separateAddresses || areZonal else { return nil }
+
     let names = balancers.map(\.machineName).uniqued.sorted(by: Element.precedes)
     return .sharedAddress(balancers: balancers.allSatisfy(\.isUnnamed) ? [] : names)
   }
 
   private var missingVIPReleaseFact: MissingFact? {
-    model.isVIPReleaseUnknown
-      ? gap("vip-release", SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span) : nil
+    guard model.isVIPReleaseUnknown else { return nil }
+    return gap("vip-release", SystemModel.vipMayStayReason, at: entryPoint.balancers.first?.span)
   }
 
   private var missingVersionFact: MissingFact? {
@@ -148,22 +167,30 @@ extension Assessment {
   /// The missing failure domains that could lower a tolerance figure.
   private var missingDomainFacts: [MissingFact] {
     cluster.levels.flatMap { level -> [MissingFact] in
-      guard let unplaced = model.unplaced[level] else { return [] }
-      let services = [.controlPlane] + Service.allCases
-      let rows = services.compactMap { self.tolerance(of: $0, against: .domain(level)) }
-      let bound = rows.firstResult { row -> Int? in
-        if case .atMost(let count) = row.tolerance { count } else { nil }
+      guard let unplaced = model.unplaced[level], let bound = toleranceUpperBound(at: level) else {
+        return []
       }
-      guard let bound else { return [] }
-      return unplaced.map { place in
+      return unplaced.map { machine in
         gap(
           level,
-          "\(place.element.name) has no \(level), so \(level) tolerance is at most \(bound)",
-          about: place.element.label, at: place.span)
+          "\(machine.element.name) has no \(level), so \(level) tolerance is at most \(bound)",
+          about: machine.element.label, at: machine.span)
       }
     }
   }
 
+  /// Returns the first tolerance for a failure-domain type that is only an upper bound. The whole control
+  /// plane takes precedence over single services.
+  private func toleranceUpperBound(at level: String) -> Int? {
+    let services = [.controlPlane] + Service.allCases
+    let rows = services.compactMap { tolerance(of: $0, against: .domain(level)) }
+    for row in rows {
+      if case .atMost(let count) = row.tolerance { return count }
+    }
+    return nil
+  }
+
+  /// The first query that exceeded the budget, if there is one.
   private var exceededBudgetFacts: [MissingFact] {
     for service in Service.allCases {
       let rows = tolerance(of: service).filter { $0.reason == Self.budgetReason }

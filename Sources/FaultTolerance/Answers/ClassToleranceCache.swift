@@ -19,28 +19,33 @@ final class ClassToleranceCache {
 
   /// Returns the result for a formula, or `nil` if the diagram or its cut sets exceed the budget.
   func cachedTolerance(to formula: Formula) -> ClassTolerance? {
-    guard let number = number(of: formula) else {
-      return diagram(of: formula).flatMap(cachedTolerance)
+    guard let number = sharedDiagramNumber(of: formula) else {
+      return diagram(of: formula).flatMap(analyze)
     }
     if let known = resultsByDiagram[Int(number)] { return known }
-    let cachedTolerance = diagrams.map { $0.diagram(number) }.flatMap(cachedTolerance)
-    resultsByDiagram[Int(number)] = .some(cachedTolerance)
-    return cachedTolerance
+
+    let diagram = diagrams?.diagram(number)
+    let tolerance = diagram.flatMap(analyze)
+    // `.some` caches a `nil` result too, instead of removing the key.
+    resultsByDiagram[Int(number)] = .some(tolerance)
+    return tolerance
   }
 
   /// Returns the decision diagram of a formula, or `nil` if it exceeds the budget.
   func diagram(of formula: Formula) -> DecisionDiagram? {
-    if let number = number(of: formula) { return diagrams?.diagram(number) }
+    if let number = sharedDiagramNumber(of: formula) { return diagrams?.diagram(number) }
     return try? DecisionDiagram(model.formulas, root: formula, order: model.inOrder(events))
   }
 
-  private func number(of formula: Formula) -> Int32? {
+  /// Adds a formula to the shared diagrams, and returns its number there. If they exceed the budget, they
+  /// are discarded, and the result is `nil` from then on.
+  private func sharedDiagramNumber(of formula: Formula) -> Int32? {
     let number = try? diagrams?.number(of: formula, in: model.formulas)
     if number == nil { diagrams = nil }
     return number
   }
 
-  private func cachedTolerance(by diagram: DecisionDiagram) -> ClassTolerance? {
+  private func analyze(_ diagram: DecisionDiagram) -> ClassTolerance? {
     guard let cuts = try? diagram.minimalCutSets().count else { return nil }
     return ClassTolerance(
       weakestCut: diagram.firstSmallestCut(inOrder: events), bestCase: diagram.largestSurvived(),

@@ -5,8 +5,8 @@ internal import Syntax
 extension Cluster {
   /// Whether every list of backends has one for each API server, and no known address contradicts that.
   var hasOneBackendForEachUnaddressedNode: Bool {
-    let guessedServers = balancers.flatMap(\.listedBackends).filter(\.isInferred).compactMap(
-      \.apiServer)
+    let guessedBackends = balancers.flatMap(\.listedBackends).filter(\.isInferred)
+    let guessedServers = guessedBackends.compactMap(\.apiServer)
     let guessedNodes = guessedServers.compactMap { apiServers[$0].node }
     return listsEveryBackend && guessedNodes.allSatisfy { nodes[$0].addresses.isEmpty }
   }
@@ -19,12 +19,14 @@ extension Cluster {
       etcd.members.allSatisfy(\.isPresentVoter)
     else { return false }
 
-    let loads = nodes.indices.filter(isControlPlaneNode).map { node in
+    let memberAndBalancerCounts = nodes.indices.filter(isControlPlaneNode).map { node in
       [etcd.members.count { $0.node == node }, balancers.count { $0.node == node }]
     }
-    let listAll = apiServers.allSatisfy { $0.servers.isExact(for: etcd.members) }
-    let listLocal = apiServers.allSatisfy { $0.listsOnlyLocalMember(of: etcd.members) }
-    return Set(loads).count == 1 && (listAll || listLocal)
+    let runSameComponents = Set(memberAndBalancerCounts).count == 1
+
+    let listEveryMember = apiServers.allSatisfy { $0.servers.isExact(for: etcd.members) }
+    let listLocalMember = apiServers.allSatisfy { $0.listsOnlyLocalMember(of: etcd.members) }
+    return runSameComponents && (listEveryMember || listLocalMember)
   }
 
   private var listsEveryBackend: Bool {

@@ -14,11 +14,13 @@ struct FailureLimits: Hashable {
   /// The events in the requested class order, and by name within each class.
   private(set) var ranking: [Int] = []
 
+  /// Creates one allowance for each class that the model has. Counts for the same class add up.
   init(_ failures: [Requirements.Failures], in model: SystemModel) {
-    // The limits of nodes and machines are shared, so one that includes etcd's hosts decides for all.
-    let sparesEtcdHosts = failures.allSatisfy {
-      $0.sparesEtcdHosts || ![.node, .machine].contains($0.failureClass)
-    }
+    // `1 control-plane node` excludes dedicated etcd hosts, but `1 node` includes them. Nodes and machines
+    // share their limits, so those hosts are excluded only if every such failure excludes them.
+    let machineFailures = failures.filter { [.node, .machine].contains($0.failureClass) }
+    let sparesEtcdHosts = machineFailures.allSatisfy(\.sparesEtcdHosts)
+
     for failure in failures {
       guard let elements = model.elementClass(failure.failureClass) else { continue }
       var events = elements.events
@@ -47,18 +49,24 @@ struct FailureLimits: Hashable {
     func allowance(_ failureClass: FailureClass) -> Allowance? {
       allowances.first { $0.failureClass == failureClass }
     }
+
+    func limit(_ count: Int, of events: Set<Int>) -> FailureLimit {
+      FailureLimit(atMost: min(count, events.count), of: events)
+    }
+
     var limits: [FailureLimit] = []
-    for own in classes.compactMap(allowance) {
-      var events = Set(own.events)
-      var most = own.count
-      if own.failureClass == .machine, let nodes = allowance(.node) {
-        let hosts = events.subtracting(nodes.events)
-        limits.append(FailureLimit(atMost: min(own.count, hosts.count), of: hosts))
-        most = Self.sum(own.count, nodes.count)
-      } else if own.failureClass == .node, allowance(.machine) != nil {
-        events = []
+    for allowed in classes.compactMap(allowance) {
+      let events = Set(allowed.events)
+      if allowed.failureClass == .machine, let nodes = allowance(.node) {
+        // `1 node + 1 machine` is any 2 machines, of which at most 1 is not a node.
+        limits.append(limit(allowed.count, of: events.subtracting(nodes.events)))
+        limits.append(limit(Self.sum(allowed.count, nodes.count), of: events))
+      } else if allowed.failureClass == .node, allowance(.machine) != nil {
+        // The limits of the machines already cover the nodes.
+        limits.append(limit(allowed.count, of: []))
+      } else {
+        limits.append(limit(allowed.count, of: events))
       }
-      limits.append(FailureLimit(atMost: min(most, events.count), of: events))
     }
     return limits
   }

@@ -23,20 +23,29 @@ final class FormulaProbability {
   /// Returns the importance measures of each event, by descending criticality and then by name.
   /// `birnbaum` has the diagram's Birnbaum importances.
   func importance(_ birnbaum: [Int: Double], named labels: [String]) -> [Availability.Importance] {
-    diagram.order.map { event in
-      let own = chances[event]
-      let difference = birnbaum[event] ?? 0
-      // P(down | event) = P(down) + (1 − p) · Birnbaum importance.
-      let failed = unavailability + (1 - own) * difference
-      let sound = probability(without: event, own * difference)
-      return Availability.Importance(
-        event: labels[event], birnbaum: difference, critical: share(own * difference),
-        diagnostic: share(own * failed), riskAchievement: share(failed),
-        riskReduction: sound > 0 ? unavailability / sound : nil)
-    }.sorted { left, right in
-      let (first, second) = (left.critical ?? 0, right.critical ?? 0)
-      return first == second ? Element.precedes(left.event, right.event) : first > second
+    let measures = diagram.order.map { event in
+      importance(of: event, label: labels[event], birnbaum: birnbaum[event] ?? 0)
     }
+    return measures.sorted { left, right in
+      let leftCriticality = left.critical ?? 0
+      let rightCriticality = right.critical ?? 0
+      if leftCriticality != rightCriticality { return leftCriticality > rightCriticality }
+      return Element.precedes(left.event, right.event)
+    }
+  }
+
+  /// Derives an event's measures from its Birnbaum importance, P(down | event) − P(down | no event).
+  private func importance(of event: Int, label: String, birnbaum: Double) -> Availability.Importance
+  {
+    let chance = chances[event]
+    let contribution = chance * birnbaum
+    let downWithEvent = unavailability + (1 - chance) * birnbaum
+    let downWithoutEvent = probability(without: event, contribution: contribution)
+
+    return Availability.Importance(
+      event: label, birnbaum: birnbaum, critical: share(contribution),
+      diagnostic: share(chance * downWithEvent), riskAchievement: share(downWithEvent),
+      riskReduction: downWithoutEvent > 0 ? unavailability / downWithoutEvent : nil)
   }
 
   /// Returns the outages per hour, or `nil` if a repair time is missing. An event occurs once every
@@ -50,15 +59,18 @@ final class FormulaProbability {
     return total
   }
 
-  private func probability(without event: Int, _ share: Double) -> Double {
+  /// Returns the unavailability if an event never occurs. `contribution` is the part that the event causes.
+  private func probability(without event: Int, contribution: Double) -> Double {
     // Recompute if the subtraction would lose more than one digit to cancellation.
-    let difference = unavailability - share
+    let difference = unavailability - contribution
     if difference > 0.1 * unavailability { return difference }
+
     var changed = chances
     changed[event] = 0
     return diagram.probability(of: changed)
   }
 
+  /// Returns a probability relative to the unavailability, or `nil` if that is 0.
   private func share(_ value: Double) -> Double? {
     unavailability > 0 ? value / unavailability : nil
   }

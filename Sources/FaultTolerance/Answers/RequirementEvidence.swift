@@ -3,8 +3,9 @@ internal import Syntax
 
 /// Keeps a requirement from being met by the model's assumptions, or by values that a fix made up.
 extension Assessment {
-  /// Returns the outcome, unproven or with a scope if the input shows less than `met` would claim.
-  /// `failures` is `nil` for an availability, which any failure affects.
+  /// Downgrades an outcome of `met` that the input does not fully support. It becomes `notProven` if it
+  /// rests on a guess, or gets a scope such as "for clients inside the cluster only". `failures` is `nil`
+  /// for an availability requirement, which any failure affects.
   func limitingToEvidence(
     _ outcome: RequirementOutcome, of service: Service, failures: [Requirements.Failures]?
   ) -> RequirementOutcome {
@@ -34,14 +35,15 @@ extension Assessment {
   private func doubt(
     about service: Service, after failures: [Requirements.Failures]?,
     scope: RequirementOutcome.Scope?
-  )
-    -> RequirementOutcome.Doubt?
-  {
-    for case .backendsAreNodes(let names) in cluster.stated.guesses.map(\.value)
-    where failures.map({ survives($0, service: service, without: names) }) != true {
-      return .guessedNodes(names)
+  ) -> RequirementOutcome.Doubt? {
+    // Nodes that only a load balancer lists may not exist, so the service must survive without them.
+    for case .backendsAreNodes(let names) in cluster.stated.guesses.map(\.value) {
+      guard let failures, survives(failures, service: service, without: names) else {
+        return .guessedNodes(names)
+      }
     }
 
+    // A gap counts only if it concerns these failures. Without `failures`, any failure domain can fail.
     let gap = evidenceGaps.first { gap in
       switch gap.reach {
       case .topology: true
@@ -57,12 +59,14 @@ extension Assessment {
     return doubt.map { .gap(EvidenceGap($0)) }
   }
 
-  /// Returns whether the service might not survive the failures if a finding's worst case is true.
+  /// Returns whether the service might not survive the failures if a finding's suspicion is true, such as
+  /// that two machines or two zones are really one.
   private func couldChangeResult(
     _ doubt: FindingDoubt, of service: Service, after failures: [Requirements.Failures]?
   ) -> Bool {
     guard case .sharedFailure(let failureClass) = doubt.effect, let failures else { return true }
 
+    // Two failure domains that are really one matter only if a domain of that type fails.
     let isLost = failures.contains { $0.failureClass == failureClass }
     if case .domain = failureClass, !isLost { return false }
 
@@ -114,9 +118,12 @@ extension Assessment {
     guard hasOpenListOfBalancers else {
       return .unknownClientAccess(endpoint: cluster.endpoint?.value)
     }
+
+    // For an availability requirement, the figures themselves must include client access.
     guard let failures else {
       return coversClientAccess ? nil : .unknownClientAccess(endpoint: nil)
     }
+
     let count = Set(entryPoint.balancers.map(\.machineName)).count
     if canLoseFoundBalancers(to: failures) { return .tooFewBalancersFound(count: count) }
 
@@ -130,22 +137,27 @@ extension Assessment {
   private func affects(_ value: MadeUpValue, service: Service, failures: [Requirements.Failures]?)
     -> Bool
   {
-    // A detail of a new machine, which has a mark of its own.
+    // This placeholder is only a detail of a new machine. That machine has its own mark, which decides.
     if value.text == MadeUpValue.unknown.text { return false }
+
     let isAboutBalancers =
       value.text == MadeUpValue.vip.text || value.placedMachines == .loadBalancers
     if isAboutBalancers, !needsClientAccess(service) { return false }
     guard let failures else { return true }
 
-    let lostLevels = failures.map(\.className).filter(cluster.levels.contains)
+    // A made-up placement matters only if a failure domain is lost.
+    let losesDomain = failures.contains { cluster.levels.contains($0.className) }
     let isPlacementOrDomainCount = value.placedMachines != nil || Int(value.text) != nil
-    if isPlacementOrDomainCount { return !lostLevels.isEmpty }
+    if isPlacementOrDomainCount { return losesDomain }
 
     let domains =
       cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
       + cluster.balancers.flatMap(\.domains)
-    let isDomain = domains.contains { $0.names.contains(value.text) }
-    // The real domain may be inside any domain of another type. Any other value is a machine or the VIP.
-    return !isDomain || !lostLevels.isEmpty
+    let isDomainName = domains.contains { $0.names.contains(value.text) }
+    // The real domain may be inside any domain of another type, so the loss of any type counts.
+    if isDomainName { return losesDomain }
+
+    // Any other value is a machine or the VIP, which always matters.
+    return true
   }
 }

@@ -109,7 +109,8 @@ package struct RequirementOutcome: Sendable {
   /// The components that take longer to fail over than this requirement allows.
   package var slowComponents: [Component] {
     guard case .takeover(let limit, let latest) = kind else { return [] }
-    return Component.electing.filter { latest[$0] ?? 0 > Double(limit) / 1e9 }
+    let limitSeconds = Double(limit) / 1e9
+    return Component.electing.filter { (latest[$0] ?? 0) > limitSeconds }
   }
 }
 
@@ -133,6 +134,7 @@ extension Assessment {
     return outcome(ofSurviving: entry).status == .met
   }
 
+  /// Returns the outcome of each requirement that could be read.
   private func evaluateRequirements() -> [RequirementOutcome] {
     guard let stated = cluster.stated.requirements else { return [] }
 
@@ -143,12 +145,13 @@ extension Assessment {
           .maintenance(entry.value, $0)
         })
     }
-    outcomes += [stated.unavailability.map(outcome), stated.controllerTakeover.map(outcome)]
-      .compactMap(\.self)
+    if let limit = stated.unavailability { outcomes.append(outcome(ofUnavailability: limit)) }
+    if let limit = stated.controllerTakeover { outcomes.append(outcome(ofTakeover: limit)) }
     outcomes += cluster.certificateAndBackupResults.map {
       .init(kind: .certificateOrBackup($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
     }
 
+    // A cluster from notes or examples may not exist, so it cannot fail a requirement from another file.
     guard cluster.stated.isIllustrative else { return outcomes }
     return outcomes.map { outcome in
       let failsPolicy = outcome.status == .notMet && !cluster.files.contains(outcome.span.file)
@@ -162,6 +165,7 @@ extension Assessment {
     }
   }
 
+  /// Evaluates a requirement to survive some failures. `kind` wraps the result for the outcome.
   private func outcome(
     ofSurviving failures: [Requirements.Failures], service: Service, at span: Span,
     kind: (Survival) -> RequirementOutcome.Kind
@@ -184,10 +188,11 @@ extension Assessment {
   private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
     let status = status(of: .apiWrite)
     let expected = status == .works ? unavailability(of: .apiWrite) : nil
+    let isMet: Bool? = status == .down ? false : expected.map { $0 <= limit.value }
+
     let outcome = RequirementOutcome(
       kind: .availability(limit: limit.value, expected: expected),
-      status: .init(isMet: status == .down ? false : expected.map { $0 <= limit.value }),
-      span: limit.span)
+      status: .init(isMet: isMet), span: limit.span)
     return limitingToEvidence(outcome, of: .apiWrite, failures: nil)
   }
 
@@ -196,21 +201,34 @@ extension Assessment {
     for component in Component.electing {
       latest[component] = takeover(of: component).latestSeconds
     }
-    let isSlow = latest.values.contains { $0 > Double(limit.value) / 1e9 }
-    let isKnown = latest.count == Component.electing.count
+
+    // One slow component breaks the requirement, but meeting it needs the times of all components.
+    let limitSeconds = Double(limit.value) / 1e9
+    let status: RequirementOutcome.Status =
+      if latest.values.contains(where: { $0 > limitSeconds }) {
+        .notMet
+      } else if latest.count == Component.electing.count {
+        .met
+      } else {
+        .notProven
+      }
     let outcome = RequirementOutcome(
-      kind: .takeover(limit: limit.value, latest: latest),
-      status: .init(isMet: isSlow || isKnown ? !isSlow : nil),
-      span: limit.span)
+      kind: .takeover(limit: limit.value, latest: latest), status: status, span: limit.span)
+
     guard outcome.status == .met else { return outcome }
 
-    let startupDoubt = cluster.stated.doubts.first { $0.effect == .outage }
-    let gap = evidenceGaps.first { $0.reach == .takeover } ?? startupDoubt.map { EvidenceGap($0) }
-    return gap.map { outcome.unproven(because: .gap($0)) } ?? outcome
+    if let gap = evidenceGaps.first(where: { $0.reach == .takeover }) {
+      return outcome.unproven(because: .gap(gap))
+    }
+    if let startupDoubt = cluster.stated.doubts.first(where: { $0.effect == .outage }) {
+      return outcome.unproven(because: .gap(EvidenceGap(startupDoubt)))
+    }
+    return outcome
   }
 }
 
 extension RequirementOutcome {
+  /// Returns the outcome as `notProven`, with any survival result replaced by the doubt's reason.
   func unproven(because doubt: Doubt) -> RequirementOutcome {
     let kind: Kind =
       switch kind {
@@ -223,7 +241,13 @@ extension RequirementOutcome {
 }
 
 extension RequirementOutcome.Status {
-  fileprivate init(isMet: Bool?) { self = isMet.map { $0 ? .met : .notMet } ?? .notProven }
+  fileprivate init(isMet: Bool?) {
+    switch isMet {
+    case true?: self = .met
+    case false?: self = .notMet
+    case nil: self = .notProven
+    }
+  }
 }
 
 extension Assessment.Survival {

@@ -1,11 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The tolerance of a typical topology that survives the loss of a machine. It has no names, so
-/// clusters of one shape share it, and only the first has to build that topology.
+/// The machine failures that an incomplete cluster would survive with a typical topology, such as three
+/// control-plane nodes where the input gives no node count.
+///
+/// Building that topology is slow. This result contains no machine names, so it is computed once and reused
+/// for all clusters with an equal `SuppositionShape`.
 package struct TypicalTolerance: Hashable, Sendable {
   /// The number of machines that can be lost, which is at least 1.
   package let machines: Int
+  /// Whether that number includes the path from clients to the API servers.
   package let coversClientAccess: Bool
 }
 
@@ -13,22 +17,25 @@ extension Assessment {
   /// Computes the value that `typicalTolerance` caches.
   func findTypicalTolerance() -> TypicalTolerance? {
     guard gone.isEmpty, let shape = SuppositionShape(cluster) else { return nil }
+
     func compute() -> TypicalTolerance? {
       guard let supposed, supposed.status(of: .controlPlane) == .works,
         let machines = supposed.tolerance(against: .machine).proven, machines > 0
       else { return nil }
       return TypicalTolerance(machines: machines, coversClientAccess: supposed.coversClientAccess)
     }
+
     let shared = SharedAnswers.typicalTolerance(of: shape, compute: compute)
     assert(shared == compute(), "the shape of \(cluster.name) lacks a fact that the answer needs")
     return shared
   }
 }
 
-/// The facts from which the typical topology of a lone kubeadm config follows. That is the usual input
-/// without a node count. Any cluster with more in it has no shape, and builds its own topology.
+/// The cache key for a `TypicalTolerance`: every fact of a lone kubeadm config that can affect it. Such a
+/// config is the usual input without a node count. Any other cluster has no key, and is not cached.
 struct SuppositionShape: Hashable {
   private let version: KubernetesVersion?
+  /// For each node, whether it is a control-plane node with an address.
   private let nodes: [Bool]
   private let topology: EtcdCluster.Topology?
   private let memberNodes: [Int?]
@@ -37,33 +44,47 @@ struct SuppositionShape: Hashable {
   private let etcdServers: [EtcdServers.Source]
   private let flags: [String?]
 
+  /// Returns `nil` if the cluster's typical topology could depend on a fact that the key lacks.
   init?(_ cluster: Cluster) {
     guard cluster.hasSupposed, !cluster.isControlPlaneComplete, Self.hasOnlyKubeadm(cluster),
       cluster.endpointNode == nil,
       let endpoint = cluster.endpoint.flatMap({ HostPort.parse($0.value) })
     else { return nil }
-    let own = cluster.controlPlaneNodes
-    let servers = (cluster.apiServers + [cluster.commonAPIServer].compactMap(\.self)).map(\.servers)
+
+    let controlPlaneNodes = cluster.controlPlaneNodes
+    guard controlPlaneNodes.count <= 1 else { return nil }
+
     // A setting that names one machine means something else once there are several.
-    let machines =
-      ["master-", "localhost", "127.", "::1"] + own.map(\.name)
-      + own.flatMap(\.addresses).map(\.value)
-    func namesMachine(_ text: String) -> Bool { machines.contains(where: text.hasSubstring) }
+    let machineNames =
+      ["master-", "localhost", "127.", "::1"] + controlPlaneNodes.map(\.name)
+      + controlPlaneNodes.flatMap(\.addresses).map(\.value)
+    func namesMachine(_ text: String) -> Bool { machineNames.contains(where: text.hasSubstring) }
+    if namesMachine(endpoint.host) { return nil }
+
+    var serverLists = cluster.apiServers.map(\.servers)
+    if let common = cluster.commonAPIServer { serverLists.append(common.servers) }
+    let listOnlyKnownMembers = serverLists.allSatisfy { list in
+      list.endpoints.allSatisfy { $0.member != nil }
+    }
+    guard listOnlyKnownMembers else { return nil }
+
     let members = cluster.etcd.members
-    guard own.count <= 1, !namesMachine(endpoint.host),
-      servers.allSatisfy({ $0.endpoints.allSatisfy { $0.member != nil } }),
-      members.flatMap(\.clientURLs).allSatisfy({ url in
-        EndpointURL.parse(url.value).map { !$0.isNamed && !namesMachine($0.host) } ?? false
-      })
-    else { return nil }
+    for clientURL in members.flatMap(\.clientURLs) {
+      guard let url = EndpointURL.parse(clientURL.value), !url.isNamed, !namesMachine(url.host)
+      else { return nil }
+    }
+
+    // The flags are flattened into one list, which is only ever compared.
     var flags: [String?] = []
     for set in cluster.flagSets {
-      flags += [set.component.program, set.machines == .all ? nil : ""]
+      let scopeMarker: String? = set.machines == .all ? nil : ""
+      flags += [set.component.program, scopeMarker]
       for flag in set.flags where !set.isBuiltIn {
         if flag.text.map(namesMachine) == true { return nil }
         flags += [flag.name, flag.text]
       }
     }
+
     self.flags = flags
     version = cluster.version
     nodes = cluster.nodes.map { $0.isControlPlane && $0.address != nil }
@@ -71,9 +92,10 @@ struct SuppositionShape: Hashable {
     memberNodes = members.map(\.node)
     endpointPort = endpoint.port
     isEndpointNamed = IPAddress.parse(endpoint.host) == nil
-    etcdServers = servers.map(\.source)
+    etcdServers = serverLists.map(\.source)
   }
 
+  /// Returns whether the cluster is a single kubeadm file, with none of the features that the key omits.
   private static func hasOnlyKubeadm(_ cluster: Cluster) -> Bool {
     let stated = cluster.stated
     return cluster.formats == [.kubeadm] && cluster.files.count == 1 && cluster.refused.isEmpty

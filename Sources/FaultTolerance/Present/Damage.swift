@@ -46,12 +46,14 @@ extension Cluster {
     else { return [] }
     return etcd.members.filter { !isAtHome($0) }.compactMap { member in
       let isDown = member.id != nil && silentMembers.contains { $0 === member }
-      let index =
-        !member.isMachineGone
-        ? (isDown ? member.node : nil)
-        : nodes.indices.first { index in
-          nodes[index].isControlPlane && member.isNamed(after: nodes[index].name)
-            && !etcd.members.contains { $0.node == index }
+      let index: Int? =
+        if member.isMachineGone {
+          nodes.indices.first { index in
+            nodes[index].isControlPlane && member.isNamed(after: nodes[index].name)
+              && !etcd.members.contains { $0.node == index }
+          }
+        } else {
+          isDown ? member.node : nil
         }
       guard let node = index.map({ nodes[$0] }), let new = node.address?.value,
         let old = address(member),

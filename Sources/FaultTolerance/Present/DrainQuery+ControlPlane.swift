@@ -65,9 +65,9 @@ extension DrainQuery {
   private func confirmedVerdict(_ assessment: Assessment) -> DrainVerdict {
     var verdict = verdict(in: assessment.present)
     guard verdict.answer == .yes else { return verdict }
+    let affectedMachines = leave > 0 ? nil : machines
     let doubtful =
-      skipped.contains(.componentHealth)
-      ? [] : assessment.unconfirmed(affectedBy: leave > 0 ? nil : machines)
+      skipped.contains(.componentHealth) ? [] : assessment.unconfirmed(affectedBy: affectedMachines)
     if !doubtful.isEmpty { verdict = self.verdict(in: assessment.assumingDown(doubtful)) }
     guard verdict.answer == .yes else {
       let others = doubtful.filter { !machines.contains($0.machine ?? $0.name) }

@@ -146,8 +146,13 @@ extension Assessment {
       })
     let working = workingServices.compactMap { outcomes[$0] }
     let result: FailureEffect.Result =
-      working.contains(where: \.needsHighlight)
-      ? .down : working.allSatisfy { $0 == .works } ? .up : .unknown
+      if working.contains(where: \.needsHighlight) {
+        .down
+      } else if working.allSatisfy({ $0 == .works }) {
+        .up
+      } else {
+        .unknown
+      }
     let causes = witness.map { ScenarioState(model, failed: events(of: $0)).outageCauses } ?? []
     return FailureEffect(result: result, outcomes: outcomes, causes: Array(causes.prefix(1)))
   }

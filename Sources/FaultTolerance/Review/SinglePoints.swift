@@ -14,17 +14,21 @@ package struct SinglePoints {
   /// The machines whose loss alone causes an outage.
   package var machines: [Element] { all.filter { $0.failureClass == .machine } }
 
-  /// The failure domains that are faults of their own: neither one of `machines` nor an earlier domain
-  /// with the same contents explains them. The types that a requirement names come first.
+  /// The failure domains that are single points of failure in their own right, and not just because they
+  /// contain one of `machines`. The types that a requirement names come first.
   package var independentDomains: [Element] {
     let cluster = assessment.cluster
     guard all.contains(where: \.isDomain), let mainLevel = cluster.mainLevel else { return [] }
 
     let levels = (cluster.requiredLevels + [mainLevel] + cluster.levelsWidestFirst).uniqued
     let map = MachineMap(assessment)
-    return levels.filter(assessment.hasFatalDomain).flatMap(domains)
-      .filter { !failsOnlyByOneMachine($0, in: map) && !isOnlyDomainAroundMachine($0, in: map) }
-      .uniqued(by: { Set(map.contents[$0] ?? [$0]) })
+    let fatalDomains = levels.filter(assessment.hasFatalDomain).flatMap(domains)
+    let independent = fatalDomains.filter { domain in
+      !failsOnlyByOneMachine(domain, in: map) && !isOnlyDomainAroundMachine(domain, in: map)
+    }
+
+    // A zone and a rack that hold the same machines are one fault.
+    return independent.uniqued(by: { domain in Set(map.contents[domain] ?? [domain]) })
   }
 
   /// Returns whether the domains of a type are single points of failure only because of machines
@@ -41,10 +45,12 @@ package struct SinglePoints {
     all.filter { $0.failureClass == .domain(level) }
   }
 
+  /// Returns whether a domain holds a single point of failure, and the loss of the rest of it is survived.
   private func failsOnlyByOneMachine(_ domain: Element, in map: MachineMap) -> Bool {
     let contents = map.contents[domain] ?? []
     let others = contents.filter { !all.contains($0) }
-    return others.count < contents.count && assessment.afterFailing(others)[.controlPlane] != .down
+    let holdsSinglePoint = others.count < contents.count
+    return holdsSinglePoint && assessment.afterFailing(others)[.controlPlane] != .down
   }
 
   /// Returns whether a domain is the only one of its type, and holds a single point of failure anyway.

@@ -13,6 +13,7 @@ package enum VerdictLevel: String, Sendable, CaseIterable {
 }
 
 extension Assessment {
+  /// Computes the value that `standing` caches.
   func findStanding() -> VerdictLevel {
     // Without either count, no service has a known status.
     guard cluster.isControlPlaneComplete || cluster.etcd.isComplete else { return .open }
@@ -21,19 +22,25 @@ extension Assessment {
     case .unknown: return .open
     case .works: break
     }
+
     // A partial view of the cluster proves nothing.
     guard cluster.isControlPlaneComplete else { return .open }
+
     let machines = tolerance(against: .machine)
     if machines.hasSinglePointOfFailure || cluster.levels.contains(where: hasFatalDomain) {
       return .fatal
     }
 
-    let areDomainsOpen =
-      cluster.mainLevel.map { level in
-        tolerance(against: .domain(level)).proven == nil && !acceptsSingleDomain(at: level)
-      } ?? cluster.mentionsFailureDomains
-    let isOpen = machines.proven == nil || areDomainsOpen || cluster.lacks(.repeatedFlag)
-    return isOpen || !unplacedDependencies.isEmpty || !cluster.unevaluated.isEmpty ? .open : .sound
+    let isProven =
+      !isDomainToleranceOpen && machines.proven != nil && !cluster.lacks(.repeatedFlag)
+      && unplacedDependencies.isEmpty && cluster.unevaluated.isEmpty
+    return isProven ? .sound : .open
+  }
+
+  /// Whether failure domains matter to the owner, but the tolerance for the main type is not proven.
+  private var isDomainToleranceOpen: Bool {
+    guard let level = cluster.mainLevel else { return cluster.mentionsFailureDomains }
+    return tolerance(against: .domain(level)).proven == nil && !acceptsSingleDomain(at: level)
   }
 
   /// Returns whether a failure domain of this type is a single point of failure that its owner has not
@@ -42,7 +49,9 @@ extension Assessment {
     guard let row = tolerance(of: .controlPlane, against: .domain(level)),
       row.tolerance.hasSinglePointOfFailure
     else { return false }
-    return (level == cluster.mainLevel || row.total > 1) && !acceptsSingleDomain(at: level)
+
+    let isTrivial = level != cluster.mainLevel && row.total <= 1
+    return !isTrivial && !acceptsSingleDomain(at: level)
   }
 
   /// The external dependencies whose machines and failure domains are unknown. Any failure may take
@@ -57,8 +66,8 @@ extension Assessment {
   /// breaks none of its requirements.
   package func acceptsSingleDomain(at level: String) -> Bool {
     if isOnlyRegion(level) { return true }
-    return intendsSingleDomain(at: level)
-      && (statedProfile == .lab || requirements.allSatisfy { $0.status != .notMet })
+    guard intendsSingleDomain(at: level) else { return false }
+    return statedProfile == .lab || requirements.allSatisfy { $0.status != .notMet }
   }
 
   /// Returns whether the cluster is in one failure domain of this type by design: it is a lab, or it has
@@ -66,12 +75,15 @@ extension Assessment {
   /// pass where two fail.
   package func intendsSingleDomain(at level: String) -> Bool {
     if isOnlyRegion(level) { return true }
+    if statedProfile == .prod { return false }
 
     let isLab = statedProfile == .lab
-    guard statedProfile != .prod, isLab || cluster.stated.requirements != nil,
-      elements(of: .domain(level)).count == 1,
-      !cluster.requiredLevels.contains(level)
-    else { return false }
+    guard isLab || cluster.stated.requirements != nil else { return false }
+
+    let isInOneDomain = elements(of: .domain(level)).count == 1
+    guard isInOneDomain, !cluster.requiredLevels.contains(level) else { return false }
+
+    // An empty `requirements` section shows no intent.
     return isLab || !requirements.isEmpty
   }
 
@@ -89,8 +101,9 @@ extension Assessment {
   /// The failure domains that hold the whole control plane, and that the verdict assumes to stay up.
   /// For the main type, the owner must have accepted that.
   package var enclosingDomains: [Element] {
-    cluster.levels.filter { $0 != cluster.mainLevel || acceptsSingleDomain(at: $0) }.compactMap {
-      level in
+    cluster.levels.compactMap { level in
+      if level == cluster.mainLevel, !acceptsSingleDomain(at: level) { return nil }
+
       let domains = elements(of: .domain(level))
       let isFatal = tolerance(against: .domain(level)).hasSinglePointOfFailure
       return domains.count == 1 && isFatal ? domains[0] : nil
@@ -101,15 +114,17 @@ extension Assessment {
 extension Cluster {
   /// The failure-domain types that the requirements name.
   package var requiredLevels: [String] {
-    (stated.requirements?.allFailuresToSurvive ?? []).flatMap(\.failures).compactMap {
-      if case .domain(let level) = $0.failureClass, $0.count > 0 { level } else { nil }
+    let failures = (stated.requirements?.allFailuresToSurvive ?? []).flatMap(\.failures)
+    return failures.compactMap { failure in
+      guard case .domain(let level) = failure.failureClass, failure.count > 0 else { return nil }
+      return level
     }
   }
 
   /// Whether an input or a requirement mentions failure domains. If none does, unknown zones are
   /// not an open question.
   package var mentionsFailureDomains: Bool {
-    !levels.isEmpty || formats.contains(.haplan) && !stated.levels.isEmpty
+    !levels.isEmpty || (formats.contains(.haplan) && !stated.levels.isEmpty)
       || !stated.additionalDomains.isEmpty
       || !requiredLevels.isEmpty || hasUnresolvedDomains
       || machineGroups.contains { !$0.places.isEmpty }

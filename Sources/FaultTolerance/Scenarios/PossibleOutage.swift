@@ -23,14 +23,15 @@ extension Assessment {
     let changed = outcomes(afterFailing: elements).first {
       $0.status == .works && possiblyFailedElements.remaining.status(of: $0.service) == .down
     }
+    guard let changed else { return nil }
+
     let names = possiblyFailedElements.names
-    return changed.map {
-      PossibleOutage(
-        subject: names.count > 3
-          ? "\(names[0]) and \(names.count - 1) others"
-          : Words.listed(names, unknownMachinesReason == nil ? "and" : "or"),
-        outcome: possiblyFailedElements.remaining.outcome(of: $0.service))
-    }
+    let conjunction = unknownMachinesReason == nil ? "and" : "or"
+    let subject =
+      names.count > 3
+      ? "\(names[0]) and \(names.count - 1) others" : Words.listed(names, conjunction)
+    return PossibleOutage(
+      subject: subject, outcome: possiblyFailedElements.remaining.outcome(of: changed.service))
   }
 
   /// Returns the names of the elements that may have failed too, and the resulting worst case, or

@@ -63,9 +63,13 @@ extension Assessment {
   private func kept(_ cause: String, _ triggers: [TimelineEvent.Trigger]) -> TimelineEvent {
     let kinds = failoverBalancers.map(\.kind)
     let setting =
-      kinds.contains(.nginx)
-      ? "NGINX Plus's `health_check` or HAProxy's `option httpchk`"
-      : kinds.contains(.haproxy) ? "`check` and `option httpchk`" : "an HTTPS health check"
+      if kinds.contains(.nginx) {
+        "NGINX Plus's `health_check` or HAProxy's `option httpchk`"
+      } else if kinds.contains(.haproxy) {
+        "`check` and `option httpchk`"
+      } else {
+        "an HTTPS health check"
+      }
     let credentials =
       cluster.anonymousAccess() == .open
       ? "" : ", but only with a client certificate, because anonymous requests can get a 401"

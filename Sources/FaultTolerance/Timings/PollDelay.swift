@@ -23,7 +23,9 @@ enum PollDelay {
     return zip(breaks, breaks.dropFirst()).flatMap { start, end in
       let width = (end - start) / Double(steps)
       return (0...steps).map { step in
-        let share = step == 0 || step == steps ? 1.0 : step.isMultiple(of: 2) ? 2 : 4
+        let isAtBreak = step == 0 || step == steps
+        let innerShare: Double = step.isMultiple(of: 2) ? 2 : 4
+        let share = isAtBreak ? 1 : innerShare
         let delay = start + Double(step) * width
         return (max(0, 1 - distributionOfSum(delay)), share * width / 3)
       }
