@@ -7,28 +7,39 @@ internal import Syntax
 extension ClusterFragment {
   /// Gives the described nodes and members the facts that the spec's reader found for them.
   mutating func adoptMachineFacts(of spec: ClusterFragment) {
+    adoptNodeFacts(of: spec)
+    adoptMemberFacts(of: spec)
+    markDomainsAsExact(statedIn: spec)
+  }
+
+  private mutating func adoptNodeFacts(of spec: ClusterFragment) {
     let specNodes = Dictionary(spec.nodes.map { ($0.span, $0) }) { first, _ in first }
     for index in nodes.indices {
-      guard let own = specNodes[nodes[index].span] else { continue }
-      nodes[index].otherAddresses = own.otherAddresses
-      nodes[index].components = own.components
-      nodes[index].endpointPolicy = own.endpointPolicy
-      nodes[index].domains.adopt(own.domains)
+      guard let specNode = specNodes[nodes[index].span] else { continue }
+      nodes[index].otherAddresses = specNode.otherAddresses
+      nodes[index].components = specNode.components
+      nodes[index].endpointPolicy = specNode.endpointPolicy
+      nodes[index].domains.adopt(specNode.domains)
     }
+  }
 
+  private mutating func adoptMemberFacts(of spec: ClusterFragment) {
     for index in members.indices {
       // The spec locates a member without a name at its whole item.
       let span = members[index].span
-      guard let own = spec.members.first(where: { $0.span.contains(span) }) else { continue }
-      if !own.clientURLs.isEmpty { members[index].clientURLs = own.clientURLs }
-      if !own.peerURLs.isEmpty { members[index].peerURLs = own.peerURLs }
-      members[index].isStarted = own.isStarted
-      members[index].node = own.node ?? members[index].node
-      if isPlaced(own.node) { members[index].domains = [] }
-      members[index].domains.adopt(own.domains)
-    }
+      guard let specMember = spec.members.first(where: { $0.span.contains(span) }) else { continue }
 
-    // The zones of counted machines are exact too.
+      if !specMember.clientURLs.isEmpty { members[index].clientURLs = specMember.clientURLs }
+      if !specMember.peerURLs.isEmpty { members[index].peerURLs = specMember.peerURLs }
+      members[index].isStarted = specMember.isStarted
+      members[index].node = specMember.node ?? members[index].node
+      if hasDomains(node: specMember.node) { members[index].domains = [] }
+      members[index].domains.adopt(specMember.domains)
+    }
+  }
+
+  /// Marks the nodes' failure domains that spec keys state, including the zones of counted nodes.
+  private mutating func markDomainsAsExact(statedIn spec: ClusterFragment) {
     let zones = TextRanges(spec.nodes.flatMap(\.domains).map(\.span))
     for index in nodes.indices {
       for (position, domain) in nodes[index].domains.enumerated() where zones.covers(domain.span) {
@@ -40,12 +51,14 @@ extension ClusterFragment {
   /// Gives the described load balancers the facts that the spec's reader found for them.
   mutating func adoptBalancerFacts(of spec: [LoadBalancerFact]) {
     for index in balancers.indices {
-      guard let own = spec.first(where: { $0.span == balancers[index].span }) else { continue }
-      balancers[index].usesBGP = own.usesBGP || balancers[index].usesBGP
-      balancers[index].backends = own.backends ?? balancers[index].backends
-      if nodes.contains(where: { $0.name == own.node?.value }) { balancers[index].node = own.node }
-      if isPlaced(own.node) { balancers[index].domains = [] }
-      balancers[index].domains.adopt(own.domains)
+      guard let stated = spec.first(where: { $0.span == balancers[index].span }) else { continue }
+      balancers[index].usesBGP = stated.usesBGP || balancers[index].usesBGP
+      balancers[index].backends = stated.backends ?? balancers[index].backends
+
+      let runsOnKnownNode = nodes.contains { $0.name == stated.node?.value }
+      if runsOnKnownNode { balancers[index].node = stated.node }
+      if hasDomains(node: stated.node) { balancers[index].domains = [] }
+      balancers[index].domains.adopt(stated.domains)
     }
   }
 
@@ -58,7 +71,7 @@ extension ClusterFragment {
   }
 
   /// Returns whether a control-plane node has failure domains, which then apply to all that it runs.
-  private func isPlaced(_ node: Located<String>?) -> Bool {
+  private func hasDomains(node: Located<String>?) -> Bool {
     nodes.contains { $0.name == node?.value && !$0.domains.isEmpty }
   }
 }

@@ -4,14 +4,19 @@ internal import Syntax
 
 /// Decides where the etcd members run.
 extension DescribedCluster {
-  /// With stacked etcd, a machine that has only the etcd role is a witness, not the only member.
+  /// Removes and returns the listed members if they are really witnesses. With stacked etcd, a machine
+  /// that has only the etcd role is an additional member, not the only one.
   mutating func takeEtcdOnlyMachines() -> [MachineRow] {
-    guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes],
-      members.span == nodes.span,
-      members.machines.allSatisfy({
-        $0.label != nil && nodes.machines.firstIndex(ofSame: $0) == nil
-      })
+    guard topology?.value == .stacked, let members = lists[.members], let nodes = lists[.nodes]
     else { return [] }
+    let areInSameList = members.span == nodes.span
+    guard areInSameList else { return [] }
+
+    let areSeparateMachines = members.machines.allSatisfy { member in
+      member.label != nil && nodes.machines.firstIndex(ofSame: member) == nil
+    }
+    guard areSeparateMachines else { return [] }
+
     lists[.members] = nil
     return members.machines
   }
@@ -20,52 +25,84 @@ extension DescribedCluster {
   mutating func settleMembers(witnesses: [MachineRow]) {
     let nodes = lists[.nodes]?.machines ?? []
     let isStacked = topology?.value == .stacked
-    let hasExceptions =
-      !witnesses.isEmpty || nodes.contains { $0.isLearner != nil || $0.lacksEtcd != nil }
     areMembersOnNodes = isStacked && lists[.members] == nil
-    if isStacked, hasExceptions, let list = lists[.nodes],
-      lists[.members]?.machines.first?.label == nil
-    {
-      var members = nodes.indices.filter { nodes[$0].lacksEtcd == nil }.map {
-        MachineRow(name: nodes[$0].label, node: $0, span: nodes[$0].span)
+
+    let areMembersNamed = lists[.members]?.namesMachines == true
+    if !areMembersNamed {
+      // These are the exceptions to one voting member on each node.
+      let hasExceptions =
+        !witnesses.isEmpty || nodes.contains { $0.isLearner != nil || $0.lacksEtcd != nil }
+      if isStacked, hasExceptions, let nodeList = lists[.nodes] {
+        guard let members = stackedMembers(on: nodeList, witnessCount: witnesses.count) else {
+          return
+        }
+        lists[.members] = members
+      } else {
+        // Without failure domains, nothing shows whether a number of members includes the witness.
+        let areCountedByDomain = lists[.members]?.coversOneDomain == true
+        guard areCountedByDomain, !witnesses.contains(where: \.domains.isEmpty) else { return }
       }
-      // A number of members may include the witnesses. Any other number leaves the exceptions unread.
-      if let counted = lists[.members]?.machines, !members.isEmpty {
-        guard [0, witnesses.count].contains(counted.count - members.count) else { return }
-        members[0].evidence = counted.flatMap(\.evidence)
-      }
-      lists[.members] = .init(role: .members, key: list.key, span: list.span, machines: members)
-    } else if lists[.members]?.machines.first?.label == nil,
-      witnesses.contains(where: \.domains.isEmpty) || lists[.members]?.coversOneDomain != true
-    {
-      // Nothing shows whether a number of external members includes the witness.
-      return
     }
+
     guard var members = lists[.members]?.machines else { return }
-    for (index, node) in nodes.enumerated() {
-      if let own = members.firstIndex(where: { $0.node == index }) {
-        members[own].isLearner = members[own].isLearner ?? node.isLearner
+    applyEtcdFields(of: nodes, to: &members)
+    addWitnesses(witnesses, to: &members, besides: nodes)
+    lists[.members]?.machines = members
+  }
+
+  /// Returns one member for each node that runs etcd, or `nil` if a stated number of members disagrees.
+  private func stackedMembers(on nodes: Description.MachineList, witnessCount: Int)
+    -> Description.MachineList?
+  {
+    var members: [MachineRow] = []
+    for (index, node) in nodes.machines.enumerated() where node.lacksEtcd == nil {
+      members.append(MachineRow(name: node.label, node: index, span: node.span))
+    }
+
+    if let counted = lists[.members]?.machines, !members.isEmpty {
+      // The stated number may or may not include the witnesses.
+      let surplus = counted.count - members.count
+      guard surplus == 0 || surplus == witnessCount else { return nil }
+      members[0].evidence = counted.flatMap(\.evidence)
+    }
+    return .init(role: .members, key: nodes.key, span: nodes.span, machines: members)
+  }
+
+  /// Passes a node's `learner: true` to its member. If it has no member, its `etcd: false` counts as read.
+  private mutating func applyEtcdFields(of nodes: [MachineRow], to members: inout [MachineRow]) {
+    for (nodeIndex, node) in nodes.enumerated() {
+      if let memberIndex = members.firstIndex(where: { $0.node == nodeIndex }) {
+        members[memberIndex].isLearner = members[memberIndex].isLearner ?? node.isLearner
       } else if let span = node.lacksEtcd {
-        lists[.nodes]?.machines[index].evidence.append(span)
+        lists[.nodes]?.machines[nodeIndex].evidence.append(span)
       }
     }
+  }
+
+  /// Adds each witness that is not a control-plane node, or merges it with the member that it repeats.
+  private mutating func addWitnesses(
+    _ witnesses: [MachineRow], to members: inout [MachineRow], besides nodes: [MachineRow]
+  ) {
     for (index, var witness) in witnesses.enumerated()
     where nodes.firstIndex(ofSame: witness) == nil {
-      if let known = members.firstIndex(ofSame: witness) {
+      if let memberIndex = members.firstIndex(ofSame: witness) {
         witness.origins = []
-        members[known].absorb(witness)
+        members[memberIndex].absorb(witness)
       } else {
-        let start = Int(witness.span.start)
         if witness.label == nil {
+          // A generated name is not in the file, so its span is empty.
+          let start = Int(witness.span.start)
           witness.name = Located("witness-\(index + 1)", Span(witness.span.file, start, start))
         }
         members.append(witness)
       }
-      if isStacked { topology = nil }
+
+      // With a member on its own machine, etcd is neither stacked nor external.
+      if topology?.value == .stacked { topology = nil }
     }
-    lists[.members]?.machines = members
   }
 
+  /// Checks a stated etcd topology against the machines, or infers one from them.
   mutating func settleTopology(witnesses: [MachineRow]) {
     // `etcd_nodes: 0` counts the dedicated machines, so etcd runs on the control-plane nodes.
     if let list = lists[.members], list.machines.isEmpty, uncounted.isEmpty,
@@ -74,42 +111,59 @@ extension DescribedCluster {
       lists[.members] = nil
       topology = topology ?? Located(.stacked, list.span)
     }
-    let (nodes, members) = (lists[.nodes]?.machines ?? [], lists[.members]?.machines ?? [])
-    let shared = members.count { nodes.firstIndex(ofSame: $0) != nil }
+
     if let topology {
-      guard topology.value == .stacked, let list = lists[.members], let known = lists[.nodes],
-        members.count > nodes.count + witnesses.count
-      else { return }
-      return problems.append(
-        InputProblem(
-          "\(members.count) stacked etcd members do not fit on "
-            + Words.counted(nodes.count, "control-plane node"), list.span,
-          related: [.init("the nodes are defined here", known.span)]))
-    }
-    guard let list = lists[.members] else {
-      guard let span = lists[.nodes]?.span, description.spec["datastore"] == nil else {
-        return
-      }
-      // Endpoints on other machines show that etcd is external.
-      let hosts = settings.filter { $0.flag.name == "etcd-servers" }
-        .flatMap { $0.flag.list(in: nil) ?? [] }
-        .filter { EndpointURL.parse($0.value)?.isLoopback == false }
-      let isExternal =
-        !hosts.isEmpty
-        && !hosts.contains { nodes.firstIndex(ofSame: .init(address: $0, span: $0.span)) != nil }
-      return assume(isExternal ? .external : .stacked, at: span)
-    }
-    if shared == members.count {
-      topology = Located(.stacked, list.span)
-    } else if shared == 0 {
-      assume(.external, at: list.span)
+      if topology.value == .stacked { checkMembersFitOnNodes(witnessCount: witnesses.count) }
+    } else if let members = lists[.members] {
+      inferTopology(from: members)
+    } else {
+      inferTopologyFromEndpoints()
     }
   }
 
+  private mutating func checkMembersFitOnNodes(witnessCount: Int) {
+    guard let members = lists[.members], let nodes = lists[.nodes],
+      members.machines.count > nodes.machines.count + witnessCount
+    else { return }
+
+    problems.append(
+      InputProblem(
+        "\(members.machines.count) stacked etcd members do not fit on "
+          + Words.counted(nodes.machines.count, "control-plane node"), members.span,
+        related: [.init("the nodes are defined here", nodes.span)]))
+  }
+
+  /// Infers stacked etcd if every member is on a control-plane node, and external etcd if none is.
+  private mutating func inferTopology(from members: Description.MachineList) {
+    let nodes = lists[.nodes]?.machines ?? []
+    let countOnNodes = members.machines.count { nodes.firstIndex(ofSame: $0) != nil }
+    if countOnNodes == members.machines.count {
+      topology = Located(.stacked, members.span)
+    } else if countOnNodes == 0 {
+      assume(.external, at: members.span)
+    }
+  }
+
+  /// Assumes stacked etcd, unless `--etcd-servers` lists remote hosts and none is a control-plane node.
+  private mutating func inferTopologyFromEndpoints() {
+    guard let nodes = lists[.nodes], description.spec["datastore"] == nil else { return }
+
+    let remoteEndpoints = settings.filter { $0.flag.name == "etcd-servers" }
+      .flatMap { $0.flag.list(in: nil) ?? [] }
+      .filter { EndpointURL.parse($0.value)?.isLoopback == false }
+    let listsNode = remoteEndpoints.contains { endpoint in
+      nodes.machines.firstIndex(ofSame: MachineRow(address: endpoint, span: endpoint.span)) != nil
+    }
+    let isExternal = !remoteEndpoints.isEmpty && !listsNode
+    assume(isExternal ? .external : .stacked, at: nodes.span)
+  }
+
+  /// Sets the topology, and records it as a guess unless one list gives each machine its role.
   private mutating func assume(_ value: EtcdCluster.Topology, at span: Span) {
     topology = Located(value, span)
-    // One list with roles leaves no doubt.
-    guard lists[.members]?.span != lists[.nodes]?.span else { return }
+
+    let areInSameList = lists[.members]?.span == lists[.nodes]?.span
+    guard !areInSameList else { return }
     guesses.append(Located(.etcdTopology(value), span))
   }
 }

@@ -1,46 +1,9 @@
-package import ClusterModel
+internal import ClusterModel
 internal import ComponentFormats
 internal import FormatSupport
-package import Syntax
+internal import Syntax
 
 extension DescribedCluster {
-  /// The text of the statements that reached the model, that agree with it, or that are inert.
-  func usedText(of part: ClusterFragment) -> [Span] {
-    var spans = part.factSpans + description.inert + description.marks.map(\.span)
-    spans += uncounted.flatMap(\.evidence)
-    if let sections = description.spec.sections {
-      spans += sections.valueSpans + sections.aliasSpans
-    }
-    // Any of these that disagreed would be a problem.
-    spans +=
-      (description.names + description.versions).map(\.span) + description.topologies.map(\.span)
-    spans += [description.tool?.span].compactMap(\.self)
-    for (role, list) in lists {
-      for machine in list.machines {
-        spans += machine.evidence + [machine.name, machine.address].compactMap(\.?.span)
-        if role == .members { spans += [machine.isLearner?.span].compactMap(\.self) }
-        if role == .balancers { spans += machine.balancer.kinds.map(\.span) }
-      }
-    }
-    // A failure domain may have no machine of the control plane, if others of its type have.
-    let levels = Set(lists.values.flatMap(\.machines).flatMap(\.domains).map(\.level))
-    let places = description.places.filter { levels.contains($0.domain.level) }
-    let domains: [FailureDomain] = places.flatMap { [$0.domain] + $0.outer }
-    spans += domains.filter { levels.contains($0.level) }.map(\.span)
-    let shared = description.balancer
-    if !part.balancers.isEmpty { spans += shared.kinds.map(\.span) }
-    if let port = shared.port, part.endpoint?.value.hasSuffix(":\(port.value)") == true {
-      spans.append(port.span)
-    }
-    let hosts = ([part.endpoint] + part.balancers.flatMap { [$0.vip, $0.address] }).compactMap {
-      $0.flatMap { EndpointURL.parse($0.value)?.host }
-    }
-    return spans
-      + (description.endpoints + shared.vips + shared.addresses).filter {
-        hosts.contains(EndpointURL.parse($0.value)?.host ?? "")
-      }.map(\.span)
-  }
-
   /// Returns the facts of the spec's keys, completed by the description's statements.
   func fragment(_ facts: FactReader) -> ClusterFragment {
     let spec = description.spec
@@ -53,8 +16,11 @@ extension DescribedCluster {
       addTopology(to: &reader)
     }
 
-    let hasBalancers = !description.isPlainSpec && !spec.listsBalancers
-    reader.readOtherSections { $0 == "loadBalancers" && hasBalancers ? nil : spec[$0] }
+    // `addTopology` may have added the load balancers already.
+    let areBalancersAdded = !description.isPlainSpec && !spec.listsBalancers
+    reader.readOtherSections { key in
+      key == "loadBalancers" && areBalancersAdded ? nil : spec[key]
+    }
     for index in reader.part.balancers.indices {
       reader.part.balancers[index].complete(with: description.balancer)
     }
@@ -72,13 +38,14 @@ extension DescribedCluster {
       part.etcdAnchor = nil
       part.memberList = .partial
     }
-    addGuessesAndMarks(to: &part)
+    addGuesses(to: &part)
+    addPlaceholderMarks(to: &part)
     addToolAndGoals(to: &part)
     return part
   }
 
-  /// The assumption for a file that gives its nodes but not where etcd runs. Assembly makes it, unless
-  /// another file knows better.
+  /// The assumption that etcd is stacked, for a file that gives its nodes but not where etcd runs. It is
+  /// applied when the files are assembled into a cluster, unless another file gives the topology.
   private var omittedEtcd: Located<Assumption>? {
     guard !description.isPlainSpec, lists[.members] == nil,
       let guess = guesses.first(where: { $0.value == .etcdTopology(.stacked) })
@@ -92,56 +59,64 @@ extension DescribedCluster {
   private func addTopology(to reader: inout ClusterSpecReader) {
     // The spec's keys may be only a part of the picture, so their problems are not final.
     let spec = description.spec
-    var stated = ClusterSpecReader(
+    var specReader = ClusterSpecReader(
       facts: FactReader(reader.facts.input, isRunnable: false), part: reader.part)
-    if let sections = spec.sections { stated.readTopology(of: sections) }
-    reader.part = stated.part
+    if let sections = spec.sections { specReader.readTopology(of: sections) }
+    reader.part = specReader.part
 
-    let hasAllMachines =
-      spec.statesNodes && spec.statesEtcd && stated.facts.problems.isEmpty
+    let describedNodeCount = lists[.nodes]?.machines.count ?? 0
+    let specHasAllMachines =
+      spec.statesNodes && spec.statesEtcd && specReader.facts.problems.isEmpty
       && !description.describes([.nodes, .members], beyond: spec.text)
-    if !hasAllMachines || stated.part.nodes.count != lists[.nodes]?.machines.count ?? 0 {
-      addMachines(to: &reader.part)
-      reader.part.adoptMachineFacts(of: stated.part)
+      && specReader.part.nodes.count == describedNodeCount
+    if !specHasAllMachines {
+      addNodes(to: &reader.part)
+      addEtcd(to: &reader.part)
+      reader.part.adoptMachineFacts(of: specReader.part)
       reader.part.removeSettingsOfUnlistedMachines()
     }
 
     if !spec.listsBalancers {
-      stated.part.nodes = reader.part.nodes
-      if let balancers = spec["loadBalancers"] { stated.readBalancers(balancers) }
+      specReader.part.nodes = reader.part.nodes
+      if let balancers = spec["loadBalancers"] { specReader.readBalancers(balancers) }
       addBalancers(to: &reader.part)
-      reader.part.adoptBalancerFacts(of: stated.part.balancers)
+      reader.part.adoptBalancerFacts(of: specReader.part.balancers)
     }
-    reader.part.stated.marks += stated.facts.problems.compactMap(unreadMark)
+    reader.part.stated.marks += specReader.facts.problems.compactMap(unreadMark)
 
     addFlags(to: &reader.part)
     addEndpoint(to: &reader)
     reader.part.endpointPolicy = reader.part.endpointPolicy ?? endpointPolicy
     reader.part.kubernetesVersion = reader.part.kubernetesVersion ?? version
-    reader.part.stated.networks =
-      description.networks
-      + MachineEdit.List.allCases.flatMap { lists[$0]?.machines ?? [] }.compactMap {
-        $0.address.flatMap { IPNetwork($0.value) }
-      }
-    reader.part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
+    addInventoryFacts(to: &reader.part)
+  }
+
+  /// Adds the networks, the machines' status, the names in use and the available failure domains.
+  private func addInventoryFacts(to part: inout ClusterFragment) {
+    let machines = MachineEdit.List.allCases.flatMap { lists[$0]?.machines ?? [] }
+    let machineNetworks = machines.compactMap(\.address).compactMap { IPNetwork($0.value) }
+    part.stated.networks = description.networks + machineNetworks
+
+    part.addStatus(of: [.nodes, .members].flatMap { lists[$0]?.machines ?? [] })
     // A retired machine is listed too, so that a new one does not get its name.
-    reader.part.stated.workerNames = Set(
-      (description.namedWorkers + uncounted).compactMap(\.name?.value))
-    reader.part.stated.additionalDomains = namedDomains
+    part.stated.workerNames = Set((description.namedWorkers + uncounted).compactMap(\.name?.value))
+    part.stated.additionalDomains = namedDomains
   }
 
   /// Returns the mark for a value that the spec's reader rejects, and that no other reader has seen.
   private func unreadMark(for problem: InputProblem) -> TextMark? {
-    guard let span = problem.span,
-      let key = description.root.path(to: span).compactMap(\.key).last(where: {
-        description.spec.hiddenKeys.contains($0.span)
-      }), !HarmlessKeys.contains(word: key.text)
-    else { return nil }
+    guard let span = problem.span else { return nil }
+    let enclosingKeys = description.root.path(to: span).compactMap(\.key)
+    let specOnlyKey = enclosingKeys.last { description.spec.hiddenKeys.contains($0.span) }
+    guard let key = specOnlyKey, !HarmlessKeys.contains(word: key.text) else { return nil }
+
     let concern = TextMark.Concern(hint: .advice(problem.message), isAboutMachines: false)
     return TextMark(
       kind: .unreadKey(concern), span: span, text: key.text, isInUnitOrManifest: false)
   }
 
+  /// Sets the API endpoint from the spec's key, a free-form key or the load balancers, in that order.
+  /// An endpoint without a port gets that of the load balancers.
   private func addEndpoint(to reader: inout ClusterSpecReader) {
     guard
       let host = reader.part.endpoint ?? endpoint.flatMap(reader.endpoint) ?? endpointFromBalancers
@@ -150,24 +125,39 @@ extension DescribedCluster {
     reader.part.endpoint = port.map { host.withPort(String($0)) } ?? host
   }
 
-  /// Adds the description's guesses and placeholders, unless the spec's keys have settled them.
-  private func addGuessesAndMarks(to part: inout ClusterFragment) {
-    guard !guesses.isEmpty || !description.marks.isEmpty else { return }
+  /// Adds the assumptions that were made in reading the description, each once, for the summary to show.
+  private func addGuesses(to part: inout ClusterFragment) {
+    guard !guesses.isEmpty else { return }
     let specText = description.spec.text
-    let open = guesses.filter { guess in
-      let isSettled = description.isPlainSpec || guess.value == .secondsWithoutUnit
-      if case .etcdTopology = guess.value, part.topology == nil { return false }
-      return !isSettled || !specText.covers(guess.span)
-    }
-    // Both spreads read the same, and only the one of named machines limits a requirement.
-    let distinct = open.uniqued(by: \.value).filter { guess in
+    let applicable = guesses.filter { stillApplies($0, to: part, specText: specText) }
+
+    // An even spread has the same message for named and for counted machines. If there are both, keep
+    // the one for named machines, because only that one limits a requirement.
+    let distinct = applicable.uniqued(by: \.value).filter { guess in
       guard case .evenSpread(let level, ofNamedMachines: false) = guess.value else { return true }
-      return !open.contains { $0.value == .evenSpread(level: level, ofNamedMachines: true) }
+      return !applicable.contains { $0.value == .evenSpread(level: level, ofNamedMachines: true) }
     }
     part.stated.guesses = distinct + part.stated.guesses
+  }
 
-    let marked = description.isPlainSpec ? specText : TextRanges(part.stated.marks.map(\.span))
-    part.stated.marks += description.marks.filter { !marked.covers($0.span) }
+  /// Returns whether the fragment depends on a guess. `specText` is the text of the valid spec keys.
+  private func stillApplies(
+    _ guess: Located<Assumption>, to part: ClusterFragment, specText: TextRanges
+  ) -> Bool {
+    // The guessed topology was dropped.
+    if case .etcdTopology = guess.value, part.topology == nil { return false }
+    guard specText.covers(guess.span) else { return true }
+
+    // The spec's reader has read this text too. Its result is used for a plain spec and for durations.
+    return !description.isPlainSpec && guess.value != .secondsWithoutUnit
+  }
+
+  /// Adds the marks for placeholders such as `TODO`, except in text that the spec's reader has handled.
+  private func addPlaceholderMarks(to part: inout ClusterFragment) {
+    guard !description.marks.isEmpty else { return }
+    let handledText =
+      description.isPlainSpec ? description.spec.text : TextRanges(part.stated.marks.map(\.span))
+    part.stated.marks += description.marks.filter { !handledText.covers($0.span) }
   }
 
   private func addToolAndGoals(to part: inout ClusterFragment) {
@@ -175,140 +165,177 @@ extension DescribedCluster {
     if let tool = description.tool {
       part.stated.management = Management(tool.value, evidence: .declaration)
     }
-    if !description.goals.isEmpty || description.unavailability != nil {
-      part.stated.requirements =
-        part.stated.requirements
-        ?? Requirements(
-          survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
-      part.stated.requirements?.survive += description.goals
-      if part.stated.requirements?.unavailability == nil {
-        part.stated.requirements?.unavailability = description.unavailability
-      }
-    }
+
+    guard !description.goals.isEmpty || description.unavailability != nil else { return }
+    var requirements =
+      part.stated.requirements
+      ?? Requirements(
+        survive: [], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
+    requirements.survive += description.goals
+    requirements.unavailability = requirements.unavailability ?? description.unavailability
+    part.stated.requirements = requirements
   }
 
   /// The address that clients use if the description has no endpoint. A VIP on a single load balancer's
   /// entry is used only if it has a port, because the model keeps that port nowhere else.
   private var endpointFromBalancers: Located<String>? {
-    let items = (lists[.balancers]?.machines ?? []).map(\.balancer).filter { !$0.ports.isEmpty }
-    let vips = items.compactMap(\.vip).uniqued(by: \.value)
-    return description.balancer.vip ?? description.balancer.address
-      ?? (vips.count == 1 ? vips[0] : nil)
+    if let shared = description.balancer.vip ?? description.balancer.address { return shared }
+
+    let balancers = (lists[.balancers]?.machines ?? []).map(\.balancer)
+    let vips = balancers.filter { !$0.ports.isEmpty }.compactMap(\.vip).uniqued(by: \.value)
+    return vips.count == 1 ? vips[0] : nil
   }
 
   /// Returns the port that is written with this host, or else the one on which all load balancers listen.
   private func balancerPort(of host: String) -> Int? {
     let shared = description.balancer
     let machines = lists[.balancers]?.machines ?? []
-    let own = ([shared] + machines.map(\.balancer)).firstResult { $0.ports[host] }
-    let others = Set(shared.ports.values).union(machines.compactMap(\.address?.value.writtenPort))
-    return own ?? shared.port?.value ?? (others.count == 1 ? others.first : nil)
+    let portOfHost = ([shared] + machines.map(\.balancer)).firstResult { $0.ports[host] }
+    if let port = portOfHost ?? shared.port?.value { return port }
+
+    let allPorts = Set(shared.ports.values).union(machines.compactMap(\.address?.value.writtenPort))
+    return allPorts.count == 1 ? allPorts.first : nil
   }
 
-  private func addMachines(to part: inout ClusterFragment) {
+  private func addNodes(to part: inout ClusterFragment) {
     let nodes = lists[.nodes]?.machines ?? []
     part.nodes = nodes.enumerated().map { index, machine in
       let name = machine.label?.value ?? MachineEdit.List.nodes.placeholder(at: index)
       var fact = NodeFact(name: name, span: machine.span)
-      (fact.address, fact.domains) = (machine.host, machine.domains)
-      (fact.hasGeneratedName, fact.hasPlaceholderName) = (
-        machine.label == nil, machine.label == nil
-      )
+      fact.address = machine.host
+      fact.domains = machine.domains
+      fact.hasGeneratedName = machine.label == nil
+      fact.hasPlaceholderName = machine.label == nil
       return fact
     }
     part.nodesStatedAt = lists[.nodes]?.span
+  }
+
+  /// Adds the etcd topology and members to a fragment that has its nodes.
+  private func addEtcd(to part: inout ClusterFragment) {
     part.topology = topology
     part.etcdAnchor = lists[.members]?.span ?? topology?.span
     guard let list = lists[.members] else {
       part.memberList = topology?.value == .stacked ? .onEachNode : .partial
       return
     }
+
     part.memberList = .complete(list.span)
-    part.members =
-      list.machines.map { machine in
-        var fact =
-          machine.address.map { HostReference($0).member } ?? MemberFact(span: machine.span)
-        if let address = machine.address, fact.clientURLs.isEmpty, fact.peerURLs.isEmpty {
-          fact.clientURLs = [address]
-        }
-        fact.name = machine.label
-        fact.isNamedAfterHost = machine.address == nil && list.key.inLowercase.hasSubstring("host")
-        fact.span = machine.span
-        fact.isLearner = machine.isLearner?.value ?? false
-        if let index = machine.node {
-          fact.node = Located(part.nodes[index].name, machine.span)
-        } else {
-          fact.domains = machine.domains
-          // With no single topology, each member that is on no node has its own machine.
-          if topology == nil { fact.node = machine.label }
-        }
-        return fact
-      }.distinguishedByPort
+    let members = list.machines.map { memberFact(for: $0, listKey: list.key, nodes: part.nodes) }
+    part.members = members.distinguishedByPort
+  }
+
+  /// Converts a machine that is listed under a key such as `etcd_hosts` into an etcd member.
+  private func memberFact(for machine: MachineRow, listKey: String, nodes: [NodeFact]) -> MemberFact
+  {
+    var fact = MemberFact(span: machine.span)
+    if let address = machine.address {
+      fact = HostReference(address).member
+      if fact.clientURLs.isEmpty, fact.peerURLs.isEmpty { fact.clientURLs = [address] }
+    }
+    fact.name = machine.label
+    fact.isNamedAfterHost = machine.address == nil && listKey.inLowercase.hasSubstring("host")
+    fact.span = machine.span
+    fact.isLearner = machine.isLearner?.value ?? false
+
+    if let nodeIndex = machine.node {
+      fact.node = Located(nodes[nodeIndex].name, machine.span)
+    } else {
+      fact.domains = machine.domains
+      // With no single topology, each member that is on no node has its own machine.
+      if topology == nil { fact.node = machine.label }
+    }
+    return fact
   }
 
   private func addBalancers(to part: inout ClusterFragment) {
+    guard let list = lists[.balancers] else { return addImpliedBalancer(to: &part) }
+
     let shared = description.balancer
-    if let list = lists[.balancers] {
-      part.stated.balancersStatedAt = list.span
-      part.balancers = list.machines.enumerated().map { index, machine in
-        var fact = LoadBalancerFact(
-          name: machine.label?.value ?? list.role.placeholder(at: index), span: machine.span)
-        fact.isUnnamed = machine.label == nil
-        fact.complete(with: machine.balancer.completed(by: shared))
-        // One address in front of several load balancers is their VIP.
-        if list.machines.count > 1 { fact.vip = fact.vip ?? shared.address }
-        if let node = machine.node {
-          fact.node = Located(part.nodes[node].name, machine.span)
-        } else {
-          let port = machine.address?.value.writtenPort
-          fact.address = port.map { machine.host?.withPort(String($0)) } ?? machine.host
-          fact.domains = machine.domains
-        }
-        return fact
+    part.stated.balancersStatedAt = list.span
+    part.balancers = list.machines.enumerated().map { index, machine in
+      var fact = LoadBalancerFact(
+        name: machine.label?.value ?? list.role.placeholder(at: index), span: machine.span)
+      fact.isUnnamed = machine.label == nil
+      fact.complete(with: machine.balancer.completed(by: shared))
+      // One address in front of several load balancers is their VIP.
+      if list.machines.count > 1 { fact.vip = fact.vip ?? shared.address }
+
+      if let node = machine.node {
+        fact.node = Located(part.nodes[node].name, machine.span)
+      } else {
+        let port = machine.address?.value.writtenPort
+        fact.address = port.map { machine.host?.withPort(String($0)) } ?? machine.host
+        fact.domains = machine.domains
       }
-    } else if let span = shared.kind?.span ?? shared.vip?.span ?? shared.address?.span
-      ?? shared.backends?.span
-    {
-      part.balancers = [LoadBalancerFact(name: "lb-1", span: span)]
-      part.balancers[0].isUnnamed = true
-      if shared.kind?.value == .cloud { part.balancers[0].domains = managedBalancerDomains }
-      // For these kinds, one entry stands for every instance. For others, the number is unknown.
-      if let kind = shared.kind?.value, !kind.isSelfHosted || kind == .kubeVIP {
-        part.stated.balancersStatedAt = span
-      }
+      return fact
+    }
+  }
+
+  /// Adds one load balancer for a description that lists none, but has a key such as `vip`.
+  private func addImpliedBalancer(to part: inout ClusterFragment) {
+    let shared = description.balancer
+    guard
+      let span = shared.kind?.span ?? shared.vip?.span ?? shared.address?.span
+        ?? shared.backends?.span
+    else { return }
+
+    var balancer = LoadBalancerFact(name: "lb-1", span: span)
+    balancer.isUnnamed = true
+    if shared.kind?.value == .cloud { balancer.domains = managedBalancerDomains }
+    part.balancers = [balancer]
+
+    // For these kinds, one entry stands for every instance. For others, the number is unknown.
+    if let kind = shared.kind?.value, !kind.isSelfHosted || kind == .kubeVIP {
+      part.stated.balancersStatedAt = span
     }
   }
 
   /// Adds one flag set for each component and collection, the most general first.
   private func addFlags(to part: inout ClusterFragment) {
-    struct Key: Hashable {
-      let component: Component?
-      let machine: String?
-      let style: FlagSet.Style
-      let anchor: Span
-    }
-    func key(_ setting: Description.Setting) -> Key {
-      Key(
-        component: setting.component, machine: setting.machine, style: setting.style,
-        anchor: setting.anchor)
-    }
-    // The spec's own flags go last, because they name their component.
     let specSets = part.flagSets
-    part.flagSets = []
-    defer { part.flagSets += specSets }
     let specFlags = TextRanges(specSets.flatMap(\.flags).map(\.nameSpan))
-    let settings = settings.filter { !specFlags.overlaps($0.flag.nameSpan) }
+    let freeFormSettings = settings.filter { !specFlags.overlaps($0.flag.nameSpan) }
 
-    let groups = Dictionary(grouping: settings, by: key)
-    let keys = settings.map(key).uniqued
-    for key in keys.filter({ $0.component == nil }) + keys.filter({ $0.component != nil }) {
-      for component in key.component.map({ [$0] }) ?? [.controllerManager, .scheduler] {
+    let groups = Dictionary(grouping: freeFormSettings, by: FlagSetKey.init)
+    let keys = freeFormSettings.map(FlagSetKey.init).uniqued
+    let generalFirst = keys.filter { $0.component == nil } + keys.filter { $0.component != nil }
+
+    part.flagSets = []
+    for key in generalFirst {
+      let flags = groups[key]?.map(\.flag) ?? []
+      for component in key.affectedComponents {
         part.add(
-          groups[key]?.map(\.flag) ?? [], of: component, key.style, at: key.anchor,
-          machines: key.machine.flatMap { $0.isEmpty ? nil : .named($0) } ?? .all)
+          flags, of: component, key.style, at: key.anchor,
+          machines: key.machineName.map { .named($0) } ?? .all)
       }
     }
+    // The spec's own flags go last, because they name their component.
+    part.flagSets += specSets
   }
+}
+
+/// The properties that all settings of one flag set share.
+private struct FlagSetKey: Hashable {
+  let component: Component?
+  let machine: String?
+  let style: FlagSet.Style
+  let anchor: Span
+
+  init(_ setting: Description.Setting) {
+    component = setting.component
+    machine = setting.machine
+    style = setting.style
+    anchor = setting.anchor
+  }
+
+  /// A leader-election flag that names no component applies to both that elect a leader.
+  var affectedComponents: [Component] {
+    if let component { [component] } else { [.controllerManager, .scheduler] }
+  }
+
+  /// The machine that the flags apply to; `nil` for all.
+  var machineName: String? { machine == DescriptionReader.Scope.unnamedMachine ? nil : machine }
 }
 
 extension LoadBalancerFact {
@@ -318,27 +345,10 @@ extension LoadBalancerFact {
     vip = vip ?? stated.vip
     usesKeepalived = usesKeepalived || stated.usesKeepalived
     usesBGP = usesBGP || stated.bgp != nil
-    backends = backends ?? stated.backends?.map { $0.map { BackendFact(text: $0, entry: $0.span) } }
-  }
-}
-
-extension ClusterFragment {
-  /// The locations of the values that the fragment holds, apart from the machines' names and counts.
-  package var factSpans: [Span] {
-    let domains =
-      (nodes + etcdHosts).flatMap(\.domains) + members.flatMap(\.domains)
-      + balancers.flatMap(\.domains)
-    var texts =
-      [kubernetesVersion, endpoint].compactMap(\.self) + (nodes + etcdHosts).flatMap(\.addresses)
-    texts += members.flatMap { $0.clientURLs + $0.peerURLs } + (endpointList?.value ?? [])
-    for balancer in balancers {
-      texts +=
-        [balancer.address, balancer.vip].compactMap(\.self)
-        + (balancer.backends?.value.map(\.text) ?? [])
+    if backends == nil {
+      backends = stated.backends?.map { hosts in
+        hosts.map { BackendFact(text: $0, entry: $0.span) }
+      }
     }
-    let flags = flagSets.flatMap(\.flags).flatMap { [$0.nameSpan, $0.valueSpan] }
-    let goals = stated.requirements?.survive.map(\.span) ?? []
-    return domains.map(\.span) + texts.map(\.span) + flags + goals
-      + [endpointPolicy?.span, stated.requirements?.unavailability?.span].compactMap(\.self)
   }
 }

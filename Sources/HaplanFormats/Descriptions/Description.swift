@@ -130,6 +130,9 @@ package struct Description {
     var isGuess = false
     /// Another guess that the summary must show if the list is used.
     var assumption: Assumption?
+
+    /// Whether the list gives names or addresses, rather than a number.
+    var namesMachines: Bool { machines.first?.label != nil }
   }
 
   /// Failure domains that machines are distributed over.
